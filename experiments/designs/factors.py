@@ -1,6 +1,6 @@
 """Factors: the field of a scenario that each factor sets, and its levels as objects of this field's type."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from functools import lru_cache
 from types import NoneType, UnionType
@@ -59,9 +59,9 @@ def field_of(model: type[AgreementModel], design: Design, factor: str) -> FieldI
     return getattr(type(part_of(field, level)), "model_fields", {}).get(parameter)
 
 
-def _check_ranges(factor: str, levels: Iterable[Any], field: FieldInfo | None) -> None:
+def _check_ranges(factor: str, levels: Sequence[Any], field: FieldInfo | None) -> None:
     """Raise InputError if a field that takes numbers has a level such as "0-3", "0:3" or "0..3"."""
-    if field is None or not _takes_numbers(field.annotation):
+    if field is None or not _takes_numbers(field.annotation) or set(map(type, levels)) <= PLAIN:
         return
     for level in levels:
         match = WRONG_RANGE.fullmatch(level) if isinstance(level, str) else None

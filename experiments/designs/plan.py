@@ -1,8 +1,10 @@
 """Plans: the complete description of a sweep. A plan is validated before any run starts."""
 
+from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
+from itertools import pairwise
 from typing import Any, Self
 
 import numpy as np
@@ -45,6 +47,7 @@ _OWNERS: dict[str, str] = {
     Detail.TABLES: "a Mesa model whose DataCollector has tables",
 }
 _MOST_SCENARIOS = 20_000  # that a plan keeps, which need about 20 MB
+_PROBED = 100  # number of points, spread over a large design, that are checked early
 _NOTED = 50  # largest number of scenarios that are searched for notes
 _TOGETHER = 64  # largest number of replicates that a model simulates in one batch
 _BRIEF = 256  # the same for brief runs, whose batches would otherwise spend half of their time on preparation
@@ -172,21 +175,20 @@ class Plan:
             Number of processes that share the blocks. With more workers, the blocks can be smaller.
         """
         share = -(-int((~done).sum()) // (4 * workers)) if workers > 1 else _BRIEF
-        side_by_side = self.job.side_by_side
-        for point in range(len(self.design)):
+        side_by_side, by_point = self.job.side_by_side, done.reshape(-1, self.replicates)
+        points = np.flatnonzero(~by_point.all(axis=1))
+        for point, seed in zip(map(int, points), map(int, self.design.seeds(points, self.seed)), strict=True):
             is_brief = self.replicates > _TOGETHER and point in self.checked and self.checked[point].is_brief
             most = _BRIEF if is_brief else _TOGETHER
             size = max(min(share, most), 1) if side_by_side and point not in self.speaking else 1
-            first = point * self.replicates
-            missing = np.flatnonzero(~done[first : first + self.replicates])
-            values = self._values(point) if len(missing) else {}
-            seed = int(self.design.seeds(point, self.seed)) if len(missing) else 0
+            first, values = point * self.replicates, self._values(point)
+            (missing,) = (~by_point[point]).nonzero()
             for start in range(0, len(missing), size):
                 chosen = missing[start : start + size].tolist()
                 yield Block(
                     values,
-                    tuple(first + replicate for replicate in chosen),
-                    tuple(Seed(seed, replicate) for replicate in chosen),
+                    tuple([first + replicate for replicate in chosen]),
+                    tuple([Seed(seed, replicate) for replicate in chosen]),
                 )
 
     def _values(self, point: int) -> Mapping[str, Any] | Scenario:
@@ -334,19 +336,44 @@ class Plan:
 
     def _check_points(self) -> None:
         """Construct the scenario of every point, to find an invalid point before any run starts."""
-        for number in range(len(self.design)):
-            values = self.design.point(number)
-            try:
-                scenario = self.model.Scenario(**values)
-                if number < _MOST_SCENARIOS and is_of_accord(self.model) and not has_own_code(scenario):
-                    self.checked[number] = scenario
-                if found := speakers(scenario):
-                    self.speaking[number] = found
-            except InputError as error:
-                point = ", ".join(
-                    f"{shortened(factor)}={shortened(label(each))}" for factor, each in values.items()
-                )
-                raise InputError(f"{error} (at the point {point})") from None
+        size, is_kept = len(self.design), is_of_accord(self.model)
+        for number in range(size):
+            if number == _PROBED and size > 10 * _PROBED:
+                self._probe(number)
+            scenario = self._scenario(number)
+            if number < _MOST_SCENARIOS and is_kept and not has_own_code(scenario):
+                self.checked[number] = scenario
+            if found := speakers(scenario):
+                self.speaking[number] = found
+
+    def _probe(self, first: int) -> None:
+        """Check some of the points from `first` to the last. If one is invalid, name the point where this begins.
+
+        A range that is too long can have so many valid points that the user would wait minutes for its refusal.
+        """
+        points = range(len(self.design))
+        probes = np.unique(np.geomspace(first, points[-1], _PROBED).astype(int)).tolist()
+        for valid, probe in pairwise([first - 1, *probes]):
+            if self._is_invalid(probe):
+                self._scenario(bisect_left(points, True, valid + 1, probe, key=self._is_invalid))
+
+    def _is_invalid(self, point: int) -> bool:
+        try:
+            self._scenario(point)
+        except InputError:
+            return True
+        return False
+
+    def _scenario(self, point: int) -> Scenario:
+        """Return the scenario of a point, or raise an InputError that names the point."""
+        values = self.design.point(point)
+        try:
+            return self.model.Scenario(**values)
+        except InputError as error:
+            named = ", ".join(
+                f"{shortened(factor)}={shortened(label(each))}" for factor, each in values.items()
+            )
+            raise InputError(f"{error} (at the point {named})") from None
 
 
 def check_integer(name: str, value: Any, least: int) -> None:

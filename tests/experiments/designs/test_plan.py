@@ -227,3 +227,30 @@ def test_only_brief_runs_have_large_blocks() -> None:
     plan = Plan.of("market", {"shouts": [200, 2000]}, 256, 0, ())
     sizes = [len(block.runs) for block in plan.blocks(np.zeros(512, dtype=bool), 1)]
     assert sizes == [256, 64, 64, 64, 64]
+
+
+@pytest.mark.parametrize(
+    ("factors", "point"),
+    [
+        ({"low": "0..999999", "high": 100}, "low=101, high=100"),
+        ({"low": "0..999999", "high": 123_456}, "low=123457, high=123456"),
+        ({"low": "0..999999", "high": 999_998}, "low=999999, high=999998"),
+        ({"low": "0..99999", "max_steps": [1, 2, 3], "high": 54_321}, "low=54322, max_steps=1, high=54321"),
+    ],
+)
+def test_the_first_wrong_point_of_a_long_range_is_found_without_the_points_before_it(
+    ruled: Any, monkeypatch: pytest.MonkeyPatch, factors: Any, point: str
+) -> None:
+    made: list[Any] = []
+    start = ruled.Scenario.__init__
+    monkeypatch.setattr(
+        ruled.Scenario, "__init__", lambda self, **given: made.append(given) or start(self, **given)
+    )
+    with pytest.raises(InputError, match=f"at the point {point}"):
+        plan(ruled, factors)
+    assert len(made) < 250
+
+
+def test_a_single_wrong_point_among_many_is_found(ruled: Any) -> None:
+    with pytest.raises(InputError, match="at the point high=-1"):
+        plan(ruled, {"high": [*range(1234), -1, *range(1234, 1300)]})
