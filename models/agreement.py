@@ -26,11 +26,11 @@ from ..agents.language.speaker import speakers
 from ..agents.parameters import has_own_code, is_of_accord, name_of
 from ..display import Displayed
 from .declarations import Feature, Theory, members
-from .records import Column, Detail, Record, names_of
+from .records import Column, Detail, Record, RunColumns, names_of
 from .scenario import Scenario
 from .seeds import NO_NUMBERS, GlobalNumbers, Purpose, Seed, many_runs
 from .signatures import show_parameters
-from .verdict import Judgement, Property, Verdict, judged_columns
+from .verdict import Property, Verdict, judged_columns
 
 __all__ = ["USAGE", "AgreementModel", "AnyScenario", "together"]
 
@@ -472,43 +472,15 @@ class AgreementModel(Displayed, mesa.Model):  # type: ignore[misc]  # Mesa 3.3 h
 
         `labels` has the names of the parties; None if they have no names.
         """
-        cls._check_outcome(outcome)
-        judged = judged_columns(verdict.properties, [verdict.judgements], labels)
-        row = {**{name: value for name, [value] in judged.items()}, "steps": steps, **outcome}
-        return Record(row, step_columns, party_columns)
-
-    @classmethod
-    def compose_many(
-        cls,
-        judged: Sequence[Sequence[Judgement]],
-        steps: Sequence[int],
-        outcomes: Mapping[str, Sequence[Any]],
-        step_columns: Iterable[Mapping[str, NDArray[Any]]],
-        labels: Sequence[str] | None = None,
-    ) -> list[Record]:
-        """Return the result of `compose` for many runs. Each argument has one entry for each run.
-
-        Except `labels`: all runs have the same parties, with these names. None means that they have no names.
-
-        This takes much less time if the runs themselves are short.
-        """
-        cls._check_outcome(outcomes)
-        columns = {**judged_columns(cls.properties, judged, labels), "steps": steps, **outcomes}
-        rows = zip(*columns.values(), strict=True)
-        return [
-            Record(dict(zip(columns, row, strict=True)), recorded)
-            for row, recorded in zip(rows, step_columns, strict=True)
-        ]
-
-    @classmethod
-    def _check_outcome(cls, outcome: Mapping[str, Any]) -> None:
-        """Raise InputError if a column is missing."""
         if not cls.outcomes.keys() <= outcome.keys():
             missing = cls.outcomes.keys() - outcome.keys()
             raise InputError(
                 f"{cls.__name__}.outcome() does not return {', '.join(sorted(missing))}, but {cls.__name__}.outcomes "
                 "declares these columns; return their values, or remove them from outcomes"
             )
+        judged = judged_columns(verdict.properties, [verdict.judgements], labels)
+        row = {**{name: value for name, [value] in judged.items()}, "steps": steps, **outcome}
+        return Record(row, step_columns, party_columns)
 
     @classmethod
     def run_many(
@@ -520,6 +492,16 @@ class AgreementModel(Displayed, mesa.Model):  # type: ignore[misc]  # Mesa 3.3 h
         records of single runs.
         """
         return _one_by_one(cls, scenario, seeds, record)
+
+    @classmethod
+    def run_columns(
+        cls, scenario: AnyScenario, seeds: Sequence[Seed], record: Collection[str]
+    ) -> RunColumns | None:
+        """Return the results of `run_many` by column, or None if the model does not compute them in this form.
+
+        Sweeps ask this method first. If runs take microseconds, a record for each of them would take longer.
+        """
+        return None
 
     def __repr__(self) -> str:
         state = "running" if self.running else "ended"

@@ -10,7 +10,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-__all__ = ["Column", "Detail", "Record", "names_of"]
+__all__ = ["Column", "Detail", "Record", "RunColumns", "names_of"]
 
 _PLAIN = re.compile(r"[^\s'\";\\]+")
 
@@ -75,6 +75,32 @@ class Record:
         )
 
     __hash__ = None  # type: ignore[assignment]  # it contains arrays, which have no hash
+
+
+@dataclass(frozen=True)
+class RunColumns:
+    """The results of several runs with equally many steps, by column.
+
+    Parameters
+    ----------
+    runs
+        The columns of the frame `runs`, by name, with one entry for each run. Entries are Python's own numbers,
+        booleans, texts or None.
+    steps
+        The columns of the frame `steps`, by name, as numbers, (runs, steps). Empty if steps were not recorded.
+    """
+
+    runs: Mapping[str, list[Any]]
+    steps: Mapping[str, NDArray[Any]]
+
+    def records(self) -> list[Record]:
+        """Return the record of each run."""
+        return [
+            Record(
+                dict(zip(self.runs, row, strict=True)), {name: each[run] for name, each in self.steps.items()}
+            )
+            for run, row in enumerate(zip(*self.runs.values(), strict=True))
+        ]
 
 
 def _same(one: Any, two: Any) -> bool:

@@ -109,8 +109,12 @@ def perform(job: Job, block: Block) -> Packet | None:
         The caller must then split the block and perform each run alone. If a block with a single run fails, the packet
         contains the error.
     """
-    start = perf_counter()
+    start, values = perf_counter(), block.values
     try:
+        if len(block.runs) > 1 and isinstance(values, Scenario) and not job.model.uses_own_code(values):
+            columns = job.model.run_columns(values, block.seeds, job.record)
+            if columns is not None:
+                return Packet.of_columns(block.runs, (perf_counter() - start) / len(block.runs), columns)
         return Packet.of(_outcomes(job, block))
     except (Exception, SystemExit) as error:  # a model that calls sys.exit() must not end the sweep
         if len(block.runs) > 1:

@@ -16,11 +16,12 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ...models.records import Record
+from ...models.records import Record, RunColumns
 
 __all__ = ["Outcome", "Packet", "RunStatus", "Series", "Unpacked", "count_runs", "unpack"]
 
 _NUMBERS = {bool, int, float, type(None)}
+_encoded = json.JSONEncoder(check_circular=False).encode  # the check takes time for each column
 _RUNS = re.compile(rb'\{"runs": \{"run": \[([0-9, ]+)\]')
 
 
@@ -105,8 +106,35 @@ class Packet:
                 for frame in dict.fromkeys(frame for _, record in records for frame in record.frames)
             },
         }
-        payload = b"\n".join([json.dumps(header).encode(), b"".join(buffers)])
-        return cls(tuple(each.run for each in outcomes), tuple(each.status for each in outcomes), payload)
+        return cls._packed(header, buffers)
+
+    @classmethod
+    def of_columns(cls, runs: Sequence[int], seconds: float, columns: RunColumns) -> "Packet":
+        """Pack successful runs that took `seconds` each. The packet is the same as that of their records."""
+        nothing, steps = [None] * len(runs), columns.steps
+        layout = {
+            "runs": runs,
+            "lengths": [*map(len, steps.get("step", ()))],
+            "columns": [[name, each.dtype.str, None] for name, each in steps.items()],
+        }
+        header = {
+            "runs": {
+                "run": runs,
+                "status": [RunStatus.OK] * len(runs),
+                "seconds": [seconds] * len(runs),
+                "error": nothing,
+                "traceback": nothing,
+            },
+            "outcomes": columns.runs,
+            "steps": layout if steps else None,
+            "parties": None,
+        }
+        return cls._packed(header, [each.tobytes() for each in steps.values()])
+
+    @classmethod
+    def _packed(cls, header: Mapping[str, Any], buffers: Sequence[bytes]) -> "Packet":
+        payload = b"".join([_encoded(header).encode(), b"\n", *buffers])
+        return cls(tuple(header["runs"]["run"]), tuple(header["runs"]["status"]), payload)
 
 
 @dataclass(frozen=True)

@@ -36,9 +36,9 @@ from ..market.strategies import assigned
 from ..market.supply_demand import Schedules, Units
 from ..market.ticks import digits
 from ..networks.built import build, build_undirected
-from ..records import Column, Detail, Record
+from ..records import Column, Detail, Record, RunColumns
 from ..seeds import Purpose, Seed
-from ..verdict import Judgement, Property
+from ..verdict import Judgement, Property, judged_columns
 
 __all__ = ["Market"]
 
@@ -169,17 +169,14 @@ class Market(DealingModel):
         cls, scenario: AnyScenario, seeds: Sequence[Seed], record: Collection[str] = (Detail.STEPS,)
     ) -> list[Record]:
         """Run a scenario once for each seed. Continuous double auctions without traitors are simulated together."""
-        if cls is Market and len(seeds) > 1 and batch.fits(scenario, len(seeds), record):
-            together = cls._run_together(scenario, seeds, record)
-            if together is not None:
-                return together
-        return super().run_many(scenario, seeds, record)
+        columns = cls.run_columns(scenario, seeds, record)
+        return super().run_many(scenario, seeds, record) if columns is None else columns.records()
 
     @classmethod
-    def _run_together(
-        cls, scenario: Any, seeds: Sequence[Seed], record: Collection[str]
-    ) -> list[Record] | None:
+    def run_columns(cls, scenario: Any, seeds: Sequence[Seed], record: Collection[str]) -> RunColumns | None:
         """Run small markets together. Return None if this is not possible."""
+        if not (cls is Market and len(seeds) > 1 and batch.fits(scenario, len(seeds), record)):
+            return None
         first = build(scenario.valuation, seeds[0].stream(Purpose.INITIAL))
         if not batch.has_room(first, len(seeds) * scenario.periods):
             return None
@@ -187,18 +184,16 @@ class Market(DealingModel):
         runs = batch.play(scenario, first, seeds)
         if runs is None:
             return None
-        steps, outcomes = runs.results.step_columns(), runs.outcomes()
-        recorded = steps if Detail.STEPS in record else {}
-        return cls.compose_many(
-            runs.judge(steps, scenario.periods, scenario.tolerance),
-            [steps["step"].shape[1] - 1] * len(seeds),
-            {
+        steps = runs.results.step_columns()
+        judged = runs.judge(steps, scenario.periods, scenario.tolerance)
+        outcomes = {"steps": steps["step"].shape[1] - 1, **runs.outcomes()}
+        return RunColumns(
+            judged_columns(PROPERTIES, judged, first.names or None)
+            | {
                 name: each.tolist() if isinstance(each, np.ndarray) else [each] * len(seeds)
                 for name, each in outcomes.items()
             },
-            [dict(zip(recorded, run, strict=True)) for run in zip(*recorded.values(), strict=True)]
-            or [{}] * len(seeds),
-            first.names or None,
+            steps if Detail.STEPS in record else {},
         )
 
     def period(self, number: int) -> list[Deal]:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from functools import lru_cache
 from itertools import chain
 from math import nan
 
@@ -17,6 +18,7 @@ __all__ = ["PROPERTIES", "ROUNDING", "Account", "could_gain", "judge", "judge_va
 
 ROUNDING = 1e-5  # in ticks; a smaller loss is only a rounding error
 _EQUAL = 1e-9  # prices are multiples of the tick, and can differ by exactly the tolerance
+_HELD, _NOT_TESTED = Judgement(Status.HELD), Judgement(Status.HELD, vacuous=True)
 
 Values = NDArray[np.float64]
 
@@ -223,7 +225,7 @@ def judge_valid(
         See `Account`.
     """
     clock = len(trades)
-    sound = Judgement(Status.HELD, vacuous=not any(trades))
+    sound = _HELD if any(trades) else _NOT_TESTED
     return [
         _agreement(trades[-1], *last, clock, tolerance, running=False),
         _clearing(*pairs, clock, running=False),
@@ -254,6 +256,7 @@ def _agreement(
     )
 
 
+@lru_cache(maxsize=1_000)  # many runs of a batch have equal judgements
 def _clearing(before: tuple[int, ...], left: tuple[int, ...], clock: int, *, running: bool) -> Judgement:
     vacuous = not before
     if running:
@@ -273,7 +276,8 @@ def _validity(account: Account) -> Judgement:
     for period, deal, units in account.entries():
         buyer, seller = deal.parties
         price, (worths, claims) = round(deal.outcome / session.tick), session.history[period - 1]
-        if not session.buys[buyer] or session.buys[seller] or seller not in session.reach[buyer]:
+        is_near = session.public or seller in session.reach[buyer]
+        if not session.buys[buyer] or session.buys[seller] or not is_near:
             reason = "the parties are not a buyer and a seller who are neighbours"
         elif not session.low <= price <= session.high:
             reason = f"the price {deal.outcome:g} is not permitted"
@@ -342,6 +346,7 @@ def _loss(account: Account, period: int, node: int, reason: str) -> Judgement:
     return Judgement(Status.VIOLATED, period, (node,), reason)
 
 
+@lru_cache(maxsize=1_000)
 def _termination(clock: int, planned: int, *, running: bool) -> Judgement:
     if not running and clock >= planned:
         return Judgement(Status.HELD, clock)

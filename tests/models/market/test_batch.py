@@ -7,6 +7,8 @@ import pytest
 from accord.agents.market.traders import Asked
 from accord.agents.market.traders.truthful import Truthful
 from accord.compiled import is_fast
+from accord.experiments.executors.block import Block, Job, perform
+from accord.experiments.executors.packet import Outcome, Packet, RunStatus, unpack
 from accord.models import Market
 from accord.models.market import batch
 from accord.models.market.supply_demand import Schedules
@@ -121,3 +123,22 @@ def test_single_runs_show_deals_that_are_not_valid(monkeypatch: pytest.MonkeyPat
     assert not are_played_together(monkeypatch, trader="zero-intelligence(constrained=false)")
     scenario = Market.Scenario(trader="zero-intelligence(constrained=false)")
     assert {each.run["validity"] for each in Market.run_many(scenario, SEEDS)} == {"violated"}
+
+
+@pytest.mark.parametrize("record", [(), ("steps",)])
+@pytest.mark.parametrize("parameters", [{}, {"trader": "zip", "periods": 3}, {"shouts": 1}])
+def test_a_sweep_stores_the_columns_exactly_like_the_records_of_single_runs(
+    monkeypatch: pytest.MonkeyPatch, parameters: Any, record: Any
+) -> None:
+    monkeypatch.setattr(batch, "is_worthwhile", lambda _: True)
+    monkeypatch.setattr(Market, "run_many", None)  # fails if the sweep asks for records
+    scenario = Market.Scenario(**{"valuation": "uniform", "periods": 1, "shouts": 40, **parameters})
+    packet = perform(Job(Market, record), Block(scenario, (4, 5, 7, 8), tuple(SEEDS)))
+    assert packet is not None
+    timed = zip(packet.runs, unpack(packet.payload).runs["seconds"], SEEDS, strict=True)
+    alone = [
+        Outcome(run, RunStatus.OK, seconds, Market(scenario, rng=seed, record=record).run().recorded())
+        for run, seconds, seed in timed
+    ]
+    assert packet.runs == (4, 5, 7, 8)
+    assert packet == Packet.of(alone)
