@@ -100,6 +100,10 @@ class Catalogue(Mapping[str, T], Generic[T]):
     def __contains__(self, name: object) -> bool:
         return name in self.modules
 
+    def get(self, name: str, default: Any = None) -> Any:
+        """Return an entry, or `default` for an unknown name. Unlike `[]`, this searches no files for a suggestion."""
+        return self[name] if name in self or name in self._unlisted else default
+
     def __getitem__(self, name: str) -> T:
         """Import the entry's file and return its public object.
 

@@ -91,22 +91,22 @@ class Parameters(BaseModel):
     if not TYPE_CHECKING:  # type checkers see the signature that pydantic derives from the fields
 
         def __init__(self, /, *values: Any, **parameters: Any) -> None:
-            fields = tuple(type(self).model_fields)
-            name = owner_of(type(self))
+            kind = type(self)
+            fields = tuple(kind.__pydantic_fields__)
             if extra := len(values[len(fields) :]):
                 raise InputError(
-                    f"{name} takes at most {len(fields)} parameter{'s' * (len(fields) != 1)} "
+                    f"{owner_of(kind)} takes at most {len(fields)} parameter{'s' * (len(fields) != 1)} "
                     f"({', '.join(fields) or 'none'}), {len(values)} given; remove the last "
                     f"{extra if extra > 1 else 'one'}"
                 )
             for field, value in zip(fields, values, strict=False):
                 if field in parameters:
-                    raise InputError(f"{name}: {field} is given twice; give it once")
+                    raise InputError(f"{owner_of(kind)}: {field} is given twice; give it once")
                 parameters[field] = value
             try:
                 super().__init__(**parameters)
             except ValidationError as error:
-                raise InputError.from_validation(error, name, fields) from None
+                raise InputError.from_validation(error, owner_of(kind), fields) from None
             check_again(self)
 
         def __setattr__(self, name: str, value: Any) -> None:

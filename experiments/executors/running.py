@@ -229,7 +229,7 @@ def _run_into(
 def _blocks(store: Store, chosen: NDArray[np.bool_], workers: int) -> Iterator[Block]:
     """Yield the blocks of some runs. If a file of the user changes during the sweep, later runs read its copy."""
     for block in store.plan.blocks(~chosen, workers):
-        yield replace(block, values=store.files.located(block.values))
+        yield Block(store.files.located(block.values), block.runs, block.seeds)
 
 
 def _rehearsed(

@@ -78,7 +78,8 @@ class Layout:
         columns: dict[str, Any] = {"run": pa.array(runs)}
         for factor, places in self.design.places(runs // self.replicates).items():
             kind = ARROW[self.columns["runs"][factor].dtype]
-            labels = [label(self.shown(level)) for level in self.design.levels[factor]]
+            used, places = np.unique(places, return_inverse=True)  # a shard has few of a million levels
+            labels = [label(self.shown(self.design.levels[factor][place])) for place in used.tolist()]
             levels = pa.array([str(each) for each in labels] if kind == pa.string() else labels, kind)
             columns[factor] = levels.take(pa.array(places))
         if self.design.control:

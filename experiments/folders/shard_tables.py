@@ -1,6 +1,7 @@
 """Tables of shards: the results of runs as Arrow tables, one for each frame."""
 
 from collections.abc import Iterable, Mapping, Sequence
+from itertools import chain
 from typing import Any
 
 import numpy as np
@@ -8,7 +9,7 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from ...models.records import Column
-from ..executors.packet import Series, Unpacked, unpack
+from ..executors.packet import Series, unpack
 from .layout import ARROW, Layout
 
 __all__ = ["Tables", "joined", "tables_of"]
@@ -19,33 +20,39 @@ Tables = Mapping[str, pa.Table]
 
 def tables_of(payloads: Iterable[bytes], layout: Layout, frames: Sequence[str]) -> dict[str, pa.Table]:
     """Return a table for each frame, with the results of some packets."""
-    packets = [unpack(payload) for payload in payloads]
-    tables = {}
-    for frame in frames:
-        if frame == "runs":
-            tables[frame] = _runs_table(packets, layout)
-        else:
-            tables[frame] = _series_table(
-                [packet.series[frame] for packet in packets if packet.series.get(frame)]
-            )
-    return tables
-
-
-def _runs_table(packets: Sequence[Unpacked], layout: Layout) -> pa.Table:
-    own = {
-        name: [value for packet in packets for value in packet.runs[name]]
-        for name in ("run", "status", "seconds", "error", "traceback")
+    own: dict[str, list[Any]] = {name: [] for name in ("run", "status", "seconds", "error", "traceback")}
+    outcomes: dict[str, list[Any]] = {}
+    parts: dict[str, list[Mapping[str, Series]]] = {frame: [] for frame in frames}
+    # The lists of a packet are freed before the next one is read. Thousands of them would occupy the garbage collector.
+    for packet in map(unpack, payloads):
+        _extend(outcomes, packet.outcomes, len(own["run"]), len(packet.runs["run"]))
+        for name, values in own.items():
+            values += packet.runs[name]
+        for frame in parts.keys() & packet.series.keys():
+            if packet.series[frame]:
+                parts[frame].append(packet.series[frame])
+    return {
+        frame: _runs_table(own, outcomes, layout) if frame == "runs" else _series_table(parts[frame])
+        for frame in frames
     }
-    shared = layout.settings_of(np.array(own.pop("run"), dtype=np.int64))
-    for name in dict.fromkeys(name for packet in packets for name in packet.outcomes):
-        if name not in shared and name not in own:
-            own[name] = [
-                value
-                for packet in packets
-                for value in packet.outcomes.get(name) or [None] * len(packet.runs["run"])
-            ]
+
+
+def _extend(columns: dict[str, list[Any]], more: Mapping[str, list[Any]], before: int, added: int) -> None:
+    """Add some rows to columns that have `before` rows. A column that some rows lack has None there."""
+    if more.keys() != columns.keys():
+        columns |= {name: [None] * before for name in more if name not in columns}
+        more = {name: more.get(name, [None] * added) for name in columns}
+    for name, values in more.items():
+        columns[name] += values
+
+
+def _runs_table(own: Mapping[str, list[Any]], outcomes: Mapping[str, list[Any]], layout: Layout) -> pa.Table:
+    columns = layout.settings_of(np.array(own["run"], dtype=np.int64))
     declared = layout.columns["runs"]
-    return pa.table({**shared, **{name: _array(values, declared.get(name)) for name, values in own.items()}})
+    for name, values in chain(own.items(), outcomes.items()):
+        if name not in columns:
+            columns[name] = _array(values, declared.get(name))
+    return pa.table(columns)
 
 
 def _series_table(parts: list[Mapping[str, Series]]) -> pa.Table:
