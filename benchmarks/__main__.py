@@ -1,24 +1,34 @@
 """Run the benchmarks. Most of them compare accord with another program on the same machine.
 
-python -m benchmarks          run all benchmarks (a few minutes)
+python -m benchmarks          run all benchmarks except that of the tests (about half an hour)
 python -m benchmarks sweep    run the benchmarks whose names contain "sweep"
+
+Each benchmark has its own process, so that it inherits no memory and no cache from another one.
 """
 
+import subprocess
 import sys
-from importlib import import_module
 from pathlib import Path
 
-HERE = Path(__file__).parent
+_PROGRAM = """
+import sys
+from importlib import import_module
+module = import_module(f"benchmarks.{sys.argv[1]}")
+print(f"\\n## {module.__doc__.splitlines()[0]}\\n", flush=True)
+for line in module.measure():
+    print(f"- {line}", flush=True)
+"""
 
 
 def main(words: list[str]) -> None:
-    names = sorted(file.stem for file in HERE.glob("[a-z]*.py"))
-    for name in names:
-        if not words or any(word in name for word in words):
-            module = import_module(f"benchmarks.{name}")
-            print(f"\n## {(module.__doc__ or name).splitlines()[0]}\n")
-            for line in module.measure():
-                print(f"- {line}", flush=True)
+    names = sorted(file.stem for file in Path(__file__).parent.glob("[a-z]*.py"))
+    for word in words:
+        if not any(word in name for name in names):
+            sys.exit(f"no benchmark has {word!r} in its name; use one of: {', '.join(names)}")
+    chosen = [name for name in names if (any(word in name for word in words) if words else name != "tests")]
+    failed = [name for name in chosen if subprocess.call([sys.executable, "-c", _PROGRAM, name])]
+    if failed:
+        sys.exit(f"these benchmarks failed: {', '.join(failed)}")
 
 
 if __name__ == "__main__":

@@ -5,8 +5,6 @@ message has a process. The second SimPy program uses callbacks for the messages.
 time.
 """
 
-import subprocess
-import sys
 from collections.abc import Iterator
 from random import Random
 from statistics import median
@@ -21,15 +19,16 @@ from accord.models.messages.channels.uniform import Uniform
 from accord.models.messages.schedulers.earliest import Earliest
 from accord.models.messages.simulation import Luck, Simulation
 
+from ._processes import output_of
+
 N, F, HIGH = 31, 10, 10.0
 REPEATS = 45
 
 _MEMORY = """
-import resource
 from accord.models import Generals
-before = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
+before = peak()
 model = Generals({settings}, max_steps=10**6, max_events={events}, record=(), rng=1).run()
-print(before, resource.getrusage(resource.RUSAGE_SELF).ru_maxrss, sum(model.simulation.sent) + model.simulation.own)
+print(before, peak(), sum(model.simulation.sent) + model.simulation.own)
 """
 # With too few parties, Ben-Or's protocol runs until the limit on events. In a broadcast among 708 parties, half of all
 # messages are pending at the same time.
@@ -143,14 +142,8 @@ def _memory() -> Iterator[str]:
         ("one long run", _LONG, 1_000_000),
         ("a broadcast", _BROAD, 2_000_000),
     ):
-        output = subprocess.run(
-            [sys.executable, "-c", _MEMORY.format(settings=settings, events=events)],
-            capture_output=True,
-            text=True,
-            check=True,
-        ).stdout
-        before, after, sent = map(int, output.split())
+        before, after, sent = map(float, output_of(_MEMORY.format(settings=settings, events=events)).split())
         yield (
-            f"{name} of {sent:,} messages: {after / 1024:.0f} MB in total, "
-            f"{(after - before) / 1024:.0f} MB of it for the run"
+            f"{name} of {sent:,.0f} messages: {after:.0f} MB in total, "
+            f"{after - before:.0f} MB of it for the run"
         )

@@ -4,26 +4,24 @@ The baseline is networkx's function for matchings. It is measured with 20,000 li
 square of the number of nodes.
 """
 
-import subprocess
-import sys
 from collections.abc import Iterator
 
 import networkx as nx
 from accord.models import Matching
 from accord.models.networks import network
 
+from ._processes import output_of
 from ._timing import fastest
 
 NETWORKS = ("erdos-renyi(n=20000, p=0.0005, connected=any)", "barabasi-albert(n=33334, m=3)")
 SMALL = "erdos-renyi(n=4000, p=0.0025, connected=any)"
 PROGRAM = """
-import resource, sys, time
+import sys, time
 from accord.models import Matching
 start = time.process_time()
 model = Matching(network=sys.argv[1], matching=sys.argv[2], rng=1).run()
 row = model.recorded().run
-most = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
-print(f"{row['edges']:,} links, {row['deals']:,} deals: {time.process_time() - start:.1f} s, {most / 1024:.0f} MB")
+print(f"{row['edges']:,} links, {row['deals']:,} deals: {time.process_time() - start:.1f} s, {peak():.0f} MB")
 """
 
 
@@ -31,10 +29,7 @@ def measure() -> Iterator[str]:
     """Yield the times and the memory."""
     for choice in NETWORKS:
         for matching in ("leaving", "replacement"):
-            done = subprocess.run(
-                [sys.executable, "-c", PROGRAM, choice, matching], capture_output=True, text=True, check=True
-            )
-            yield f"{matching}, {choice}: {done.stdout.strip()} (target 20 s, 1,000 MB)"
+            yield f"{matching}, {choice}: {output_of(PROGRAM, choice, matching)} (target 20 s, 1,000 MB)"
     graph = network(SMALL, rng=1).to_networkx()
     _run(2)  # compiles
     # a second run would find the matching in a cache

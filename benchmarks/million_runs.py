@@ -1,7 +1,5 @@
 """A sweep with up to 1,000,000 runs in one folder: memory of the main process, and the time to read the folder."""
 
-import subprocess
-import sys
 import time
 from collections.abc import Iterator
 from pathlib import Path
@@ -9,13 +7,15 @@ from tempfile import TemporaryDirectory
 
 from accord.experiments import Result, resume, verify
 
+from ._processes import output_of
+
 SWEEP = """
-import resource, sys
+import sys
 import accord
 runs, out = int(sys.argv[1]), sys.argv[2]
 factors = {"network": "complete(n=4)", "weights": "metropolis", "max_steps": 2, "traitors": [0, 1]}
 accord.sweep("averaging", factors, replicates=runs // 2, record=(), out=out, workers=2)
-print(resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024)
+print(peak())
 """
 
 
@@ -24,11 +24,9 @@ def measure() -> Iterator[str]:
         for runs in (1_000, 10_000, 1_000_000):
             out = Path(folder) / str(runs)
             start = time.perf_counter()
-            done = subprocess.run(
-                [sys.executable, "-c", SWEEP, str(runs), str(out)], capture_output=True, text=True, check=True
-            )
+            memory = float(output_of(SWEEP, runs, out))
             took = time.perf_counter() - start
-            yield f"{runs:,} runs with two workers: {took:.0f} s, the main process used {float(done.stdout):.0f} MB"
+            yield f"{runs:,} runs with two workers: {took:.0f} s, the main process used {memory:.0f} MB"
         for name, work in (
             ("accord verify", lambda: verify(out)),
             ("accord resume of the finished sweep", lambda: resume(out)),

@@ -4,8 +4,6 @@ The speeds are compared with a reliable broadcast on the same event queue. The p
 messages per second of processor time, as medians of several runs.
 """
 
-import subprocess
-import sys
 from collections.abc import Iterator
 from statistics import median
 from time import process_time
@@ -26,19 +24,20 @@ from accord.models.messages.schedulers.earliest import Earliest
 from accord.models.messages.simulation import Luck, Simulation
 from accord.models.stores.linearizability import linearizable
 
+from ._processes import output_of
+
 SERVERS, CLIENTS, KEYS = 7, 5, 10
 REPEATS = 7
 PROTOCOLS: tuple[Protocol, ...] = (Raft(), PBFT(), HotStuff())
 
 _LONG = """
-import resource
 from accord.models import Servers
-before = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
+before = peak()
 limits = {{"max_steps": 10**6, "max_events": 10**8}}
 model = Servers(network="complete(n=7)", clients=20, commands={each}, keys=100, rng=1, **limits)
 row = model.run().recorded().run
 assert row["answered"] == 20 * {each} and row["linearizability"] == "held"
-print(before, resource.getrusage(resource.RUSAGE_SELF).ru_maxrss)
+print(before, peak())
 """
 
 
@@ -108,13 +107,10 @@ def _simulation(machines: list[Machine], channel: str, seed: int) -> Simulation:
 
 def _memory() -> Iterator[str]:
     for each in (500, 5_000):
-        output = subprocess.run(
-            [sys.executable, "-c", _LONG.format(each=each)], capture_output=True, text=True, check=True
-        ).stdout
-        before, after = map(int, output.split())
+        before, after = map(float, output_of(_LONG.format(each=each)).split())
         yield (
-            f"a run of {20 * each:,} commands with its verdict: {after / 1024:.0f} MB in total, "
-            f"{(after - before) / 1024:.0f} MB of it for the run (target: 100,000 commands within 300 MB)"
+            f"a run of {20 * each:,} commands with its verdict: {after:.0f} MB in total, "
+            f"{after - before:.0f} MB of it for the run (target: 100,000 commands within 300 MB)"
         )
 
 
