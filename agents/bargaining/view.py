@@ -5,7 +5,8 @@ of an outcome, which is its offer or counteroffer. The procedure decides which n
 which offer to make, and the acceptance condition decides which offer to accept.
 """
 
-from collections.abc import Sequence
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
 from enum import Enum
 from typing import NamedTuple
 
@@ -13,7 +14,7 @@ from .outcomes import Space
 from .profile import Profile
 from .transcript import Transcript
 
-__all__ = ["Act", "Answer", "View"]
+__all__ = ["Act", "Answer", "Offered", "View", "frequencies"]
 
 
 class Answer(Enum):
@@ -24,6 +25,33 @@ class Answer(Enum):
 
 
 Act = int | Answer
+
+
+class Offered(list[int]):
+    """The outcome numbers of offers in order of time. New offers are appended, and earlier ones never change."""
+
+    def __init__(self, outcomes: Iterable[int] = ()) -> None:
+        super().__init__(outcomes)
+        self._counts: dict[int, int] = {}
+        self._counted = 0
+
+    def counts(self) -> Mapping[int, int]:
+        """Return how often each outcome was offered. A call reads only the offers since the last call."""
+        for outcome in self[self._counted :]:
+            self._counts[outcome] = self._counts.get(outcome, 0) + 1
+        self._counted = len(self)
+        return self._counts
+
+
+def frequencies(offers: Sequence[int]) -> Mapping[int, int]:
+    """Return how often each outcome occurs in `View.mine` or `View.heard`.
+
+    In a session, the time of a call does not grow with the number of earlier offers.
+
+    >>> dict(frequencies([4, 7, 4]))
+    {4: 2, 7: 1}
+    """
+    return offers.counts() if isinstance(offers, Offered) else Counter(offers)
 
 
 class View(NamedTuple):

@@ -14,7 +14,7 @@ from numpy.typing import NDArray
 from ...agents.bargaining.profile import Profile
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.transcript import Kind, Move, Transcript
-from ...agents.bargaining.view import Act, Answer, View
+from ...agents.bargaining.view import Act, Answer, Offered, View
 from ...agents.language.speaker import InvalidAnswers
 from ..deals.deal import Deal, Ending, Offer
 from ..records import Column
@@ -126,8 +126,8 @@ class Table:
         ] = {}  # by seat; the other parties hear a text only when its move is recorded
         self._leaving: dict[int, Kind] = {}  # by seat
         self.deal: Deal | None = None
-        self.mine: list[list[int]] = [[] for _ in self.nodes]
-        self.heard: list[list[int]] = [[] for _ in self.nodes]
+        self.mine = [Offered() for _ in self.nodes]
+        self.heard = [Offered() for _ in self.nodes]
         self._acting: dict[int, Tactic] = {}
 
     def _tactic(self, seat: int) -> Tactic:
@@ -233,7 +233,7 @@ class Table:
     def offered_in_turn(self, outcomes: Sequence[int]) -> None:
         """Record all offers of a session in which two parties made offers alternately, one in each round."""
         for seat in self.seats:
-            self.mine[seat], self.heard[seat] = list(outcomes[seat::2]), list(outcomes[1 - seat :: 2])
+            self.mine[seat], self.heard[seat] = Offered(outcomes[seat::2]), Offered(outcomes[1 - seat :: 2])
         numbers = range(len(outcomes))
         self._offers = list(numbers), [number % 2 for number in numbers], list(outcomes)
         self.transcript.offers = self._offers

@@ -20,6 +20,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ..outcomes import Space
+from ..view import frequencies
 from . import OpponentModel
 
 __all__ = ["Frequency"]
@@ -33,9 +34,10 @@ class Frequency(OpponentModel):
         liked, most = np.zeros(len(outcomes)), 0
         if not heard:
             return liked
-        offers = np.array(heard, dtype=np.intp)
+        counts = frequencies(heard)
+        offers, times = np.fromiter(counts, np.intp), np.fromiter(counts.values(), np.float64)
         for levels, column in zip(space.shape, space.columns, strict=True):
-            named = np.bincount(column[offers], minlength=levels)
+            named = np.bincount(column[offers], times, minlength=levels)
             liked += named[column[outcomes]]
             most += max(named.tolist())  # faster than numpy for few levels
         return liked / most

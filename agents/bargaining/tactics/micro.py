@@ -16,7 +16,7 @@ References
        Systems 38 (2024), doi:10.1007/s10458-024-09678-1 (under which conditions it is a best response to itself).
 """
 
-from ..view import View
+from ..view import View, frequencies
 from . import Tactic
 
 __all__ = ["Micro"]
@@ -27,17 +27,17 @@ class Micro(Tactic):
 
     def bid(self, view: View) -> int:
         """Return the next new outcome if it is time to concede, and an earlier offer otherwise."""
-        offered = len(set(view.mine))
+        offered = len(frequencies(view.mine))
         if self._due(view):
             return int(view.profile.order[offered])
         return int(view.profile.order[int(view.luck * offered)])
 
     def least(self, view: View, bid: int) -> float:
         """Return the utility of the worst outcome that the party is ready to offer. The actual bid may be better."""
-        offered = len(set(view.mine))
+        offered = len(frequencies(view.mine))
         return float(view.profile.ranked[offered if self._due(view) else offered - 1])
 
     @staticmethod
     def _due(view: View) -> bool:
-        offered = len(set(view.mine))
-        return offered <= len(set(view.heard)) and offered < view.profile.acceptable.size
+        offered = len(frequencies(view.mine))
+        return offered <= len(frequencies(view.heard)) and offered < view.profile.acceptable.size

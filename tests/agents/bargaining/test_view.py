@@ -3,7 +3,7 @@
 import pytest
 from accord.agents.bargaining.outcomes import Integer, Space
 from accord.agents.bargaining.profile import Profile
-from accord.agents.bargaining.view import View
+from accord.agents.bargaining.view import Offered, View, frequencies
 
 
 @pytest.mark.parametrize(
@@ -16,3 +16,26 @@ def test_time_is_the_share_of_the_rounds_that_are_over(
     time: float,
 ) -> None:
     assert View(Space([Integer("price", 0, 1)]), Profile([0, 1]), number, deadline).time == time
+
+
+def test_frequencies_follow_new_offers() -> None:
+    offers = Offered([4, 7, 4])
+    assert frequencies(offers) == frequencies(offers) == frequencies((4, 7, 4)) == {4: 2, 7: 1}
+    offers.extend([7, 1])
+    assert frequencies(offers) == {4: 2, 7: 2, 1: 1}
+    assert offers == [4, 7, 4, 7, 1]
+
+
+def test_each_offer_is_counted_once() -> None:
+    hashed = []
+
+    class Outcome(int):
+        def __hash__(self) -> int:
+            hashed.append(self)
+            return int(self)
+
+    offers = Offered()
+    for outcome in range(100):
+        offers.append(Outcome(outcome))
+        assert len(frequencies(offers)) == outcome + 1
+    assert len(hashed) <= 2 * len(offers)
