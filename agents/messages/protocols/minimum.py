@@ -21,6 +21,7 @@ Examples
 0.0
 """
 
+from bisect import bisect_left
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import ClassVar
@@ -79,8 +80,9 @@ class _Machine(Machine):
         return (), (Send(self.seat.everyone, _Input(self.seat.value)),)
 
     def receive(self, state: _Heard, sender: int, message: Message) -> Step:
-        known = len(state) >= self.enough or any(node == sender for node, _ in state)
+        place = bisect_left(state, (sender,))
+        known = len(state) >= self.enough or (place < len(state) and state[place][0] == sender)
         if known or not isinstance(message, _Input) or not is_value(message.value):
             return state, ()
-        state = tuple(sorted((*state, (sender, message.value))))
+        state = (*state[:place], (sender, message.value), *state[place:])
         return state, (Decide(min(value for _, value in state)),) if len(state) == self.enough else ()
