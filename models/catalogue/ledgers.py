@@ -209,10 +209,9 @@ class Ledgers(AgreementModel):
         self._lags = distances(self.network)
         if not np.isfinite(self._lags).all():
             raise InputError(f"network={scenario.network} is not connected; use a connected network")
-        self._votes = [
-            Votes(self._lags[np.ix_(members, members)], scenario.service)
-            for members in (np.flatnonzero(self.places == shard) for shard in range(self._shards))
-        ]
+        shards = (np.flatnonzero(self.places == shard) for shard in range(self._shards))
+        lags = [self._lags] if self._shards == 1 else [self._lags[np.ix_(each, each)] for each in shards]
+        self._votes = [Votes(each, scenario.service) for each in lags]
         self._clocks = np.zeros(self._shards)
         if scenario.ledger == "proof-of-work":
             self._chain = Chain(
@@ -222,6 +221,7 @@ class Ledgers(AgreementModel):
                 max_steps=scenario.max_steps,
                 rng=self.seed,
             )
+            self._height = 0  # of the longest chain
         self.safe, self.live = self._survives()
         self.untied_live, self._tied_rounds = self.live, nan
         if scenario.ledger == "snowball":
@@ -287,9 +287,10 @@ class Ledgers(AgreementModel):
         scenario: LedgersScenario = self.scenario
         if scenario.ledger == "proof-of-work":
             self._chain.step()
-            columns = self._chain.step_columns()
+            blocks, last = self._chain.blocks, self._chain.clock
+            self._height = max(self._height, int(blocks.heights[last]))
             self._messages += self.network.n - 1  # each node receives each block once
-            self._steps.append((float(columns["disagreement"][-1]), float(columns["time"][-1])))
+            self._steps.append((float(last - self._height), float(blocks.found[last])))
         elif scenario.ledger == "snowball":
             decision = self._sampled(0, split=1)
             self._messages += decision.outcome()["messages"]

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 from accord.agents.errors import InputError
-from accord.models import Ledgers
+from accord.models import Chain, Ledgers
 
 AFTER_ONE_ATTACK = {"proof-of-work": "inconclusive"}
 
@@ -84,3 +84,13 @@ def test_invalid_ledgers_are_refused(parameters: dict[str, Any], message: str) -
 def test_rounding_loses_no_liar() -> None:
     assert int(0.29 * 100) == 28
     assert len(Ledgers(network="complete(n=100)", liars=0.29, rng=1).traitors) == 29
+
+
+def test_proof_of_work_records_its_chain_without_reading_it_again(monkeypatch: pytest.MonkeyPatch) -> None:
+    shared = {"network": "ring(n=16)", "interval": 3, "max_steps": 200, "rng": 1}
+    expected = Chain(delay=1, **shared).run().step_columns()
+    monkeypatch.delattr(Chain, "step_columns")
+    found = Ledgers(ledger="proof-of-work", service=0, **shared).run().step_columns()
+    assert found["disagreement"][-1] > 0
+    for column in ("disagreement", "time"):
+        assert found[column].tolist() == expected[column].tolist()
