@@ -4,8 +4,8 @@ A unit that produces P megawatts has the cost ``a P^2 + b P + c`` per hour. The 
 and all units are always on. In the least-cost dispatch, all units that are not at a limit have the same marginal cost,
 which is called lambda. Lambda is the price of electricity. Supply is a piecewise linear function of the price. Its
 slope changes only at prices at which a unit leaves its lower limit or reaches its upper limit. The function `optimum`
-computes the supply at these prices and interpolates between them, so lambda is exact. Costs can also be piecewise
-linear. The supply then jumps at the marginal cost of each piece.
+finds the two such prices around lambda by bisection and interpolates between them, so lambda is exact. Costs can also
+be piecewise linear. The supply then jumps at the marginal cost of each piece.
 
 References
 ----------
@@ -13,6 +13,7 @@ References
 .. [2] E. H. Clarke, "Multipart pricing of public goods", Public Choice 11 (1971) 17-33, doi:10.1007/BF01726210.
 """
 
+from bisect import bisect_left
 from dataclasses import replace
 from math import nan
 from typing import Literal, NamedTuple
@@ -64,16 +65,15 @@ def optimum(units: Units) -> Optimum:
     """
     slopes = [curve.slopes for curve in units.curves.values()]
     turns = np.unique(np.concatenate([units.marginal(np.array([units.low, units.high])).ravel(), *slopes]))
-    dearer = [units.schedule(turn) for turn in turns]
+    enough = units.demand - _ROUNDING
+    turn = min(bisect_left(turns, enough, key=lambda price: units.schedule(price).sum()), len(turns) - 1)
+    dearer = units.schedule(turns[turn])
     # The supply of units with linear costs jumps at their marginal cost. `cheaper` is the supply just below the jump.
-    cheaper = [units.schedule(np.nextafter(turn, -np.inf)) for turn in turns]
-    cheaper = [np.where(units.a > 0, after, before) for before, after in zip(cheaper, dearer, strict=True)]
-    supply = np.array([powers.sum() for powers in dearer])
-    turn = min(int(np.searchsorted(supply, units.demand - _ROUNDING)), len(turns) - 1)
-    if cheaper[turn].sum() <= units.demand or turn == 0:
-        before, after, start = cheaper[turn], dearer[turn], turns[turn]
+    cheaper = np.where(units.a > 0, dearer, units.schedule(np.nextafter(turns[turn], -np.inf)))
+    if cheaper.sum() <= units.demand or turn == 0:
+        before, after, start = cheaper, dearer, turns[turn]
     else:
-        before, after, start = dearer[turn - 1], cheaper[turn], turns[turn - 1]
+        before, after, start = units.schedule(turns[turn - 1]), cheaper, turns[turn - 1]
     missing, step = units.demand - before.sum(), after.sum() - before.sum()
     share = float(np.clip(missing / step, 0, 1)) if step > 0 else 0.0
     powers = before + share * (after - before)

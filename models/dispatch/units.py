@@ -17,6 +17,7 @@ __all__ = ["Curve", "Units"]
 
 Values = NDArray[np.float64]
 
+_NO_UNIT = "there is no unit; give a, b, c, low and high of at least one unit"
 _ROUNDING = 1e-9
 
 
@@ -93,7 +94,7 @@ class Units:
         """
         table, names = [tuple(row) for row in rows], tuple(names)
         if not table:
-            raise InputError(f"{name}: there is no unit; give a, b, c, low and high of at least one unit")
+            raise InputError(f"{name}: {_NO_UNIT}")
         for unit, row in zip(names or range(len(table)), table, strict=True):
             where = f"{name}: unit {unit!s:.40}"
             if len(row) != 5 or not np.isfinite(row).all():
@@ -107,13 +108,16 @@ class Units:
                 raise InputError(f"{where}: low={least:g} must not exceed high={most:g}")
         a, b, c, low, high = np.array(table, dtype=float).T
         units = cls(a, b, c, low, high, float(demand), name, names, curves or {})
-        least, most = low.sum(), high.sum()
-        if not least - _ROUNDING <= demand <= most + _ROUNDING:  # also true for NaN
-            raise InputError(
-                f"{name}: demand={demand:g} MW cannot be met; use {least:g} to {most:g} MW, which these units "
-                "can produce together"
-            )
+        units._check_demand()
         return units
+
+    def _check_demand(self) -> None:
+        least, most = self.low.sum(), self.high.sum()
+        if not least - _ROUNDING <= self.demand <= most + _ROUNDING:  # also true for NaN
+            raise InputError(
+                f"{self.name}: demand={self.demand:g} MW cannot be met; use {least:g} to {most:g} MW, which these "
+                "units can produce together"
+            )
 
     @property
     def n(self) -> int:
@@ -212,12 +216,15 @@ class Units:
         InputError
             If the other units cannot meet the demand.
         """
-        rest = np.delete(np.array([self.a, self.b, self.c, self.low, self.high]), unit, axis=1)
+        a, b, c, low, high = np.delete([self.a, self.b, self.c, self.low, self.high], unit, axis=1)
         names = (*self.names[:unit], *self.names[unit + 1 :])
         curves = {key - (key > unit): curve for key, curve in self.curves.items() if key != unit}
-        return type(self).of(
-            rest.T.tolist(), self.demand, f"{self.name} without unit {self.label(unit)}", names, curves
-        )
+        name = f"{self.name} without unit {self.label(unit)}"
+        if self.n == 1:
+            raise InputError(f"{name}: {_NO_UNIT}")
+        others = type(self)(a, b, c, low, high, self.demand, name, names, curves)
+        others._check_demand()
+        return others
 
     def quadratic(self) -> Self:
         """Return the units, with the nearest quadratic costs in place of piecewise linear costs.

@@ -97,3 +97,11 @@ def test_without_a_unit_that_is_needed_there_is_no_pivot() -> None:
     units = cases.choose("wood-wollenberg").build()
     with pytest.raises(InputError, match="without unit 0: demand=850 MW cannot be met"):
         payments(units, optimum(units).powers, 9.0, "vcg")
+
+
+def test_the_optimum_needs_the_supply_at_few_prices(monkeypatch: pytest.MonkeyPatch) -> None:
+    units = Units.of([(0.5, unit, 0, 0, 0.5) for unit in range(1000)], demand=250.25)
+    prices, schedule = [], Units.schedule
+    monkeypatch.setattr(Units, "schedule", lambda self, price: prices.append(price) or schedule(self, price))
+    assert optimum(units).price == 500.25  # 500 units are at their limit, and the next one adds the rest
+    assert len(prices) <= 14
