@@ -9,7 +9,7 @@ The session also applies the interventions, so that they work in every instituti
 sellers. A ceiling and a floor narrow the permitted prices.
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 import numpy as np
@@ -34,6 +34,24 @@ Amounts = Sequence[Sequence[float]]  # one for each unit of each trader
 
 BLOCK = 1024
 """Number of shouts that are drawn together in a continuous double auction if no trader learns from them."""
+
+
+class _Public(Mapping[int, float]):
+    """A price that all n traders hear, by listener. Unlike a dict, it needs no entry for each trader."""
+
+    def __init__(self, n: int, price: float) -> None:
+        self._listeners, self._price = range(n), price
+
+    def __getitem__(self, listener: int) -> float:
+        if not 0 <= listener < len(self._listeners):
+            raise KeyError(listener)
+        return self._price
+
+    def __iter__(self) -> Iterator[int]:
+        return iter(self._listeners)
+
+    def __len__(self) -> int:
+        return len(self._listeners)
 
 
 class Session:
@@ -246,6 +264,8 @@ class Session:
         """
         if price != price:
             return {}
+        if not self.is_whispered:
+            return _Public(len(self.buys), price)
         if not self.lies(node):
             quotes: Mapping[int, float] = dict.fromkeys(self._hearers[node], price)
         else:

@@ -84,10 +84,14 @@ class CallAuction(Institution):
             session.deal(buyer, seller, price, makers=(buyer, seller))
 
     def _pair(self, session: Session, bids: list[Order], asks: list[Order]) -> None:
+        waiting: dict[int, list[int]] = {}  # the places of each seller's orders in `asks`, the best one last
+        for place in reversed(range(len(asks))):
+            waiting.setdefault(asks[place][1], []).append(place)
         for bid, buyer in bids:
-            near = session.reach[buyer]
-            found = next((each for each in asks if each[1] in near), None)
-            if found is not None and found[0] <= bid:
-                asks.remove(found)
-                ask, seller = found
+            best = min(
+                (waiting[each][-1] for each in session.reach[buyer] if waiting.get(each)), default=None
+            )
+            if best is not None and asks[best][0] <= bid:
+                ask, seller = asks[best]
+                waiting[seller].pop()
                 session.deal(buyer, seller, np.round(ask + self.k * (bid - ask)), makers=(buyer, seller))

@@ -25,6 +25,8 @@ Examples
 3.01
 """
 
+from heapq import nlargest
+
 from pydantic import Field
 
 from ....agents.market.beliefs import Format
@@ -46,6 +48,10 @@ class English(Auction):
         """Run the clock. Return the last buyer and the price on the clock."""
         session, inside = lot.session, list(bids)
         clock = min(lot.reserves[buyer] for buyer in inside)
+        if len(inside) > 2 and not session.learns:
+            # The bids stay the same, so a buyer who is a whole step below the second bid leaves without an effect.
+            second = nlargest(2, bids.values())[1]
+            inside = [buyer for buyer in inside if bids[buyer] > second - self.step]
         while len(inside) > 1:
             # Nothing happens before the next exit, so the clock jumps to the last price that all buyers accept.
             lowest = min(bids.get(buyer, clock) for buyer in inside)

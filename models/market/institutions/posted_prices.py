@@ -20,6 +20,7 @@ Examples
 """
 
 from collections.abc import Mapping
+from heapq import heappop, heappush
 
 import numpy as np
 
@@ -43,11 +44,19 @@ class PostedPrices(Institution):
         """Let sellers post their prices, and let buyers come in turn."""
         sellers = session.turns.permutation(np.flatnonzero(~session.buys)).tolist()
         posted = {seller: self._post(session, seller) for seller in sellers}
+        # If all buyers see the same asks, only the lowest one matters. Among equal asks, the first seller wins.
+        is_public = not session.is_whispered
+        lowest = sorted(
+            (posted[seller][seller], turn, seller)
+            for turn, seller in enumerate(sellers)
+            if is_public and posted[seller]
+        )
         visits = [buyer for buyer in np.flatnonzero(session.buys).tolist() for _ in session.left(buyer)]
         for buyer in session.turns.permutation(np.array(visits)).tolist():
             if not session.left(buyer):
                 continue
-            offers = [(prices[buyer], seller) for seller, prices in posted.items() if buyer in prices]
+            seen = [seller for *_, seller in lowest[:1]] if is_public else sellers
+            offers = [(posted[seller][buyer], seller) for seller in seen if buyer in posted[seller]]
             willing = session.tell(buyer, session.price(buyer))
             session.shouted += 1
             suitable = [(price, seller) for price, seller in offers if willing.get(seller, -np.inf) >= price]
@@ -55,6 +64,10 @@ class PostedPrices(Institution):
                 price, seller = min(suitable, key=lambda each: each[0])
                 session.deal(buyer, seller, price, makers=(seller,))
                 posted[seller] = self._post(session, seller)
+                if is_public:
+                    _, turn, _ = heappop(lowest)
+                    if posted[seller]:
+                        heappush(lowest, (posted[seller][seller], turn, seller))
 
     def _post(self, session: Session, seller: int) -> Mapping[int, float]:
         """Return the price that each trader sees from a seller; empty if the seller posts no price."""

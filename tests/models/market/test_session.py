@@ -125,3 +125,9 @@ def test_the_stubborn_stick_to_their_first_price() -> None:
 )
 def test_claims_set_limits(conduct: str, limits: list[float]) -> None:
     assert session(conduct, [0, 1, 2, 3]).limits.tolist() == limits
+
+
+def test_a_public_quote_needs_no_entry_for_each_listener() -> None:
+    quotes = session().tell(1, 5.0)
+    assert not isinstance(quotes, dict)
+    assert (len(quotes), quotes[3], quotes.get(4), -1 in quotes) == (4, 5.0, None, False)

@@ -51,3 +51,29 @@ class Exits:
 def test_bidders_react_to_exits_but_the_clock_never_falls() -> None:
     assert auction((19, 12, 4), trader=Timid()).deals[0][:2] == ((0, 3), 10)
     assert auction((19, 12, 11), trader=Timid()).deals[0][:2] == ((0, 3), 13)
+
+
+class Attentive(Trader):
+    """Bid the value, but listen to each exit. The clock then stops at each of them."""
+
+    def mind(self, seats: Seats, rng: np.random.Generator) -> Any:
+        return Unmoved()
+
+
+class Unmoved:
+    def prices(self, asked: Asked) -> Any:
+        return asked.limits
+
+    def hear(self, shout: Shout) -> None:
+        pass
+
+
+@pytest.mark.parametrize("step", [1, 2, 5])
+def test_early_exits_do_not_matter_if_nobody_learns(step: int) -> None:
+    for seed in range(10):
+        values = tuple(np.random.default_rng(seed).integers(0, 21, 8).tolist())
+        short, full = (
+            auction(values, (1, 2, 3), institution=f"english(step={step})", trader=trader, rng=seed).deals
+            for trader in ("truthful", Attentive())
+        )
+        assert short == full != []

@@ -1,6 +1,9 @@
 """Posted prices: who takes what, unit by unit."""
 
+import numpy as np
+import pytest
 from accord.models import Market
+from accord.models.market.session import Session
 from accord.models.market.supply_demand import Schedules
 
 
@@ -34,3 +37,14 @@ def test_two_prices_for_two_buyers() -> None:
     assert [deal[:2] for deal in model.deals] == [((0, 2), 0.0)]
     assert model.gains().tolist() == [9.0, 0.0, -2.0]
     assert list(model.caught) == [2]
+
+
+@pytest.mark.parametrize("seed", range(5))
+def test_the_lowest_public_ask_is_the_one_that_a_search_of_all_sellers_finds(
+    seed: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    values, costs = np.random.default_rng(seed).integers(0, 6, (2, 8, 2)).astype(float).tolist()  # with ties
+    schedules = Schedules(tuple(map(tuple, values)), tuple(map(tuple, costs)), 0.0, 10.0)
+    public = shop(schedules, rng=seed).deals
+    monkeypatch.setattr(Session, "is_whispered", True)
+    assert shop(schedules, rng=seed).deals == public != []
