@@ -18,6 +18,7 @@ Values = NDArray[np.float64]
 Indices = NDArray[np.intp]
 
 _NOTHING: Mapping[str, Values] = {}
+_CROWD = 500  # number of neighbours from which numpy sorts their opinions faster than the compiled loop
 
 
 class AllNeighbours:
@@ -97,9 +98,18 @@ class AllNeighbours:
 
     @cached_property
     def has_loop(self) -> bool:
-        """Whether a compiled loop can apply the rule."""
-        has_form = type(self._rule).form_for_one_party() is not None
-        return has_form and self._neighbourhoods is not None and not self._rule.needs()
+        """Whether a compiled loop can apply the rule, and is faster than numpy."""
+        if (
+            type(self._rule).form_for_one_party() is None
+            or self._neighbourhoods is None
+            or self._rule.needs()
+        ):
+            return False
+        if not self._rule.ranks_opinions:
+            return True
+        # the loop sorts by insertion, so its time for a party grows with the square of the number of neighbours
+        degrees = np.diff(self._neighbourhoods.indptr).astype(np.float64)
+        return bool(degrees @ degrees <= _CROWD * degrees.sum())
 
     def fill(self, states: Values, said: Values) -> None:
         """Compute all states after the first one with a compiled loop."""
