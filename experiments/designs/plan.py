@@ -47,7 +47,7 @@ _OWNERS: dict[str, str] = {
     Detail.TABLES: "a Mesa model whose DataCollector has tables",
 }
 _MOST_SCENARIOS = 20_000  # that a plan keeps, which need about 20 MB
-_PROBED = 100  # number of points, spread over a large design, that are checked early
+_PROBED = 20  # number of points, spread over a large design, that are checked early
 _NOTED = 50  # largest number of scenarios that are searched for notes
 _TOGETHER = 64  # largest number of replicates that a model simulates in one batch
 _BRIEF = 256  # the same for brief runs, whose batches would otherwise spend half of their time on preparation
@@ -338,7 +338,7 @@ class Plan:
         """Construct the scenario of every point, to find an invalid point before any run starts."""
         size, is_kept = len(self.design), is_of_accord(self.model)
         for number in range(size):
-            if number == _PROBED and size > 10 * _PROBED:
+            if number == _PROBED and size > 50 * _PROBED:
                 self._probe(number)
             scenario = self._scenario(number)
             if number < _MOST_SCENARIOS and is_kept and not has_own_code(scenario):

@@ -7,7 +7,6 @@ readers ignore the journal with the same number. No run is therefore counted twi
 """
 
 import errno
-from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import asdict, replace
@@ -208,8 +207,8 @@ class Store:
 
     def _count(self, runs: Any, statuses: Any) -> None:
         self.done[list(runs)] = True
-        for status, number in Counter(statuses).items():
-            self.counts[status] = self.counts.get(status, 0) + number
+        for status in statuses:
+            self.counts[status] = self.counts.get(status, 0) + 1
 
     def _open_journal(self) -> None:
         """Open a journal that a killed session has left, or one for the next shard. Delete those of existing shards."""

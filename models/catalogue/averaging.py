@@ -174,7 +174,7 @@ class AveragingScenario(PartyScenario):
             self.rule.check(fixed.n)
             network, _ = same_in_all_runs(self.topology, self.weights)
             self.initial.opinions(network, np.random.default_rng(0))
-            self.placement.candidates(network, self.traitors, np.random.default_rng(0))
+            self.placement.check_fit(network, self.traitors)
         elif self.network.size is not None:
             check_traitors(self.traitors, str(self.network), int(self.network.size[0]))
         return self

@@ -55,7 +55,7 @@ class DealingScenario(PartyScenario):
         """Raise InputError unless the network has at least one honest party and the placement works on it."""
         check_traitors(self.traitors, network.name, network.n, honest=1)
         if self.traitors:
-            self.placement.candidates(network, self.traitors, np.random.default_rng(0))
+            self.placement.check_fit(network, self.traitors)
 
 
 class DealingModel(AgreementModel):

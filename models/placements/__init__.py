@@ -25,5 +25,9 @@ class Placement(Parameters, ABC):
         Most placements return one candidate. If there are several, the model uses the most harmful one.
         """
 
+    def check_fit(self, network: Network, traitors: int) -> None:
+        """Raise InputError if the traitors cannot be placed. By default, this method tries to place them."""
+        self.candidates(network, traitors, np.random.default_rng(0))
+
 
 placements: Catalogue[type[Placement]] = Catalogue(__name__, "placement")

@@ -22,3 +22,8 @@ class Random(Placement):
         if not traitors:  # avoids a slow permutation of large networks
             return np.empty((1, 0), dtype=np.intp)
         return rng.permutation(network.n)[None, :traitors].astype(np.intp)
+
+    def check_fit(self, network: Network, traitors: int) -> None:
+        """Accept every network without a try, which would take long for each point of a sweep with many nodes."""
+        if type(self).candidates is not Random.candidates:
+            super().check_fit(network, traitors)

@@ -248,7 +248,7 @@ def test_the_first_wrong_point_of_a_long_range_is_found_without_the_points_befor
     )
     with pytest.raises(InputError, match=f"at the point {point}"):
         plan(ruled, factors)
-    assert len(made) < 250
+    assert len(made) < 70
 
 
 def test_a_single_wrong_point_among_many_is_found(ruled: Any) -> None:

@@ -3,6 +3,8 @@
 from itertools import pairwise
 
 import numpy as np
+import pytest
+from accord.agents.errors import InputError
 from accord.models.networks.network import Network
 from accord.models.placements.random import Random
 
@@ -19,3 +21,13 @@ def test_every_node_is_equally_likely() -> None:
     rng = np.random.default_rng(1)
     hits = np.bincount(np.concatenate([Random().candidates(PATH, 2, rng)[0] for _ in range(6000)]))
     assert (np.abs(hits - 2000) < 183).all()
+
+
+def test_only_a_derived_placement_is_tried_before_a_run() -> None:
+    class Picky(Random):
+        def candidates(self, *_: object) -> None:
+            raise InputError("no room")
+
+    Random().check_fit(None, 2)  # does not read the network
+    with pytest.raises(InputError, match="no room"):
+        Picky().check_fit(PATH, 2)
