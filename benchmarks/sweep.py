@@ -40,7 +40,8 @@ def measure() -> Iterator[str]:
             f"{sweep / loop:.2f} times as long{' (target 1.3)' * (replicates == 1)}, {(sweep - loop) / 10:.2f} ms more "
             "for each run (target 1)"
         )
-    yield f"the sweep over 10,000 points needs {float(output_of(_MEMORY)):.0f} MB more than one run, with the import of numba (target 200)"
+    memory = float(output_of(_MEMORY))
+    yield f"10,000 points need {memory:.0f} MB more than one run, with the import of numba (target 200)"
     for network in ("karate", "ring(n=100000)", "ring(n=1000000)"):
         [took] = fastest(1, partial(_refused, network), clock=perf_counter)
         yield f"refusal of traitors=0..999999 on {network}: {took:.2f} s (target 1)"
