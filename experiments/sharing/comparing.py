@@ -4,7 +4,8 @@ Runs are matched by their settings, replicate and seed, not by their numbers. Tw
 levels, or the same levels in another order.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Hashable, Mapping, Sequence
+from itertools import product
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -211,12 +212,32 @@ def _with_defaults(result: Result, factors: Sequence[str]) -> "pd.DataFrame":
 
 def _numbers(one: tuple[list[Any], Places], other: tuple[list[Any], Places]) -> tuple[Places, Places]:
     """Return a number for each run's level in two results. Equal levels have equal numbers."""
-    known = [_content(each) for each in one[0]]
-    numbers = []
-    for new, level in enumerate(map(_content, other[0]), start=len(known)):
-        same = (place for place, each in enumerate(known) if common(each, level) == common(level, each))
-        numbers.append(next(same, new))
+    known, levels = ([_content(each) for each in given] for given, _ in (one, other))
+    numbers = list(range(len(known), len(known) + len(levels)))
+    # `common` omits the same parameters in all levels of one form, so a dict can find the equal ones
+    for ours, theirs in product(_by_form(known), _by_form(levels)):
+        first = {_key(common(known[place], levels[theirs[0]])): place for place in reversed(ours)}
+        for place in theirs:
+            same = first.get(_key(common(levels[place], known[ours[0]])), numbers[place])
+            numbers[place] = min(numbers[place], same)
     return one[1], np.array(numbers)[other[1]]
+
+
+def _by_form(levels: Sequence[Any]) -> list[list[int]]:
+    """Return the places of levels, in groups that have the same parameters and lists of the same lengths."""
+    groups: dict[Hashable, list[int]] = {}
+    for place, level in enumerate(levels):
+        groups.setdefault(_key(level, values=False), []).append(place)
+    return list(groups.values())
+
+
+def _key(level: Any, *, values: bool = True) -> Hashable:
+    """Return a level as a key of a dict. Without `values`, the key has only the form of the level."""
+    if isinstance(level, Mapping):
+        return frozenset((name, _key(each, values=values)) for name, each in level.items())
+    if isinstance(level, list):
+        return tuple(_key(each, values=values) for each in level)
+    return level if values else None
 
 
 def _content(level: Any) -> Any:

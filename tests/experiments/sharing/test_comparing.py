@@ -4,11 +4,13 @@ import json
 from pathlib import Path
 from typing import Any
 
+import numpy as np
 import pandas as pd
 import pytest
 from accord import Result, sweep
 from accord.agents.errors import InputError
 from accord.experiments import compare
+from accord.experiments.sharing import comparing
 from scipy.stats import ttest_ind, ttest_rel
 
 
@@ -105,3 +107,27 @@ def test_other_models_and_empty_folders_are_refused(walked: Result, tmp_path: Pa
     (tmp_path / "runs-00000.parquet").unlink()
     with pytest.raises(InputError, match="has no finished runs; compute them with accord resume"):
         compare(tmp_path, tmp_path)
+
+
+def test_levels_match_the_first_one_with_equal_common_parameters() -> None:
+    known = [{"n": 3, "d": 1}, "karate", {"n": 3}, {"n": 4, "d": 1}, [1, 2], [{"a": 1}], {"n": 3, "d": 1}, 2]
+    levels = [
+        {"n": 3},
+        {"n": 3, "d": 2},
+        {"d": 1, "n": 4},
+        2.0,
+        [2, 1],
+        [{"a": 1, "b": 2}],
+        "karate",
+        {"n": 5},
+    ]
+    places = np.arange(8)
+    assert comparing._numbers((known, places), (levels, places))[1].tolist() == [0, 2, 3, 7, 12, 5, 1, 15]
+
+
+def test_levels_are_not_compared_in_pairs(monkeypatch: pytest.MonkeyPatch) -> None:
+    calls, common = [], comparing.common
+    monkeypatch.setattr(comparing, "common", lambda *pair: calls.append(pair) or common(*pair))
+    levels, places = [{"name": "ring", "n": n} for n in range(100)], np.arange(100)
+    assert comparing._numbers((levels, places), (levels[::-1], places))[1].tolist() == [*range(100)][::-1]
+    assert len(calls) == 200
