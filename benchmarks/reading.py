@@ -1,8 +1,9 @@
-"""Reading networks: a list with 1,000,000 edges and the same list in pandas, and other formats at two sizes."""
+"""Reading networks: 1,000,000 edges as a list and as XML, against pandas and lxml, and all formats at two sizes."""
 
 import time
 from collections.abc import Iterator
 from importlib import import_module
+from importlib.util import find_spec
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -11,6 +12,7 @@ import numpy as np
 import pandas as pd
 from accord.compiled import is_fast
 from accord.models.networks.files import read
+from numpy.typing import NDArray
 
 from ._timing import fastest
 
@@ -21,6 +23,24 @@ FORMATS = {
     ".graphml": nx.write_graphml,
     ".gexf": nx.write_gexf,
     ".net": nx.write_pajek,
+}
+# The text of networkx: the whole file, a node, an edge, and an edge with a weight. networkx needs minutes to write it.
+MARKUP = {
+    ".graphml": (
+        '<graphml xmlns="http://graphml.graphdrawing.org/xmlns">\n'
+        '  <key id="d0" for="edge" attr.name="weight" attr.type="double" />\n'
+        '  <graph edgedefault="undirected">\n{}{}  </graph>\n</graphml>\n',
+        '    <node id="{0}" />\n',
+        '    <edge source="{0}" target="{1}" />\n',
+        '    <edge source="{0}" target="{1}">\n      <data key="d0">{3}</data>\n    </edge>\n',
+    ),
+    ".gexf": (
+        '<gexf xmlns="http://www.gexf.net/1.2draft" version="1.2">\n  <graph defaultedgetype="undirected">\n'
+        "    <nodes>\n{}    </nodes>\n    <edges>\n{}    </edges>\n  </graph>\n</gexf>\n",
+        '      <node id="{0}" label="{0}" />\n',
+        '      <edge source="{0}" target="{1}" id="{2}" />\n',
+        '      <edge source="{0}" target="{1}" id="{2}" weight="{3}" />\n',
+    ),
 }
 
 
@@ -47,9 +67,35 @@ def measure() -> Iterator[str]:
                 f"{accord / pandas:.1f} times as long (target 3), and {own / theirs:.1f} times the processor time "
                 f"({theirs:.2f} s, {own:.2f} s)"
             )
+        yield from _markup(Path(folder), ends)
         for suffix, write in FORMATS.items():
             path, taken = Path(folder) / f"graph{suffix}", []
             for edges in (M // 100, M // 10):
                 write(nx.gnm_random_graph(edges // 5, edges, seed=1), path)
                 taken += fastest(1, lambda path=path: read(str(path)), clock=time.perf_counter)
             yield f"{suffix}: {M // 10:,} edges in {taken[1]:.2f} s, {taken[1] / taken[0]:.1f} times as long as a tenth"
+
+
+def _markup(folder: Path, ends: NDArray[np.int64]) -> Iterator[str]:
+    """Compare GraphML and GEXF with lxml, which only builds the tree of the elements. All weights are different."""
+    if find_spec("lxml") is None:
+        yield 'GraphML and GEXF need lxml: pip install -e ".[bench]"'
+        return
+    parse = import_module("lxml.etree").parse
+    columns = (*ends.T.tolist(), range(M), np.random.default_rng(2).uniform(0.1, 10, M).tolist())
+    for suffix, (whole, node, *edges) in MARKUP.items():
+        for what, edge in zip(("without", "with"), edges, strict=True):
+            path = folder / f"large{suffix}"
+            path.write_text(
+                whole.format("".join(map(node.format, range(M // 5))), "".join(map(edge.format, *columns)))
+            )
+            times = []
+            for _ in range(3):
+                trees = []  # the time to free the tree does not count
+                path.touch()
+                times.append(fastest(1, lambda: trees.append(parse(path)), lambda: read(str(path))))  # noqa: B023
+            lxml, accord = np.min(times, axis=0)
+            yield (
+                f"{M:,} edges {what} weights as {suffix} ({path.stat().st_size / 1e6:.0f} MB): lxml.etree.parse "
+                f"{lxml:.2f} s, accord {accord:.2f} s: {accord / lxml:.1f} times as long (target 2)"
+            )

@@ -223,11 +223,18 @@ def as_numbers(values: Any) -> NDArray[np.float64]:
     """
     import pandas as pd
 
+    if isinstance(values, list) and set(map(type, values)) - {type(None)} == {str}:
+        # Most lists have only plain numbers. To read them all is faster than to find the different ones first.
+        entries, numbers = np.array(values, dtype=object), np.ones(len(values))
+        given = np.not_equal(entries, np.array(None))
+        numbers[given] = pd.to_numeric(entries[given], errors="coerce")
+        if not np.isnan(numbers).any():
+            return numbers
     series: pd.Series[Any] = pd.Series(values)
     if pd.api.types.is_numeric_dtype(series):
         return series.to_numpy(dtype=np.float64)
     places, known = pd.factorize(series)  # a missing value has the place -1
-    texts = list(map(str, known))
+    texts = list(map(str, known.tolist()))
     numbers = np.asarray(pd.to_numeric(texts, errors="coerce"), dtype=np.float64)
     if np.isnan(numbers).any():
         numbers = np.asarray(pd.to_numeric(with_points(texts), errors="coerce"), dtype=np.float64)

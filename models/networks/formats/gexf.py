@@ -10,12 +10,23 @@ References
 
 from collections.abc import Mapping
 from pathlib import Path
+from typing import Final
 
 from ..network import Network
 from .graph_records import GraphRecords
 from .markup import parse
+from .series import Series
 
 __all__ = ["read"]
+
+# The elements that a series may contain, with the attributes whose values the reader examines.
+_IN_SERIES: Final = {
+    "edge": ("type",),
+    "attvalue": ("for", "id"),
+    **dict.fromkeys(
+        ("node", "attvalues", "spells", "spell", "color", "position", "shape", "size", "thickness"), ()
+    ),
+}
 
 
 def read(file: Path, weight: str | None, directed: bool | None) -> Network:
@@ -27,7 +38,7 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
         If the file is not valid GEXF. The message names the line.
     """
     reader = _Reader(file)
-    parse(file, reader.start, reader.end)
+    parse(file, reader.start, reader.end, Series(reader, ["graph/nodes", "graph/edges"], _IN_SERIES))
     if reader.has_times:
         reader.records.notes.append("time intervals not used")
     return reader.records.edges(reader.defaults["edge"]).network(weight, directed)

@@ -2,8 +2,8 @@
 
 import re
 from array import array
-from collections.abc import Mapping
-from itertools import compress
+from collections.abc import Mapping, Sequence
+from itertools import chain
 from pathlib import Path
 from typing import Any, Final
 
@@ -12,9 +12,11 @@ from numpy.typing import NDArray
 
 from ....agents.errors import InputError
 from .edges import Edges
+from .mentions import Mentions
 
 __all__ = ["GraphRecords", "typed"]
 
+_NOTHING: Final[Mapping[str, str]] = {}
 _WHOLE: Final = re.compile(r"-?(?:0|[1-9]\d{0,17})")
 _NUMBER: Final = re.compile(r"-?(?:0|[1-9]\d*)\.\d+(?:[eE][-+]?\d{1,2})?")
 
@@ -30,34 +32,69 @@ class GraphRecords:
         self.file = file
         self._unit = unit
         self.notes: list[str] = []
-        self._places: dict[str, int] = {}  # by id
-        self._listed: set[int] = set()
-        self._groups: set[int] = set()
-        self._data: list[dict[str, str] | None] = []
-        self._ends = array("q")
+        self._mentions = Mentions()  # the id of each node, and the source and the target of each edge
+        self._nodes: dict[str, Mapping[str, str]] = {}  # the attributes of each node, by its id
+        self._positions = array("q")  # of the nodes among the mentions
+        self._groups: list[int] = []  # likewise
         self._arcs = array("b")
         self._lines = array("q")
         self._columns: dict[str, list[str | None]] = {}
 
     def node(self, key: str, line: int, data: Mapping[str, str], *, group: bool = False) -> None:
         """Add a node with its attributes. A group of nodes is a node only if an edge ends at it."""
-        place = self._place(key)
-        if place in self._listed:
+        if key in self._nodes:
             raise self.error(line, f"the node id {key!r:.80} occurs twice; give each node its own id")
-        self._listed.add(place)
-        self._data[place] = dict(data) or None
+        position = len(self._mentions)
+        self._positions.append(position)
         if group:
-            self._groups.add(place)
+            self._groups.append(position)
+        self._nodes[key] = dict(data) if data else _NOTHING
+        self._mentions.extend((key,))
 
     def edge(self, source: str, target: str, line: int, data: Mapping[str, str], *, arc: bool) -> None:
         """Add an edge with its attributes. An arc has a direction."""
-        self._ends.extend((self._place(source), self._place(target)))
+        self._mentions.extend((source, target))
         self._arcs.append(arc)
         self._lines.append(line)
         for name, text in data.items():
             column = self._columns.setdefault(name, [])
             column.extend([None] * (len(self._arcs) - 1 - len(column)))
             column.append(text)
+
+    def many_nodes(
+        self,
+        keys: Sequence[str],
+        lines: NDArray[np.int64],
+        data: Sequence[Mapping[str, str]],
+        *,
+        groups: NDArray[np.bool_],
+    ) -> None:
+        """Add several nodes. Their attributes are not copied."""
+        nodes = dict(zip(keys, data, strict=True))
+        if len(nodes) < len(keys) or groups.any() or not self._nodes.keys().isdisjoint(nodes):
+            for key, line, attributes, group in zip(keys, lines.tolist(), data, groups, strict=True):
+                self.node(key, line, attributes, group=group)
+            return
+        self._positions.extend(range(len(self._mentions), len(self._mentions) + len(keys)))
+        self._nodes |= nodes
+        self._mentions.extend(keys)
+
+    def many_edges(
+        self,
+        ends: Sequence[str],
+        lines: NDArray[np.int64],
+        columns: Mapping[str, Sequence[str | None]],
+        *,
+        arcs: NDArray[np.bool_],
+    ) -> None:
+        """Add several edges. `ends` has the source and the target of each in turn. A missing attribute is None."""
+        for name, texts in columns.items():
+            column = self._columns.setdefault(name, [])
+            column.extend([None] * (len(self._arcs) - len(column)))
+            column.extend(texts)
+        self._mentions.extend(ends)
+        self._arcs.frombytes(arcs.tobytes())
+        self._lines.frombytes(lines.tobytes())
 
     def error(self, line: int, message: str) -> InputError:
         """Return an error that names the file and the line."""
@@ -71,25 +108,30 @@ class GraphRecords:
         InputError
             If there is no node, or an edge has a node that is not in the file.
         """
-        if not self._listed:
+        if not self._nodes:
             raise InputError(f"{self.file}: the file has no nodes; add at least one")
-        ends = np.array(self._ends, dtype=np.int64).reshape(-1, 2).T
-        if len(self._listed) < len(self._places):
-            key, place = next(each for each in self._places.items() if each[1] not in self._listed)
-            edge = int(np.argmax((ends == place).any(axis=0)))
+        places = self._mentions.numbered()
+        positions = np.array(self._positions, dtype=np.int64)
+        ends = np.delete(places, positions).reshape(-1, 2).T
+        nodes = np.full(places.max() + 1, -1)  # for each place, the number of its node in the file
+        nodes[places[positions]] = np.arange(len(positions))
+        if len(positions) < len(nodes):
+            place = np.argmin(nodes)
+            key = self._mentions[int(np.argmax(places == place))]
             raise self.error(
-                self._lines[edge],
+                self._lines[int(np.argmax((ends == place).any(axis=0)))],
                 f"the edge has the node {key!r:.80}, which the file does not list; add this node",
             )
-        kept = np.ones(len(self._places), dtype=np.bool_)
-        kept[list(self._groups)] = False
-        kept[ends] = True
-        ends = (np.cumsum(kept) - 1)[ends]
+        if self._groups:
+            kept = np.ones(len(nodes), dtype=np.bool_)
+            kept[places[self._groups]] = False
+            kept[ends] = True
+            nodes, ends = nodes[kept], (np.cumsum(kept) - 1)[ends]
         m = ends.shape[1]
         columns = {name: column + [None] * (m - len(column)) for name, column in self._columns.items()}
         for name, default in (defaults or {}).items():
             columns[name] = [default if each is None else each for each in columns.get(name, [None] * m)]
-        labels, attributes = self._named(kept)
+        labels, attributes = self._named(nodes.tolist())
         return Edges(
             file=self.file,
             n=len(labels),
@@ -103,27 +145,21 @@ class GraphRecords:
             place=lambda edge: f"{self._unit} {self._lines[edge]}",
         )
 
-    def _place(self, key: str) -> int:
-        place = self._places.setdefault(key, len(self._places))
-        if place == len(self._data):
-            self._data.append(None)
-        return place
-
-    def _named(self, kept: NDArray[np.bool_]) -> tuple[tuple[str, ...], dict[str, tuple[Any, ...]]]:
-        """Return the names of the kept nodes, and their other attributes."""
-        nodes = [
-            (key, data or {}) for key, data in compress(zip(self._places, self._data, strict=True), kept)
-        ]
-        attributes = dict.fromkeys(name for _, data in nodes for name in data)
+    def _named(self, nodes: list[int]) -> tuple[tuple[str, ...], dict[str, tuple[Any, ...]]]:
+        """Return the names of some nodes, and their other attributes."""
+        labels = list(map(list(self._nodes).__getitem__, nodes))
+        records = list(map(list(self._nodes.values()).__getitem__, nodes))
+        attributes = dict.fromkeys(chain.from_iterable(records))
         found = {name.lower(): name for name in reversed(attributes)}
         named = [found[each] for each in ("label", "name") if each in found]
-        labels = tuple(next((data[each] for each in named if data.get(each)), key) for key, data in nodes)
+        for each in reversed(named):
+            labels = [data.get(each) or label for data, label in zip(records, labels, strict=True)]
         others = {
-            name: tuple(typed(data[name]) if name in data else None for _, data in nodes)
+            name: tuple(typed(data[name]) if name in data else None for data in records)
             for name in attributes
             if name not in named[:1]
         }
-        return labels, others
+        return tuple(labels), others
 
 
 def typed(text: str) -> Any:

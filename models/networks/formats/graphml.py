@@ -10,13 +10,17 @@ References
 
 from collections.abc import Mapping
 from pathlib import Path
-from typing import Any
+from typing import Any, Final
 
 from ..network import Network
 from .graph_records import GraphRecords
 from .markup import parse
+from .series import Series
 
 __all__ = ["read"]
+
+# The elements that a series may contain, with the attributes whose values the reader examines.
+_IN_SERIES: Final = {"node": (), "edge": ("directed",), "data": ("key", "id", "for")}
 
 
 def read(file: Path, weight: str | None, directed: bool | None) -> Network:
@@ -28,7 +32,7 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
         If the file is not valid GraphML. The message names the line.
     """
     reader = _Reader(file)
-    parse(file, reader.start, reader.end)
+    parse(file, reader.start, reader.end, Series(reader, ["graph"], _IN_SERIES))
     return reader.records.edges(reader.defaults["edge"]).network(weight, directed)
 
 

@@ -121,3 +121,11 @@ def test_a_matrix_has_no_columns() -> None:
         InputError, match=r"a\.gml: a matrix has no column 'trust'; omit `weight` to use the entries"
     ):
         of_matrix(FILE, np.array([[0, 2], [2, 0]]), "trust", None)
+
+
+@pytest.mark.parametrize(
+    "texts",
+    [["0.1", None, "2", "0.1", "1e-3"], ["9007199254740993", None], ["1,5", None, "2"], ["x", "", "1"]],
+)
+def test_a_list_of_texts_gives_the_same_numbers_as_a_column(texts: list[str | None]) -> None:
+    np.testing.assert_array_equal(as_numbers(texts), as_numbers(np.array(texts, dtype=object)))

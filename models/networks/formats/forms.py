@@ -1,0 +1,113 @@
+"""The form of an XML element: its text, with holes in place of its values.
+
+Programs write thousands of nodes or edges with the same form, such as ``<edge source="…" target="…"/>``. A regular
+expression finds the values of such elements much faster than a parser that reports each element to Python. The holes
+match only values that XML takes literally. If one element of a form is valid XML, all of them are therefore valid.
+"""
+
+import re
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+from typing import Final
+
+__all__ = ["Form", "Hole", "form_at"]
+
+_SPECIAL: Final = r"<&\x00-\x1f\ud800-\udfff\ufffe\uffff"  # XML forbids or replaces these characters
+_VALUES: Final = {quote: f"([^{quote}{_SPECIAL}]++)" for quote in "\"'"}
+_TEXT: Final = rf"(?!\s)([^>{_SPECIAL}]++)(?<!\s)"  # a parser would report it without the blanks around it
+_ATTRIBUTE: Final = re.compile(rf"""[ \t\n]+([\w:.-]+)=("[^"{_SPECIAL}]*"|'[^'{_SPECIAL}]*')""")
+_TAG: Final = re.compile(
+    rf"(?P<text>[^<]*)<(?P<closing>/?)(?P<name>[\w:.-]+)(?P<attributes>(?:{_ATTRIBUTE.pattern})*)[ \t\n]*(?P<empty>/?)>"
+)
+_LONGEST: Final = 2**13  # characters of an element that has a form
+
+
+class Hole(str):
+    """A text that stands for a value. Its `number` counts the holes of a form from 0."""
+
+    __slots__ = ("number",)
+    number: int
+
+
+@dataclass(frozen=True)
+class Form:
+    """The form of an element, which begins with the white space before the element.
+
+    Parameters
+    ----------
+    pattern
+        A regular expression with one group for each hole.
+    holes
+        The number of holes.
+    events
+        What a parser would report: a name with attributes for each start, and a name with a text for each end.
+    breaks_before, breaks
+        The number of line breaks before the element, and in the whole form.
+    """
+
+    pattern: str
+    holes: int
+    events: tuple[tuple[str, dict[str, str] | str], ...]
+    breaks_before: int
+    breaks: int
+
+
+def form_at(text: str, position: int, known: Mapping[str, Collection[str]]) -> Form | None:
+    """Return the form of the next element in a text; None if it has none. A parser must check that it is valid.
+
+    Parameters
+    ----------
+    text, position
+    known
+        The names of the elements that a form may contain. For each name, the attributes that do not become holes.
+
+    Examples
+    --------
+    >>> form = form_at('<edge source="a" type="arc"/>', 0, {"edge": ["type"]})
+    >>> re.findall(form.pattern, '<edge source="b" type="arc"/><edge source="c" type="line"/>')
+    ['b']
+    """
+    events: list[tuple[str, dict[str, str] | str]] = []
+    holes: list[tuple[int, int, str]] = []  # the start, the end and the pattern of each
+
+    def hole(start: int, end: int, pattern: str) -> Hole:
+        made = Hole("…")
+        made.number = len(holes)
+        holes.append((start, end, pattern))
+        return made
+
+    end, depth = position, 0
+    while depth > 0 or not events:
+        tag = _TAG.match(text, end, position + _LONGEST)
+        if tag is None or (name := tag["name"].rpartition(":")[2]) not in known:
+            return None
+        content = ""
+        if tag["text"].strip(" \t\n"):
+            has_only_text = tag["closing"] and events and isinstance(events[-1][1], dict)
+            if not (has_only_text and re.fullmatch(_TEXT, tag["text"])):
+                return None
+            content = hole(*tag.span("text"), _TEXT)
+        if not tag["closing"]:
+            if events and name in ("node", "edge"):  # a form stands for a single record
+                return None
+            attributes = {}
+            for each in _ATTRIBUTE.finditer(text, *tag.span("attributes")):
+                key, quote, value = each[1], each[2][0], each[2][1:-1]
+                is_fixed = key in known[name] or not value
+                attributes[key] = (
+                    value if is_fixed else hole(each.start(2) + 1, each.end() - 1, _VALUES[quote])
+                )
+            events.append((name, attributes))
+            depth += 1
+        if tag["closing"] or tag["empty"]:
+            events.append((name, content))
+            depth -= 1
+        end = tag.end()
+    if not holes:
+        return None
+    pattern, done = "", position
+    for start, stop, values in holes:
+        pattern, done = pattern + re.escape(text[done:start]) + values, stop
+    before = text.count("\n", position, text.index("<", position))
+    pattern += re.escape(text[done:end])
+    return Form(pattern, len(holes), tuple(events), before, text.count("\n", position, end))

@@ -1,0 +1,66 @@
+"""The class Mentions: numbers the ids that the nodes and edges of a file mention."""
+
+from collections.abc import Iterable
+from typing import Any, Final
+
+import numpy as np
+from numpy.typing import NDArray
+
+__all__ = ["Mentions"]
+
+_LOOSE: Final = 2**14  # largest number of ids that are kept as objects of Python
+
+
+class Mentions:
+    """A growing list of ids.
+
+    Long lists are packed into arrays of Arrow. These need less memory than texts of Python, and Arrow finds equal ids
+    several times faster than a dictionary.
+
+    >>> mentions = Mentions()
+    >>> mentions.extend(["b", "a", "b"])
+    >>> len(mentions), mentions[1], mentions.numbered().tolist()
+    (3, 'a', [0, 1, 0])
+    """
+
+    def __init__(self) -> None:
+        self._packed: list[Any] = []
+        self._before = 0  # number of packed ids
+        self._loose: list[str] = []
+
+    def __len__(self) -> int:
+        return self._before + len(self._loose)
+
+    def __getitem__(self, place: int) -> str:
+        for packed in self._packed:
+            if place < len(packed):
+                return str(packed[place].as_py().decode(errors="surrogatepass"))
+            place -= len(packed)
+        return self._loose[place]
+
+    def extend(self, keys: Iterable[str]) -> None:
+        """Add ids to the end of the list."""
+        self._loose += keys
+        if len(self._loose) > _LOOSE:
+            self._pack()
+
+    def numbered(self) -> NDArray[np.int64]:
+        """Return the number of each id. The ids are numbered in the order in which they first occur."""
+        if not self._packed:  # a small file does not wait for the import of Arrow
+            numbers: dict[str, int] = {}
+            return np.array([numbers.setdefault(key, len(numbers)) for key in self._loose], dtype=np.int64)
+        import pyarrow as pa
+
+        self._pack()
+        encoded = pa.chunked_array(self._packed).dictionary_encode()
+        return np.concatenate([each.indices.to_numpy() for each in encoded.chunks], dtype=np.int64)
+
+    def _pack(self) -> None:
+        import pyarrow as pa
+
+        try:
+            packed = pa.array(self._loose, pa.binary())
+        except UnicodeEncodeError:  # JSON can name half of a character
+            packed = pa.array([key.encode(errors="surrogatepass") for key in self._loose], pa.binary())
+        self._packed.append(packed)
+        self._before, self._loose = len(self), []

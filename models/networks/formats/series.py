@@ -1,0 +1,161 @@
+"""Read a series of nodes or edges of an XML file at once. This is a shortcut for `markup.parse`.
+
+The parser reads the first element of each `Form`, so that it finds all mistakes in the form. A regular expression then
+finds the values of the following elements. The reader of the format sees only the form, with holes in place of values.
+Its record shows which hole has the source, the weight and so on. The rules of a format thus have only one place.
+"""
+
+import re
+from collections.abc import Collection, Mapping
+from pathlib import Path
+from typing import Any, Final, Protocol
+
+import numpy as np
+from numpy.typing import NDArray
+
+from .forms import Form, Hole, form_at
+from .graph_records import GraphRecords
+
+__all__ = ["Series"]
+
+_FORMS: Final = 16  # largest number of forms of nodes, and of edges; each one makes the search slower
+_FIRST, _LARGEST = 2**13, 2**18  # characters that are searched at once
+_KIND: Final = re.compile(r"\s*<(node|edge)")
+
+
+class _Reader(Protocol):
+    records: GraphRecords
+
+    def start(self, name: str, attributes: Mapping[str, str], line: int) -> None: ...
+    def end(self, name: str, text: str, line: int) -> None: ...
+
+
+class _Sample(GraphRecords):
+    """The record that a reader makes of a form, and the rows of a table that have this form.
+
+    The record is marked if it is a group or an arc.
+    """
+
+    def __init__(self, file: Path, form: Form, rows: NDArray[np.intp], holes: NDArray[Any]) -> None:
+        super().__init__(file)
+        self.form, self.rows, self._holes = form, rows, holes
+
+    def filled(self, entry: str) -> NDArray[Any]:
+        """Return the value of a hole in each row. Another text, such as a default, is the same in all rows."""
+        if isinstance(entry, Hole):
+            return self._holes[self.rows, entry.number]
+        return np.array([entry], dtype=object).repeat(len(self.rows))
+
+    def node(self, key: str, line: int, data: Mapping[str, str], *, group: bool = False) -> None:
+        self.keys, self.data, self.is_marked = [key], data, group
+
+    def edge(self, source: str, target: str, line: int, data: Mapping[str, str], *, arc: bool) -> None:
+        self.keys, self.data, self.is_marked = [source, target], data, arc
+
+
+class Series:
+    """The shortcut for one file.
+
+    Parameters
+    ----------
+    reader
+        The reader that gets the events of the parser.
+    inside
+        The places at which series are read, such as "graph/edges". They all have the same depth.
+    known
+        The names of the elements that a series may contain. For each name, the attributes whose values the reader
+        examines. It may only copy all other values and texts, and ask whether they are empty.
+    """
+
+    def __init__(
+        self, reader: _Reader, inside: Collection[str], known: Mapping[str, Collection[str]]
+    ) -> None:
+        self._reader, self._inside, self._known = reader, inside, known
+        self._forms: dict[str, list[Form]] = {"node": [], "edge": []}
+
+    def __call__(self, text: str, position: int, line: int, place: str) -> tuple[int, int]:
+        """Read the nodes or the edges that follow a position. Return the position and the line after them."""
+        kind = _KIND.match(text, position)
+        if place not in self._inside or kind is None:
+            return position, line
+        forms, size = self._forms[kind[1]], _FIRST
+        # The last group takes all text from the first element on that has another form or is incomplete.
+        pattern = re.compile("|".join([*(form.pattern for form in forms), "(.+)"]), re.DOTALL)
+        while True:
+            window = text[position : position + size]
+            pieces = pattern.split(window)[:-1]
+            # a row has an empty text, the holes of all forms, and the rest; the holes of other forms are None
+            table = np.fromiter(pieces, object, len(pieces)).reshape(-1, pattern.groups + 1)
+            rest = table[-1, -1] if pieces else None
+            if len(table) == bool(rest):
+                break
+            line = self._add(kind[1], table[:-1] if rest else table, line)
+            position += len(window) - len(rest or "")
+            size = min(2 * size, _LARGEST)
+        form = form_at(text, position, self._known) if len(forms) < _FORMS else None
+        if form and form.events[0][0] == kind[1]:
+            forms.append(form)  # the parser reads this element next
+        return position, line
+
+    def _add(self, kind: str, table: NDArray[Any], line: int) -> int:
+        """Add the records in a table that begins in this line. Return the line in which it ends."""
+        n, samples = len(table), self._samples(kind, table, line)
+        keys = np.empty((n, len(samples[0].keys)), dtype=object)
+        marks, breaks, before = np.empty(n, np.bool_), np.empty(n, np.int64), np.empty(n, np.int64)
+        for sample in samples:
+            rows = sample.rows
+            marks[rows], breaks[rows], before[rows] = (
+                sample.is_marked,
+                sample.form.breaks,
+                sample.form.breaks_before,
+            )
+            for column, key in zip(keys.T, sample.keys, strict=True):
+                column[rows] = sample.filled(key)
+        lines = line + np.cumsum(breaks) - breaks + before
+        records, ids = self._reader.records, keys.ravel().tolist()
+        if kind == "edge":
+            records.many_edges(ids, lines, _columns(samples, n), arcs=marks)
+        else:
+            records.many_nodes(ids, lines, _dictionaries(samples, n), groups=marks)
+        return line + int(breaks.sum())
+
+    def _samples(self, kind: str, table: NDArray[Any], line: int) -> list[_Sample]:
+        """Show the forms in a table to the reader. Return its records in the order in which the forms first occur."""
+        reader, records = self._reader, self._reader.records
+        samples, first = [], 1
+        for form in self._forms[kind]:
+            rows = np.flatnonzero(table[:, first])  # a hole is never empty
+            if len(rows):
+                samples.append(_Sample(records.file, form, rows, table[:, first : first + form.holes]))
+            first += form.holes
+        for sample in sorted(samples, key=lambda each: each.rows[-1]):  # a reader remembers what it saw last
+            reader.records = sample
+            for name, content in sample.form.events:
+                if isinstance(content, str):
+                    reader.end(name, content, line)
+                else:
+                    reader.start(name, content, line)
+        reader.records = records
+        return sorted(samples, key=lambda each: each.rows[0])
+
+
+def _columns(samples: list[_Sample], n: int) -> dict[str, list[str | None]]:
+    """Return the attributes of n records by their names."""
+    columns: dict[str, NDArray[Any]] = {}
+    for sample in samples:
+        for name, entry in sample.data.items():
+            columns.setdefault(name, np.empty(n, dtype=object))[sample.rows] = sample.filled(entry)
+    return {name: column.tolist() for name, column in columns.items()}
+
+
+def _dictionaries(samples: list[_Sample], n: int) -> list[Mapping[str, str]]:
+    """Return the attributes of each of n records."""
+    records = np.full(n, {})
+    for sample in samples:
+        if sample.data:
+            own: list[dict[str, str]] = [{} for _ in range(len(sample.rows))]
+            for name, entry in sample.data.items():
+                for record, value in zip(own, sample.filled(entry).tolist(), strict=True):
+                    record[name] = value
+            records[sample.rows] = own
+    return list(records)
