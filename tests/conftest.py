@@ -1,17 +1,22 @@
 """Run the tests of a file in one process, and those of a folder too, because they share expensive fixtures.
 
-Otherwise each of several processes would create its own sweeps of all models. The tests of the browser are not
-together: they are few and slow, and would be the last ones while all other processes wait.
+Otherwise each of several processes would create its own sweeps of all models. The tests of the browser share a
+server and a browser, but they are few and slow. With more than two processes, they would be the last ones while all
+other processes wait, so they are together only with two.
 """
 
 import gc
 import os
 import sys
+from functools import cache
 from importlib import import_module
+from io import BytesIO
 
 import pytest
 
-SHARED = ("tests/analysis",)
+SHARED = ["tests/analysis"]
+if os.environ.get("PYTEST_XDIST_WORKER_COUNT") == "2":
+    SHARED.append("tests/browser")
 
 gc.disable()  # until all tests are collected: modules and tests stay, so that there is nothing to free
 
@@ -49,6 +54,29 @@ def copied_workers(monkeypatch: pytest.MonkeyPatch) -> None:
     if sys.platform == "linux":
         processes = import_module("accord.experiments.executors.processes")
         monkeypatch.setattr(processes, "_new_process", lambda folder, quiet: processes.Copy(processes._work))
+
+
+@pytest.fixture
+def blank_figures(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Save each figure as an empty page. The figure is still built, but not rendered, which takes most of the time.
+
+    This fixture is for tests that read the text or the list of files of a report, and do not test its figures.
+    """
+    from matplotlib.figure import Figure
+    from matplotlib.layout_engine import ConstrainedLayoutEngine
+
+    pages = {suffix: _blank(suffix) for suffix in (".png", ".pdf")}
+    monkeypatch.setattr(ConstrainedLayoutEngine, "execute", lambda self, figure: None)
+    monkeypatch.setattr(Figure, "savefig", lambda self, path, **_: path.write_bytes(pages[path.suffix]))
+
+
+@cache
+def _blank(suffix: str) -> bytes:
+    from matplotlib.figure import Figure
+
+    content = BytesIO()
+    Figure(figsize=(1, 1)).savefig(content, format=suffix[1:])
+    return content.getvalue()
 
 
 @pytest.fixture(autouse=True)

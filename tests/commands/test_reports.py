@@ -11,6 +11,7 @@ Called = Callable[..., int]
 QUICK = ["network=petersen", "max_steps=20"]
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_plot_repeats_the_report_and_adds_requested_figures(
     study: str, called: Called, tmp_path: Path
 ) -> None:
@@ -23,6 +24,7 @@ def test_plot_repeats_the_report_and_adds_requested_figures(
     assert (folder / "figures" / "tolerance-map.png").exists()
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_plot_of_a_plain_sweep_lists_possible_measures_and_figures(
     called: Called, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -77,6 +79,7 @@ def test_odd_names_a_wrong_source(
     assert told in capsys.readouterr().err
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_texts_for_readers_have_no_absolute_paths(called: Called, tmp_path: Path) -> None:
     files = [tmp_path / year / "net.csv" for year in ("2024", "2025")]
     for file in files:

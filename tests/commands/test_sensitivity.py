@@ -10,6 +10,7 @@ Called = Callable[..., int]
 SETTINGS = ["network=ring(n=4)", "max_steps=9", "traitors=0..1", "tolerance=0.01..0.5"]
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_the_command_gives_the_answer_of_the_python_call(
     called: Called, capsys: pytest.CaptureFixture[str]
 ) -> None:

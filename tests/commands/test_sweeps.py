@@ -151,6 +151,7 @@ def test_commands_pass_the_address_of_a_cluster(called: Called, capsys: pytest.C
         assert "'my cluster' is not the address of a Dask scheduler" in capsys.readouterr().err
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_designs_and_nested_factors(study: str, called: Called, tmp_path: Path) -> None:
     sample = ["network=ring", "network.n=4..9", "tolerance=0.001..1..log", "max_steps=2"]
     assert called("sweep", "averaging", *sample, "--design", "sobol", "--points", "8", "--out", "sobol") == 0

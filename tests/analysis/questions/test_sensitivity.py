@@ -27,6 +27,7 @@ def test_the_indices_are_those_of_salib_for_the_runs(analysed: Sensitivity, cube
     assert (table["runs"] == 320).all()
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_another_response_or_more_samples_repeat_no_run(tmp_path: Path, ishigami: Any, cube: Any) -> None:
     first = sensitivity(ishigami, cube, "y", samples=4, out=tmp_path / "a")
     again = sensitivity(ishigami, cube, "high", samples=4, out=tmp_path / "a")
@@ -37,6 +38,7 @@ def test_another_response_or_more_samples_repeat_no_run(tmp_path: Path, ishigami
     assert more.result.sessions[-1]["runs"] == [[20, 39]]
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_equal_points_run_once(tmp_path: Path, ishigami: Any) -> None:
     values = [0, pi / 2]
     found = sensitivity(ishigami, {"x1": values, "x2": values, "x3": 0}, "y", samples=256, out=tmp_path / "a")
@@ -47,6 +49,7 @@ def test_equal_points_run_once(tmp_path: Path, ishigami: Any) -> None:
     assert total["x2"] == pytest.approx(49 / 50, abs=0.15)
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_the_response_of_a_property_is_the_share_of_runs_in_which_it_held(tmp_path: Path) -> None:
     factors = {**SMALL, "rule": ["linear", "max"]}
     found = sensitivity(
@@ -117,6 +120,7 @@ def test_failed_runs_say_why(tmp_path: Path) -> None:
         sensitivity("averaging", factors, "steps", samples=4, out=tmp_path / "a")
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_morris_reaches_every_category(tmp_path: Path) -> None:
     rules = ["linear", "max", "min", "median", "w-msr"]
     found = sensitivity(
@@ -131,6 +135,7 @@ def test_a_missing_package_is_named(monkeypatch: pytest.MonkeyPatch) -> None:
         sensitivity("averaging", {"traitors": "0..1"}, "steps")
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_the_response_can_be_a_value_at_a_step(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     factors = {"network": ["ring(n=9)", "complete(n=9)"], "max_steps": [3, 6]}

@@ -44,6 +44,7 @@ def test_all_runs_of_a_search_have_different_random_numbers(found: Threshold) ->
     assert len({each.iloc[0] for each in seeds}) == len(seeds) > 5
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_an_interrupted_search_continues(found: Threshold) -> None:
     assert found.folder is not None
     rounds = sorted((found.folder / "rounds").iterdir())

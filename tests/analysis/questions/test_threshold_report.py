@@ -49,6 +49,7 @@ def test_the_report_has_the_table_and_the_figure(found: Threshold, tmp_path: Pat
     assert len(pd.read_csv(tmp_path / "tables" / "threshold.csv")) == 4
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_files_have_names_instead_of_absolute_paths(found: Threshold, tmp_path: Path) -> None:
     networks = ["file(path='/home/me/a.csv')", "file(path='/home/me/more/a.csv')", "ring", "star"]
     report = write_report(replace(found, table=found.table.assign(network=networks)), tmp_path).read_text()

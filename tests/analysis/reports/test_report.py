@@ -84,6 +84,7 @@ def test_is_the_same_when_written_again(result: Result, tmp_path: Path) -> None:
     assert all(one.read_bytes() == two.read_bytes() for one, two in zip(once, again, strict=True))
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_a_study_that_names_nothing_still_has_a_report(result: Result, tmp_path: Path) -> None:
     text = write_report(result, study(measures=()), tmp_path).read_text(encoding="utf-8")
     assert "`network` changes `agreement` most" in text
@@ -111,12 +112,14 @@ def test_levels_are_spelled_out(tmp_path: Path) -> None:
     assert "| linear | ring(n=20) |" in text
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_levels_that_are_lists_are_told(tmp_path: Path) -> None:
     factors = {"domain": "pie(steps=4)", "domain.discount": [[0.9, 0.8], [0.5, 0.5]], "tactic": "stubborn"}
     text = write_report(sweep("negotiation", factors), study(), tmp_path).read_text(encoding="utf-8")
     assert "| domain.discount | `[0.9, 0.8]`, `[0.5, 0.5]` |" in text
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_figures_that_were_drawn_before_are_told(tmp_path: Path) -> None:
     result = sweep("averaging", {"network": "petersen", "traitors": [0, 1], "max_steps": 9})
     write_report(result, study(figures=("tolerance-map",)), tmp_path)
@@ -126,6 +129,7 @@ def test_figures_that_were_drawn_before_are_told(tmp_path: Path) -> None:
     assert "earlier report" not in again.read_text(encoding="utf-8")
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_one_that_fails_does_not_cost_the_rest(
     result: Result, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -165,6 +169,7 @@ def test_failed_runs_are_told(tmp_path: Path) -> None:
     assert BUG not in text
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_runs_of_different_versions_are_told_in_one_sentence(tmp_path: Path) -> None:
     factors = {"network": "petersen", "max_steps": 2}
     found = sweep("averaging", factors, replicates=5, out=tmp_path)
@@ -183,6 +188,7 @@ def test_runs_of_different_versions_are_told_in_one_sentence(tmp_path: Path) -> 
     ) in text
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_the_levels_are_also_in_latex(tmp_path: Path) -> None:
     found = sweep("averaging", {"network": "petersen", "traitors": [0, 1], "max_steps": 2})
     write_report(found, study(), tmp_path)
@@ -190,6 +196,7 @@ def test_the_levels_are_also_in_latex(tmp_path: Path) -> None:
     assert r"traitors & \texttt{0}, \texttt{1} \\" in lines
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_a_report_of_some_levels_says_so(result: Result, tmp_path: Path) -> None:
     asked = study(measures=("tolerance",), figures=("disagreement",))
     whole = write_report(result, asked, tmp_path / "whole").read_text(encoding="utf-8")

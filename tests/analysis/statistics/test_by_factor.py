@@ -56,6 +56,7 @@ def test_only_the_report_of_a_sample_combines_points(tmp_path: Path, design: str
         assert "every combination of the levels below" in text
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_the_report_lists_a_few_paired_points_in_order(tmp_path: Path) -> None:
     factors = {"network": ["ring", "karate", "ring"], "traitors": [2, 0, 1], "max_steps": 1}
     result = sweep("averaging", factors, design="paired", record=())

@@ -3,6 +3,7 @@
 from pathlib import Path
 from zipfile import ZipFile
 
+import pytest
 from accord.analysis.questions.sensitivity import sensitivity
 from accord.analysis.reports.odd import write_odd
 from accord.analysis.reports.report import write_report
@@ -12,6 +13,7 @@ from accord.experiments.maintenance.contents import besides_results
 from accord.models import Generals
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_accord_knows_all_files_that_it_writes(tmp_path: Path) -> None:
     study = Study(
         name="mine",

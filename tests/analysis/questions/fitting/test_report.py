@@ -28,6 +28,7 @@ def compared(tmp_path_factory: pytest.TempPathFactory) -> Fit:
     )
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_the_report_has_each_setting_and_a_run_of_the_most_probable_one(compared: Fit) -> None:
     report, run = write_fit(compared)
     text, folder = report.read_text(), report.parent
