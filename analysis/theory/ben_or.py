@@ -139,14 +139,15 @@ def random_rounds(n: int, f: int) -> Floats:
     # parties receive more than f proposals
     adopts = np.asarray(hypergeom.sf(0, n, counts, heard))
     all_decide = np.asarray(hypergeom.sf(f, n, counts, heard)) ** n
+    adopters = binom.pmf(counts, n, adopts[: f + 1, None])
+    chosen = _chosen(n, 0), _chosen(n, 1)
     step, ends, rounds = np.zeros((n + 1, n + 1)), np.zeros(n + 1), np.ones(n + 1)
     for ones, value in enumerate(_majority(n)):
         proposes = 0.0 if value is None else hypergeom.sf(n // 2, n, max(ones, n - ones), heard)
         proposals = np.asarray(binom.pmf(counts, n, proposes))
         ends[ones] = proposals[f + 1 :].sum()
         rounds[ones] += proposals[f + 1 :] @ (1 - all_decide[f + 1 :])
-        adopted = proposals[: f + 1] @ binom.pmf(counts, n, adopts[: f + 1, None])
-        step[ones] = adopted @ _chosen(n, value or 0)
+        step[ones] = proposals[: f + 1] @ adopters @ chosen[value or 0]
     return _mean(step, ends, rounds)
 
 
