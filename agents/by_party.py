@@ -92,8 +92,9 @@ class ByParty(Parameters):
 
     def check(self, known: Collection[str]) -> None:
         """Raise InputError if there is no party with one of the names."""
+        names = set(known)
         for name in self.by_name:
-            if name not in known:
+            if name not in names:
                 raise UnknownNameError(f"party in {self._parameter}", name, known)
 
     def canonical(self) -> dict[str, Any]:

@@ -35,8 +35,9 @@ class Attribute(FromAttribute, PerParty, Conduct):
 
     def among(self, names: Any, entries: Any) -> "Attribute":
         copy = super().among(names, entries)
-        copy._kinds = tuple(dict.fromkeys(each for each in copy.by_node if each is not None))
-        copy._places = np.array([-1 if each is None else copy._kinds.index(each) for each in copy.by_node])
+        kinds: dict[Conduct, int] = {}
+        places = [-1 if each is None else kinds.setdefault(each, len(kinds)) for each in copy.by_node]
+        copy._kinds, copy._places = tuple(kinds), np.array(places)
         return copy
 
     _kinds: tuple[Conduct, ...] = ()  # the different conducts

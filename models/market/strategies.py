@@ -110,8 +110,9 @@ def assigned(
     """
     strategies = [*sides, *mix.strategies, *own.by_name.values()]
     types = np.where(buys, 0, 1).astype(np.intp)
+    ids = {names[node]: node for node in reversed(range(len(names)))} if own.by_name else {}
     for place, name in enumerate(own.by_name, 2 + len(mix.shares)):
-        types[names.index(name)] = place
+        types[ids[name]] = place
     for side in (0, 1) if mix.shares else ():
         nodes = rng.permutation(np.flatnonzero(types == side))
         types[nodes] = np.repeat([*range(2, 2 + len(mix.shares)), side], mix.counts(len(nodes)))

@@ -48,17 +48,20 @@ class Given(Placement):
                 f"traitors={traitors}, but placement {self} has only {len(self.nodes)} nodes; add nodes, or use fewer "
                 "traitors"
             )
-        chosen = [_node(network, node) for node in self.nodes[:traitors]]
+        ids: dict[str, int] = {}
+        for node, label in enumerate(network.labels if traitors and network.labels is not None else ()):
+            ids.setdefault(label, node)
+        chosen = [_node(network, ids, node) for node in self.nodes[:traitors]]
         if len(set(chosen)) < len(chosen):
             raise InputError(f"placement {self} contains a node twice; give each node once")
         return np.array(chosen, dtype=np.intp).reshape(1, traitors)
 
 
-def _node(network: Network, node: int | str) -> int:
-    labels = network.labels
-    if labels is not None and str(node) in labels:
-        return list(labels).index(str(node))
+def _node(network: Network, ids: dict[str, int], node: int | str) -> int:
+    """Return the id of a node that is given by its label or its id. `ids` has the id of each label."""
+    if str(node) in ids:
+        return ids[str(node)]
     if isinstance(node, int) and 0 <= node < network.n:
         return node
-    known = labels if labels is not None else [f"0..{network.n - 1}"]
+    known = network.labels if network.labels is not None else [f"0..{network.n - 1}"]
     raise UnknownNameError(f"node of {network.name}", node, known)

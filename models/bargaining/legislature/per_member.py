@@ -73,8 +73,9 @@ class PerMember(Parameters):
         InputError
             If a name is unknown, or if a member has no number and `otherwise` is None.
         """
+        known = set(labels)
         for name in self.by_name:
-            if name not in labels:
+            if name not in known:
                 raise UnknownNameError(f"member in {field}", name, labels)
         if otherwise is not None:
             return tuple(self.by_name.get(label, otherwise) for label in labels)

@@ -46,28 +46,33 @@ class PostedPrices(Institution):
         posted = {seller: self._post(session, seller) for seller in sellers}
         # If all buyers see the same asks, only the lowest one matters. Among equal asks, the first seller wins.
         is_public = not session.is_whispered
-        lowest = sorted(
-            (posted[seller][seller], turn, seller)
-            for turn, seller in enumerate(sellers)
-            if is_public and posted[seller]
-        )
+        turns = {seller: turn for turn, seller in enumerate(sellers)}
+        lowest = sorted((posted[each][each], turns[each]) for each in sellers if is_public and posted[each])
         visits = [buyer for buyer in np.flatnonzero(session.buys).tolist() for _ in session.left(buyer)]
         for buyer in session.turns.permutation(np.array(visits)).tolist():
             if not session.left(buyer):
                 continue
-            seen = [seller for *_, seller in lowest[:1]] if is_public else sellers
-            offers = [(posted[seller][buyer], seller) for seller in seen if buyer in posted[seller]]
+            offers = lowest[:1]
+            if not is_public:
+                offers = [
+                    (posted[each][buyer], turns[each])
+                    for each in session.reach[buyer]
+                    if buyer in posted[each]
+                ]
             willing = session.tell(buyer, session.price(buyer))
             session.shouted += 1
-            suitable = [(price, seller) for price, seller in offers if willing.get(seller, -np.inf) >= price]
+            suitable = [
+                (price, turn) for price, turn in offers if willing.get(sellers[turn], -np.inf) >= price
+            ]
             if suitable:
-                price, seller = min(suitable, key=lambda each: each[0])
+                price, turn = min(suitable)
+                seller = sellers[turn]
                 session.deal(buyer, seller, price, makers=(seller,))
                 posted[seller] = self._post(session, seller)
                 if is_public:
-                    _, turn, _ = heappop(lowest)
+                    heappop(lowest)
                     if posted[seller]:
-                        heappush(lowest, (posted[seller][seller], turn, seller))
+                        heappush(lowest, (posted[seller][seller], turn))
 
     def _post(self, session: Session, seller: int) -> Mapping[int, float]:
         """Return the price that each trader sees from a seller; empty if the seller posts no price."""
