@@ -1,6 +1,6 @@
 """Deal quality: the theoretical solutions of a bargain, and the distance of actual deals from them."""
 
-from math import nan
+from math import nan, sqrt
 from typing import NamedTuple
 from weakref import WeakKeyDictionary
 
@@ -15,6 +15,7 @@ from .session import Table
 __all__ = ["GAINED", "POINTS", "Standing", "gained", "standing"]
 
 POINTS = ("nash", "kalai_smorodinsky", "egalitarian", "utilitarian")
+_DISTANCES = tuple(f"{name}_distance" for name in POINTS)
 
 GAINED = {
     "utility": Column(
@@ -114,15 +115,17 @@ def gained(table: Table) -> dict[str, float]:
     Efficiency and distances are computed from undiscounted utilities, and are NaN without a deal.
     """
     none, deal = table.no_deal(), table.deal
-    distances = dict.fromkeys(("frontier_distance", *(f"{name}_distance" for name in POINTS)), nan)
+    distances = dict.fromkeys(("frontier_distance", *_DISTANCES), nan)
     if deal is None or table.agreed is None:
         return {**_worth(none, none), "nash_product": 0.0, "efficiency": nan, "share": nan, **distances}
     theory, utilities = standing(table.bargain), table.bargain.utilities[deal.outcome]
     got = utilities * table.discounts()
-    distances["frontier_distance"] = float(np.linalg.norm(theory.frontier - utilities, axis=1).min())
-    for name, point in zip(POINTS, theory.points, strict=True):
+    # the same numbers as from `np.linalg.norm`, whose checks take longer than these short sums
+    distances["frontier_distance"] = sqrt(np.square(theory.frontier - utilities).sum(axis=1).min())
+    for name, point in zip(_DISTANCES, theory.points, strict=True):
         if point is not None:
-            distances[f"{name}_distance"] = float(np.linalg.norm(utilities - point))
+            way = utilities - point
+            distances[name] = sqrt(way.dot(way))
     best = 0.0 if theory.points[-1] is None else float(theory.points[-1].sum())
     return {
         **_worth(got, none),
@@ -134,10 +137,11 @@ def gained(table: Table) -> dict[str, float]:
 def _worth(got: NDArray[np.float64], none: NDArray[np.float64]) -> dict[str, float]:
     """Return the measures that depend on the discounted utilities `got` and on the utilities of no deal."""
     gains = got - none
+    total = float(gains.sum())
     return {
         "utility": float(got[0]),
-        "rival_utility": float(got[1:].mean()),
+        "rival_utility": float(got[1:].sum()) / (len(got) - 1),
         "welfare": float(got.sum()),
         "nash_product": float(gains.prod()),
-        "share": float(gains[0] / gains.sum()) if gains.sum() > 0 else nan,
+        "share": float(gains[0]) / total if total > 0 else nan,
     }
