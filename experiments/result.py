@@ -3,7 +3,7 @@
 import json
 import weakref
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from copy import copy
 from dataclasses import replace
 from functools import cached_property
@@ -237,6 +237,17 @@ class Result(Displayed):
     def steps(self) -> "pd.DataFrame":
         """The frame of steps, sorted by run and step."""
         return self._recorded("steps", {Detail.STEPS})
+
+    def steps_with(self, columns: Collection[str]) -> "pd.DataFrame":
+        """Return the frame of steps with only `run`, `step`, and those of the given columns that it has.
+
+        The other columns are not read, which saves time and memory if a sweep is large.
+
+        >>> from accord import sweep
+        >>> sweep("averaging", {"network": "petersen"}).steps_with(["mean"]).columns.tolist()
+        ['run', 'step', 'mean']
+        """
+        return self._recorded("steps", {Detail.STEPS}, {"run", "step", *columns})
 
     @cached_property
     def parties(self) -> "pd.DataFrame":
@@ -489,22 +500,28 @@ class Result(Displayed):
         some = "" if self._whole is None else f"{len(self.runs)} of "
         return f"<Result of {name}: {some}{self._layout.wanted.sum()} runs ({counts}) in {self.folder}>"
 
-    def _recorded(self, frame: str, details: set[Detail]) -> "pd.DataFrame":
+    def _recorded(
+        self, frame: str, details: set[Detail], columns: Collection[str] | None = None
+    ) -> "pd.DataFrame":
         if not details & set(self.manifest["plan"]["record"]):
             raise InputError(
                 f"{frame} were not recorded; repeat the sweep with record=({min(details).value!r},)"
             )
-        return self._read(frame)
+        return self._read(frame, columns=columns)
 
-    def _read(self, frame: str, kept: NDArray[np.int64] | None = None) -> "pd.DataFrame":
+    def _read(
+        self, frame: str, kept: NDArray[np.int64] | None = None, columns: Collection[str] | None = None
+    ) -> "pd.DataFrame":
         """Return a frame with all runs, or with those in `kept`. It is read from the folder if it is not in memory."""
         if self._whole is None:
-            return read_frame(self.folder, frame, self._layout, kept)
+            return read_frame(self.folder, frame, self._layout, kept, columns)
         kept = self._kept if kept is None else np.intersect1d(kept, self._kept)
         # the attribute `tables` does not have the form in which the tables are stored
         if frame == "tables" or (frame != "runs" and frame not in vars(self._whole)):
-            return self._whole._read(frame, kept)
+            return self._whole._read(frame, kept, columns)
         whole: pd.DataFrame = getattr(self._whole, frame)
+        if columns is not None:
+            whole = whole[[each for each in whole.columns if each in columns]]
         return whole[whole["run"].isin(kept)].reset_index(drop=True)
 
 

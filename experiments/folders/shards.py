@@ -4,7 +4,7 @@ A shard has one file for each recorded frame.
 """
 
 import os
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from hashlib import sha256
 from io import BytesIO
@@ -96,36 +96,28 @@ def _record_checksum(path: Path, content: bytes) -> None:
 
 
 def read_frame(
-    folder: Path, frame: str, layout: Layout, kept: NDArray[np.int64] | None = None
+    folder: Path,
+    frame: str,
+    layout: Layout,
+    kept: NDArray[np.int64] | None = None,
+    columns: Collection[str] | None = None,
 ) -> "pd.DataFrame":
     """Return a frame with all finished runs, sorted by run. The columns have the dtypes of the schema.
 
-    If `kept` is given, the frame has only the runs with these numbers, and files without such runs are not read.
+    If `kept` is given, the frame has only the runs with these numbers, and files without such runs are not read. If
+    `columns` is given, other columns of a recorded frame, such as "steps", are not read. `columns` must include "run".
     """
     import pandas as pd
 
-    tables = []
-    for number in shard_numbers(folder):
-        waiting = _waiting(folder, number)
-        if waiting is not None:
-            tables.append(tables_of(waiting, layout, [frame])[frame])
-            continue
-        runs_file = folder / shard_file("runs", number)
-        if frame == "runs":
-            _check_sweep(runs_file, layout)
-        if kept is not None and not np.isin(_read(runs_file, ["run"])["run"], kept).any():
-            continue
-        if has_rows(folder, frame, number, layout):
-            tables.append(_read(folder / shard_file(frame, number)))
-    tables = [each for each in tables if each.num_columns]
-    if kept is not None:
-        numbers = pa.array(kept)
-        tables = [each.filter(pc.is_in(each["run"], numbers)) for each in tables]
-    table = joined(tables)
+    numbers = None if kept is None else pa.array(kept)
+    tables = (each for each in _tables(folder, frame, layout, numbers, columns) if each.num_columns)
+    if numbers is not None:  # filter each shard at once, so that the other runs never fill the memory
+        tables = (each.filter(pc.is_in(each["run"], numbers)) for each in tables)
+    table = joined(list(tables))
     declared = layout.columns[frame]
     if table.num_columns:
         runs = table.column("run").to_numpy()
-        if (np.diff(runs) < 0).any():
+        if (runs[1:] < runs[:-1]).any():
             table = table.take(pa.array(np.argsort(runs, kind="stable")))
         if frame == "runs":
             _check_distinct(runs, folder)
@@ -148,7 +140,29 @@ def read_frame(
     if frame == "runs":  # columns that the model does not declare come before the last three columns
         ending = [name for name in ("seconds", "error", "traceback") if name in order]
         names = [name for name in names if name not in ending] + ending
-    return pd.DataFrame({name: _series(table.column(name), declared.get(name)) for name in names})
+    names = [name for name in names if columns is None or name in columns]
+    series = {name: _series(table.column(name), declared.get(name)) for name in names}
+    # Columns from several shards are new arrays, which long frames need not copy again. Others can be read-only.
+    is_new = frame == "steps" and all(each.num_chunks > 1 for each in table.columns)
+    return pd.DataFrame(series, copy=not is_new)
+
+
+def _tables(
+    folder: Path, frame: str, layout: Layout, kept: pa.Array | None, columns: Collection[str] | None
+) -> Iterator[pa.Table]:
+    """Yield the table of a frame from each journal, and from each shard that has one of the runs in `kept`."""
+    for number in shard_numbers(folder):
+        waiting = _waiting(folder, number)
+        if waiting is not None:
+            yield tables_of(waiting, layout, [frame])[frame]
+            continue
+        runs_file = folder / shard_file("runs", number)
+        if frame == "runs":
+            _check_sweep(runs_file, layout)
+        if kept is not None and not pc.any(pc.is_in(_read(runs_file, ["run"])["run"], kept)).as_py():
+            continue
+        if has_rows(folder, frame, number, layout):
+            yield _read(folder / shard_file(frame, number), optional=columns)
 
 
 def has_rows(folder: Path, frame: str, number: int, layout: Layout) -> bool:
@@ -305,14 +319,21 @@ def read_row(folder: Path, run: int) -> dict[str, Any]:
     return {}
 
 
-def _read(path: Path, columns: list[str] | None = None) -> pa.Table:
-    """Read a file of a shard. Compare it with its checksum, because Parquet protects only the values."""
+def _read(
+    path: Path, columns: list[str] | None = None, *, optional: Collection[str] | None = None
+) -> pa.Table:
+    """Read a file of a shard. Compare it with its checksum, because Parquet protects only the values.
+
+    The table has all columns, or `columns`, which the file must have, or those in `optional` that the file has.
+    """
     recorded = recorded_checksums(path.parent).get(path.name)
     try:
         content = path.read_bytes()
         if recorded is not None and sha256(content).hexdigest() != recorded:
             raise _damaged(path)
         file = pq.ParquetFile(pa.BufferReader(content), page_checksum_verification=True, pre_buffer=False)
+        if optional is not None:
+            columns = [each for each in file.schema_arrow.names if each in optional]
         # if a program ends soon after Arrow has started threads, Arrow can abort it
         table = file.read(columns, use_threads=len(content) > _LARGE)
     except (pa.ArrowException, OSError) as error:

@@ -287,3 +287,14 @@ def test_a_run_can_be_shrunk(tmp_path: Path) -> None:
         result.shrink(held)
     with pytest.raises(InputError, match="numbered 0 to 11"):
         result.shrink(12)
+
+
+@pytest.mark.parametrize("in_memory", [False, True])
+def test_some_columns_of_the_steps_are_those_of_the_whole_frame(tmp_path: Path, in_memory: bool) -> None:
+    whole = sweep("averaging", {"network": "petersen"}, replicates=3, out=tmp_path).steps
+    result = Result.open(tmp_path)
+    if in_memory:
+        assert len(result.steps)
+    expected = whole[["run", "step", "mean"]]
+    assert result.steps_with(["mean", "absent"]).equals(expected)
+    assert result.only([1]).steps_with(["mean"]).equals(expected.query("run == 1").reset_index(drop=True))

@@ -116,3 +116,16 @@ def test_frames_of_nothing_have_their_columns(tmp_path: Path) -> None:
     steps = read_frame(tmp_path, "steps", LAYOUT)
     assert list(steps) == ["run", "step"]
     assert steps["run"].dtype == "int64"
+
+
+@pytest.mark.parametrize("kept", [[1], [2], [1, 2]])
+def test_steps_can_be_changed_whatever_the_number_of_their_shards(tmp_path: Path, kept: list[int]) -> None:
+    for number in (0, 1):
+        write(tmp_path, number, (number + 1, {}, {"step": [0, 1], "x": [9.0, 8.0], "y": [1, 2]}))
+        write_shards(tmp_path, number, LAYOUT)
+    steps = read_frame(tmp_path, "steps", LAYOUT, np.array(kept), {"run", "x", "absent"})
+    steps.loc[0, "x"], steps.loc[0, "run"] = 0.5, 0
+    assert steps.to_dict("list") == {
+        "run": [0, *np.repeat(kept, 2)[1:]],
+        "x": [0.5, 8.0, 9.0, 8.0][: 2 * len(kept)],
+    }
