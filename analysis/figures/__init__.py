@@ -23,8 +23,10 @@ from ...agents.catalogue import Catalogue
 from ...models.declarations import Feature, Theory, members
 
 if TYPE_CHECKING:
+    import numpy as np
     from matplotlib.axes import Axes
     from matplotlib.figure import Figure as Page
+    from numpy.typing import NDArray
     from pandas import DataFrame
 
     from ...experiments.result import Result
@@ -324,15 +326,20 @@ def _panels(frame: "DataFrame", rows: str | None, columns: str | None) -> list[_
 
     If the panels differ in only one column of the frame, they fill the page row by row.
     """
+    from ..runs.frames import marked_rows
+
     down, across = _split(frame, rows), _split(frame, columns)
     if len(down) == 1 or len(across) == 1:
         sequence = across if len(down) == 1 else down
         wrap = 2 if len(sequence) in (2, 4) else _WRAP
-        return [_Panel(divmod(i, wrap), part, title) for i, (title, part) in enumerate(sequence)]
+        return [
+            _Panel(divmod(i, wrap), marked_rows(frame, part), title)
+            for i, (title, part) in enumerate(sequence)
+        ]
     return [
         _Panel(
             (i, j),
-            strip.loc[strip.index.isin(part.index)],
+            marked_rows(frame, strip & part),
             title if i == 0 else "",
             margin if j == len(across) - 1 else "",
         )
@@ -341,15 +348,18 @@ def _panels(frame: "DataFrame", rows: str | None, columns: str | None) -> list[_
     ]
 
 
-def _split(frame: "DataFrame", column: str | None) -> "list[tuple[str, DataFrame]]":
-    """Return one part of the frame for each level of a column, with a title. Levels are in order of appearance."""
+def _split(frame: "DataFrame", column: str | None) -> "list[tuple[str, NDArray[np.bool_]]]":
+    """Return a title for each level of a column, with the marks of its rows. Levels are in order of appearance."""
+    import numpy as np
+
     from ..drawing.labels import level_labels, panel_title
 
-    if column is None or column not in frame.columns or frame[column].nunique(dropna=False) < 2:
-        return [("", frame)]
-    levels, parts = zip(*frame.groupby(column, sort=False, dropna=False, observed=True), strict=True)
-    labels = level_labels(levels).values()
-    return [(panel_title(column, label), part) for label, part in zip(labels, parts, strict=True)]
+    if column is not None and column in frame.columns:
+        places, levels = frame[column].factorize(use_na_sentinel=False)
+        if len(levels) > 1:
+            labels = level_labels(levels).values()
+            return [(panel_title(column, label), places == place) for place, label in enumerate(labels)]
+    return [("", np.ones(len(frame), dtype=np.bool_))]
 
 
 def _wrapped(text: str, width: float) -> str:

@@ -6,14 +6,15 @@ import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.collections import LineCollection
 from numpy.typing import NDArray
-from pandas import DataFrame
+from pandas import DataFrame, concat
 
 from ...experiments.result import Result
 from ...models.declarations import Theory
 from ..drawing.labels import axis_label, plural
 from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, VERMILION
 from ..predictions.opinions import Decay, decay
-from ..runs.scenarios import recorded_model
+from ..runs.frames import finished, marked_rows
+from ..runs.scenarios import beside_runs, described, origin, recorded_model
 from . import figure
 
 __all__ = ["disagreement"]
@@ -24,9 +25,6 @@ _POINTS = 250  # a line has at most 2 * _POINTS points; more points would not be
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs with the two smallest numbers of traitors, and with linear averaging if the result has it."""
-    from ..runs.frames import finished
-    from ..runs.scenarios import described
-
     runs = described(finished(result.runs))
     if "rule" in runs.columns and (runs["rule"] == "linear").any():
         runs = runs[runs["rule"] == "linear"]
@@ -35,10 +33,24 @@ def _cases(result: Result) -> DataFrame:
     return runs
 
 
+def _steps(result: Result, runs: DataFrame) -> DataFrame:
+    """Return the steps of the runs with their settings. Millions of rows are usual, so the settings are categories."""
+    settings = runs[origin(runs.columns, recorded_model(runs))].set_index("run")
+    steps = result.only(runs["run"]).steps_with(["disagreement", *settings.columns])
+    if "disagreement" not in steps.columns:
+        return beside_runs(result, "steps", runs)  # the error then lists all columns
+    rows = settings.index.get_indexer(steps["run"])
+    added = [each for each in settings.columns if each not in steps.columns]
+    # with missing values, categories would turn integers into floats
+    settings = settings[added].astype({each: "category" for each in added if not settings[each].hasnans})
+    return concat([steps, settings.reset_index(drop=True).take(rows).set_axis(steps.index)], axis=1)
+
+
 @figure(
     features=("opinions",),
     needs=("run", "step", "disagreement"),
     cases=_cases,
+    record=_steps,
     columns="network",
     separates=("traitors",),
     shared="y",
@@ -59,11 +71,12 @@ def disagreement(steps: DataFrame, *, ax: Axes) -> None:
         `run`, `step` and `disagreement`. If there is a column `traitors`, each number of traitors has its own colour.
         The dashed line also needs the settings, `seed` and `replicate` of the runs.
     """
-    cases = list(steps.groupby("traitors")) if "traitors" in steps.columns else [(None, steps)]
+    cases = _by_traitors(steps)
     end = min(int(steps["step"].max()), 3 * int(cases[0][1]["step"].max()))
     for colour, (traitors, part) in zip(np.resize(_COLOURS, len(cases)), cases, strict=True):
         stride = max(1, end // _POINTS)
-        shown = part[(part["step"] % stride == 0) & (part["step"] <= end) & (part["disagreement"] > 0)]
+        shown = part.loc[(part["step"] <= end) & (part["disagreement"] > 0), ["run", "step", "disagreement"]]
+        shown = shown[shown["step"] % stride == 0]
         runs = part["run"].nunique()
         look: Any = {"linewidth": 0.5, "alpha": 0.5} if runs > 1 else {"linewidth": 1.2}
         ax.add_collection(LineCollection(_lines(shown), color=colour, zorder=2, **look))
@@ -88,11 +101,22 @@ def disagreement(steps: DataFrame, *, ax: Axes) -> None:
     ax.set_ylabel(axis_label("Disagreement", column.unit if column else "1"))
 
 
+def _by_traitors(steps: DataFrame) -> list[tuple[Any, DataFrame]]:
+    """Return each number of traitors with its steps, in ascending order."""
+    if "traitors" not in steps.columns:
+        return [(None, steps)]
+    counts = sorted(steps["traitors"].dropna().unique())
+    return [
+        (each, marked_rows(steps, (steps["traitors"] == each).to_numpy(dtype=bool, na_value=False)))
+        for each in counts
+    ]
+
+
 def _lines(steps: DataFrame) -> list[NDArray[np.float64]]:
     """Return the points of the line of each run."""
     steps = steps.sort_values("run", kind="stable")
-    starts = np.flatnonzero(np.diff(steps["run"])) + 1
-    return np.split(steps[["step", "disagreement"]].to_numpy(dtype=float), starts)
+    firsts = np.flatnonzero(np.diff(steps["run"])) + 1
+    return np.split(steps[["step", "disagreement"]].to_numpy(dtype=float), firsts)
 
 
 def _named(traitors: Any) -> str:
@@ -106,11 +130,11 @@ def _theory(steps: DataFrame) -> list[Decay]:
 
     The list is empty if the theory does not apply, or if the frame lacks columns that are needed to repeat the runs.
     """
-    from ..runs.rebuilding import rebuilt
+    from ..runs.starts import starts
 
     kind = recorded_model(steps)
     made = {"seed", "replicate"} <= set(steps.columns)
     if kind is None or Theory.SPECTRUM not in kind.theory or not made:
         return []
-    lines = map(decay, rebuilt(steps.drop_duplicates("run")))
+    lines = map(decay, starts(steps.drop_duplicates("run")))
     return [line for line in lines if line is not None]

@@ -13,8 +13,8 @@ from ...agents.errors import InputError
 from ..drawing.labels import share
 from ..predictions.opinions import rate, stubborn_value
 from ..runs.frames import finished
-from ..runs.rebuilding import rebuilt
 from ..runs.scenarios import described, values
+from ..runs.starts import starts
 from ..statistics.summary import factors, summarise
 from ..theory.spectral import steps_to
 from . import measure
@@ -68,12 +68,10 @@ def capture(runs: DataFrame) -> DataFrame:
         influence every party.
     """
     runs = described(runs)
-    settings = zip(runs["traitors"], values(runs, "rule"), values(runs, "conduct"), strict=True)
+    runs = runs[runs["traitors"] == 1]
+    settings = zip(values(runs, "rule"), values(runs, "conduct"), strict=True)
     runs = runs[
-        [
-            traitors == 1 and getattr(rule, "is_linear", False) and isinstance(conduct, Stubborn)
-            for traitors, rule, conduct in settings
-        ]
+        [getattr(rule, "is_linear", False) and isinstance(conduct, Stubborn) for rule, conduct in settings]
     ]
     if runs.empty:
         raise InputError(
@@ -83,7 +81,7 @@ def capture(runs: DataFrame) -> DataFrame:
     ended = finished(runs)
     theory = [
         (stubborn_value(model), steps_to(1 - _CAPTURED, rate(model.matrix, model.traitors)))
-        for model in rebuilt(ended)
+        for model in starts(ended)
     ]
     value, longest = (
         Series([pair[place] for pair in theory], index=ended.index, dtype=float) for place in (0, 1)

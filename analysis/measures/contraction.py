@@ -11,14 +11,15 @@ the same reduction of disagreement.
 from typing import Any
 
 import numpy as np
-from pandas import DataFrame, Series
+from numpy.typing import NDArray
+from pandas import DataFrame
 
 from ...agents.errors import InputError
 from ..drawing.labels import level_labels, number
 from ..predictions.opinions import rate as spectral_rate
 from ..runs.frames import finished
-from ..runs.rebuilding import rebuilt
 from ..runs.scenarios import described, values, without_traitors
+from ..runs.starts import starts
 from ..runs.verdicts import ATTACK
 from ..statistics.summary import factors, row_name, summarise
 from ..theory.modes import modal_disagreement
@@ -87,13 +88,13 @@ def contraction(runs: DataFrame, steps: DataFrame) -> DataFrame:
         matrix is not symmetric, or if the network has more than 500 nodes.
     """
     ended = finished(runs)
-    histories = dict(
-        iter(steps[steps["run"].isin(ended["run"])].sort_values("step").groupby("run")["disagreement"])
-    )
+    steps = steps[["run", "step", "disagreement"]].sort_values("step", kind="stable")
+    disagreement = steps["disagreement"].to_numpy()
+    histories = {run: disagreement[rows] for run, rows in steps.groupby("run").indices.items()}
     found = DataFrame(
         [
             _measured(model, histories.get(run))
-            for run, model in zip(ended["run"], rebuilt(ended), strict=True)
+            for run, model in zip(ended["run"], starts(ended), strict=True)
         ],
         index=ended.index,
         columns=["rate", "measured", "steps", "allowed", "mismatch"],
@@ -114,12 +115,11 @@ def contraction(runs: DataFrame, steps: DataFrame) -> DataFrame:
     return table.assign(mismatch=greatest.to_numpy())
 
 
-def _measured(model: Any, history: Series | None) -> tuple[float, ...]:
+def _measured(model: Any, disagreement: NDArray[np.float64] | None) -> tuple[float, ...]:
     """Return the rate, the measured factor, the steps, the allowed steps and the mismatch of a run."""
     rate = spectral_rate(model.matrix)
-    if history is None:
+    if disagreement is None:
         return rate, np.nan, np.nan, np.nan, np.nan
-    disagreement = history.to_numpy()
     above = disagreement > _ROUNDING * disagreement[0]
     disagreement = disagreement[: len(above) - np.argmax(above[::-1])]
     made = len(disagreement) - 1

@@ -3,14 +3,16 @@
 from collections.abc import Collection, Iterable
 from typing import TYPE_CHECKING
 
+import numpy as np
 import pandas as pd
+from numpy.typing import NDArray
 
 from ...agents.errors import InputError, quoted
 
 if TYPE_CHECKING:
     from ...experiments.result import Result
 
-__all__ = ["at_the_end", "finished", "group_numbers", "require", "require_model"]
+__all__ = ["at_the_end", "finished", "group_numbers", "marked_rows", "require", "require_model"]
 
 
 def require(frame: pd.DataFrame, columns: Iterable[str], asker: str) -> None:
@@ -59,6 +61,16 @@ def require_model(result: "Result", features: Collection[str], theory: Collectio
 def finished(runs: pd.DataFrame) -> pd.DataFrame:
     """Return the rows with the status "ok", or all rows if the frame has no column `status`."""
     return runs[runs["status"] == "ok"] if "status" in runs.columns else runs
+
+
+def marked_rows(frame: pd.DataFrame, marks: NDArray[np.bool_]) -> pd.DataFrame:
+    """Return ``frame[marks]``. If the marked rows follow each other, their values are not copied.
+
+    >>> marked_rows(pd.DataFrame({"steps": [1, 2, 3]}), np.array([False, True, True]))["steps"].tolist()
+    [2, 3]
+    """
+    first, count = int(marks.argmax()) if len(marks) else 0, np.count_nonzero(marks)
+    return frame.iloc[first : first + count] if marks[first : first + count].all() else frame[marks]
 
 
 def group_numbers(frame: pd.DataFrame, by: Iterable[str]) -> "pd.Series[int]":

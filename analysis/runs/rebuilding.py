@@ -1,6 +1,6 @@
 """Repeated runs: build the models of recorded runs again, before their first step."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import nullcontext
 from typing import Any
 
@@ -38,15 +38,21 @@ def rebuild(row: Row, record: Iterable[str] = ()) -> Any:
     return _started(kind, scenario_of(kind, row), Seed(int(row["seed"]), int(row["replicate"])), record, row)
 
 
-def rebuilt(runs: pd.DataFrame) -> Iterator[Any]:
-    """Yield the model of each run before its first step. For many runs, this is faster than `rebuild`."""
+def rebuilt(runs: pd.DataFrame, instead: Callable[[Any, Any, Seed], Any] | None = None) -> Iterator[Any]:
+    """Yield the model of each run before its first step. For many runs, this is faster than `rebuild`.
+
+    The function `instead` gets the class of the model, the scenario and the seed. Its result replaces the model, unless
+    it is None.
+    """
     if runs.empty:
         return
     kind = _repeatable(runs.iloc[0].to_dict())
     points, rows = design_points(runs, settings(kind, runs.columns))
     scenarios = [scenario_of(kind, row) for row in rows]
-    for point, seed, replicate in zip(points, runs["seed"], runs["replicate"], strict=True):
-        yield _started(kind, scenarios[point], Seed(int(seed), int(replicate)), (), rows[point])
+    for point, number, replicate in zip(points, runs["seed"], runs["replicate"], strict=True):
+        scenario, seed = scenarios[point], Seed(int(number), int(replicate))
+        found = None if instead is None else instead(kind, scenario, seed)
+        yield _started(kind, scenario, seed, (), rows[point]) if found is None else found
 
 
 def _started(kind: Any, scenario: Any, seed: Seed, record: Iterable[str], row: Row) -> Any:

@@ -84,10 +84,12 @@ def described_choice(
         field = column.partition(".")[0]
         # without traitors, these settings have no effect
         every, left = (
-            frame[frame["traitors"] > 0] if field in ATTACK and "traitors" in frame.columns else frame
+            frame.loc[frame["traitors"] > 0, column]
+            if field in ATTACK and "traitors" in frame.columns
+            else frame[column]
             for frame in (runs, shown)
         )
-        levels, kept = (frame[column].unique().tolist() for frame in (every, left))
+        levels, kept = every.unique().tolist(), left.unique().tolist()
         if len(levels) < 2 or not kept:
             named.add(field)
         elif len(kept) < len(levels):

@@ -77,16 +77,19 @@ def trajectory(row: Row, most: int | None = None) -> DataFrame:
             opinions.append(shown_opinions(model, model.opinions))
     n, steps = model.network.n, len(opinions)
     roles = np.where(np.isin(np.arange(n), traitors_of(model)), "traitor", "negotiator")
-    frame = DataFrame(
+    first = DataFrame(
         {
-            "step": np.repeat(np.arange(steps), n),
-            "party": np.tile(np.arange(n), steps),
-            "label": np.tile(np.array(model.network.node_labels, dtype=object), steps),
-            "role": np.tile(roles.astype(object), steps),
-            "opinion": np.concatenate(opinions),
+            "step": 0,
+            "party": np.arange(n),
+            "label": np.array(model.network.node_labels, dtype=object),
+            "role": roles.astype(object),
+            "opinion": opinions[0],
+            **{column: row[column] for column in origin(row, type(model))},
         }
     )
-    return frame.assign(**{column: row[column] for column in origin(row, type(model))})
+    # pandas repeats rows with texts much faster than it converts the same number of texts
+    frame = first.take(np.tile(np.arange(n), steps)).reset_index(drop=True)
+    return frame.assign(step=np.repeat(np.arange(steps), n), opinion=np.concatenate(opinions))
 
 
 def hull(opinions: Values) -> tuple[float, float] | None:

@@ -35,7 +35,7 @@ _EQUAL = 1e-9  # smaller differences between utilities are rounding errors
 
 def require_two_sides(runs: DataFrame, asker: str) -> None:
     """Raise InputError if some parties had neither `tactic` nor `rivals`. The frame must come from `described`."""
-    own = [each for each in runs.get("tactics", ()) if each != "{}"]
+    own = [each for each in runs["tactics"].unique() if each != "{}"] if "tactics" in runs.columns else []
     if own:
         raise InputError(
             f"{asker} compares `tactic` with `rivals`, but some parties have other tactics (tactics={own[0]}); "
@@ -65,9 +65,13 @@ def encounters(runs: DataFrame) -> DataFrame:
     InputError
         If no tactic was used on both sides, or if a party had a tactic of neither side.
     """
-    runs = described(runs)
+    return _encounters(described(runs))
+
+
+def _encounters(runs: DataFrame) -> DataFrame:
+    """Return the encounters of runs that come from `described`."""
     require_two_sides(runs, "a tournament")
-    both = set(runs["tactic"]) & set(runs["rivals"])
+    both = set(runs["tactic"].unique()) & set(runs["rivals"].unique())
     if not both:
         raise InputError(
             "a tournament needs tactics that were used on both sides, but there are no such tactics; sweep `tactic` "
@@ -108,10 +112,10 @@ def table_of_games(runs: DataFrame, table: Callable[[DataFrame], DataFrame]) -> 
     games = [(key, part) for key, part in runs.groupby(by, sort=False, dropna=False)] if by else []
     games = [(key, part) for key, part in games if set(part["tactic"]) & set(part["rivals"])]
     if not games:
-        return table(encounters(runs))
+        return table(_encounters(runs))
     tables = []
     for key, part in games:
-        found = table(encounters(part))
+        found = table(_encounters(part))
         tables.append(DataFrame([key] * len(found), columns=by).join(found))
     return concat(tables, ignore_index=True)
 
@@ -188,7 +192,7 @@ def payoffs(met: DataFrame) -> Payoffs:
     """
     by = ["sample", "entry", "opponent"]
     table = finished(met).groupby(by, sort=False)["utility"].mean().reset_index()
-    entries, samples = (list(dict.fromkeys(each)) for each in (met["entry"], table["sample"]))
+    entries, samples = (each.unique().tolist() for each in (met["entry"], table["sample"]))
     values = np.full((max(len(samples), 1), len(entries), len(entries)), np.nan)
     sample = Index(samples).get_indexer(table["sample"])
     row, column = (Index(entries).get_indexer(table[each]) for each in ("entry", "opponent"))

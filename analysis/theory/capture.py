@@ -46,10 +46,11 @@ def captured_rate(W: csr_array, stubborn: ArrayLike) -> float:  # noqa: N803
     others = np.setdiff1d(np.arange(W.shape[0]), np.asarray(stubborn))
     if not others.size:
         return 0.0
-    block = W[others][:, others]
+    # to select rows of a small matrix, numpy is much faster than scipy
+    block = (W.toarray() if W.shape[0] <= DENSE_LIMIT else W)[others][:, others]
     symmetric = abs(block - block.T).max() <= 1e-12
     if len(others) <= DENSE_LIMIT:
-        dense = block.toarray()
+        dense = block if isinstance(block, np.ndarray) else block.toarray()
         return float(np.abs(np.linalg.eigvalsh(dense) if symmetric else np.linalg.eigvals(dense)).max())
     from scipy.sparse.linalg import eigs, eigsh
 

@@ -10,6 +10,9 @@ References
        53 (2004) 65-78, doi:10.1016/j.sysconle.2004.02.022.
 """
 
+from functools import lru_cache
+from typing import Any
+
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 from scipy.sparse import csr_array
@@ -18,6 +21,8 @@ from ...agents.errors import InputError
 from .matrix_cache import cached_by_matrix
 
 __all__ = ["modal_disagreement"]
+
+_BLOCK = 256  # number of steps whose powers are computed and stored together
 
 
 def modal_disagreement(W: csr_array, opinions: ArrayLike, steps: ArrayLike) -> NDArray[np.float64]:  # noqa: N803
@@ -50,9 +55,25 @@ def modal_disagreement(W: csr_array, opinions: ArrayLike, steps: ArrayLike) -> N
     deviation = deviation - deviation.mean()
     values, vectors = _modes(W)
     shares = (vectors.T @ deviation) ** 2
-    powers = np.power.outer(np.abs(values), 2.0 * np.asarray(steps))
+    powers = _powers(np.abs(values), np.asarray(steps))
     found: NDArray[np.float64] = np.sqrt(np.tensordot(shares, powers, axes=1))
     return found
+
+
+def _powers(sizes: NDArray[np.float64], steps: NDArray[Any]) -> NDArray[np.float64]:
+    """Return the factor by which the square of each mode shrinks in each number of steps, (n, ...).
+
+    The powers take most of the time. All runs with the same matrix share them, if they ask for the steps 0, 1, 2, ....
+    """
+    if not steps.size or not np.array_equal(steps, np.arange(steps.size)):
+        return np.power.outer(sizes, 2.0 * steps)
+    key = sizes.tobytes()
+    return np.hstack([_block(key, first)[:, : steps.size - first] for first in range(0, steps.size, _BLOCK)])
+
+
+@lru_cache(maxsize=64)  # with 500 nodes, this takes at most 66 MB
+def _block(sizes: bytes, first: int) -> NDArray[np.float64]:
+    return np.power.outer(np.frombuffer(sizes), 2.0 * np.arange(first, first + _BLOCK))
 
 
 @cached_by_matrix

@@ -36,3 +36,12 @@ def test_a_matrix_that_is_not_symmetric_has_a_rate_and_no_bound() -> None:
     ax = disagreement(beside_runs(result, "steps"), ax=Figure().add_subplot())
     labels = [text.get_text() for text in ax.get_legend().get_texts()]
     assert labels == ["Measured, no traitors", "Spectral rate, slowest run"]
+
+
+def test_a_page_reads_only_the_disagreement_and_keeps_all_settings() -> None:
+    factors = {"network": ["ring(n=5)", "petersen"], "traitors": [0, 1], "max_steps": [None, 20]}
+    result = sweep("averaging", factors, design="paired", replicates=2, seed=1)
+    found, whole = disagreement.cases(result), beside_runs(result, "steps")
+    assert set(whole.columns) - set(found.columns) == {"range", "mean"}
+    assert found["network"].dtype == "category"
+    assert found.astype(object).equals(whole[found.columns].astype(object))

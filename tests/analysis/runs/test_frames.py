@@ -1,9 +1,10 @@
 """What frames are asked for."""
 
+import numpy as np
 import pandas as pd
 import pytest
 from accord.agents.errors import InputError
-from accord.analysis.runs.frames import at_the_end, finished, require
+from accord.analysis.runs.frames import at_the_end, finished, marked_rows, require
 
 
 def test_require_names_the_first_missing_column() -> None:
@@ -26,3 +27,13 @@ def test_finished_leaves_out_whatever_did_not_end_by_itself() -> None:
 def test_runs_end_at_steps_of_their_own() -> None:
     steps = pd.DataFrame({"run": [0, 0, 1, 1, 1], "step": [0, 1, 0, 2, 2]})
     assert at_the_end(steps).index.tolist() == [1, 3, 4]
+
+
+@pytest.mark.parametrize("marks", ["", "0000", "1111", "0110", "1001", "0101", "0001"])
+def test_marked_rows_are_those_that_pandas_selects(marks: str) -> None:
+    frame = pd.DataFrame({"step": np.arange(len(marks))}, index=[7, 7, 3, 5][: len(marks)])
+    marked = np.array([each == "1" for each in marks], dtype=bool)
+    found = marked_rows(frame, marked)
+    pd.testing.assert_frame_equal(found, frame[marked])
+    if marks == "0110":
+        assert np.shares_memory(found["step"], frame["step"])

@@ -3,6 +3,7 @@
 import numpy as np
 import pytest
 from accord.agents.errors import InputError
+from accord.analysis.theory import modes
 from accord.analysis.theory.modes import modal_disagreement
 from accord.models import Averaging
 from scipy.sparse import csr_array
@@ -31,3 +32,19 @@ def test_a_run_follows_it_at_every_step(network: str, weights: str) -> None:
 def test_refuses_matrices_without_orthogonal_modes() -> None:
     with pytest.raises(InputError, match="symmetric"):
         modal_disagreement(csr_array([[0.5, 0.5], [0.25, 0.75]]), [0, 1], [1])
+
+
+@pytest.mark.parametrize("count", [0, 1, 255, 256, 257, 700])
+def test_shared_powers_are_those_of_single_steps(count: int) -> None:
+    sizes, steps = np.random.default_rng(1).random(34), np.arange(count)
+    found = modes._powers(sizes, steps)
+    assert found.flags.c_contiguous  # the rounding of a product depends on the arrangement
+    np.testing.assert_array_equal(found, np.power.outer(sizes, 2.0 * steps), strict=True)
+
+
+def test_runs_with_one_matrix_share_the_powers() -> None:
+    model = Averaging(network="karate", rng=0)
+    modes._block.cache_clear()
+    for count in (300, 20, 500):
+        modal_disagreement(model.matrix, model.opinions, np.arange(count))
+    assert modes._block.cache_info().misses == 2

@@ -1,0 +1,50 @@
+"""The initial states of recorded runs with opinions, from which theory predicts the runs."""
+
+from collections.abc import Iterator
+from typing import Any
+
+import numpy as np
+import pandas as pd
+
+from ...agents.language.speaker import speakers
+from ...models.catalogue.averaging import Averaging
+from ...models.opinions.layout import Layout
+from ...models.opinions.setup import Setting, initial_settings
+from ...models.opinions.statistics import Statistics
+from .rebuilding import rebuilt
+
+__all__ = ["starts"]
+
+
+def starts(runs: pd.DataFrame) -> Iterator[Any]:
+    """Yield the initial state of each run: its model before the first step, or a `_Start` with the same numbers.
+
+    A model also prepares its simulation and its part in Mesa, which takes several times as long as the state alone.
+    """
+    return rebuilt(runs, _start)
+
+
+class _Start:
+    """The attributes of `Averaging` before its first step that predictions read."""
+
+    theory = Averaging.theory
+
+    def __init__(self, scenario: Any, setting: Setting) -> None:
+        self.scenario, self.network, self.matrix = scenario, setting.network, setting.matrix
+        self.opinions, self.traitors = setting.opinions, np.sort(setting.traitors)
+
+    @property
+    def disagreement(self) -> float:
+        layout, honest = Layout([self.network]), np.ones((self.network.n, 1), dtype=np.bool_)
+        honest[self.traitors] = False
+        states = layout.state(self.opinions[:, None])[None]
+        *_, disagreement = Statistics(layout, honest).of(states, is_compiled=False)
+        return float(disagreement.item())
+
+
+def _start(kind: Any, scenario: Any, seed: Any) -> _Start | None:
+    """Return the initial state of a run; None if only its model can compute it."""
+    if kind is not Averaging or kind.uses_own_code(scenario) or speakers(scenario):
+        return None
+    first, *others = initial_settings(scenario, seed)
+    return None if others else _Start(scenario, first)  # the model tries all placements, and keeps the worst

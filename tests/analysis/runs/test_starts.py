@@ -1,0 +1,41 @@
+"""Initial states: they have the numbers of the models, to the last bit."""
+
+from typing import Any
+
+import numpy as np
+import pytest
+from accord import sweep
+from accord.analysis.predictions.opinions import decay
+from accord.analysis.runs.rebuilding import rebuilt
+from accord.analysis.runs.starts import starts
+from accord.models import Averaging
+
+
+@pytest.mark.parametrize(
+    "factors",
+    [
+        {"network": "karate", "traitors": [0, 3], "conduct": ["stubborn", "stubborn(value=2)"]},
+        {"network": "watts-strogatz(n=150, k=4, p=0.2)", "weights": "uniform", "traitors": [0, 1]},
+    ],
+)
+def test_a_start_has_the_numbers_of_its_model(factors: dict[str, Any]) -> None:
+    runs = sweep("averaging", {**factors, "max_steps": 1}, replicates=3, seed=1, record=()).runs
+    for start, model in zip(starts(runs), rebuilt(runs), strict=True):
+        assert not isinstance(start, Averaging)
+        np.testing.assert_array_equal(start.opinions, model.opinions, strict=True)
+        np.testing.assert_array_equal(start.traitors, model.traitors, strict=True)
+        assert (start.matrix != model.matrix).nnz == 0
+        assert start.disagreement == model.disagreement
+        assert decay(start) == decay(model)
+
+
+@pytest.mark.parametrize(
+    ("model", "factors"),
+    [
+        ("averaging", {"network": "star(n=5)", "traitors": 1, "placement": "worst"}),
+        ("vectors", {"network": "petersen"}),
+    ],
+)
+def test_other_runs_start_as_their_models(model: str, factors: dict[str, Any]) -> None:
+    runs = sweep(model, {**factors, "max_steps": 2}, record=()).runs
+    assert type(next(starts(runs))) is type(next(rebuilt(runs)))
