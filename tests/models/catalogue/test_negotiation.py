@@ -326,3 +326,18 @@ def test_parties_are_matched_to_nodes_by_name(tmp_path: Path) -> None:
     # with a session for each link, tenant and landlord are roles that many nodes have
     assert Negotiation(domain=str(file), network="ring(n=5)").network.labels is None
     assert Negotiation(domain="trade", network=[("ann", "bob")]).network.labels == ("ann", "bob")
+
+
+@pytest.mark.parametrize(("limit", "order"), [(1, "brbrbrbrbr"), (400, "bbrrbbrrbr"), (20_000, "bbbbbrrrrr")])
+def test_groups_of_runs_are_limited_and_equal_single_runs(
+    monkeypatch: pytest.MonkeyPatch, limit: int, order: str
+) -> None:
+    scenario = Negotiation.Scenario(domain="random(issues=3, levels=5)", tactic="random", break_off=0.05)
+    seeds, calls = [Seed(2, replicate) for replicate in range(5)], []
+    alone = [Negotiation(scenario, rng=seed).run().recorded() for seed in seeds]
+    setup, outcome = Negotiation.setup, Negotiation.outcome
+    monkeypatch.setattr("accord.models.catalogue.negotiation._GROUP", limit)
+    monkeypatch.setattr(Negotiation, "setup", lambda model: calls.append("b") or setup(model))
+    monkeypatch.setattr(Negotiation, "outcome", lambda model: calls.append("r") or outcome(model))
+    assert Negotiation.run_many(scenario, seeds) == alone
+    assert "".join(calls) == order  # b: a run is built, r: a run is recorded
