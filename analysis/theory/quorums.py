@@ -104,7 +104,12 @@ def availability(n: int, quorum: int, p: float) -> float:
     """
     if not 0 <= p <= 1:
         raise InputError(f"p={p:g} must be a probability; give one from 0 to 1")
-    return fsum(comb(n, up) * (1 - p) ** up * p ** (n - up) for up in range(max(0, quorum), n + 1))
+    try:
+        return fsum(comb(n, up) * (1 - p) ** up * p ** (n - up) for up in range(max(0, quorum), n + 1))
+    except OverflowError:  # from 1,030 parties on, a binomial coefficient can exceed the greatest float
+        from scipy.stats import binom
+
+        return float(binom.cdf(n - quorum, n, p))
 
 
 QUORUMS: Mapping[str, Callable[[int, int], int]] = {

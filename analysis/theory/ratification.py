@@ -98,4 +98,9 @@ def passes(n: int, quorum: int, p: float, *, silent: int = 0, willing: int = 0) 
         )
     least = max(0, quorum - 1 - willing)
     enough = range(least, drawn + 1)
-    return fsum(comb(drawn, votes) * p**votes * (1 - p) ** (drawn - votes) for votes in enough)
+    try:
+        return fsum(comb(drawn, votes) * p**votes * (1 - p) ** (drawn - votes) for votes in enough)
+    except OverflowError:  # from 1,030 parties on, a binomial coefficient can exceed the greatest float
+        from scipy.stats import binom
+
+        return float(binom.sf(enough.start - 1, drawn, p))

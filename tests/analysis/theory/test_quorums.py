@@ -130,3 +130,8 @@ def test_clients_are_answered_as_long_as_a_quorum_is_up(protocol: str, n: int, f
 def test_bad_input() -> None:
     with pytest.raises(InputError, match=r"p=1.5 must be a probability; give one from 0 to 1"):
         availability(5, 3, 1.5)
+
+
+def test_availability_of_thousands_of_parties() -> None:
+    assert availability(3001, 1501, 0.5) == pytest.approx(0.5)  # by symmetry
+    assert availability(3001, 1, 0.999) == pytest.approx(1 - 0.999**3001)

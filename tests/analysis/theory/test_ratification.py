@@ -66,3 +66,8 @@ def test_approval_is_that_of_the_domain(levels: int, reservation: float) -> None
 def test_invalid_input_is_refused(p: float, silent: int) -> None:
     with pytest.raises(InputError, match=r"give one from 0 to 1|there are only 3 parties; use fewer liars"):
         passes(4, 3, p, silent=silent)
+
+
+def test_ratification_by_thousands_of_parties() -> None:
+    assert passes(3002, 1502, 0.5) == pytest.approx(0.5)  # the proposer and a majority of the others
+    assert passes(3002, 2, 0.001) == pytest.approx(1 - 0.999**3001)
