@@ -177,8 +177,8 @@ class DispatchScenario(DealingScenario):
         """Return why prices cannot converge to the optimum, with a fix; empty if theory knows no reason."""
         if not now.network.is_connected:
             return f"network={self.network} has parts that never hear each other; use a connected network"
-        weights = self.weights.matrix(now.network).toarray()
-        if self.leader is None and not np.allclose(weights.sum(axis=0), 1):
+        matrix = self.weights.matrix(now.network)
+        if self.leader is None and not np.allclose(matrix.sum(axis=0), 1):
             return (
                 f"weights={self.weights} does not conserve the sum of the estimates of the mismatch on this network; "
                 "use weights='metropolis', or a leader"
@@ -186,6 +186,7 @@ class DispatchScenario(DealingScenario):
         # Other rules are not linear, and the quotes of traitors do not follow the feedback.
         if not self.rule.is_linear or (self.traitors and self.conduct.quotes) or first.n > LARGEST:
             return ""
+        weights = matrix.toarray()
         if self.leader is None and feedback < feedback_limit(first, weights):
             return ""
         slopes = Supply(first).slopes

@@ -1,5 +1,6 @@
 """Price consensus: known answers on the 30-bus system, what always holds, and what lies do and are caught by."""
 
+import tracemalloc
 from itertools import pairwise
 from pathlib import Path
 from typing import Any
@@ -313,3 +314,15 @@ def test_different_names_are_an_error(tmp_path: Path) -> None:
 def test_the_size_of_a_random_network_is_checked_when_it_is_drawn() -> None:
     with pytest.raises(InputError, match="9 nodes, but case=ieee has 6 units"):
         case30(network="erdos-renyi(n=9, p=0.9)")
+
+
+def test_a_large_case_with_a_given_feedback_needs_no_dense_matrix() -> None:
+    n = 2000
+    case = {"name": "given", "units": [[0.01, 2, 0, 0, 90]] * n, "demand": 40 * n}
+    tracemalloc.start()
+    try:
+        Dispatch(case=case, network=f"ring(n={n})", feedback=1e-3, max_steps=2, rng=1).run()
+        peak = tracemalloc.get_traced_memory()[1]
+    finally:
+        tracemalloc.stop()
+    assert peak < 4 * n * n  # half of a matrix of floats
