@@ -100,10 +100,6 @@ class Session:
     limits : (n,) array
         The claimed value or cost of each trader's next unit, in ticks; NaN if the trader has no units left. `open`
         creates the array.
-    able : array
-        The traders with units left, ascending.
-    is_open : bool
-        Whether at least one buyer and one seller have units left.
     accounts : Accounts
         Its `money`, `goods`, `gains` and `payments` are also attributes of the session.
     deals : list of Deal
@@ -161,7 +157,7 @@ class Session:
         self.deals: list[Deal] = []
         self.history: list[tuple[Amounts, Amounts]] = []
         self.shouted = self.period = 0
-        self.is_open = False
+        self._able: tuple[NDArray[np.intp], bool] | None = np.arange(0), False  # None if it is out of date
         self._first: dict[int, float] = {}
         self._told: dict[int, Mapping[int, float]] = {}
         self._hearers, self.reach = self._who_hears()
@@ -206,13 +202,25 @@ class Session:
         self.history.append((self.worths, self.claims))
         self._traded = [0] * len(self.buys)
         self.limits = np.array([units[0] for units in self.claims])
-        self._find_able()
+        self._able = None
 
-    def _find_able(self) -> None:
-        """Find the traders with units left. Only a deal changes them."""
-        self.able = np.flatnonzero(~np.isnan(self.limits))
-        buys = self.buys[self.able]
-        self.is_open = bool(buys.any() and not buys.all())
+    @property
+    def able(self) -> NDArray[np.intp]:
+        """The traders with units left, ascending."""
+        return self._find_able()[0]
+
+    @property
+    def is_open(self) -> bool:
+        """Whether at least one buyer and one seller have units left."""
+        return self._find_able()[1]
+
+    def _find_able(self) -> tuple[NDArray[np.intp], bool]:
+        """Return `able` and `is_open`. Only a deal changes them, and most institutions never ask for them."""
+        if self._able is None:
+            able = np.flatnonzero(~np.isnan(self.limits))
+            buys = self.buys[able]
+            self._able = able, bool(buys.any() and not buys.all())
+        return self._able
 
     def left(self, node: int) -> list[float]:
         """Return the claimed values or costs of a trader's remaining units, in ticks."""
@@ -359,7 +367,7 @@ class Session:
         for node in (buyer, seller):
             left = self.left(node)
             self.limits[node] = left[0] if left else np.nan
-        self._find_able()
+        self._able = None
         if self.learns:
             hearers: Any = slice(None)
             if self.is_whispered:
@@ -419,7 +427,7 @@ class Session:
             self._record(buyer, seller, price, self.shouted + int(at), is_kept=True)
         self.shouted += shouts
         self.limits = self._units[np.arange(len(self.buys)), self._traded]
-        self._find_able()
+        self._able = None
 
     def _sides(self, one: int, other: int) -> tuple[int, int]:
         """Return the buyer and the seller of a deal."""
