@@ -7,8 +7,9 @@
 # make clean  remove the environment and build files
 
 # By default, use the first interpreter that is new enough. To choose another one: make test PYTHON=python3.12
-PYTHON ?= $(shell for each in python3 python3.14 python3.13 python3.12 python3.11; do \
-	$$each -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null && echo $$each && break; done)
+# The Python of a Linux distribution comes first. It is an optimised build, and faster than a default build of pyenv.
+PYTHON ?= $(shell for each in /usr/bin/python3 python3 python3.14 python3.13 python3.12 python3.11; do \
+	$$each -c 'import ensurepip, sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null && echo $$each && break; done)
 VENV ?= .venv
 STUDY ?= traitors
 OUT ?= results/$(STUDY)
@@ -32,6 +33,12 @@ endif
 
 watch: $(VENV)/with-browser
 	$(VENV)/bin/accord watch $(ARGS)
+
+# The tests keep all cores busy, so further threads for matrices would only wait for each other.
+test quick: export OPENBLAS_NUM_THREADS = 1
+# glibc keeps freed memory (64 and 256 MB), instead of asking the kernel again for each array or figure.
+test quick: export MALLOC_TOP_PAD_ = 67108864
+test quick: export MALLOC_TRIM_THRESHOLD_ = 268435456
 
 test: $(VENV)/with-test
 	$(VENV)/bin/python -m pytest -n logical $(ARGS)
