@@ -159,11 +159,10 @@ class LockSearch:
         """For each state and thread: the state after its next operation, whether it then enters, whether it waits."""
         shape = len(self._states), len(self._threads)
         after = np.array(self._after, dtype=np.int64).reshape(shape)
-        phases = np.array(
-            [[list(Phase).index(each.phase) for each in state.threads] for state in self._states]
+        waits, inside = (
+            np.array([[each.phase == phase for each in state.threads] for state in self._states])
+            for phase in (Phase.ENTER, Phase.INSIDE)
         )
-        waits = phases == list(Phase).index(Phase.ENTER)
-        inside = phases == list(Phase).index(Phase.INSIDE)
         return after, inside[after, np.arange(shape[1])] & waits, waits
 
     def _walk(
