@@ -14,7 +14,7 @@ from accord.moved import MOVED, current_name
 def forgotten() -> object:
     """Remove old paths from `sys.modules`, so that the next import looks them up again."""
     before = dict(sys.modules)
-    for name in [each for each in sys.modules if current_name(each) != each]:
+    for name in [each for each in sys.modules if each.startswith("accord.") and current_name(each) != each]:
         del sys.modules[name]
     yield
     sys.modules.update(before)

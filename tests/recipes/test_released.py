@@ -74,7 +74,7 @@ def loaded(file: Path, monkeypatch: pytest.MonkeyPatch) -> Any:
 @pytest.fixture(autouse=True)
 def _first_import(monkeypatch: pytest.MonkeyPatch) -> None:
     """Remove old paths from `sys.modules`, so that the next import looks them up again."""
-    for name in [each for each in sys.modules if current_name(each) != each]:
+    for name in [each for each in sys.modules if each.startswith("accord.") and current_name(each) != each]:
         monkeypatch.delitem(sys.modules, name)
 
 
