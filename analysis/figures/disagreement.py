@@ -6,7 +6,7 @@ import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.collections import LineCollection
 from numpy.typing import NDArray
-from pandas import DataFrame, concat
+from pandas import DataFrame, Index, concat
 
 from ...experiments.result import Result
 from ...models.declarations import Theory
@@ -39,7 +39,7 @@ def _steps(result: Result, runs: DataFrame) -> DataFrame:
     steps = result.only(runs["run"]).steps_with(["disagreement", *settings.columns])
     if "disagreement" not in steps.columns:
         return beside_runs(result, "steps", runs)  # the error then lists all columns
-    rows = settings.index.get_indexer(steps["run"])
+    rows = settings.index.get_indexer(Index(steps["run"]))
     added = [each for each in settings.columns if each not in steps.columns]
     # with missing values, categories would turn integers into floats
     settings = settings[added].astype({each: "category" for each in added if not settings[each].hasnans})

@@ -73,7 +73,8 @@ def _powers(sizes: NDArray[np.float64], steps: NDArray[Any]) -> NDArray[np.float
 
 @lru_cache(maxsize=64)  # with 500 nodes, this takes at most 66 MB
 def _block(sizes: bytes, first: int) -> NDArray[np.float64]:
-    return np.power.outer(np.frombuffer(sizes), 2.0 * np.arange(first, first + _BLOCK))
+    powers: NDArray[np.float64] = np.power.outer(np.frombuffer(sizes), 2.0 * np.arange(first, first + _BLOCK))
+    return powers
 
 
 @cached_by_matrix

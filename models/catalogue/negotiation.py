@@ -209,7 +209,7 @@ class Negotiation(DealingModel):
     def _size(self) -> int:
         """A measure of the memory of the run: its number of utilities, and its largest number of rounds."""
         rounds: int = self.scenario.deadline or self.scenario.max_steps
-        return self.network.n + sum(bargain.entries + rounds for bargain in self.bargains)
+        return int(self.network.n + sum(bargain.entries + rounds for bargain in self.bargains))
 
     def _are_settled(self) -> bool:
         """Settle all sessions without playing each round, if this is possible. Return whether it was.
