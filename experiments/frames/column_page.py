@@ -31,6 +31,7 @@ python -m accord.experiments.frames.column_page docs
   `record=["steps", "parties"]`. With `"trajectories"` instead of `"parties"`, it records them at every step. Only
   `Averaging`, `Exchange`, `Legislature`, `Matching` and `Negotiation` record parties at several steps. The other models
   record them at the last step.
+- `result.steps_with(["mean"])` reads only some columns of the steps, which saves time and memory in a large sweep.
 - `Servers`, `Registers` and `Disks` also have the frame `result.operations`, with one row for each command of a client,
   and `Servers` has `result.leaders`, with one row for each new leader. To record them, use
   `record=["operations", "leaders"]`. `Settlement` has `result.evidence`, with one row for each party that signed two
