@@ -21,7 +21,9 @@ def violations(visitor: Visitor) -> dict[str, list[str]]:
     """Return the rules that a page violates, each with its elements."""
     from axe_playwright_python.sync_playwright import Axe
 
-    found = Axe().run(visitor.page, options={"runOnly": {"type": "tag", "values": RULES}})
+    # axe-core checks all elements, but describes only those that violate a rule
+    options = {"runOnly": {"type": "tag", "values": RULES}, "resultTypes": ["violations"]}
+    found = Axe().run(visitor.page, options=options)
     return {each["id"]: [node["html"] for node in each["nodes"]] for each in found.response["violations"]}
 
 

@@ -6,7 +6,6 @@ from pathlib import Path
 from zipfile import ZipFile
 
 import pandas as pd
-import pytest
 
 from .visitor import Visitor
 
@@ -67,13 +66,13 @@ def test_a_run_can_be_downloaded(visitor: Visitor) -> None:
     assert len(read["parties.csv"]) == 2 * 34  # all parties at the first and at the present step
 
 
-@pytest.mark.parametrize(("kind", "begins"), [("PNG", b"\x89PNG"), ("SVG", b"<svg")])
-def test_a_picture_can_be_downloaded(visitor: Visitor, kind: str, begins: bytes) -> None:
+def test_pictures_can_be_downloaded(visitor: Visitor) -> None:
     visitor.open(RUN)
-    button = visitor.page.get_by_role("button", name=re.compile(f"save .* as {kind}")).first
-    with visitor.page.expect_download() as picture:
-        button.click()
-    assert picture.value.suggested_filename.endswith(f".{kind.lower()}")
-    content = Path(picture.value.path()).read_bytes()
-    assert content.startswith(begins)
-    assert len(content) > 5_000
+    for kind, begins in (("PNG", b"\x89PNG"), ("SVG", b"<svg")):
+        button = visitor.page.get_by_role("button", name=re.compile(f"save .* as {kind}")).first
+        with visitor.page.expect_download() as picture:
+            button.click()
+        assert picture.value.suggested_filename.endswith(f".{kind.lower()}")
+        content = Path(picture.value.path()).read_bytes()
+        assert content.startswith(begins), kind
+        assert len(content) > 5_000, kind
