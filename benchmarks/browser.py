@@ -1,24 +1,33 @@
 """The browser pages: time to open a page, time for a step, and memory of the server.
 
 The benchmark opens pages in headless Chromium. It compares accord with Mesa's SolaraViz, which shows a network of the
-same kind and one plot (`_solaraviz.py`). The time for a step is measured in the page, from the click on Step until the
-result is painted.
+same kind and one plot (`_solaraviz.py`), and with a page of Solara that has only one word. All times are measured in
+the page: from the request until the first chart is painted, and from the click on Step until all charts are painted.
+The first page has a new server and an empty cache in the browser. Later pages have neither.
 """
 
-import re
-import time
 from collections.abc import Iterator
 from pathlib import Path
-from statistics import median, quantiles
-from typing import Any
+from statistics import median
+from typing import Any, NamedTuple
 
 import mesa
 import psutil
 
-from tests.browser.visitor import Visitor, browsing, missing, serving, showing
+from tests.browser.visitor import WATCH, Visitor, browsing, missing, serving, showing
 
-NETWORK = "watts-strogatz(n={n}, k=6, p=0.1)"
-RUN = "/?model=averaging&network={network}&traitors=2&max_steps=100000"  # long enough for all measurements
+# the run is long enough for all measurements
+RUN = "/?model=averaging&network=watts-strogatz(n={n}, k=6, p=0.1)&traitors=2&max_steps=100000"
+PEER = showing(str(Path(__file__).with_name("_solaraviz.py")))
+STARTS, LATER = 3, 2  # starts of each server, and later pages after each start
+# Note the time at which the first element of a kind is painted.
+FIRST = """
+window.painted = new Promise(done => new MutationObserver((_, observer) => {
+  if (!document.querySelector("%s")) return;
+  observer.disconnect();
+  requestAnimationFrame(() => setTimeout(() => done(performance.now())));
+}).observe(document, { childList: true, subtree: true }))
+"""
 # Click on Step, wait until all watched elements have changed, and then until the page is painted.
 STEP = """
 watched => new Promise(done => {
@@ -37,22 +46,43 @@ watched => new Promise(done => {
 """
 
 
-def steps(visitor: Visitor, watched: str, times: int) -> list[float]:
-    """Return the times of several clicks on Step in ms, after five clicks that are not measured."""
-    return [float(visitor.page.evaluate(STEP, watched)) for _ in range(times + 5)][5:]
+class Program(NamedTuple):
+    """A server, its page with n nodes, a chart, the elements that a step changes, and a test of a complete page."""
+
+    command: tuple[str, ...]
+    path: str
+    chart: str
+    watched: str = ""
+    complete: str = "true"
 
 
-def summary(took: list[float]) -> str:
-    return f"median {median(took):.0f} ms, 95 % within {quantiles(took, n=20)[-1]:.0f} ms"
+IMAGES = ".solara-content-main img"
+ACCORD = Program(
+    WATCH,
+    RUN,
+    ".accord-chart [role=img] canvas",
+    "[data-frame]",
+    "document.querySelector('[data-control=seed]') && "
+    "[...document.querySelectorAll('.accord-chart')].every(each => each.querySelector('[role=img] canvas'))",
+)
+MESA = Program(PEER, "/?{n}", IMAGES, IMAGES, f"document.querySelectorAll('{IMAGES}').length > 1")
+EMPTY = Program(PEER, "/", ".empty")
 
 
-def opened(browser: Any, address: str, n: int) -> tuple[Visitor, float]:
-    """Return a tab with a run of n nodes, and the seconds until it was drawn."""
+def tab(browser: Any, address: str, program: Program) -> Visitor:
     visitor = Visitor(browser, address)
     visitor.context.set_default_timeout(120_000)
-    start = time.perf_counter()
-    visitor.open(RUN.format(network=NETWORK.format(n=n)))
-    return visitor, time.perf_counter() - start
+    visitor.context.add_init_script(FIRST % program.chart)
+    return visitor
+
+
+def first_chart(visitor: Visitor, program: Program, n: int) -> float:
+    """Open a page completely. Return the ms until its first chart was painted."""
+    visitor.page.goto("about:blank")
+    visitor.goto(program.path.format(n=n))
+    visitor.page.wait_for_selector(program.chart)
+    visitor.wait(f"() => Boolean({program.complete})")
+    return float(visitor.page.evaluate("() => window.painted"))
 
 
 def megabytes(pid: int) -> float:
@@ -65,45 +95,56 @@ def measure() -> Iterator[str]:
         return
     with browsing() as browser:
         yield f"Chromium {browser.version}, Mesa {mesa.__version__}"
-        yield from _accord(browser)
+        yield from _pages(browser)
+        with serving() as (ours, server), serving(PEER) as (theirs, _):
+            tabs = {ACCORD: tab(browser, ours, ACCORD), MESA: tab(browser, theirs, MESA)}
+            yield from _steps(tabs, 2000, 10, " (target 0.25)")
+            yield from _steps(tabs, 200, 20)
+            tabs[MESA].close()
+            yield from _memory(browser, ours, server, tabs[ACCORD])
 
 
-def _accord(browser: Any) -> Iterator[str]:
-    start = time.perf_counter()
-    with serving() as (address, server):
-        yield f"the server listens after {time.perf_counter() - start:.1f} s"
-        visitor, first = opened(browser, address, 200)
-        again, second = opened(browser, address, 200)
-        again.close()
-        yield f"the first page is drawn after {first:.1f} s, the next one after {second:.1f} s (target 5)"
-        ours = steps(visitor, "[data-frame]", 50)
-        views = ", ".join(visitor.charts)
-        yield f"a step of 200 nodes, {views}: {summary(ours)} (target 150)"
-        theirs = _peer(browser)
-        ratio = median(theirs) / median(ours)
-        yield f"SolaraViz with network and plot: {summary(theirs)}; {ratio:.1f} times the time of accord"
-        large, shown = opened(browser, address, 2000)
-        yield f"2,000 nodes: shown after {shown:.1f} s; a step: {summary(steps(large, '[data-frame]', 20))}"
-        large.close()
-        yield from _memory(browser, address, server, visitor)
+def _pages(browser: Any) -> Iterator[str]:
+    """Yield the times until the first chart. The programs take turns, so that all have the same conditions."""
+    first: dict[Program, list[float]] = {ACCORD: [], MESA: [], EMPTY: []}
+    later: dict[Program, list[float]] = {ACCORD: [], MESA: [], EMPTY: []}
+    for program in [*first] * STARTS:
+        with serving(program.command) as (address, _):
+            visitor = tab(browser, address, program)
+            visitor.context.request.get(f"{address}/readyz")
+            first[program].append(first_chart(visitor, program, 200))
+            later[program] += [first_chart(visitor, program, 200) for _ in range(LATER)]
+            visitor.close()
+    for what, took in (("the first page", first), ("a later page", later)):
+        ours, theirs, floor = (median(took[each]) for each in (ACCORD, MESA, EMPTY))
+        yield (
+            f"the first chart of {what}, 200 nodes: SolaraViz {theirs:.0f} ms, accord {ours:.0f} ms: "
+            f"{ours / theirs:.2f} of the time (target 0.25); "
+            f"an empty page of Solara {floor:.0f} ms: {floor / theirs:.2f}"
+        )
 
 
-def _peer(browser: Any) -> list[float]:
-    page = str(Path(__file__).with_name("_solaraviz.py"))
-    with serving(showing(page)) as (address, _):
-        visitor = Visitor(browser, address)
-        visitor.goto("/")
-        visitor.wait("() => document.querySelectorAll('.solara-content-main img').length > 1")
-        took = steps(visitor, ".solara-content-main img", 50)
-        visitor.close()
-    return took
+def _steps(tabs: dict[Program, Visitor], n: int, times: int, target: str = "") -> Iterator[str]:
+    """Yield the median times of a step, after three steps that are not measured."""
+    shown = {program: first_chart(visitor, program, n) for program, visitor in tabs.items()}
+    if n > 200:
+        yield _compared(f"the first chart of a new network with {n:,} nodes", shown)
+    took: dict[Program, list[float]] = {program: [] for program in tabs}
+    for program in [*tabs] * (times + 3):
+        took[program].append(tabs[program].page.evaluate(STEP, program.watched))
+    what = f"a step of {n:,} nodes ({len(tabs[ACCORD].charts)} charts in accord, 2 in SolaraViz)"
+    yield _compared(what, {program: median(each[3:]) for program, each in took.items()}) + target
+
+
+def _compared(what: str, took: dict[Program, float]) -> str:
+    ours, theirs = took[ACCORD], took[MESA]
+    return f"{what}: SolaraViz {theirs:.0f} ms, accord {ours:.0f} ms: {ours / theirs:.2f} of the time"
 
 
 def _memory(browser: Any, address: str, server: int, visitor: Visitor) -> Iterator[str]:
     """Yield the server's memory while it plays steps, resets runs, and opens and closes tabs."""
     kernels = f"{address}/resourcez"
-    visitor.page.get_by_label("speed").last.click(force=True)
-    visitor.page.get_by_role("option", name=re.compile("^100 ")).click()
+    visitor.page.get_by_label("speed").select_option("100 steps/s")
     seen = []
     for target in range(200, 1201, 200):
         if visitor.button("Play").count():
@@ -122,7 +163,9 @@ def _memory(browser: Any, address: str, server: int, visitor: Visitor) -> Iterat
     yield f"20 resets, after 5 resets of warm-up: {seen[4]:.0f} MB before, {seen[-1]:.0f} MB after"
     before = megabytes(server)
     for _ in range(10):
-        opened(browser, address, 200)[0].close()
+        other = tab(browser, address, ACCORD)
+        first_chart(other, ACCORD, 200)
+        other.close()
     visitor.wait_for(lambda: visitor.context.request.get(kernels).json()["websockets"]["open"] == 1)
     after = visitor.context.request.get(kernels).json()["kernels"]
     yield f"10 tabs opened and closed: {before:.0f} MB before, {megabytes(server):.0f} MB after; kernels: {after}"

@@ -1,6 +1,7 @@
 <template>
   <div class="accord-chart">
-    <div ref="canvas" :style="{ height: height + 'px' }" role="img" :aria-label="name"></div>
+    <template v-if="links"><canvas ref="links" aria-hidden="true"></canvas><canvas ref="crowd" aria-hidden="true"></canvas></template>
+    <div ref="canvas" :style="{ height: height + 'px' }" role="img" :aria-label="name" @pointerenter="point(true)" @mouseleave="point(false)"></div>
     <div class="accord-chart-tools" v-if="!is_small">
       <v-btn x-small text @click="listed = !listed" :aria-expanded="String(listed)" :aria-label="'table of ' + name">Table</v-btn>
       <v-btn x-small text @click="save('png')" :aria-label="'save ' + name + ' as PNG'">PNG</v-btn>
@@ -65,19 +66,39 @@ const tabled = (option) => {
   return { heads: ["kind", "value"], rows: items.filter(([, value]) => value !== "").slice(0, ROWS) };
 };
 
+// Returns a chart in which ECharts does not draw the crowds. It needs their data only for tooltips.
+const withoutCrowds = (option, hasTooltips) => ({
+  ...option,
+  legend: { ...option.legend, itemStyle: { opacity: 1 } },
+  visualMap: { ...option.visualMap, seriesIndex: option.series.flatMap((each, at) => (each.crowd ? [] : [at])) },
+  series: option.series.map((each) => (!each.crowd ? each : {
+    ...each, data: hasTooltips ? each.data : [], large: true, largeThreshold: 0, itemStyle: { ...each.itemStyle, opacity: 0 },
+  })),
+});
+
+const FAINT = { light: "#dcdcdc", dark: "#444" };
+const painted = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+
 module.exports = {
   data() { return { listed: false }; },
-  computed: { table() { return tabled(this.option); } },
+  computed: {
+    sent() { return JSON.parse(this.option); },
+    whole() { return this.links ? { ...this.sent, series: [JSON.parse(this.links), ...this.sent.series] } : this.sent; },
+    table() { return tabled(this.sent); },
+  },
   mounted() {
-    this.load().then((echarts) => {
+    // The charts of a page appear one after the other, so that the first does not wait for the last.
+    const turn = Promise.all([this.load(), window.accordLastChart]).then(([echarts]) => {
       if (!this.$refs.canvas) return;
-      echarts.registerTheme("accord-light", accordTheme("#333", "#dcdcdc", "#fff"));
-      echarts.registerTheme("accord-dark", accordTheme("#ddd", "#444", "#1e1e1e"));
+      echarts.registerTheme("accord-light", accordTheme("#333", FAINT.light, "#fff"));
+      echarts.registerTheme("accord-dark", accordTheme("#ddd", FAINT.dark, "#1e1e1e"));
       this.echarts = echarts;
       this.draw();
-      this.observer = new ResizeObserver(() => this.chart && this.chart.resize());
+      this.observer = new ResizeObserver(() => this.resize());
       this.observer.observe(this.$refs.canvas);
+      return painted();
     });
+    window.accordLastChart = turn.catch(console.error);
   },
   beforeDestroy() {
     if (this.observer) this.observer.disconnect();
@@ -85,8 +106,11 @@ module.exports = {
   },
   watch: {
     option() {
-      // replaceMerge keeps what the user has changed: the zoom, and the series hidden in the legend
-      if (this.chart) this.chart.setOption(this.option, { replaceMerge: ["series", "dataset", "graphic", "title"] });
+      // the canvases of a crowd exist only after the next tick
+      this.$nextTick(() => this.chart && !this.chart.isDisposed() && this.update());
+    },
+    links() {
+      this.$nextTick(() => this.chart && !this.chart.isDisposed() && this.paint());
     },
     "$vuetify.theme.dark"() {
       if (this.chart) this.draw();
@@ -97,11 +121,73 @@ module.exports = {
       if (this.chart) this.chart.dispose();
       const theme = this.$vuetify.theme.dark ? "accord-dark" : "accord-light";
       this.chart = this.echarts.init(this.$refs.canvas, theme);
-      this.chart.setOption(this.option, true);
+      this.update();
+      this.chart.on("legendselectchanged", () => this.paint());
       this.chart.on("click", ({ data }) => {
         if (data && data.step !== undefined) this.event_step(data.step);
         if (data && data.go !== undefined) this.event_go(data.go);
       });
+    },
+    update() {
+      // replaceMerge keeps what the user has changed: the zoom, and the series hidden in the legend
+      const replaceMerge = ["series", "dataset", "graphic", "title"];
+      const isSameKind = Boolean(this.links) === this.hadCrowd;
+      this.hadCrowd = Boolean(this.links);
+      this.chart.setOption(this.links ? withoutCrowds(this.sent, this.isPointed) : this.sent, isSameKind ? { replaceMerge } : true);
+      this.paint();
+    },
+    point(isPointed) {
+      this.isPointed = isPointed;
+      if (isPointed && this.links && this.chart) this.update();
+    },
+    resize() {
+      // the observer also reports the first size, which the chart already has
+      const { clientWidth, clientHeight } = this.$refs.canvas || {};
+      if (!clientWidth || (clientWidth === this.chart.getWidth() && clientHeight === this.chart.getHeight())) return;
+      this.chart.resize();
+      this.paint();
+    },
+    paint() {
+      // Paint the links and the crowds on two canvases behind the chart. The links are painted only if they change.
+      if (!this.links) return;
+      const [width, height, ratio] = [this.chart.getWidth(), this.chart.getHeight(), window.devicePixelRatio];
+      const [[left, top], [right, bottom]] = [[0, 0], [1, 1]].map((each) => this.chart.convertToPixel("grid", each));
+      const place = (x, y) => [left + x * (right - left), top + y * (bottom - top)];
+      const cleared = (canvas) => {
+        Object.assign(canvas, { width: width * ratio, height: height * ratio });
+        Object.assign(canvas.style, { width: `${width}px`, height: `${height}px` });
+        const pen = canvas.getContext("2d");
+        pen.scale(ratio, ratio);
+        return pen;
+      };
+      const faint = this.$vuetify.theme.dark ? FAINT.dark : FAINT.light;
+      const state = [this.$refs.links, this.links, width, height, ratio, faint];
+      if (state.some((each, at) => !this.paintedLinks || each !== this.paintedLinks[at])) {
+        this.paintedLinks = state;
+        const { data, lineStyle } = JSON.parse(this.links);
+        const pen = Object.assign(cleared(this.$refs.links), { strokeStyle: faint, lineWidth: lineStyle.width });
+        for (let at = 0; at < data.length; at += 5) { // each link is the number 2, and its two ends
+          pen.moveTo(...place(data[at + 1], data[at + 2]));
+          pen.lineTo(...place(data[at + 3], data[at + 4]));
+        }
+        pen.stroke();
+      }
+      const pen = cleared(this.$refs.crowd);
+      const { min, max, dimension, inRange } = this.sent.visualMap;
+      const { parse, fastLerp, stringify } = this.echarts.color;
+      const shades = inRange.color.map((each) => parse(each));
+      const legend = this.chart.getModel().getComponent("legend");
+      for (const series of this.sent.series.filter((each) => each.crowd && legend.isSelected(each.name))) {
+        for (const item of series.data) {
+          const row = item.value || item;
+          pen.fillStyle = item.visualMap === false
+            ? (item.itemStyle || series.itemStyle).color
+            : stringify(fastLerp((row[dimension] - min) / (max - min || 1), shades), "rgba");
+          pen.beginPath();
+          pen.arc(...place(row[0], row[1]), series.symbolSize / 2, 0, 2 * Math.PI);
+          pen.fill();
+        }
+      }
     },
     save(type) {
       // draw the chart again with the light theme, which is better for print; an SVG also needs vector lines
@@ -109,7 +195,7 @@ module.exports = {
       hidden.style.cssText = `width: ${this.$refs.canvas.clientWidth}px; height: ${this.height}px`;
       const renderer = type === "svg" ? "svg" : "canvas";
       const chart = this.echarts.init(hidden, "accord-light", { renderer, width: this.$refs.canvas.clientWidth, height: this.height });
-      chart.setOption({ ...this.option, animation: false });
+      chart.setOption({ ...this.whole, animation: false });
       const link = document.createElement("a");
       link.href = chart.getDataURL({ type, pixelRatio: 3, backgroundColor: "#fff" });
       link.download = `${this.name.toLowerCase().replace(/\W+/g, "-")}.${type}`;
@@ -126,6 +212,7 @@ module.exports = {
 
 <style id="accord-chart">
 .accord-view { position: relative; }
+.accord-chart > canvas { position: absolute; }
 .accord-chart-tools { position: absolute; right: 8px; top: 8px; }
 .accord-chart-table { max-height: 240px; overflow: auto; font-size: 12px; }
 .accord-chart-table th, .accord-chart-table td { padding: 1px 10px 1px 0; text-align: left; white-space: nowrap; }

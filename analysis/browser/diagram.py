@@ -15,6 +15,7 @@ __all__ = [
     "MOST",
     "Party",
     "foot",
+    "is_crowd",
     "is_drawable",
     "links",
     "mark",
@@ -41,6 +42,11 @@ class Party(NamedTuple):
 
     label: str
     role: str
+
+
+def is_crowd(number: int) -> bool:
+    """Return whether so many parties are drawn as plain dots, without outlines."""
+    return number > _EDGED
 
 
 def is_drawable(model: Any) -> bool:
@@ -150,6 +156,6 @@ def links(model: AgreementModel, where: NDArray[np.int64]) -> dict[str, Any]:
 
 def mark(number: int, *, is_traitor: bool) -> dict[str, Any]:
     """Return the style of a party's mark. It is grey unless a colour scale colours it. Traitors have a red ring."""
-    large = number <= _EDGED
+    large = not is_crowd(number)
     edge = (VERMILION, 3 if large else 2) if is_traitor else (GREY, 1 if large else 0)
     return {"color": GREY, "opacity": 1, "borderColor": edge[0], "borderWidth": edge[1]}

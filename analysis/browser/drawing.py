@@ -1,6 +1,7 @@
 """The component that draws a chart on a page."""
 
-from collections.abc import Callable
+import json
+from collections.abc import Callable, Mapping
 from typing import Any
 
 import solara
@@ -9,15 +10,51 @@ __all__ = ["Drawing"]
 
 
 @solara.component_vue("chart.vue")
+def _Chart(
+    option: str,
+    links: str,
+    name: str,
+    height: int,
+    event_step: Callable[[int], None] | None,
+    event_go: Callable[[Any], None] | None,
+    is_small: bool,
+) -> None: ...
+
+
 def Drawing(
-    option: Any,
+    option: Mapping[str, Any],
     name: str,
     height: int,
     event_step: Callable[[int], None] | None = None,
     event_go: Callable[[Any], None] | None = None,
     is_small: bool = False,
-) -> None:
+) -> solara.Element:
     """Draw the chart that `option` describes in the format of Apache ECharts. A small chart has no buttons.
 
     A click on a data item calls `event_step` with its value `step`, or `event_go` with its value `go`.
+
+    ECharts is slow with thousands of marks. The page therefore paints a series of circles itself if it has the entry
+    ``"crowd": True``. Such a chart needs a continuous colour scale, and its first series must be a flat list of links.
     """
+    # The page gets texts, because Solara and Vue would visit each number of a chart several times in each step.
+    links = ""
+    if any("crowd" in each for each in option.get("series", ())):
+        first, *others = option["series"]  # Solara sends the links only if they have changed
+        links, option = _text(first), {**option, "series": others}
+    return _Chart(
+        option=_text(option),
+        links=links,
+        name=name,
+        height=height,
+        event_step=event_step,
+        event_go=event_go,
+        is_small=is_small,
+    )
+
+
+def _text(data: Mapping[str, Any]) -> str:
+    """Return data as JSON. JSON has no infinite numbers and no NaN, so they become missing values."""
+    text = json.dumps(data, separators=(",", ":"), default=lambda number: number.tolist())
+    if "NaN" in text or "Infinity" in text:
+        return json.dumps(json.loads(text, parse_constant=lambda _: None))
+    return text

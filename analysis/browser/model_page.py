@@ -90,6 +90,7 @@ def ModelPage(kind: type[AgreementModel], address: Address, plays: bool = False)
     router = solara.use_router()
     made = solara.use_ref(None)  # the run that the control panel created to check new settings
     latest = solara.use_ref(None)
+    visible = solara.use_memo(Event, [])
     pinned, pin = solara.use_state(None)
     sweep, set_sweep = solara.use_state(None)
 
@@ -115,7 +116,7 @@ def ModelPage(kind: type[AgreementModel], address: Address, plays: bool = False)
         solara.Link(str(Address(address.model)), children=[f"Open the first scene of {address.model}"])
         return
     bench = _Bench(earlier, pinned, pin, sweep, set_sweep)
-    Run(opened, bench, show, router.push, plays).key(str(address))
+    Run(opened, bench, show, router.push, plays, visible).key(str(address))
 
 
 @solara.component
@@ -125,8 +126,13 @@ def Run(
     show_other: Callable[[Playback], None],
     open_path: Callable[[str], None],
     plays: bool,
+    visible: Event,
 ) -> None:
-    """Show a run, the controls that play it, its settings, and a menu of all models."""
+    """Show a run, the controls that play it, its settings, and a menu of all models.
+
+    The settings are half of all widgets. A new page therefore adds them after it is `visible` with its charts.
+    """
+    has_settings, set_has_settings = solara.use_state(visible.is_set())
     told = solara.use_memo(lambda: side_of(playback.canonical), [])
     frame, set_frame = solara.use_state(0)
     goal, set_goal = solara.use_state(_Goal(maxsize) if plays else _HERE)
@@ -183,6 +189,11 @@ def Run(
         if arrived and goal is not _HERE:
             set_goal(_HERE)
 
+    def on_drawn(_: int) -> None:
+        drawn.set()
+        visible.set()
+        set_has_settings(True)
+
     def transcripts() -> None:
         Transcript(playback, frame)
         if pinned:
@@ -231,9 +242,9 @@ def Run(
                         Seen(each, pinned, frame, to, None, is_pinned=True).key(f"pinned {each.title}")
                 if not has_words:
                     transcripts()
-            if not has_words:
+            if has_settings and not has_words:
                 ManyRuns(playback, bench.sweep, bench.set_sweep)
-            Beat(frame=frame, address=str(playback.here), event_drawn=lambda _: drawn.set())
+            Beat(frame=frame, address=str(playback.here), event_drawn=on_drawn)
         with rv.Html(tag="details", class_="accord-controls", attributes={"open": True}):
             solara.HTML(tag="summary", unsafe_innerHTML="Settings")
             Choice(
@@ -242,7 +253,10 @@ def Run(
                 list(SITE.models),
                 lambda name: open_path(str(Address(name))),
             )
-            ControlPanel(playback, show_other, pinned or bench.earlier).key(f"secret {playback.is_secret}")
+            if has_settings:
+                ControlPanel(playback, show_other, pinned or bench.earlier).key(
+                    f"secret {playback.is_secret}"
+                )
 
 
 @solara.component

@@ -11,6 +11,7 @@ from ..drawing.style import BLUE
 from .address import Address
 from .home import Home
 from .model_page import ModelPage
+from .rehearsal import wait_for_rehearsal
 from .results_page import ResultsPage
 from .scenes import named, scenes_of
 from .selection import Selection
@@ -35,6 +36,7 @@ def Layout(children: list[solara.Element]) -> solara.Element:
 @solara.component
 def Page() -> None:
     """Show the page that the address names. If the address is invalid, show the error and the list of models."""
+    wait_for_rehearsal()
     router = solara.use_router()
     solara.use_memo(_colour, [])
     solara.Style(_LOOKS)

@@ -4,6 +4,7 @@ import socket
 import threading
 import webbrowser
 from collections.abc import Callable, Iterable
+from pathlib import Path
 from typing import Any
 
 from ...agents.errors import InputError, optional
@@ -11,6 +12,7 @@ from ...agents.parameters import also_checked
 from ...models.files import only_from
 from .bounds import require_watchable
 from .origins import guarded, host_names, own_names
+from .rehearsal import rehearsing
 from .site import SITE, Site
 from .views import views
 
@@ -69,6 +71,7 @@ def serve(
     settings.theme.show_banner = False
     settings.kernel.cull_timeout = "10m"  # a tab that reconnects within this time continues its run
     settings.assets.fontawesome_enabled = False
+    settings.assets.extra_locations = [str(Path(__file__).with_name("assets"))]
     script = solara_app.apps["__default__"] = solara_app.AppScript("accord.analysis.browser.page")
     script.check()  # import the pages and views now, so that the first page opens quickly
     tuple(views.values())
@@ -84,7 +87,12 @@ def serve(
     # without the timeout, an open page would prevent the server from stopping
     own = own_names(host, listener.getsockname()[0])
     config = uvicorn.Config(guarded(app, own, given), log_level="critical", timeout_graceful_shutdown=1)
-    with only_from(*filter(None, [site.results])), also_checked(require_watchable), site.allowance.serving():
+    with (
+        only_from(*filter(None, [site.results])),
+        also_checked(require_watchable),
+        site.allowance.serving(),
+        rehearsing(),
+    ):
         uvicorn.Server(config).run(sockets=[listener])
 
 

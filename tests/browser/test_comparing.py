@@ -15,7 +15,7 @@ def test_a_pinned_run_shares_the_controls(visitor: Visitor) -> None:
     for _ in range(3):
         visitor.press("Step")
     pinned = visitor.page.locator(".accord-view.is-pinned .accord-chart").first
-    assert pinned.evaluate("each => JSON.stringify(each.__vue__.option)") == before["Network"]
+    assert pinned.evaluate("each => JSON.stringify(each.__vue__.whole)") == before["Network"]
     assert "Other run: 1" in visitor.message("traitors")
     visitor.button("Unpin").click()
     visitor.page.get_by_text("Network (pinned run)").wait_for(state="detached")

@@ -90,3 +90,19 @@ def test_settings_can_be_changed(visitor: Visitor) -> None:
     visitor.page.get_by_role("heading", name="Space").wait_for()
     visitor.wait_until_drawn()
     assert list(visitor.charts) == ["Space", "Step by step"]
+
+
+def test_a_crowd_has_colours_and_tooltips(visitor: Visitor) -> None:
+    visitor.open("/?model=averaging&network=ring(n=401)&initial=ramp")
+    visitor.press("Step")
+    place, colour = visitor.page.evaluate(
+        """() => {
+          const chart = document.querySelector(".accord-chart").__vue__;
+          const place = chart.chart.convertToPixel("grid", chart.sent.series[0].data[200].slice(0, 2));
+          return [place, [...chart.$refs.crowd.getContext("2d").getImageData(...place, 1, 1).data]];
+        }"""
+    )
+    assert colour == pytest.approx([33, 145, 140, 255], abs=8)  # the middle of the scale
+    chart = visitor.page.locator(".accord-chart [role=img]").first
+    chart.hover(position=dict(zip("xy", place, strict=True)))
+    chart.get_by_text("neighbours").wait_for()

@@ -170,8 +170,9 @@ class Visitor:
     def wait_until_drawn(self) -> None:
         """Wait until every view is on the screen."""
         self.page.wait_for_selector("[data-frame]", state="attached")
+        self.page.wait_for_selector('[data-control="seed"]', state="attached")  # the settings come last
         self.page.wait_for_function(
-            "() => [...document.querySelectorAll('.accord-chart')].every(each => each.querySelector('canvas'))"
+            "() => [...document.querySelectorAll('.accord-chart')].every(each => each.querySelector('[role=img] canvas'))"
         )
 
     def button(self, name: str) -> Any:
@@ -239,7 +240,7 @@ class Visitor:
         return dict(
             self.page.evaluate(
                 "() => Object.fromEntries([...document.querySelectorAll('.accord-chart')].map("
-                "each => [each.__vue__.name, JSON.stringify(each.__vue__.option)]))"
+                "each => [each.__vue__.name, JSON.stringify(each.__vue__.whole)]))"
             )
         )
 

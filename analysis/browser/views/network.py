@@ -13,7 +13,7 @@ from ...drawing.labels import axis_label
 from ...drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
 from ...subjects.opinions import rounding, shown_opinions
 from ..curves import upto
-from ..diagram import foot, is_drawable, links, mark, parties, places, plane, size, symbols
+from ..diagram import foot, is_crowd, is_drawable, links, mark, parties, places, plane, size, symbols
 from ..held_values import held, quantity
 from ..playback import Playback
 from ..scale import categories, gradient
@@ -48,6 +48,7 @@ def network(playback: Playback) -> Chart:
         by_role.setdefault(party.role, []).append(_marked(row, scale))
     marks, edges = symbols(by_role), links(model, where)
     beyond = [_BEYOND] if _ever_beyond(playback, scale) else []
+    has_crowd = is_crowd(len(everybody)) and "min" in scale and "large" in edges
     return {
         **plane(right=110),
         "tooltip": {"confine": True},
@@ -77,6 +78,7 @@ def network(playback: Playback) -> Chart:
                     "itemStyle": mark(len(everybody), is_traitor="traitor" in role),
                     "label": {"show": len(everybody) <= _NAMED, "formatter": "{b}", "position": "right"},
                     "data": by_role[role],
+                    **({"crowd": True} if has_crowd and symbol == "circle" and "traitor" not in role else {}),
                 }
                 for role, symbol in marks.items()
             ),
@@ -180,28 +182,30 @@ def _count(holding: str) -> float | None:
 # Tooltips ------------------------------------------------------------------------------------------
 
 
-def _states(model: AgreementModel, number: int) -> tuple[list[str], list[list[str]]]:
+def _states(model: AgreementModel, number: int) -> tuple[list[str], list[tuple[str, ...]]]:
     """Return the names of the recorded columns, and the values of each party as text."""
     known = {"neighbours": [str(len(model.neighbours(node))) for node in range(number)]}
     values = held(model)
     if hasattr(model, "quotes") and values is not None:
         known["sends"] = [_text(each) for each in shown_opinions(model, values).tolist()]
-    first = [list(each) for each in zip(*known.values(), strict=True)]
     columns = dict(model.party_columns())
     if not columns:
-        return [*known], first
+        return [*known], list(zip(*known.values(), strict=True))
     now = columns.pop("step") == model.clock
     nodes = columns.pop("party")[now].tolist()
     columns.pop("label", None)
-    states: list[list[list[str]]] = [[[] for _ in columns] for _ in range(number)]
-    for place, values in enumerate(columns.values()):
-        for node, value in zip(nodes, values[now].tolist(), strict=True):
-            text = _text(value)
-            if text not in states[node][place]:  # a party in several sessions has several rows
-                states[node][place].append(text)
-    return [*known, *columns], [
-        [*texts, *("; ".join(each) for each in state)] for texts, state in zip(first, states, strict=True)
-    ]
+    texts = [_by_party(nodes, values[now].tolist(), number) for values in columns.values()]
+    return [*known, *columns], list(zip(*known.values(), *texts, strict=True))
+
+
+def _by_party(nodes: list[int], values: list[Any], number: int) -> list[str]:
+    """Return the values of each party as one text. A party in several sessions has several values."""
+    if nodes == list(range(number)):
+        return [_text(value) for value in values]
+    texts: list[dict[str, None]] = [{} for _ in range(number)]
+    for node, value in zip(nodes, values, strict=True):
+        texts[node][_text(value)] = None
+    return ["; ".join(each) for each in texts]
 
 
 def _text(value: Any) -> str:

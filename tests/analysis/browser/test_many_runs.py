@@ -1,5 +1,6 @@
 """The part of the page that compares many runs: suggested levels, errors, and the map."""
 
+import json
 import time
 from collections.abc import Callable
 from typing import Any
@@ -40,4 +41,4 @@ def test_a_click_computes_the_map(rendered: Callable[..., Any]) -> None:
         time.sleep(0.05)
     (chart,) = (each for each in every() if hasattr(each, "option"))
     assert chart.name == "Share of runs in which agreement held"
-    assert len(chart.option["series"][0]["data"]) == 5
+    assert len(json.loads(chart.option)["series"][0]["data"]) == 5

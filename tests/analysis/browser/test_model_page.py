@@ -46,6 +46,15 @@ def test_a_step_is_drawn(rendered: Callable[..., Any]) -> None:
     assert network.option == before
 
 
+def test_the_settings_follow_the_first_frame(rendered: Callable[..., Any]) -> None:
+    every = rendered(ModelPage(models["averaging"], Address("averaging")))
+    assert not [each for each in every() if isinstance(each, vw.TextField)]
+    (beat,) = (each for each in every() if hasattr(each, "vue_event_drawn"))
+    beat.vue_event_drawn(0)
+    labels = {each.label for each in every() if isinstance(each, vw.TextField)}
+    assert labels >= {"traitors", "seed", "runs for each cell"}
+
+
 def test_the_network_of_a_file_is_described(rendered: Callable[..., Any], tmp_path: Path) -> None:
     (tmp_path / "mine.csv").write_text("source,target,value\na,b,1\nb,c,2\n")
     address = Address("averaging", {"network": str(tmp_path / "mine.csv")})

@@ -57,7 +57,7 @@ def test_a_sweep_has_a_map_and_the_runs_behind_a_cell(rendered: Rendered, folder
     assert not alerts(every)
     (drawing,) = (each for each in every if hasattr(each, "option"))
     assert drawing.name == "Agreement held"
-    assert len(drawing.option["series"][0]["data"]) == 4
+    assert len(json.loads(drawing.option)["series"][0]["data"]) == 4
     assert "accord-table" not in texts(every)
     chosen = rendered(ResultsPage("?results&cell=1&cell=petersen"))()
     assert "accord-table" in texts(chosen)

@@ -194,3 +194,9 @@ def test_decisions_are_texts_even_if_they_look_like_numbers(name: str, kind: str
     option = network(Playback(models[name], Address(name, seed=1, step=2)))
     for series in option["series"][1:]:
         assert {each["name"]: each.get("type") for each in series.get("dimensions", ())}["held"] == kind
+
+
+@pytest.mark.parametrize(("n", "crowds"), [(400, []), (401, ["negotiator"])])
+def test_many_honest_parties_are_a_crowd(n: int, crowds: list[str]) -> None:
+    chart = _chart("averaging", network=f"grid(rows=1, columns={n})", traitors="2")
+    assert [name for name, each in _marks(chart).items() if "crowd" in each] == crowds

@@ -1,0 +1,6 @@
+// Solara puts this script into each page. It loads the scripts of widgets and charts while the server builds the page.
+// Otherwise, the page would load one after the other, each when it is first needed.
+window.addEventListener("DOMContentLoaded", () => {
+  requirejs(["jupyter-vue", "jupyter-vuetify"]);
+  requirejs([`${solara.cdn}/echarts@5.4.0/dist/echarts.min.js`]);
+});
