@@ -181,7 +181,6 @@ class Sampling(AgreementModel):
             self.seed.stream(Purpose.SCHEDULE),
             self.seed.stream(Purpose.CONDUCT),
         )
-        self._chances = _chances(n - 1, scenario.k, scenario.alpha)
         self._messages, self._at = 0, 0
         self._steps = [self._measured()]
 
@@ -199,7 +198,7 @@ class Sampling(AgreementModel):
         for opinion, (for_one, for_zero) in enumerate(self._lies_to(ones, zeros)):
             if (zeros, ones)[opinion]:
                 answers = ones - opinion + for_one, zeros - (1 - opinion) + for_zero
-                chances[opinion] = self._chances[[*answers]]
+                chances[opinion] = [self._chance(each) for each in answers]
         own = self._ones.astype(np.intp)
         luck = self._luck.random(len(own))
         for_one = active & (luck < chances[own, 0])
@@ -209,6 +208,11 @@ class Sampling(AgreementModel):
             self._at = self.clock
         self._steps.append(self._measured())
         self.running = not self.decided[liars:].all()
+
+    def _chance(self, answers: int) -> float:
+        """Return the chance of a success for an opinion with which this many other voters answer."""
+        block, place = divmod(answers, _BLOCK)
+        return float(_chances(len(self._ones) - 1, self.scenario.k, self.scenario.alpha, block)[place])
 
     def _lies_to(self, ones: int, zeros: int) -> list[tuple[int, int]]:
         """Return how many liars answer with 1 and with 0 to voters with opinion 0, and to voters with opinion 1.
@@ -315,13 +319,20 @@ class Sampling(AgreementModel):
         }
 
 
-@lru_cache(maxsize=16)
-def _chances(others: int, k: int, alpha: int) -> NDArray[np.float64]:
-    """Return the chance of a success for an opinion, by the number of other voters that answer with it, (others + 1,).
+# The time of one chance grows with the number of voters, and a run needs few chances. They are thus computed in blocks.
+_BLOCK = 32
+
+
+@lru_cache(maxsize=4096)
+def _chances(others: int, k: int, alpha: int, block: int = 0) -> NDArray[np.float64]:
+    """Return the chance of a success for an opinion, by the number of other voters that answer with it.
+
+    The result has at most `_BLOCK` entries. The first one is for ``block * _BLOCK`` voters.
 
     >>> _chances(3, 2, 2).round(3).tolist()  # both answers must be equal
     [0.0, 0.0, 0.333, 1.0]
     """
     from scipy.stats import hypergeom  # takes a second to import, and no other model needs it
 
-    return np.asarray(hypergeom.sf(alpha - 1, others, np.arange(others + 1), k))
+    answers = np.arange(block * _BLOCK, min((block + 1) * _BLOCK, others + 1))
+    return np.asarray(hypergeom.sf(alpha - 1, others, answers, k))

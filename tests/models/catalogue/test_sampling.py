@@ -8,6 +8,7 @@ from accord.agents.errors import InputError
 from accord.models import Sampling
 from accord.models.catalogue.sampling import _chances
 from accord.models.seeds import Seed
+from scipy.stats import hypergeom
 
 
 def runs(replicates: int = 20, **parameters: Any) -> list[dict[str, Any]]:
@@ -63,3 +64,11 @@ def test_the_chance_of_a_success_is_that_of_drawn_samples() -> None:
 def test_invalid_samples_are_refused(parameters: dict[str, Any], message: str) -> None:
     with pytest.raises(InputError, match=message):
         Sampling(**parameters)
+
+
+def test_a_run_computes_only_the_chances_that_it_needs() -> None:
+    _chances.cache_clear()
+    model = Sampling(voters=5000, max_steps=3, rng=1).run()
+    assert _chances.cache_info().misses <= 12  # each round needs four chances
+    for answers in (0, 31, 32, 2500, 4999):
+        assert model._chance(answers) == hypergeom.sf(13, 4999, answers, 20)
