@@ -108,7 +108,7 @@ class Scenario(Parameters):
 
     @property
     def is_brief(self) -> bool:
-        """Whether a run surely takes only milliseconds. A sweep then simulates more runs in one batch."""
+        """Whether a run surely takes only milliseconds. A sweep then computes more runs in one block."""
         return False
 
     @classmethod

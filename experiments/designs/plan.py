@@ -175,12 +175,12 @@ class Plan:
             Number of processes that share the blocks. With more workers, the blocks can be smaller.
         """
         share = -(-int((~done).sum()) // (4 * workers)) if workers > 1 else _BRIEF
-        side_by_side, by_point = self.job.side_by_side, done.reshape(-1, self.replicates)
+        usual, brief = (_TOGETHER, _BRIEF) if self.job.side_by_side else (1, _TOGETHER)
+        by_point = done.reshape(-1, self.replicates)
         points = np.flatnonzero(~by_point.all(axis=1))
         for point, seed in zip(map(int, points), map(int, self.design.seeds(points, self.seed)), strict=True):
-            is_brief = self.replicates > _TOGETHER and point in self.checked and self.checked[point].is_brief
-            most = _BRIEF if is_brief else _TOGETHER
-            size = max(min(share, most), 1) if side_by_side and point not in self.speaking else 1
+            is_brief = self.replicates > usual and point in self.checked and self.checked[point].is_brief
+            size = 1 if point in self.speaking else max(min(share, brief if is_brief else usual), 1)
             first, values = point * self.replicates, self._values(point)
             (missing,) = (~by_point[point]).nonzero()
             for start in range(0, len(missing), size):

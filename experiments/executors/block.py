@@ -49,7 +49,7 @@ class Job:
 
     @property
     def side_by_side(self) -> bool:
-        """Whether the model simulates many runs in one batch. If not, each block has one run."""
+        """Whether the model simulates many runs in one batch. If not, only brief runs share a block."""
         loop = vars(AgreementModel)["run_many"]
         return (
             next(vars(kind)["run_many"] for kind in self.model.__mro__ if "run_many" in vars(kind))

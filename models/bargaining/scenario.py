@@ -1,5 +1,6 @@
 """The parameters of the model `Negotiation`, and the checks that they fit together."""
 
+from math import inf
 from typing import Annotated, ClassVar, Literal
 
 import numpy as np
@@ -73,6 +74,13 @@ class NegotiationScenario(DealingScenario):
 
     sorts_nodes: ClassVar[bool] = True
     per_party: ClassVar[tuple[str, ...]] = ("conduct", "tactic")
+
+    @property
+    def is_brief(self) -> bool:
+        """Whether the run has few sessions, few outcomes and few rounds."""
+        _, links = self.network.size or (0, inf)
+        rounds = min(self.deadline or inf, self.max_steps)
+        return bool(links * (build(self.domain, np.random.default_rng(0)).entries + rounds) <= 2_500)
 
     def check_seats(self, network: Network) -> None:
         """Raise InputError unless the traitors and the parties with their own tactics are in the network."""

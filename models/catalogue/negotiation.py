@@ -23,7 +23,6 @@ from typing import Any, ClassVar, Self
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.language.speaker import speakers
 from ...agents.party import Bargainer
 from ..agreement import AnyScenario
 from ..bargaining.deal_quality import GAINED, gained, standing
@@ -37,13 +36,11 @@ from ..deals.deal import Catch, Deal, Ending
 from ..deals.frame import deal_columns, deal_outcomes
 from ..declarations import Theory
 from ..networks.built import build, build_undirected
-from ..records import Column, Detail, Record
+from ..records import Column, Detail
 from ..seeds import UNUSED, GlobalNumbers, Purpose, Seed
 from ..verdict import Judgement, Property
 
 __all__ = ["Negotiation"]
-
-_GROUP = 20_000  # approximate largest size of the runs in a group of `run_many`, which then take a few MB
 
 
 class Negotiation(DealingModel):
@@ -185,31 +182,6 @@ class Negotiation(DealingModel):
                     for table in self.tables:
                         table.reopen()
             return super().run()
-
-    @classmethod
-    def run_many(
-        cls, scenario: AnyScenario, seeds: Sequence[Seed], record: Collection[str] = (Detail.STEPS,)
-    ) -> list[Record]:
-        """Run a scenario once for each seed. A group of small runs is first built, then played, and then recorded.
-
-        This takes a fifth less time than one run after the other, which changes the kind of work more often.
-        """
-        if cls.uses_own_code(scenario) or speakers(scenario):  # their calls must keep their order
-            return super().run_many(scenario, seeds, record)
-        records: list[Record] = []
-        while len(records) < len(seeds):
-            group = [cls(scenario, rng=seeds[len(records)], record=record)]
-            others = seeds[len(records) + 1 :][: _GROUP // group[0]._size]
-            group += [cls(scenario, rng=seed, record=record) for seed in others]
-            played = [model.run() for model in group]
-            records += [model.recorded() for model in played]
-        return records
-
-    @property
-    def _size(self) -> int:
-        """A measure of the memory of the run: its number of utilities, and its largest number of rounds."""
-        rounds: int = self.scenario.deadline or self.scenario.max_steps
-        return int(self.network.n + sum(bargain.entries + rounds for bargain in self.bargains))
 
     def _are_settled(self) -> bool:
         """Settle all sessions without playing each round, if this is possible. Return whether it was.

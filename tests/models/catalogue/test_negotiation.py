@@ -13,6 +13,7 @@ from accord.agents.errors import InputError
 from accord.agents.party import Bargainer
 from accord.analysis.theory.bargaining import rubinstein, stahl
 from accord.analysis.theory.pie import kalai_smorodinsky, nash
+from accord.experiments.designs.plan import Plan
 from accord.models import Negotiation
 from accord.models.agreement import AgreementModel
 from accord.models.deals.deal import Deal, Ending
@@ -328,7 +329,7 @@ def test_parties_are_matched_to_nodes_by_name(tmp_path: Path) -> None:
     assert Negotiation(domain="trade", network=[("ann", "bob")]).network.labels == ("ann", "bob")
 
 
-@pytest.mark.parametrize(("limit", "order"), [(1, "brbrbrbrbr"), (400, "bbrrbbrrbr"), (20_000, "bbbbbrrrrr")])
+@pytest.mark.parametrize(("limit", "order"), [(1, "brbrbrbrbr"), (2, "bbrrbbrrbr"), (32, "bbbbbrrrrr")])
 def test_groups_of_runs_are_limited_and_equal_single_runs(
     monkeypatch: pytest.MonkeyPatch, limit: int, order: str
 ) -> None:
@@ -336,8 +337,27 @@ def test_groups_of_runs_are_limited_and_equal_single_runs(
     seeds, calls = [Seed(2, replicate) for replicate in range(5)], []
     alone = [Negotiation(scenario, rng=seed).run().recorded() for seed in seeds]
     setup, outcome = Negotiation.setup, Negotiation.outcome
-    monkeypatch.setattr("accord.models.catalogue.negotiation._GROUP", limit)
+    monkeypatch.setattr("accord.models.agreement._GROUP", limit)
     monkeypatch.setattr(Negotiation, "setup", lambda model: calls.append("b") or setup(model))
     monkeypatch.setattr(Negotiation, "outcome", lambda model: calls.append("r") or outcome(model))
     assert Negotiation.run_many(scenario, seeds) == alone
     assert "".join(calls) == order  # b: a run is built, r: a run is recorded
+
+
+class Counting(Stubborn):
+    """A tactic of the user, which could keep a state between runs."""
+
+
+@pytest.mark.parametrize(
+    ("factors", "sizes"),
+    [
+        ({}, [64, 6]),
+        ({"domain": "random(issues=3, levels=20)"}, [1] * 70),
+        ({"deadline": 5000, "max_steps": 5000}, [1] * 70),
+        ({"network": "ring(n=50)"}, [1] * 70),
+        ({"tactic": Counting()}, [1] * 70),
+    ],
+)
+def test_only_brief_runs_without_code_of_the_user_share_a_block(factors: Any, sizes: list[int]) -> None:
+    plan = Plan.of(Negotiation, {"domain": "random(issues=3, levels=5)", **factors}, 70, 0, ())
+    assert [len(each.runs) for each in plan.blocks(np.zeros(70, dtype=bool), 1)] == sizes
