@@ -30,12 +30,19 @@ def tab(browser: Any, address: str) -> Iterator[Visitor]:
     visitor.close()
 
 
-@pytest.fixture
-def visitor(tab: Visitor) -> Iterator[Visitor]:
-    """Return the tab that all tests share. Check that the test caused no console errors."""
-    tab.troubles.clear()
+@pytest.fixture(scope="module")
+def tab_of_file(tab: Visitor) -> Iterator[Visitor]:
+    """Leave the last page of a file. A run that still plays would keep a core busy during all later tests."""
     yield tab
-    assert not tab.troubles
+    tab.page.goto("about:blank")
+
+
+@pytest.fixture
+def visitor(tab_of_file: Visitor) -> Iterator[Visitor]:
+    """Return the tab that all tests share. Check that the test caused no console errors."""
+    tab_of_file.troubles.clear()
+    yield tab_of_file
+    assert not tab_of_file.troubles
 
 
 @pytest.fixture
