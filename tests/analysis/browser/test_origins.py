@@ -2,6 +2,7 @@
 
 import asyncio
 import socket
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 import pytest
@@ -31,7 +32,10 @@ def answered(host: str | None, origin: str | None = None, kind: str = "http", **
         "headers": [(name, text.encode()) for name, text in headers.items() if text is not None],
         "server": (names.pop("address", "127.0.0.1"), 8765),
     }
-    asyncio.run(guarded(app, **{"own": LOCAL, **names})(scope, receive, send))
+    with ThreadPoolExecutor(
+        1
+    ) as other:  # after a test of the browser, Playwright's event loop runs in this thread
+        other.submit(asyncio.run, guarded(app, **{"own": LOCAL, **names})(scope, receive, send)).result()
     if reached:
         assert sent[0]["headers"] == [(b"content-security-policy", b"frame-ancestors 'self'")]
     elif kind == "websocket":

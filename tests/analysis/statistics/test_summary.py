@@ -138,6 +138,6 @@ def test_factors_are_the_settings_that_vary() -> None:
 
 def test_factors_of_unknown_models_are_the_columns_before_the_replicate() -> None:
     runs = pd.DataFrame(
-        {"run": [0, 1], "model": "own.py:Own", "greed": [1, 2], "replicate": 0, "agreement": ["a", "b"]}
+        {"run": [0, 1], "model": "lost.py:Lost", "greed": [1, 2], "replicate": 0, "agreement": ["a", "b"]}
     )
     assert factors(runs) == ["greed"]
