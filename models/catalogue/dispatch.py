@@ -185,7 +185,7 @@ class Dispatch(DealingModel):
             network, self.liars, scenario.conduct, self.course[0].units.believed, self._luck
         )
         self._matrix: csr_array = scenario.weights.matrix(network)
-        weights = self._matrix[np.arange(network.n), self._quotes.neighbours].toarray()
+        weights = csr_array(self._matrix[np.arange(network.n), self._quotes.neighbours]).toarray()
         self._heeded = np.where(self._quotes.silent, 0.0, weights)
 
     def _usual_limit(self) -> int:
