@@ -43,7 +43,7 @@ class _Sample(GraphRecords):
     def filled(self, entry: str) -> NDArray[Any]:
         """Return the value of a hole in each row. Another text, such as a default, is the same in all rows."""
         if isinstance(entry, Hole):
-            return self._holes[self.rows, entry.number]
+            return self._holes[:, entry.number].take(self.rows)
         return np.array([entry], dtype=object).repeat(len(self.rows))
 
     def node(self, key: str, line: int, data: Mapping[str, str], *, group: bool = False) -> None:
