@@ -19,7 +19,7 @@ from tests.browser.visitor import WATCH, Visitor, browsing, missing, serving, sh
 # the run is long enough for all measurements
 RUN = "/?model=averaging&network=watts-strogatz(n={n}, k=6, p=0.1)&traitors=2&max_steps=100000"
 PEER = showing(str(Path(__file__).with_name("_solaraviz.py")))
-STARTS, LATER = 3, 2  # starts of each server, and later pages after each start
+STARTS, LATER = 2, 2  # starts of each server, and later pages after each start
 # Note the time at which the first element of a kind is painted.
 FIRST = """
 window.painted = new Promise(done => new MutationObserver((_, observer) => {
