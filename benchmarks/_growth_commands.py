@@ -74,6 +74,7 @@ _POINTS = "two-generals copies=1..N --replicates 1"
 _SWEPT = _after(f"sweep {_RUNS} --out first")
 _LONG = _after("sweep averaging network=ring(n=50) max_steps=500 --replicates N --out first")
 _QUESTION = "two-generals loss=0.05..0.95"
+_SENSITIVITY = f"{_QUESTION} rounds=1..5 --response messages --out first"
 
 
 def _study(n: int) -> None:
@@ -177,10 +178,9 @@ COMMANDS: dict[str, tuple[Command, ...] | str] = {
         ),
     ),
     "sensitivity": (
+        Command(4, "replicates of each point", f"{_SENSITIVITY} --samples 64 --replicates N"),
         Command(
-            128,
-            "samples",
-            f"{_QUESTION} rounds=1..5 --response messages --samples N --out first",
+            1_000, "samples of Morris's method", f"{_SENSITIVITY} --method morris --samples N --replicates 10"
         ),
     ),
     "threshold": (Command(600, "runs", f"{_QUESTION}..0.01 --factor loss --runs N --out first"),),

@@ -87,7 +87,7 @@ MODELS: dict[str, tuple[Run, ...] | str] = {
         Run(
             10_000, "neighbours of a hub", _with(network="star(n=N)", rule="median", max_steps=20), "messages"
         ),
-        Run(3_000, "steps", _steps(network="ring(n=200)"), "messages"),
+        Run(600, "steps", _steps(network="ring(n=200)"), "messages"),
     ),
     "biased-averaging": (
         Run(3_000, "parties", _sparse(max_steps=30)),
