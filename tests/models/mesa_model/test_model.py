@@ -109,7 +109,8 @@ def test_a_sweep_leaves_no_model_in_memory() -> None:
     # Mesa would keep every model whose cells were ever asked for their neighbours
     def kept() -> int:
         gc.collect()
-        return sum(isinstance(each, examples.BoltzmannWealth) for each in gc.get_objects())
+        # `isinstance` would fail for a dead weak proxy, which other tests can leave behind
+        return sum(issubclass(type(each), examples.BoltzmannWealth) for each in gc.get_objects())
 
     before = kept()
     sweep(examples.BoltzmannWealth, {"max_steps": 2}, replicates=3)
