@@ -167,7 +167,7 @@ class Schedules:
         )
         return f"{self.name}: {', '.join(sides)}"
 
-    @property
+    @cached_property
     def names(self) -> tuple[str, ...]:
         """The labels, if the traders have their own names; empty if they are only numbered."""
         return () if self.labels == self._numbered else self.labels
