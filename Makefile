@@ -7,9 +7,8 @@
 # make clean  remove the environment and build files
 
 # By default, use the first interpreter that is new enough. To choose another one: make test PYTHON=python3.12
-# The Python of a Linux distribution comes first. It is an optimised build, and faster than a default build of pyenv.
-PYTHON ?= $(shell for each in /usr/bin/python3 python3 python3.14 python3.13 python3.12 python3.11; do \
-	$$each -c 'import ensurepip, sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null && echo $$each && break; done)
+PYTHON ?= $(shell for each in python3 python3.14 python3.13 python3.12 python3.11; do \
+	$$each -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null && echo $$each && break; done)
 VENV ?= .venv
 STUDY ?= traitors
 OUT ?= results/$(STUDY)
