@@ -1,7 +1,7 @@
 """Reports: the main study compared with saving its figures, 20 times as many runs, and the tournament.
 
-Each measurement has a new process, so it finds no results in a cache. All times are processor times with one worker.
-The times of the main study begin after the imports, and those of the tournament include them.
+Each measurement has a new process, so it finds no results in a cache. Times are processor times with one worker, unless
+the line says otherwise. Those of the main study begin after the imports, and those of the tournament include them.
 
 The first call computes the main study with 20 and with 400 replicates. This takes about six minutes of processor time
 and 1.3 GB in accord/benchmarks in the user's cache folder. Later calls use the same runs. You can delete them.
@@ -54,6 +54,17 @@ for name, page in pages.items():
 print(process_time() - start)
 """
 
+_PLOT = """
+import sys
+from contextlib import redirect_stdout, suppress
+from time import perf_counter
+start = perf_counter()
+from accord.__main__ import main
+with suppress(SystemExit), redirect_stdout(None):
+    main(["plot", sys.argv[1], "--out", sys.argv[2], "--workers", "2"])
+print(perf_counter() - start)
+"""
+
 _TOURNAMENT = f"""{_IMPORTS}
 from contextlib import redirect_stdout, suppress
 from accord.__main__ import main
@@ -92,6 +103,11 @@ def measure() -> Iterator[str]:
     yield (
         f"the same files with one layout for PNG and PDF: {once:.1f} s; the report takes {report / once:.2f} times as "
         "long"
+    )
+    (waited,) = min(_numbers(_PLOT, few) for _ in range(REPEATS))
+    yield (
+        f"accord plot --workers 2, elapsed time with imports: {waited:.1f} s; {waited / plain:.2f} times as long as "
+        "one savefig for each file"
     )
     long, more = _numbers(_REPORT, many)
     yield (

@@ -26,7 +26,7 @@ print(peak() - before)
 _COMMAND = """
 import contextlib, io
 from accord.__main__ import main
-with contextlib.redirect_stderr(io.StringIO()) as message:
+with contextlib.suppress(SystemExit), contextlib.redirect_stderr(io.StringIO()) as message:
     main(["sweep", "averaging", "traitors=0..999999", "--out", "never-written"])
 assert "use traitors <= 32" in message.getvalue()
 """
