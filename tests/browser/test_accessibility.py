@@ -34,6 +34,10 @@ def test_a_page_suits_light_dark_and_phones(visitor: Visitor, path: str) -> None
     visitor.page.wait_for_selector(".accord-header")
     if path != PAGES["wrong-address"]:
         visitor.wait("() => document.querySelector('.accord-chart canvas')")
+    if path in (PAGES["scene"], PAGES["run"]):
+        visitor.wait_until_drawn()  # with the settings
+    busy = visitor.page.locator(".v-progress-linear--absolute").first  # visible only if the server is slow
+    assert busy.get_attribute("aria-label") == "The server is working"
     assert violations(visitor) == {}
     colours.click()
     visitor.wait("() => document.querySelector('.theme--dark')")

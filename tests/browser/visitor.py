@@ -172,7 +172,8 @@ class Visitor:
         self.page.wait_for_selector("[data-frame]", state="attached")
         self.page.wait_for_selector('[data-control="seed"]', state="attached")  # the settings come last
         self.page.wait_for_function(
-            "() => [...document.querySelectorAll('.accord-chart')].every(each => each.querySelector('[role=img] canvas'))"
+            "() => [...document.querySelectorAll('.accord-chart')]"
+            ".every(each => each.querySelector('[role=img] canvas'))"
         )
 
     def button(self, name: str) -> Any:

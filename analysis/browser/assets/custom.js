@@ -4,3 +4,9 @@ window.addEventListener("DOMContentLoaded", () => {
   requirejs(["jupyter-vue", "jupyter-vuetify"]);
   requirejs([`${solara.cdn}/echarts@5.4.0/dist/echarts.min.js`]);
 });
+
+// Solara shows a bar while the server is busy. Screen readers need its name.
+{
+  const page = document.getElementById("vue-app-template");
+  if (page) page.text = page.text.replace("<v-progress-linear", '$& aria-label="The server is working"');
+}
