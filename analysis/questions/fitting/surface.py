@@ -1,7 +1,8 @@
 """Surfaces: the mean of a statistic as a smooth function of the parameters, with its uncertainty.
 
 A surface is a Gaussian process with a Matérn kernel (smoothness 5/2) and one length scale for each parameter. The noise
-of each point is known from its replicates. The hyperparameters maximise the marginal likelihood.
+of each point is known from its replicates. The hyperparameters maximise the marginal likelihood. The Gaussian process
+of scikit-learn is as precise, but several times slower for so few points.
 """
 
 import numpy as np
