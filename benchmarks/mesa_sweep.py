@@ -1,7 +1,5 @@
 """The processor time of sweeps of Mesa's own examples, compared with `mesa.batch_run`."""
 
-import subprocess
-import sys
 import time
 from collections.abc import Iterator
 from statistics import median
@@ -10,7 +8,10 @@ import accord
 import mesa
 from mesa import examples
 
+from ._processes import output_of
+
 MODELS, STEPS = {"BoltzmannWealth": 150, "VirusOnNetwork": 600}, 20  # with the number of runs
+_PROGRAM = "import sys; from benchmarks.mesa_sweep import timed; print(timed(*sys.argv[1:]))"
 
 
 def theirs(model: type, runs: int) -> None:
@@ -28,7 +29,7 @@ def measure() -> Iterator[str]:
         for turn in range(7):  # both take turns, because other work can disturb the machine
             works = ("theirs", "ours") if turn % 2 else ("ours", "theirs")
             # in processes of their own, because Mesa 3.3 keeps all models of `batch_run` in memory
-            times = {work: float(_process(work, model, runs)) for work in works}
+            times = {work: float(output_of(_PROGRAM, work, model, runs)) for work in works}
             pairs.append((times["ours"] / times["theirs"], times["theirs"], times["ours"]))
         ratio, batch, sweep = (median(each) for each in zip(*pairs, strict=True))
         yield (
@@ -37,18 +38,10 @@ def measure() -> Iterator[str]:
         )
 
 
-def _process(work: str, model: str, runs: int) -> str:
-    program = [sys.executable, "-m", "benchmarks.mesa_sweep", work, model, str(runs)]
-    return subprocess.run(program, capture_output=True, check=True, text=True).stdout
-
-
-if __name__ == "__main__":
-    work, model, runs = (
-        {"theirs": theirs, "ours": ours}[sys.argv[1]],
-        getattr(examples, sys.argv[2]),
-        int(sys.argv[3]),
-    )
-    work(model, 2)
+def timed(work: str, name: str, runs: str) -> float:
+    """Return the milliseconds for each run of an example. `work` is "theirs" or "ours"."""
+    run, model = {"theirs": theirs, "ours": ours}[work], getattr(examples, name)
+    run(model, 2)
     start = time.process_time()
-    work(model, runs)
-    print((time.process_time() - start) / runs * 1e3)
+    run(model, int(runs))
+    return (time.process_time() - start) / int(runs) * 1e3
