@@ -19,7 +19,15 @@ from pydantic import ValidationError
 
 from .fields import BOUNDS
 
-__all__ = ["InputError", "MissingPackageError", "UnknownNameError", "optional", "quoted", "shortened"]
+__all__ = [
+    "InputError",
+    "MissingPackageError",
+    "NoEffectWarning",
+    "UnknownNameError",
+    "optional",
+    "quoted",
+    "shortened",
+]
 
 _FORM = re.compile(r"int|float|str|bool|none|constrained-\w+|[\w-]+\[.*\]")
 """The names of types that pydantic adds to its errors if a field accepts several types."""
@@ -81,6 +89,10 @@ class InputError(ValueError):
         places = list({tuple(map(str, each["loc"])): each for each in reports}.values())
         more = [f"and {len(places) - _REPORTED} more errors"] if len(places) > _REPORTED else []
         return cls("; ".join([_sentence(owner, known, each) for each in places[:_REPORTED]] + more))
+
+
+class NoEffectWarning(UserWarning):
+    """A model accepts a setting, but the setting cannot change its runs. The message says what to use instead."""
 
 
 class MissingPackageError(InputError):

@@ -14,13 +14,14 @@ from functools import cached_property, wraps
 from math import floor, inf
 from random import Random
 from typing import Any, ClassVar, Self, TypeVar
+from warnings import warn
 
 import mesa
 import numpy as np
 from mesa.agent import Agent, AgentSet
 from numpy.typing import NDArray
 
-from ..agents.errors import InputError, quoted
+from ..agents.errors import InputError, NoEffectWarning, quoted
 from ..agents.language.records import Answer, Usage
 from ..agents.language.speaker import speakers
 from ..agents.parameters import has_own_code, is_of_accord, name_of
@@ -28,7 +29,7 @@ from ..display import Displayed
 from .declarations import Feature, Theory, members
 from .records import Column, Detail, Record, RunColumns, names_of
 from .scenario import Scenario
-from .seeds import NO_NUMBERS, GlobalNumbers, Purpose, Seed, many_runs
+from .seeds import NO_NUMBERS, GlobalNumbers, Purpose, Seed, in_many_runs, many_runs
 from .signatures import show_parameters
 from .verdict import Property, Verdict, judged_columns
 
@@ -183,6 +184,9 @@ class AgreementModel(Displayed, mesa.Model):  # type: ignore[misc]  # Mesa 3.3 h
             raise InputError(
                 "pass a scenario or its parameters, not both; scenario.but(...) returns a changed copy"
             )
+        if not in_many_runs():  # a sweep warns once, before its first run
+            for sentence in scenario.idle_settings():
+                warn(sentence, NoEffectWarning, stacklevel=2)
         self.seed = Seed.of(rng, replicate)
         self._scenario_of_accord = scenario
         self._looked_at = False

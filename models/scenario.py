@@ -76,6 +76,14 @@ class Scenario(Parameters):
         """
         return []
 
+    def idle_settings(self) -> list[str]:
+        """Return one sentence for each setting that cannot change the runs, with a fix; usually none.
+
+        A model or a sweep issues these sentences as a `NoEffectWarning`. A sweep issues each sentence once, so a
+        sentence names no number that the sweep can vary. An example is "shouts has no effect, because ...; use ...".
+        """
+        return []
+
     def log_notes(self) -> None:
         """Log the `reading_notes` that this process has not logged before, as in a loop over seeds."""
         for note in self.reading_notes():

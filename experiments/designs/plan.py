@@ -79,6 +79,8 @@ class Plan:
         objects can have a state, so each block needs new ones.
     speaking : dict
         The speakers of each point that has some.
+    idle : dict
+        Its keys are the sentences about settings without effect, from all points.
     """
 
     model: type[AgreementModel]
@@ -91,6 +93,7 @@ class Plan:
     until: Precision | None = None
     checked: dict[int, Scenario] = field(default_factory=dict, repr=False, compare=False)
     speaking: dict[int, list[Speaker]] = field(default_factory=dict, repr=False, compare=False)
+    idle: dict[str, None] = field(default_factory=dict, repr=False, compare=False)
 
     @classmethod
     def of(
@@ -345,6 +348,7 @@ class Plan:
                 self.checked[number] = scenario
             if found := speakers(scenario):
                 self.speaking[number] = found
+            self.idle.update(dict.fromkeys(scenario.idle_settings()))
 
     def _probe(self, first: int) -> None:
         """Check some of the points from `first` to the last. If one is invalid, name the point where this begins.
