@@ -5,11 +5,14 @@ Large packages are imported only when a command needs them. Help and tab complet
 
 import logging
 import sys
-from typing import Annotated
+import warnings
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Annotated, Any
 
 import typer
 from accord import __version__
-from accord.agents.errors import InputError
+from accord.agents.errors import InputError, NoEffectWarning
 from accord.commands.attack import attack
 from accord.commands.exploring import check, explore
 from accord.commands.fit import fit
@@ -93,6 +96,24 @@ class _Log(logging.Handler):
         typer.echo(f"{'note' if record.levelno > logging.INFO else 'read':<8} {record.getMessage()}")
 
 
+@contextmanager
+def _short_warnings() -> Iterator[None]:
+    """Show each warning about a setting in one line, without the place in the source code."""
+    usual = warnings.showwarning
+
+    def show(message: Warning | str, category: type[Warning], *where: Any) -> None:
+        if issubclass(category, NoEffectWarning):
+            typer.echo(f"warning  {message}", err=True)
+        else:
+            usual(message, category, *where)
+
+    warnings.showwarning = show  # type: ignore[assignment]  # it forwards all arguments
+    try:
+        yield
+    finally:
+        warnings.showwarning = usual
+
+
 def main(arguments: list[str] | None = None) -> None:
     """Run the command line, and exit with one of `EXIT_CODES`."""
     arguments = sys.argv[1:] if arguments is None else arguments
@@ -103,7 +124,8 @@ def main(arguments: list[str] | None = None) -> None:
     log.handlers = [_Log()]
     log.setLevel(logging.INFO)
     try:
-        _commands(args=arguments, prog_name="accord")
+        with _short_warnings():
+            _commands(args=arguments, prog_name="accord")
     except SystemExit as end:
         if end.code == 130:  # typer converts a KeyboardInterrupt to this code
             stop = getattr(end.__context__, "__cause__", None)

@@ -29,7 +29,7 @@ from ..display import Displayed
 from .declarations import Feature, Theory, members
 from .records import Column, Detail, Record, RunColumns, names_of
 from .scenario import Scenario
-from .seeds import NO_NUMBERS, GlobalNumbers, Purpose, Seed, in_many_runs, many_runs
+from .seeds import NO_NUMBERS, GlobalNumbers, Purpose, Seed, many_runs
 from .signatures import show_parameters
 from .verdict import Property, Verdict, judged_columns
 
@@ -184,7 +184,8 @@ class AgreementModel(Displayed, mesa.Model):  # type: ignore[misc]  # Mesa 3.3 h
             raise InputError(
                 "pass a scenario or its parameters, not both; scenario.but(...) returns a changed copy"
             )
-        if not in_many_runs():  # a sweep warns once, before its first run
+        # A `Seed` comes from a sweep, which warns once before its first run, or from a model that has warned already.
+        if parameters or not isinstance(rng, Seed):
             for sentence in scenario.idle_settings():
                 warn(sentence, NoEffectWarning, stacklevel=2)
         self.seed = Seed.of(rng, replicate)

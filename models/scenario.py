@@ -79,8 +79,8 @@ class Scenario(Parameters):
     def idle_settings(self) -> list[str]:
         """Return one sentence for each setting that cannot change the runs, with a fix; usually none.
 
-        A model or a sweep issues these sentences as a `NoEffectWarning`. A sweep issues each sentence once, so a
-        sentence names no number that the sweep can vary. An example is "shouts has no effect, because ...; use ...".
+        A model or a sweep issues these sentences as a `NoEffectWarning`. If several sentences of a sweep differ only in
+        their numbers, the sweep issues the first one. An example is "shouts has no effect, because ...; use ...".
         """
         return []
 

@@ -32,7 +32,6 @@ __all__ = [
     "Purpose",
     "Seed",
     "derived_seeds",
-    "in_many_runs",
     "many_runs",
     "numbers_for",
 ]
@@ -281,11 +280,6 @@ def many_runs() -> Iterator[None]:
         yield
     finally:
         _leave_block()
-
-
-def in_many_runs() -> bool:
-    """Return whether a block of `many_runs` is open, as during a sweep."""
-    return None in _users
 
 
 def _leave_block() -> None:

@@ -176,6 +176,11 @@ class Conduct(Parameters, ABC):
         """Whether parties are corrupted during the run; False by default."""
         return False
 
+    @property
+    def singles(self) -> tuple["Conduct", ...]:
+        """The single conducts that this conduct consists of; usually only the conduct itself."""
+        return (self,)
+
     def quote(self, view: View) -> Values:
         """Return the quoted opinions, one for each entry of the view; NaN if the traitor says nothing."""
         raise self._unable("quotes no opinions", "opinions")
@@ -219,7 +224,12 @@ class Conduct(Parameters, ABC):
     @classmethod
     def works_on(cls, setting: Setting) -> bool:
         """Return whether the conduct has a method for the given setting."""
-        return any(getattr(cls, method) is not getattr(Conduct, method) for method in _METHODS[setting])
+        return any(map(cls.defines, _METHODS[setting]))
+
+    @classmethod
+    def defines(cls, method: str) -> bool:
+        """Return whether the conduct overrides a method, such as "claim"."""
+        return getattr(cls, method) is not getattr(Conduct, method)
 
     @property
     def quotes(self) -> bool:
@@ -280,6 +290,11 @@ class Joined(Conduct):
     def adaptive(self) -> bool:
         """Whether any of the joined conducts is adaptive."""
         return any(part.adaptive for part in self.parts)
+
+    @property
+    def singles(self) -> tuple[Conduct, ...]:
+        """The single conducts, in the order in which they are applied."""
+        return tuple(single for part in self.parts for single in part.singles)
 
     def tempted(self, node: int, n: int, effects: Sequence[Effect], corrupted: tuple[int, ...]) -> bool:
         """Return whether any of the joined conducts would corrupt the party."""

@@ -7,7 +7,7 @@ send.
 **Effect.** The adversary corrupts the parties that speak to all others: senders, coordinators, leaders and kings, each
 when its turn comes. It does not help to hide which party speaks next, because the adversary changes the messages before
 they are sent. If all parties speak at the same time, the choice of the corrupted parties gives the adversary no
-advantage.
+advantage. The servers of registers and disks answer one client at a time, so they are not corrupted.
 **Names.** Adaptive adversary, rushing corruption, dynamic corruption; with after-the-fact removal, "strongly
 rushing".
 
@@ -52,6 +52,11 @@ class Adaptive(Conduct):
     def adaptive(self) -> bool:
         """True."""
         return True
+
+    @property
+    def singles(self) -> tuple[Conduct, ...]:
+        """The conduct itself, which chooses the traitors, and the single conducts that they follow."""
+        return (self, *self.conduct.singles)
 
     def tempted(self, node: int, n: int, effects: Sequence[Effect], corrupted: tuple[int, ...]) -> bool:
         """Return whether the party is about to send to more than a `share` of the other parties."""

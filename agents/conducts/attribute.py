@@ -49,6 +49,11 @@ class Attribute(FromAttribute, PerParty, Conduct):
         return conduct
 
     @property
+    def singles(self) -> tuple[Conduct, ...]:
+        """The single conducts of all traitors."""
+        return tuple(single for each in self._kinds for single in each.singles)
+
+    @property
     def needs_luck(self) -> bool:  # type: ignore[override]  # it depends on the parties
         return any(each.needs_luck for each in self._kinds)
 

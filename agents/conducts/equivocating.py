@@ -7,7 +7,9 @@ quotes the lower end. In a message protocol, the traitor runs two honest copies 
 possible input, and sends only to the half of the parties with the lower ids. The other copy has the largest possible
 input, and sends only to the other half. The copies do not hear each other. If there are servers and clients, each copy
 sends to half of the servers and half of the clients, and receives requests only from these clients. The two copies of a
-leader therefore receive different requests, and propose them to different audiences.
+leader therefore receive different requests, and propose them to different audiences. The copies differ only in their
+inputs. A party that only repeats what it was told therefore never lies, such as the server of a disk, or a party other
+than the sender of a broadcast. The conduct `corrupting` changes the messages of such a party.
 **Effect.** The honest parties do not agree. With linear averaging, their opinions converge to different values. In a
 protocol with thresholds that are too low, they decide different values. The lie needs point-to-point links, and is
 impossible on a broadcast medium.

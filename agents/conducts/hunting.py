@@ -5,7 +5,8 @@ of traitors reaches the model's parameter `traitors`. A traitor crashes `at` rou
 ``at=0``, it crashes in the same step in which it becomes leader. If `recover` is set, it restarts `recover` rounds
 later, and crashes again whenever it becomes leader again. `loses` has the same meaning as in the conduct `crash`.
 **Effect.** Each crash causes an election or a view change, and interrupts the commands in progress. With ``at=0`` the
-leader crashes before any party hears from it. Protocols without leaders are not affected.
+leader crashes before any party hears from it. Only the protocols of ledgers have such leaders. With other protocols,
+use the conduct `crash`.
 **Names.** Crash and restart of leaders, leader assassination, primary failure; an adaptive adversary.
 
 References

@@ -2,7 +2,9 @@
 
 **Lie.** As a seller, the traitor claims `factor` times its true cost. As a buyer, it claims its true value divided by
 `factor`. Both claims are limited to the credible range. After that, the traitor acts like an honest party for which the
-claim is true. With a `factor` below 1, it claims a higher value or a lower cost than the true one.
+claim is true. With a `factor` below 1, it claims a higher value or a lower cost than the true one. In a negotiation,
+this applies to the domain `trade`. In other domains, the traitor multiplies its reservation value. A multiple of 0 is
+no lie, and 0 is the default reservation value. The conduct `bluff` also lies then.
 **Effect.** If the price depends on the claims, a small lie is profitable as long as the traitor still trades. The price
 changes in its favour, but it loses some deals that would have been profitable. No party can distinguish the lie from
 the truth. With the payments of Vickrey, Clarke and Groves, the truth is the best claim, and the traitor cannot gain

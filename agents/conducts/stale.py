@@ -5,7 +5,7 @@ honest party as if it were still in this old state. After each answer, it return
 to timers.
 **Effect.** Each single answer could come from an honest party, and has valid signatures. But the answers may contradict
 each other. For example, the party votes for every candidate, acknowledges data that it does not store, and returns old
-data.
+data. Most protocols of `generals` end within five rounds, so they need a smaller `at` than the default.
 **Names.** Rollback attack, state continuity violation, replay of old state, stale replica; a restored backup or
 snapshot of a virtual machine.
 

@@ -2,7 +2,8 @@
 
 **Lie.** In every step, the traitor quotes `value` to all neighbours. By default, `value` is its own initial opinion. In
 a message protocol, the traitor replaces the value in each of its messages by its own input. If `value` is given, the
-traitor first replaces its input by the number nearest to `value` among 0, 1 and the inputs of all parties.
+traitor first replaces its input by the number nearest to `value` among 0, 1 and the inputs of all parties. A
+warning says if this is another number than `value`.
 **Effect.** One stubborn party controls linear averaging, and all parties converge to its value. Several stubborn
 parties with different values keep the honest parties apart, at opinions between these values. In message protocols this
 is the mildest lie, because all parties hear the same value.

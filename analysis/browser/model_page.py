@@ -143,6 +143,8 @@ def Run(
     pace.current = speed
     halt = solara.use_ref(Event())
     has_words = solara.use_memo(lambda: bool(speakers(playback.scenario)), [])
+    # in a game, these sentences could reveal the secret preferences
+    idle = solara.use_memo(lambda: [] if playback.is_secret else playback.scenario.idle_settings(), [])
     seen = solara.use_memo(lambda: fitting(playback.model), [])
     pinned = None if bench.pinned is playback or playback.is_secret else bench.pinned
     runs: Together = solara.use_memo(lambda: _together(playback, pinned), [pinned])
@@ -209,6 +211,8 @@ def Run(
                     solara.HTML(tag="p", unsafe_innerHTML=escape(about))
             if told:
                 Question(told)
+            for sentence in idle:
+                solara.Warning(f"{sentence}.", dense=True)
             if trouble:
                 solara.Error(trouble)
             if isinstance(getattr(playback.model.scenario, "network", None), File | Given):

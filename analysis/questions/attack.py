@@ -15,13 +15,14 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, NamedTuple
+from warnings import warn
 
 import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
 from ...agents.conducts.honest import Honest
-from ...agents.errors import InputError
+from ...agents.errors import InputError, NoEffectWarning
 from ...agents.parameters import name_of
 from ...experiments.designs.design import paired
 from ...experiments.designs.levels import label
@@ -154,6 +155,7 @@ def attack(
     optimiser, tried = Optimiser(space, seed), list[_Tried]()
     if folder is not None:
         claim(folder, {"response": runs.response.name, "smallest": smallest})
+    _warn_of_idle_settings(space)
     try:
         with notes_once():
             known = runs.simulate(space.defaults, "catalogue", replicates)
@@ -275,6 +277,13 @@ class _Runs:
                 wrong = runs.loc[(proofs == proof) & (runs[each] == "violated"), "run"]
                 if len(wrong):
                     self.broken.setdefault(each, f"{each} in run {wrong.iloc[0]} of {name}")
+
+
+def _warn_of_idle_settings(space: Strategies) -> None:
+    """Warn of settings without effect. If the search chooses among conducts, it can pass over those that cannot act."""
+    for sentence in space.model.Scenario(**space.settings, **space.defaults[0]).idle_settings():
+        if len(space.candidates) == 1 or not sentence.startswith("conduct="):
+            warn(sentence, NoEffectWarning, stacklevel=3)
 
 
 def _check_influence(response: Response, tried: Sequence[_Tried]) -> None:

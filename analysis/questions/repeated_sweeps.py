@@ -6,10 +6,11 @@ from contextlib import contextmanager
 from logging import LogRecord, getLogger
 from pathlib import Path
 from typing import Any
+from warnings import catch_warnings
 
 import numpy as np
 
-from ...agents.errors import InputError
+from ...agents.errors import InputError, NoEffectWarning
 from ...experiments.executors.running import run_plan
 from ...experiments.folders.links import check_links
 from ...experiments.folders.manifest import MANIFEST
@@ -20,7 +21,11 @@ __all__ = ["claim", "notes_once", "recorded", "resumable", "round_seed"]
 
 @contextmanager
 def notes_once() -> Iterator[None]:
-    """Let each note pass only once in this block, because every sweep reports the same files of the user."""
+    """Let each note pass only once in this block, because every sweep reports the same files of the user.
+
+    The sweeps do not warn of settings without effect, because each of them has only some points of the question. The
+    caller warns once, before the block.
+    """
     seen: set[str] = set()
 
     def is_new(record: LogRecord) -> bool:
@@ -31,7 +36,8 @@ def notes_once() -> Iterator[None]:
     log = getLogger(run_plan.__module__)
     log.addFilter(is_new)
     try:
-        yield
+        with catch_warnings(action="ignore", category=NoEffectWarning):
+            yield
     finally:
         log.removeFilter(is_new)
 

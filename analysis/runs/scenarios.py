@@ -22,6 +22,7 @@ from ...agents.errors import InputError
 from ...agents.fields import entries
 from ...agents.parameters import Parameters, changed, name_of, spelled
 from ...experiments.designs.factors import part_of
+from ...experiments.designs.idle import IdleSettings
 from ...experiments.designs.levels import read_levels
 from ...experiments.folders.manifest import files_in
 from ...experiments.result import Result
@@ -37,6 +38,7 @@ __all__ = [
     "complete",
     "described",
     "design_points",
+    "idle_settings",
     "legible",
     "merged",
     "number_of_parties",
@@ -56,6 +58,7 @@ Row = Mapping[Any, Any]
 """A row of the frame of runs, as a mapping from columns to values."""
 
 _ORIGIN = ("model", "run", "seed", "replicate", "results_folder")
+_CHECKED = 1_000  # largest number of points that are searched for settings without effect
 _SIZE = re.compile(r"(?<=\()n=\d+(, )?|, n=\d+(?=[,)])")
 
 
@@ -178,6 +181,19 @@ def design_points(
     columns = [*factors, *(each for each in ("results_folder",) if each in frame.columns)]
     points = group_numbers(frame, columns)
     return points.to_numpy(), frame.loc[~points.duplicated(), columns].to_dict("records")
+
+
+def idle_settings(runs: pd.DataFrame) -> list[str]:
+    """Return a sentence for each setting that cannot change some of the runs; empty if the model is unknown."""
+    kind, idle = recorded_model(runs), IdleSettings()
+    if kind is None:
+        return []
+    factors = settings(kind, runs.columns)
+    rows = design_points(runs, factors)[1]
+    for point in sorted(np.random.default_rng(0).permutation(len(rows))[:_CHECKED]):
+        if (scenario := _scenario_or_none(kind, rows[point])) is not None:
+            idle.add(scenario)
+    return idle.sentences(factors)
 
 
 def with_settings(frame: pd.DataFrame, columns: Collection[str]) -> pd.DataFrame:

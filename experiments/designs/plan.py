@@ -6,11 +6,12 @@ from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from itertools import pairwise
 from typing import Any, Self
+from warnings import warn
 
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError, UnknownNameError, quoted, shortened
+from ...agents.errors import InputError, NoEffectWarning, UnknownNameError, quoted, shortened
 from ...agents.language.speaker import Speaker, speakers
 from ...agents.parameters import Parameters, has_own_code, is_of_accord, name_of
 from ...models.agreement import AgreementModel
@@ -30,6 +31,7 @@ from ..user_code.provenance import DECISIVE, accord_code, user_code, versions
 from ..user_code.stored_files import checksums
 from .design import Design, grid
 from .factors import finished, with_defaults
+from .idle import IdleSettings
 from .levels import PLAIN, checksum, label
 from .parts import Needed, Part
 from .precision import Precision
@@ -79,8 +81,8 @@ class Plan:
         objects can have a state, so each block needs new ones.
     speaking : dict
         The speakers of each point that has some.
-    idle : dict
-        Its keys are the sentences about settings without effect, from all points.
+    idle : IdleSettings
+        The settings that cannot change the runs.
     """
 
     model: type[AgreementModel]
@@ -93,7 +95,7 @@ class Plan:
     until: Precision | None = None
     checked: dict[int, Scenario] = field(default_factory=dict, repr=False, compare=False)
     speaking: dict[int, list[Speaker]] = field(default_factory=dict, repr=False, compare=False)
-    idle: dict[str, None] = field(default_factory=dict, repr=False, compare=False)
+    idle: IdleSettings = field(default_factory=IdleSettings, repr=False, compare=False)
 
     @classmethod
     def of(
@@ -286,6 +288,11 @@ class Plan:
             notes.setdefault(note.partition(": ")[0], note)
         return [*notes.values()]
 
+    def warn_of_idle_settings(self) -> None:
+        """Issue a `NoEffectWarning` for each setting that cannot change the runs."""
+        for sentence in self.idle.sentences(self.design.levels):
+            warn(sentence, NoEffectWarning, stacklevel=2)
+
     def _parts(self) -> list[Parameters]:
         """Return the objects, such as networks, that the runs use."""
         parts = [each for levels in self.design.levels.values() for each in levels]
@@ -348,7 +355,7 @@ class Plan:
                 self.checked[number] = scenario
             if found := speakers(scenario):
                 self.speaking[number] = found
-            self.idle.update(dict.fromkeys(scenario.idle_settings()))
+            self.idle.add(scenario)
 
     def _probe(self, first: int) -> None:
         """Check some of the points from `first` to the last. If one is invalid, name the point where this begins.

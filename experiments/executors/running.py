@@ -12,12 +12,11 @@ from shutil import rmtree
 from tempfile import mkdtemp
 from threading import current_thread, main_thread
 from typing import Any
-from warnings import warn
 
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError, NoEffectWarning
+from ...agents.errors import InputError
 from ...agents.language.answer_files import AnswerFiles
 from ...agents.language.records import Answer
 from ...agents.language.server import most_requests
@@ -89,8 +88,7 @@ def run_plan(
         _LOG.info(line)
     for line in plan.notes():
         _LOG.warning(line)
-    for sentence in plan.idle:
-        warn(sentence, NoEffectWarning, stacklevel=1)
+    plan.warn_of_idle_settings()
     if note := plan.model.note_on(plan.record):
         _LOG.warning(note)
     run_rounds = _run_into if plan.until is None else _run_until

@@ -10,9 +10,11 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
+from ...agents.conducts.misreport import Misreport
 from ...agents.errors import InputError
 from ...agents.opinions.rules import Contact
 from ...agents.parameters import Parameters, name_of
+from ...models.bargaining.domains.trade import Trade
 from ...models.networks.laplacian import own_weights
 from ...models.networks.schemes.trust import Trust
 from ...models.opinions.setup import same_in_all_runs
@@ -64,6 +66,11 @@ def _plays_equilibrium(scenario: Any) -> bool:
     return any(name_of(type(each)) == "equilibrium" for each in (scenario.tactic, scenario.rivals, *own))
 
 
+def _misreports_a_limit(scenario: Any) -> bool:
+    misreports = any(isinstance(each, Misreport) for each in scenario.conduct.singles)
+    return scenario.traitors > 0 and misreports and isinstance(scenario.domain, Trade)
+
+
 CORRECTIONS: Mapping[str, Correction] = {
     "random-neighbours": Correction(
         "averaging",
@@ -104,6 +111,11 @@ CORRECTIONS: Mapping[str, Correction] = {
         "settlement",
         "traders exchange signed bids, which limits the effect of lies on the price",
         lambda scenario: scenario.traitors > 0,
+    ),
+    "false-limits": Correction(
+        "negotiation",
+        "in the domain trade, the conduct misreport changes the value or the cost",
+        _misreports_a_limit,
     ),
 }
 """The corrections by name. Never rename or remove one, because manifests contain these names."""

@@ -1,8 +1,9 @@
 """Traitors in negotiations: their false reservation values and false bids.
 
 A traitor is a dishonest party, and its conduct defines how it lies. The traitor claims a reservation value, which may
-be false. Some conducts also change the traitor's bids: they choose the utility that the traitor asks for, and the
-traitor offers an outcome that is worth at least this utility.
+be false. In the domain `trade`, `misreport` changes the value or the cost instead. Some conducts also change the
+traitor's bids: they choose the utility that the traitor asks for, and the traitor offers an outcome that is worth at
+least this utility.
 """
 
 from collections.abc import Collection, Sequence
@@ -17,6 +18,9 @@ from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.view import Act, Answer, View
 from ...agents.conducts import Claims, Conduct
 from ...agents.conducts import View as Quoting
+from ...agents.conducts.misreport import Misreport
+from .domains import Domain
+from .domains.trade import Trade
 
 __all__ = ["Lying", "lies"]
 
@@ -27,6 +31,7 @@ def lies(
     seats: Sequence[Sequence[int]],
     tactics: Sequence[Sequence[Tactic]],
     profiles: Sequence[Sequence[Profile]],
+    domain: Domain | None = None,
 ) -> tuple[list[list[Tactic]], list[list[Profile]]]:
     """Return the tactics and the claimed profiles of all parties in each session.
 
@@ -36,6 +41,8 @@ def lies(
     ----------
     seats, tactics, profiles
         For each session, the nodes of the parties, their honest tactics and their true profiles.
+    domain
+        The domain of the profiles.
     """
     using, claimed = [list(each) for each in tactics], [list(each) for each in profiles]
     lying = [
@@ -45,15 +52,14 @@ def lies(
         if node in traitors
     ]
     true = [claimed[table][seat] for table, seat in lying]
-    reservations = np.array([profile.reservation for profile in true])
-    claims = Claims(
-        truth=reservations,
-        buys=np.zeros(len(true), dtype=np.bool_),
-        low=np.minimum([profile.utilities.min() for profile in true], reservations),
-        high=np.maximum([profile.best for profile in true], reservations),
-    )
-    for (table, seat), reservation in zip(lying, conduct.claim(claims).tolist(), strict=True):
-        claimed[table][seat] = replace(claimed[table][seat], reservation=reservation)
+    false = true
+    for single in conduct.singles:
+        if isinstance(single, Misreport) and isinstance(domain, Trade):
+            false = _with_false_limits(single, domain, false)
+        elif single.defines("claim"):
+            false = _with_false_reservations(single, true, false)
+    for (table, seat), profile in zip(lying, false, strict=True):
+        claimed[table][seat] = profile
     if conduct.quotes:
         tables = {node: [at for at in lying if seats[at[0]][at[1]] == node] for node in sorted(traitors)}
         for places in tables.values():
@@ -66,6 +72,32 @@ def lies(
                     turn=turn,
                 )
     return using, claimed
+
+
+def _with_false_reservations(conduct: Conduct, true: list[Profile], profiles: list[Profile]) -> list[Profile]:
+    """Return the profiles with the reservation values that a conduct claims. `true` has the profiles without lies."""
+    reservations = [profile.reservation for profile in true]
+    claims = Claims(
+        truth=np.array([profile.reservation for profile in profiles]),
+        buys=np.zeros(len(profiles), dtype=np.bool_),
+        low=np.minimum([profile.utilities.min() for profile in profiles], reservations),
+        high=np.maximum([profile.best for profile in profiles], reservations),
+    )
+    claimed = zip(profiles, conduct.claim(claims).tolist(), strict=True)
+    return [replace(profile, reservation=reservation) for profile, reservation in claimed]
+
+
+def _with_false_limits(conduct: Conduct, trade: Trade, profiles: list[Profile]) -> list[Profile]:
+    """Return the profiles of buyers and sellers with the values and costs that a conduct claims."""
+    limits = np.array([trade.limit(profile) for profile in profiles])
+    claims = Claims(
+        truth=limits,
+        buys=np.array([profile.name == "buyer" for profile in profiles], dtype=np.bool_),
+        low=np.minimum(limits, trade.low),
+        high=np.maximum(limits, trade.high),
+    )
+    claimed = zip(profiles, conduct.claim(claims).tolist(), strict=True)
+    return [trade.with_limit(profile, limit) for profile, limit in claimed]
 
 
 class Lying(Tactic):

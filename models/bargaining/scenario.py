@@ -8,6 +8,9 @@ from pydantic import Field, model_validator
 
 from ...agents.bargaining.tactics import Tactic, tactics
 from ...agents.by_party import PerParty
+from ...agents.conducts import Conduct
+from ...agents.conducts.misreport import Misreport
+from ...agents.conducts.silent import Silent
 from ...agents.errors import InputError
 from ...agents.parameters import changed
 from ..deals.base import DealingScenario
@@ -15,8 +18,12 @@ from ..networks.built import build, build_undirected
 from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
 from ..parties.tables import Parties, parties_field
+from .bargain import Bargain
 from .domains import Domain, domains
+from .domains.trade import Trade
 from .procedures import Procedure, procedures
+from .procedures.sealed_offers import SealedOffers
+from .procedures.single_text import SingleText
 from .session import Discounting
 from .setup import named, seated
 from .tactics import OwnTactics
@@ -80,7 +87,7 @@ class NegotiationScenario(DealingScenario):
         """Whether the run has few sessions, few outcomes and few rounds."""
         _, links = self.network.size or (0, inf)
         rounds = min(self.deadline or inf, self.max_steps)
-        return bool(links * (build(self.domain, np.random.default_rng(0)).entries + rounds) <= 2_500)
+        return bool(links * (self._bargain().entries + rounds) <= 2_500)
 
     def check_seats(self, network: Network) -> None:
         """Raise InputError unless the traitors and the parties with their own tactics are in the network."""
@@ -108,7 +115,7 @@ class NegotiationScenario(DealingScenario):
                 f"{solved[0]} assumes that no deal is discounted, too; use "
                 "discounting='all', or another tactic"
             )
-        bargain = build(self.domain, np.random.default_rng(0))
+        bargain = self._bargain()
         is_patient = self.deadline is None and not self.break_off
         if solved and is_patient and all(profile.discount == 1 for profile in bargain.profiles):
             raise InputError(
@@ -122,7 +129,7 @@ class NegotiationScenario(DealingScenario):
             )
         if not self.network.is_random:
             self.procedure.check(len(bargain.profiles))
-            network = named(build_undirected(self.topology, np.random.default_rng(0)), self.domain)
+            network = self._network()
             seated(network, len(bargain.profiles), self.domain)
             self.check_seats(network)
         for name, tactic in used.items():
@@ -135,3 +142,63 @@ class NegotiationScenario(DealingScenario):
                 f"domain={self.domain}; use domain=trade, or a tactic that does not bid a price"
             )
         return self
+
+    def idle_settings(self) -> list[str]:
+        """Return a sentence for each conduct that cannot act, and for tactics that the procedure does not use."""
+        sentences = super().idle_settings()
+        if type(self.procedure) is SealedOffers and len(self._bargain().space.shape) > 1:
+            sentences.append(
+                f"tactics and conducts have no effect, because procedure={self.procedure} ends without a deal if "
+                "there are several issues; use domain=trade, or procedure=alternating-offers"
+            )
+        if type(self.procedure) is SingleText:
+            sentences += [
+                f"{name}={getattr(self, name)} has no effect, because parties only vote with "
+                f"procedure={self.procedure}; use {name}=annealing, or procedure=alternating-offers"
+                for name in sorted(changed(self) & {"tactic", "rivals"})
+                if not isinstance(getattr(self, name), PerParty)
+                and type(getattr(self, name)).approves is Tactic.approves
+            ]
+        return sentences
+
+    def hinders(self, conduct: Conduct) -> str:
+        """Return why a single conduct cannot act, with a fix; empty if it can act."""
+        if isinstance(conduct, Misreport):
+            profiles = self._bargain().profiles
+            lying = [profiles[seat] for seat in self._lying_seats() or range(len(profiles))]
+            if isinstance(self.domain, Trade):
+                if not any(map(self.domain.limit, lying)):
+                    return "it multiplies the traitor's value or cost, which is 0; use conduct=bluff"
+            elif not any(profile.reservation for profile in lying):
+                return "it multiplies the traitor's reservation value, which is 0 in this domain; use conduct=bluff"
+        if type(self.procedure) is SingleText and conduct.quotes and not isinstance(conduct, Silent):
+            return (
+                f"it changes offers, and parties only vote with procedure={self.procedure}; use conduct=bluff"
+            )
+        return super().hinders(conduct)
+
+    def largest_ring(self) -> float:
+        """Return the greatest number of the traitors' seats, because they claim a value in each session."""
+        if self.network.is_random:
+            return inf
+        network = self._network()
+        shares_a_session = len(self._bargain().profiles) > 2
+        return self.traitors if shares_a_session else self.most_of_traitors(network.degrees, network)
+
+    def _bargain(self) -> Bargain:
+        """Return the bargain, or an example if the domain is random."""
+        bargain: Bargain = build(self.domain, np.random.default_rng(0))
+        return bargain
+
+    def _network(self) -> Network:
+        """Return the network, which must not be random, with the names of the parties."""
+        return named(build_undirected(self.topology, np.random.default_rng(0)), self.domain)
+
+    def _lying_seats(self) -> set[int]:
+        """Return the seats that traitors have in their sessions; empty if these can differ between runs."""
+        if self.network.is_random or not self.placement.is_fixed:
+            return set()
+        network = self._network()
+        nodes = set(self.placement.fixed(network, self.traitors) or ())
+        sessions = seated(network, len(self._bargain().profiles), self.domain)
+        return {seat for session in sessions for seat, node in enumerate(session) if node in nodes}

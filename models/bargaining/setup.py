@@ -89,7 +89,7 @@ def opened(
     """
     claimed: Sequence[Sequence[Profile]] = [bargain.profiles for bargain in bargains]
     if traitors:
-        tactics, claimed = lies(scenario.conduct, traitors, seats, tactics, claimed)
+        tactics, claimed = lies(scenario.conduct, traitors, seats, tactics, claimed, scenario.domain)
     return tuple(
         Table(
             nodes,

@@ -17,6 +17,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
+from ...agents.errors import InputError, shortened
 from ...agents.messages.protocols import Problem
 from ...agents.party import General
 from ..agreement import AnyScenario, together
@@ -27,7 +28,7 @@ from ..messages.judge import PROPERTIES, judge
 from ..networks.routes import connectivity
 from ..openings import Opening, openings
 from ..records import Column, Detail, Record
-from ..seeds import Seed
+from ..seeds import Seed, numbers_for
 from ..verdict import Judgement, Property, Status
 
 __all__ = ["Generals"]
@@ -46,6 +47,30 @@ class GeneralsScenario(MessageScenario):
         False,
         description="whether parties relay messages between parties without a link, over disjoint routes",
     )
+
+    def idle_settings(self) -> list[str]:
+        """Return a sentence for each conduct that cannot act, and for inputs that a broadcast ignores."""
+        sentences = super().idle_settings()
+        if self.protocol.problem is Problem.BROADCAST and self._has_chosen_inputs():
+            sentences.append(
+                f"initial={shortened(self.initial)}: only the input of party 0 has an effect, because "
+                f"protocol={self.protocol} broadcasts it; give all parties the same input, or use a protocol for "
+                "consensus, such as phase-king"
+            )
+        return sentences
+
+    def _has_chosen_inputs(self) -> bool:
+        """Return whether the parties have different inputs that are not drawn at random."""
+        if "initial" not in self.model_fields_set:
+            return False
+        rng = np.random.default_rng(0)
+        unused = rng.bit_generator.state
+        try:
+            with numbers_for(self.initial) as numbers:
+                inputs = self.initial.opinions(self.setup_class.draw_network(self, Seed(0)), rng)
+        except InputError:  # a random network can be unsuitable in some runs
+            return False
+        return rng.bit_generator.state == unused and not numbers.used and len(set(inputs.tolist())) > 1
 
 
 class Generals(MessageModel):

@@ -14,14 +14,15 @@ get from its other neighbours), or stay silent. If it breaks a signed deal, both
 """
 
 from functools import cached_property, lru_cache
-from math import nan
+from math import inf, nan
 from typing import Annotated, Any, ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
-from ...agents.conducts import Claims
+from ...agents.conducts import Claims, Conduct
+from ...agents.conducts.stubborn import Stubborn
 from ...agents.errors import InputError
 from ...agents.party import Negotiator
 from ..agreement import AnyScenario
@@ -33,6 +34,7 @@ from ..matching.deals import Deals
 from ..matching.judge import PROPERTIES, Account, judge
 from ..matching.links import Links
 from ..matching.matchings import Institution, Signed, Theory, matchings
+from ..matching.matchings.replacement import Replacement
 from ..networks.built import Same, build_undirected
 from ..networks.topologies import Topology, topologies
 from ..parties.tables import Parties, parties_field
@@ -73,6 +75,22 @@ class MatchingScenario(DealingScenario):
                     "the column, as in file(path=..., weight=price), or use weight=none if all values are 1"
                 )
         return self
+
+    def hinders(self, conduct: Conduct) -> str:
+        """Return why a single conduct cannot act, with a fix; empty if it can act."""
+        if isinstance(conduct, Stubborn) and conduct.value is None and type(self.matching) is Replacement:
+            return (
+                "it repeats its first quote, which stays true if parties are replaced after a deal; use "
+                "conduct='stubborn(value=0.9)', or conduct=bluff"
+            )
+        return super().hinders(conduct)
+
+    def largest_ring(self) -> float:
+        """Return the greatest number of the traitors' links, because they claim a value for each link."""
+        if self.network.is_random:
+            return inf
+        network = build_undirected(self.topology, np.random.default_rng(0))
+        return self.most_of_traitors(network.degrees, network)
 
 
 class Matching(DealingModel):

@@ -8,6 +8,7 @@ reports how traitors were caught.
 
 from abc import abstractmethod
 from collections.abc import Collection
+from math import inf
 from typing import Annotated, Any, ClassVar, Self
 
 import numpy as np
@@ -15,6 +16,8 @@ from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
 from ...agents.conducts import Conduct, conducts
+from ...agents.conducts.ring import Ring
+from ...agents.parameters import is_of_accord
 from ..agreement import AgreementModel
 from ..declarations import Feature
 from ..networks.built import check_traitors
@@ -56,6 +59,36 @@ class DealingScenario(PartyScenario):
         check_traitors(self.traitors, network.name, network.n, honest=1)
         if self.traitors:
             self.placement.check_fit(network, self.traitors)
+
+    def idle_settings(self) -> list[str]:
+        """Return a sentence for each conduct of the catalogue that cannot act."""
+        sentences, changed = super().idle_settings(), set[str]()
+        for single in self.conduct.singles if self.traitors else ():
+            methods = {method for method in ("quote", "claim", "honours") if single.defines(method)}
+            # a later conduct changes the lie of an earlier one, which these checks do not know
+            is_first = not methods & changed
+            changed |= methods
+            if is_first and single.lies and is_of_accord(type(single)) and (reason := self.hinders(single)):
+                sentences.append(f"conduct={single} has no effect, because {reason}")
+        return sentences
+
+    def hinders(self, conduct: Conduct) -> str:
+        """Return why a single conduct cannot act in any run, with a fix; empty if it can act."""
+        if isinstance(conduct, Ring) and (members := self.largest_ring()) <= conduct.active:
+            return (
+                f"a ring claims its best values truthfully (active={conduct.active}), and the traitors on one side "
+                f"have no more than {members:g}; use more traitors, or conduct=bluff"
+            )
+        return ""
+
+    def largest_ring(self) -> float:
+        """Return the greatest number of values, or of costs, that the traitors can claim; infinite if it is unknown."""
+        return inf
+
+    def most_of_traitors(self, counts: NDArray[np.integer], network: Network) -> int:
+        """Return the greatest sum that the traitors can have, given a count for each node of a fixed network."""
+        nodes = self.placement.fixed(network, self.traitors)
+        return int((np.sort(counts)[::-1][: self.traitors] if nodes is None else counts[nodes]).sum())
 
 
 class DealingModel(AgreementModel):

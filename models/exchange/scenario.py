@@ -5,6 +5,8 @@ from typing import Annotated
 import numpy as np
 from pydantic import Field, model_validator
 
+from ...agents.conducts import Conduct
+from ...agents.conducts.silent import Silent
 from ...agents.errors import InputError
 from ...agents.exchange.exchanges import ExchangeRule, exchanges
 from ..deals.base import DealingScenario
@@ -75,3 +77,16 @@ class ExchangeScenario(DealingScenario):
             self.exchange.exponents(network.n, luck)
             self.check_seats(network)
         return self
+
+    def hinders(self, conduct: Conduct) -> str:
+        """Return why a single conduct cannot act, with a fix; empty if it can act."""
+        if not self.exchange.priced and not isinstance(conduct, Silent) and not conduct.defines("honours"):
+            return (
+                f"parties claim and quote nothing with exchange={self.exchange}; use conduct=breach, or "
+                "conduct=silent"
+            )
+        return super().hinders(conduct)
+
+    def largest_ring(self) -> float:
+        """Return the number of traitors, because each of them claims one rate."""
+        return self.traitors

@@ -7,7 +7,7 @@ import numpy as np
 from pydantic import BeforeValidator, Field, model_validator
 
 from ...agents.by_party import PerParty
-from ...agents.conducts import conducts
+from ...agents.conducts import Conduct, conducts
 from ...agents.errors import InputError, shortened
 from ...agents.market.traders import Trader
 from ...agents.market.traders import traders as strategies
@@ -19,6 +19,7 @@ from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
 from ..parties.joining import Join
 from ..parties.tables import Parties, parties_field
+from .idle_conducts import hinders, largest_ring
 from .institutions import Institution, institutions
 from .institutions.continuous_double_auction import ContinuousDoubleAuction
 from .interventions import Interventions
@@ -166,6 +167,12 @@ class MarketScenario(DealingScenario):
         return self.trader, self.sellers or self.trader
 
     @property
+    def used_strategies(self) -> tuple[Trader, ...]:
+        """All strategies that traders can have."""
+        own = self.trader.by_node if isinstance(self.trader, PerParty) else ()
+        return (*self.sides, *own, *self.mix.strategies, *self.traders.by_name.values())
+
+    @property
     def interventions(self) -> Interventions:
         """The ceiling, the floor and the tax."""
         return Interventions(self.ceiling, self.floor, self.tax)
@@ -190,6 +197,14 @@ class MarketScenario(DealingScenario):
         if self.traders.by_name:
             self.traders.check(network.node_labels)
 
+    def hinders(self, conduct: Conduct) -> str:
+        """Return why a single conduct cannot act, with a fix; empty if it can act."""
+        return hinders(self, conduct) or super().hinders(conduct)
+
+    def largest_ring(self) -> float:
+        """Return the greatest number of units that the traitors on one side can have."""
+        return largest_ring(self)
+
     def check_schedules(self, schedules: Schedules) -> None:
         """Raise InputError unless the tick, the interventions and the number of periods suit supply and demand."""
         _check_tick(schedules, self.tick)
@@ -209,7 +224,7 @@ class MarketScenario(DealingScenario):
                     f"{name}={getattr(self, name)} has no effect, because the shares of mix={self.mix} sum to 1; "
                     f"omit {name}, or lower the shares"
                 )
-        for each in (*self.sides, *own, *self.mix.strategies, *self.traders.by_name.values()):
+        for each in self.used_strategies:
             each.check(self.institution, self.valuation, disturbed=self.disturbed)
 
     @model_validator(mode="after")

@@ -34,6 +34,7 @@ from ..verdict import Kind
 from .channels import Channel, channels
 from .channels.constant import Constant
 from .guarantees import are_bound, effective_traitors, uncovered, unguaranteed, untimely
+from .idle_conducts import idle_traitors
 from .judge import Account
 from .schedulers import Scheduler, schedulers
 from .schedulers.earliest import Earliest
@@ -112,6 +113,10 @@ class MessageScenario(PartyScenario):
             self.setup_class.of(self, Seed(0))
         elif self.traitors:
             self.conduct.check(opinions=False)
+
+    def idle_settings(self) -> list[str]:
+        """Return a sentence for each conduct that cannot act."""
+        return [*super().idle_settings(), *idle_traitors(self)]
 
     def senders(self, nodes: int) -> int:
         """Return the number of parties that send messages, for a network with `nodes` nodes."""

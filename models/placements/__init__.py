@@ -4,6 +4,7 @@ Results depend on these nodes, so studies can compare several placements.
 """
 
 from abc import ABC, abstractmethod
+from typing import ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
@@ -16,7 +17,15 @@ __all__ = ["Placement", "placements"]
 
 
 class Placement(Parameters, ABC):
-    """Base of all placements."""
+    """Base of all placements.
+
+    Attributes
+    ----------
+    is_fixed
+        True if the network alone determines the nodes.
+    """
+
+    is_fixed: ClassVar[bool] = False
 
     @abstractmethod
     def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
@@ -24,6 +33,13 @@ class Placement(Parameters, ABC):
 
         Most placements return one candidate. If there are several, the model uses the most harmful one.
         """
+
+    def fixed(self, network: Network, traitors: int) -> list[int] | None:
+        """Return the nodes that the traitors have in every run on a network; None if they can differ between runs."""
+        if not self.is_fixed:
+            return None
+        nodes: list[int] = self.candidates(network, traitors, np.random.default_rng(0))[0].tolist()
+        return nodes
 
     def check_fit(self, network: Network, traitors: int) -> None:
         """Raise InputError if the traitors cannot be placed. By default, this method tries to place them."""

@@ -14,7 +14,7 @@ Examples
 [3, 4]
 """
 
-from typing import Any
+from typing import Any, ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
@@ -30,6 +30,8 @@ __all__ = ["Attribute"]
 
 class Attribute(FromAttribute, Placement):
     """The nodes that an attribute marks."""
+
+    is_fixed: ClassVar[bool] = True
 
     attribute: str = Field("traitor", description="name of the node attribute that marks the traitors")
 

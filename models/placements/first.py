@@ -8,6 +8,8 @@ all later kings are traitors.
 **Names.** Worst-case order of the faulty parties, faulty leaders; with ``after=1``, faulty late kings.
 """
 
+from typing import ClassVar
+
 import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
@@ -21,6 +23,8 @@ __all__ = ["First"]
 
 class First(Placement):
     """The nodes with the lowest ids."""
+
+    is_fixed: ClassVar[bool] = True
 
     after: int = Field(0, ge=0, description="number of honest nodes before the first traitor")
 

@@ -13,7 +13,7 @@ array([33])
 """
 
 from collections.abc import Iterable
-from typing import Self
+from typing import ClassVar, Self
 
 import numpy as np
 from numpy.typing import NDArray
@@ -28,6 +28,8 @@ __all__ = ["Given"]
 
 class Given(Placement):
     """The nodes of a list."""
+
+    is_fixed: ClassVar[bool] = True
 
     nodes: tuple[int | str, ...] = Field(
         description="node ids or labels; the traitors get the first nodes of this list"

@@ -11,6 +11,8 @@ References
        (2000) 378-382, doi:10.1038/35019019.
 """
 
+from typing import ClassVar
+
 import numpy as np
 from numpy.typing import NDArray
 
@@ -22,6 +24,8 @@ __all__ = ["HighestDegree"]
 
 class HighestDegree(Placement):
     """The nodes with the most neighbours."""
+
+    is_fixed: ClassVar[bool] = True
 
     def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
         """Return the nodes with the highest degrees."""

@@ -5,6 +5,8 @@ usually have low ids and are therefore honest.
 **Names.** Faulty followers.
 """
 
+from typing import ClassVar
+
 import numpy as np
 from numpy.typing import NDArray
 
@@ -16,6 +18,8 @@ __all__ = ["Last"]
 
 class Last(Placement):
     """The nodes with the highest ids."""
+
+    is_fixed: ClassVar[bool] = True
 
     def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
         """Return one placement."""

@@ -10,11 +10,13 @@ from pydantic import Field, model_validator
 
 from ...agents.conducts import Conduct, conducts
 from ...agents.errors import InputError
+from ...agents.messages.base import Faults
 from ...agents.messages.protocols import Problem, Protocol, protocols
 from ...agents.opinions.rules import Rule, rules
 from ..deals.base import DealingScenario
 from ..market.supply_demand import Schedules
 from ..market.valuations import Valuation, valuations
+from ..messages.idle_conducts import misread
 from ..networks.built import build, build_undirected
 from ..networks.everybody import Everybody
 from ..networks.names import with_names
@@ -144,6 +146,28 @@ class SettlementScenario(DealingScenario):
             )
         _ = self.voting
         return self
+
+    def idle_settings(self) -> list[str]:
+        """Return a sentence for each conduct of traders or servers that cannot act."""
+        sentences, conduct = super().idle_settings(), self.server_conduct
+        if not self.voting.traitors or not conduct.lies:
+            return sentences
+        if self.quorum:
+            sentences += [
+                each for single in conduct.singles for each in misread("server_conduct", single, self.voting)
+            ]
+        elif conduct.adaptive or conduct.faults is not Faults.BYZANTINE:
+            sentences.append(
+                f"server_conduct={conduct} has no effect, because servers without a quorum never fail, and are "
+                "never corrupted during the run; use server_conduct=forging, or quorum=true"
+            )
+        return sentences
+
+    def largest_ring(self) -> float:
+        """Return the greatest number of units that the traitors can have."""
+        schedules = build(self.valuation, np.random.default_rng(0))
+        units = sorted(map(len, (*schedules.values, *schedules.costs)), reverse=True)
+        return sum(units[: self.traitors])
 
     def seat(
         self, schedules: Schedules, links: np.random.Generator, order: np.random.Generator

@@ -24,6 +24,7 @@ from ...agents.stores.command import Command
 from ..declarations import Feature
 from ..messages.base import MessageModel, MessageScenario
 from ..messages.guarantees import are_bound, effective_traitors, most_tolerated
+from ..messages.idle_conducts import idle_clients
 from ..networks.topologies import Topology, topologies
 from ..records import Column
 from .histories import Access, Operation
@@ -127,6 +128,10 @@ class StoreScenario(MessageScenario):
             )
         self.check_setup()
         return self
+
+    def idle_settings(self) -> list[str]:
+        """Return a sentence for each conduct of servers or clients that cannot act."""
+        return [*super().idle_settings(), *idle_clients(self)]
 
     def tolerated(self, nodes: int) -> int:
         """Return the number of faulty servers that the protocol is configured to tolerate among `nodes` servers."""

@@ -167,3 +167,13 @@ def test_designs_and_nested_factors(study: str, called: Called, tmp_path: Path) 
     (tmp_path / "rings.toml").write_text(study)
     assert called("run", "rings.toml", "--design", "paired", "--set", "network=ring", "--out", "paired") == 0
     assert Result.open("paired").runs["traitors"].tolist() == [0, 0, 1, 1]
+
+
+@pytest.mark.filterwarnings("default::accord.agents.NoEffectWarning")
+@pytest.mark.usefixtures("blank_figures")
+def test_a_setting_without_effect_gets_a_line(
+    called: Callable[..., int], capsys: pytest.CaptureFixture[str], tmp_path: Path
+) -> None:
+    assert called("sweep", "negotiation", "traitors=0,1", "deadline=5", "--out", str(tmp_path)) == 0
+    [line] = capsys.readouterr().err.splitlines()
+    assert line.startswith("warning  conduct=misreport has no effect")

@@ -126,10 +126,10 @@ class Waves:
         return self.runs // self.replicates
 
     def check(self, setting: Setting) -> None:
-        """Raise InputError if the model refuses values near the ends of the ranges."""
+        """Raise InputError if the model refuses values near the ends of the ranges. Warn of idle settings there."""
         size = len(setting.free)
         ends = np.vstack([np.zeros(size), np.ones(size), np.eye(size), 1 - np.eye(size)])
-        self.plan(setting, ends.clip(1e-6, 1 - 1e-6), 0)
+        self.plan(setting, ends.clip(1e-6, 1 - 1e-6), 0).warn_of_idle_settings()
 
     def plan(self, setting: Setting, places: Floats, number: int) -> Plan:
         """Return the plan of a wave."""

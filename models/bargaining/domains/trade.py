@@ -20,6 +20,8 @@ Examples
 ({'price': 50.0}, array([30., 20.]))
 """
 
+from typing import Any
+
 import numpy as np
 from pydantic import Field, model_validator
 
@@ -61,12 +63,30 @@ class Trade(Domain):
 
     def build(self, rng: np.random.Generator | None = None) -> Bargain:
         """Return the bargain, in which the buyer is the first party."""
-        space = Space([Continuous(name="price", low=self.low, high=self.high, levels=self.steps + 1)])
+        space = self._space()
         drawn = (
             np.random.default_rng(rng).uniform(self.low, self.high, 2).tolist() if self.is_random else (0, 0)
         )
         value, cost = (drawn[k] if each is None else each for k, each in enumerate((self.value, self.cost)))
         discount = one_each("discount", self.discount, 2)
-        buyer = Profile(QuasiLinear(side="buyer", worth=value)(space), 0.0, discount[0], "buyer")
-        seller = Profile(QuasiLinear(side="seller", worth=cost)(space), 0.0, discount[1], "seller")
-        return Bargain(space, [buyer, seller], str(self))
+        profiles = [
+            _profile(space, "buyer", value, discount[0]),
+            _profile(space, "seller", cost, discount[1]),
+        ]
+        return Bargain(space, profiles, str(self))
+
+    def limit(self, profile: Profile) -> float:
+        """Return the price at which a party gains nothing: the value of the buyer, or the cost of the seller."""
+        gain = float(profile.utilities[0]) - profile.reservation  # at the lowest price
+        return self.low + gain if profile.name == "buyer" else self.low - gain
+
+    def with_limit(self, profile: Profile, limit: float) -> Profile:
+        """Return the profile of the same party with another value or cost."""
+        return _profile(self._space(), profile.name, limit, profile.discount)
+
+    def _space(self) -> Space:
+        return Space([Continuous(name="price", low=self.low, high=self.high, levels=self.steps + 1)])
+
+
+def _profile(space: Space, side: Any, worth: float, discount: float) -> Profile:
+    return Profile(QuasiLinear(side=side, worth=worth)(space), 0.0, discount, side)

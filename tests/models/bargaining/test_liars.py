@@ -171,3 +171,47 @@ def test_placement_changes_no_other_party() -> None:
     assert isinstance(honest.network, Network)
     assert [table.offers for table in honest.tables[1:]] == [table.offers for table in lied.tables[1:]]
     assert np.array_equal(honest.gains()[2:], lied.gains()[2:])
+
+
+@pytest.mark.parametrize(
+    ("node", "claimed"), [(0, "value=40, cost=10"), (1, "value=80, cost=20")], ids=["buyer", "seller"]
+)
+@pytest.mark.parametrize(
+    "given",
+    [
+        {},
+        {"discounting": "deals"},
+        {"tactic": "zeuthen", "rivals": "zeuthen", "information": "complete"},
+        {"tactic": "chatterjee-samuelson", "rivals": "chatterjee-samuelson", "procedure": "sealed-offers"},
+    ],
+)
+def test_a_misreport_in_a_trade_bargains_like_an_honest_party_with_the_claim(
+    node: int, claimed: str, given: dict[str, Any]
+) -> None:
+    true = "trade(value=80, cost=10, discount=0.99)"
+    lying = run(domain=true, conduct="misreport(factor=2)", placement=f"given(nodes=[{node}])", **given)
+    honest = run(domain=f"trade({claimed}, discount=0.99)", traitors=0, **given)
+    assert lying.tables[0].offers == honest.tables[0].offers
+    assert lying.deals == honest.deals
+    assert lying.deals != run(domain=true, traitors=0, **given).deals
+
+
+def test_the_gain_of_a_misreport_comes_from_the_true_value() -> None:
+    # Both concede linearly, so the price is halfway between the claimed value 40 and the cost 20.
+    model = run(domain="trade(value=80, cost=20, low=20, high=40, steps=20)", conduct="misreport(factor=2)")
+    assert model.gains().tolist() == [50, 10]
+
+
+@pytest.mark.parametrize(
+    ("domain", "node", "conduct", "limit"),
+    [
+        ("trade(value=80, cost=70)", 1, "misreport(factor=2)", 100),  # the highest credible cost
+        ("trade(value=150, cost=70)", 0, "misreport(factor=1.2)", 125),  # a true value is always credible
+        ("trade(value=60, cost=70, low=50)", 0, "misreport(factor=2)", 50),
+        ("trade(value=80, cost=20)", 1, "bluff(share=0.25) + misreport(factor=2)", 80),
+        ("trade(value=80, cost=20)", 1, "misreport(factor=2) + bluff(share=0.25)", 55),
+    ],
+)
+def test_the_claim_in_a_trade(domain: str, node: int, conduct: str, limit: float) -> None:
+    model = run(domain=domain, conduct=conduct, placement=f"given(nodes=[{node}])")
+    assert model.scenario.domain.limit(model.tables[0].profiles[node]) == pytest.approx(limit)

@@ -1,0 +1,81 @@
+"""Conducts that cannot act in a market, because of its values, its strategies or its institution."""
+
+from math import inf
+from typing import Any
+
+import numpy as np
+
+from ...agents.conducts import Conduct
+from ...agents.conducts.misreport import Misreport
+from ...agents.conducts.stubborn import Stubborn
+from ...agents.market.traders.shaded import Shaded
+from ...agents.market.traders.truthful import Truthful
+from ...agents.market.traders.zero_intelligence import ZeroIntelligence
+from ..networks.built import build
+from .institutions import Auction
+from .institutions.call_auction import CallAuction
+from .institutions.english import English
+from .supply_demand import Schedules, Units
+
+__all__ = ["hinders", "largest_ring"]
+
+
+def hinders(scenario: Any, conduct: Conduct) -> str:
+    """Return why a single conduct cannot act in any run, with a fix; empty if it can act."""
+    only_claims = conduct.defines("claim") and not conduct.quotes and not conduct.defines("honours")
+    if only_claims and all(
+        type(each) is ZeroIntelligence and not each.constrained for each in scenario.used_strategies
+    ):
+        return "it changes values and costs, which traders without a constraint ignore; use conduct=extreme"
+    if isinstance(conduct, Misreport) and scenario.placement.is_fixed:
+        values, costs = _possible_units(scenario)
+        if not any(map(any, (*values, *costs))):
+            return "it multiplies the traitors' values or costs, which are 0; use conduct=bluff"
+    if isinstance(conduct, Stubborn) and conduct.value is None and _repeats_its_quote(scenario):
+        return "it repeats the first quote, as an honest trader does here; use conduct=extreme, or give it a value"
+    return ""
+
+
+def largest_ring(scenario: Any) -> float:
+    """Return the greatest number of units that the traitors on one side can have."""
+    if _schedules(scenario).shocks:
+        return inf
+    return max(
+        sum(sorted(map(len, side), reverse=True)[: scenario.traitors]) for side in _possible_units(scenario)
+    )
+
+
+def _repeats_its_quote(scenario: Any) -> bool:
+    """Return whether a traitor would always name the same price if it were honest."""
+    institution, schedules = scenario.institution, _schedules(scenario)
+    # each unit on sale has its own auction, and bidders in an English auction bid several times
+    is_one_lot = (
+        isinstance(institution, Auction)
+        and not isinstance(institution, English)
+        and len(schedules.supply) == 1
+    )
+    quotes_once = scenario.periods == 1 and (is_one_lot or isinstance(institution, CallAuction))
+    is_constant = all(type(each) in (Truthful, Shaded) for each in scenario.used_strategies)
+    if schedules.shocks or not (is_constant or quotes_once):
+        return False
+    return all(len(units) == 1 for side in _possible_units(scenario) for units in side)
+
+
+def _possible_units(scenario: Any) -> tuple[Units, Units]:
+    """Return the values of the buyers and the costs of the sellers that can be traitors, in all periods."""
+    schedules = _schedules(scenario)
+    nodes = None
+    if scenario.network is None and scenario.placement.is_fixed:  # on a network, traders get random nodes
+        nodes = scenario.placement.fixed(scenario.everybody(schedules), scenario.traitors)
+    values, costs = list[tuple[float, ...]](), list[tuple[float, ...]]()
+    for each in (schedules, *(later for _, later in schedules.shocks)):
+        units = (*each.values, *each.costs)
+        for node in range(each.n) if nodes is None else nodes:
+            (values if node < each.buyers else costs).append(units[node])
+    return tuple(values), tuple(costs)
+
+
+def _schedules(scenario: Any) -> Schedules:
+    """Return supply and demand, or an example if the valuation is random."""
+    schedules: Schedules = build(scenario.valuation, np.random.default_rng(0))
+    return schedules

@@ -1,0 +1,187 @@
+"""Conducts that cannot act in a model with messages, or that act in another way than their parameters say.
+
+Each check returns a sentence only if the conduct has no effect in any run of the scenario. The checks know the conducts
+and protocols of the catalogue. They say nothing about classes of the user.
+"""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from math import inf
+from typing import Any
+
+from ...agents.conducts import Conduct
+from ...agents.conducts.adaptive import Adaptive
+from ...agents.conducts.colluding import Colluding
+from ...agents.conducts.crash import Crash
+from ...agents.conducts.equivocating import Equivocating
+from ...agents.conducts.hunting import Hunting
+from ...agents.conducts.random import Random
+from ...agents.conducts.selective import Selective
+from ...agents.conducts.stale import Stale
+from ...agents.conducts.stubborn import Stubborn
+from ...agents.errors import InputError
+from ...agents.messages.machine import Decide, Send
+from ...agents.messages.protocols import Problem, Protocol
+from ...agents.messages.protocols.ben_or import BenOr
+from ...agents.messages.protocols.minimum import Minimum
+from ...agents.parameters import is_of_accord
+from ..networks.routes import is_complete
+from ..seeds import UNUSED, Seed
+from .channels.constant import Constant
+from .schedulers.earliest import Earliest
+from .setup import MessageSetup
+from .simulation import TIMER, Choice, Luck, Simulation
+
+__all__ = ["idle_clients", "idle_traitors", "misread"]
+
+_ANSWERING = Problem.REGISTER, Problem.DISK
+"""The problems in which a server only answers the client that asked."""
+_TWINS = Equivocating, Colluding
+_MOST_EVENTS = 2_000  # of the run that finds out when a protocol ends
+
+
+def idle_traitors(scenario: Any) -> Iterator[str]:
+    """Yield a sentence for each part of `conduct` that cannot act, or that does not do what it says."""
+    if not scenario.traitors:
+        return
+    conduct, is_known = scenario.conduct, is_of_accord(type(scenario.protocol))
+    # a party that is corrupted during the run starts its conduct later, and can be at any node
+    is_alone = len(conduct.singles) == 1 and not conduct.adaptive
+    for single in conduct.singles:
+        yield from misread("conduct", single, scenario)
+        reason = _never(single, scenario) if is_known else ""
+        if not reason and is_known and is_alone:
+            reason = _not_alone(single, scenario)
+        if reason:
+            yield f"conduct={single} has no effect, because {reason}"
+
+
+def idle_clients(scenario: Any) -> Iterator[str]:
+    """Yield the same sentences for `client_conduct`."""
+    for single in scenario.client_conduct.singles if scenario.liars else ():
+        yield from misread("client_conduct", single, scenario)
+        if type(single) in _TWINS and single is scenario.client_conduct:
+            yield (
+                f"client_conduct={single} has no effect, because both copies of a client send the same commands; use "
+                "client_conduct=forging"
+            )
+
+
+def misread(field: str, conduct: Conduct, scenario: Any) -> Iterator[str]:
+    """Yield a sentence if a parameter of a conduct names a lie that no message can contain."""
+    if type(conduct) in (Equivocating, Random) and getattr(conduct, "reach", 0):
+        yield (
+            f"{field}={conduct}: reach has no effect, because a lie in a message is 0, 1 or the input of a party; "
+            "remove reach"
+        )
+    if type(conduct) is Stubborn and conduct.value is not None and conduct.value not in (0, 1):
+        value, inputs = conduct.value, list[float]()
+        with suppress(InputError):  # a random network can be unsuitable in some runs
+            setup = scenario.setup_class
+            inputs += setup.draw_inputs(scenario, setup.draw_network(scenario, Seed(0)), Seed(0))
+        if value not in inputs:
+            nearest = min(sorted({0, 1, *inputs}), key=lambda each: abs(each - value))
+            yield (
+                f"{field}={conduct} does not say {value:g}, because a lie in a message is 0, 1 or the input of a "
+                f"party; the traitor says the nearest of these, such as {nearest:g}; use one of them as value"
+            )
+
+
+def _never(conduct: Conduct, scenario: Any) -> str:
+    """Return why a conduct cannot act under the protocol, with a fix; empty if it can act."""
+    protocol = scenario.protocol
+    if type(conduct) is Hunting and type(protocol).reign is Protocol.reign:
+        return f"protocol={protocol} has no terms or views with a leader; use conduct='crash(at=0)'"
+    if protocol.problem not in _ANSWERING:
+        return ""
+    servers = scenario.network.size[0] if scenario.network.size else None
+    if type(conduct) is Adaptive and servers and conduct.share * (servers - 1) >= 1:
+        return (
+            "a server answers one client at a time, and is therefore never corrupted; use conduct=corrupting"
+        )
+    if type(conduct) in _TWINS and (protocol.problem is Problem.DISK or scenario.clients == 1):
+        return (
+            "a server has no input, and each of its copies tells a client only what it was told; use "
+            "conduct=corrupting"
+        )
+    if type(conduct) is Selective and servers:
+        if conduct.nodes is None:
+            reaches_all = not round(conduct.share * scenario.clients)
+        else:
+            reaches_all = max(conduct.nodes, default=0) < servers
+        if reaches_all:
+            return "servers send only to clients, and it leaves out no client; use conduct=silent"
+    return ""
+
+
+def _not_alone(conduct: Conduct, scenario: Any) -> str:
+    """Return why the only conduct of the traitors cannot act at their nodes or at its time; empty if it can act."""
+    protocol = scenario.protocol
+    is_broadcast = protocol.problem is Problem.BROADCAST
+    if type(conduct) in _TWINS and is_broadcast and 0 not in (_nodes(scenario) or [0]):
+        return (
+            "it changes only a party's input, and only the honest party 0 has an input; use conduct=corrupting, or "
+            "placement=first"
+        )
+    if type(conduct) is Stubborn:
+        # in a treaty, every input is 0, which stands for the proposer's draft
+        is_agreed = is_broadcast and not hasattr(scenario, "initial") and conduct.value in (None, 0)
+        is_sender = is_broadcast and conduct.value is None and _nodes(scenario) == [0]
+        if is_agreed or is_sender or (type(protocol) is Minimum and conduct.value is None):
+            return "an honest party would send the same value; use conduct=corrupting"
+    if (type(conduct) is Stale or type(conduct) is Crash) and _is_too_late(conduct, scenario):
+        other = "corrupting" if type(conduct) is Stale else "'crash(at=0)'"
+        return (
+            f"protocol={protocol} has ended when the conduct begins (at={conduct.at:g}); use an earlier time, or "
+            f"conduct={other}"
+        )
+    return ""
+
+
+def _nodes(scenario: Any) -> list[int] | None:
+    """Return the nodes of the traitors; None if they can differ between runs."""
+    if scenario.network.is_random:
+        return None
+    nodes: list[int] | None = scenario.placement.fixed(
+        scenario.setup_class.draw_network(scenario, Seed(0)), scenario.traitors
+    )
+    return nodes
+
+
+def _is_too_late(conduct: Stale | Crash, scenario: Any) -> bool:
+    """Return whether a run without traitors ends before a conduct begins; False if chance can change its length."""
+    is_certain = type(scenario.channel) is Constant and type(scenario.scheduler) is Earliest
+    if not is_certain or not scenario.channel.delay or scenario.network.is_random or not conduct.at:
+        return False
+    if hasattr(scenario, "commands") or isinstance(scenario.protocol, BenOr):  # random commands, or coins
+        return False
+    setup = scenario.setup_class.of(scenario, Seed(0))
+    if not (is_complete(setup.network) or scenario.relay) or setup.parties**2 > _MOST_EVENTS:
+        return False
+    simulation = Simulation(
+        # no party abstains, as some do in a treaty, so that no other run takes longer
+        [MessageSetup.machine(setup, setup.seat(node)) for node in range(setup.parties)],
+        scenario.channel,
+        scenario.scheduler,
+        Luck(UNUSED, UNUSED, lambda node, key, sides: sides[0]),
+        pace=scenario.pace,
+        traced=True,
+        max_events=_MOST_EVENTS,
+    )
+    if simulation.drain(inf):  # the run has too many events
+        return False
+    begin = conduct.at * scenario.pace
+    # `stale` changes only messages, but a crash can also prevent a decision
+    changed = Send if type(conduct) is Stale else (Send, Decide)
+    for event, effects in zip(simulation.trace or (), simulation.deeds, strict=True):
+        assert isinstance(event, Choice)  # the protocol flips no coins
+        if event.sender != TIMER and event.time > begin:
+            return False
+        # the conduct's timer comes after the messages of the same time, but before other timers
+        if (
+            event.sender == TIMER
+            and event.time >= begin
+            and any(isinstance(each, changed) for each in effects)
+        ):
+            return False
+    return True

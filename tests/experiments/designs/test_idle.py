@@ -1,0 +1,80 @@
+"""Settings without effect: a sweep warns once, before its runs, and the report repeats the warning."""
+
+import warnings
+from pathlib import Path
+from typing import Any
+
+import pytest
+from accord.agents import NoEffectWarning
+from accord.analysis.reports.report import write_report
+from accord.experiments import Study, resume, sweep
+from accord.models import Negotiation
+
+LIAR = {"traitors": [0, 1], "deadline": 5}
+
+
+def warned(model: str, factors: dict[str, Any], **options: Any) -> list[str]:
+    with warnings.catch_warnings(record=True) as said:
+        warnings.simplefilter("always")
+        assert (sweep(model, factors, **options).runs["status"] == "ok").all()
+    assert all(each.category is NoEffectWarning for each in said)
+    return [str(each.message) for each in said]
+
+
+def test_the_default_liar_of_a_negotiation_gets_one_warning() -> None:
+    assert warned("negotiation", LIAR, replicates=3) == [
+        "conduct=misreport has no effect, because it multiplies the traitor's reservation value, which is 0 in this "
+        "domain; use conduct=bluff"
+    ]
+
+
+def test_workers_do_not_repeat_the_warning(capfd: pytest.CaptureFixture[str]) -> None:
+    assert len(warned("negotiation", {**LIAR, "placement": "worst(draws=2)"}, replicates=2, workers=2)) == 1
+    assert "no effect" not in capfd.readouterr().err
+
+
+def test_sentences_that_differ_only_in_numbers_are_issued_once() -> None:
+    conducts = ["misreport(factor=2)", "misreport(factor=2.5)", "bluff", "ring + breach"]
+    said = warned("negotiation", {**LIAR, "conduct": conducts})
+    assert [each.partition(" ")[0] for each in said] == ["conduct=misreport(factor=2.0)", "conduct=ring"]
+
+
+@pytest.mark.parametrize(
+    ("model", "factors", "sentences"),
+    [
+        ("averaging", {"conduct": ["extreme", "drift"]}, ["conduct has no effect, because all runs have traitors=0"]),
+        ("averaging", {"placement": "first", "traitors": 0}, ["placement has no effect"]),
+        ("registers", {"client_conduct": "forging"}, ["client_conduct has no effect, because all runs have liars=0"]),
+        ("averaging", {"conduct": "extreme", "traitors": [0, 1]}, []),
+    ],
+)  # fmt: skip
+def test_conducts_need_traitors(model: str, factors: dict[str, Any], sentences: list[str]) -> None:
+    said = warned(model, {**factors, "max_steps": 2})
+    assert len(said) == len(sentences)
+    assert all(map(str.startswith, said, sentences))
+
+
+def test_a_filter_can_stop_the_sweep_before_it_writes_anything(tmp_path: Path) -> None:
+    with warnings.catch_warnings(action="error"), pytest.raises(NoEffectWarning):
+        sweep("negotiation", LIAR, out=tmp_path / "results")
+    assert not (tmp_path / "results").exists()
+
+
+def test_a_model_warns_once_at_the_line_of_its_user() -> None:
+    with pytest.warns(NoEffectWarning) as said:
+        Negotiation(traitors=1, deadline=5, placement="worst(draws=3)", rng=1).run()
+    assert [each.filename for each in said] == [__file__]
+    with pytest.warns(NoEffectWarning):
+        Negotiation(Negotiation.Scenario(traitors=1), rng=1)
+
+
+@pytest.mark.usefixtures("blank_figures")
+def test_such_a_folder_resumes_and_replays_and_its_report_has_the_warning(tmp_path: Path) -> None:
+    [sentence] = warned("negotiation", LIAR, out=tmp_path)
+    with pytest.warns(NoEffectWarning):
+        result = resume(tmp_path)
+    assert result.replay(1).outcome()["deal"] == result.runs["deal"][1]
+    report = write_report(
+        result, Study(name="liar", question="", model="negotiation", factors=LIAR), tmp_path
+    )
+    assert f"## Answer\n\n**Warning.** {sentence}." in report.read_text()
