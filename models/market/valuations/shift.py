@@ -2,7 +2,8 @@
 
 **Valuation.** `demand` is added to every value, and `supply` to every cost. No value or cost falls below the lowest
 permitted price. The highest permitted price rises by the larger shift. To shift a curve during a run, put both
-valuations into `shocks`, as in ``shocks([smith, shift(smith, demand=1)], starts=[1, 4])``.
+valuations into `shocks`, as in ``shocks([smith, shift(smith, demand=1)], starts=[1, 4])``. If the
+valuation is random, the shift then moves the same draw.
 **Known.** If supply and demand are straight lines that are equally steep, the price moves by half of the shift.
 **Names.** Parallel shift.
 
@@ -39,8 +40,18 @@ class Shift(Valuation):
         """True if the other valuation is random."""
         return self.of.is_random
 
+    @property
+    def unshifted(self) -> Valuation:
+        """The valuation inside this shift and inside all nested ones."""
+        return self.of.unshifted if type(self.of) is Shift else self.of
+
     def build(self, rng: np.random.Generator | None = None) -> Schedules:
-        return replace(self._shifted(self.of.build(rng)), name=str(self))
+        return self.moved(self.unshifted.build(rng))
+
+    def moved(self, drawn: Schedules) -> Schedules:
+        """Return supply and demand, given those of `unshifted`."""
+        market = self.of.moved(drawn) if type(self.of) is Shift else drawn
+        return replace(self._shifted(market), name=str(self))
 
     def _shifted(self, market: Schedules) -> Schedules:
         low, high = market.low, market.high + max(0, self.demand, self.supply)

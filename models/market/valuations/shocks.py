@@ -4,6 +4,8 @@
 applies to the end. By default, each valuation is for one period, so a plain list of valuations means the same. All
 valuations must have the same buyers and sellers, but their numbers of units can differ. Traders are not told about a
 shock, and keep what they have learned. The market permits all prices that one of the valuations permits.
+**Random valuations.** A `shift` moves the latest draw of its valuation. After a shift, the valuation keeps this draw,
+so a later entry can return to it. All other random entries draw new values and costs, even if they are equal.
 **Known.** The prices of `zip` traders converge to the equilibrium [1]_, so they follow a shock within a few periods.
 **Names.** Demand shock, supply shock, market shift, comparative statics.
 
@@ -30,6 +32,7 @@ from ....agents.errors import InputError
 from ..supply_demand import Schedules
 from . import Valuation
 from . import valuations as catalogue
+from .shift import Shift
 
 __all__ = ["Shocks"]
 
@@ -63,8 +66,38 @@ class Shocks(Valuation):
         """True if one of the valuations is random."""
         return any(each.is_random for each in self.valuations)
 
+    @property
+    def _origins(self) -> list[Valuation]:
+        """The entries without their shifts."""
+        return [each.unshifted if type(each) is Shift else each for each in self.valuations]
+
+    @property
+    def draws(self) -> list[int]:
+        """For each entry, the index of the entry whose random numbers it uses.
+
+        >>> Shocks(["uniform", "uniform", "shift(uniform, demand=10)", "uniform"]).draws
+        [0, 1, 1, 1]
+        """
+        origins = self._origins
+        latest: dict[int, int] = {}  # by the first entry with the same origin
+        shifted: set[int] = set()
+        draws = []
+        for place, (entry, origin) in enumerate(zip(self.valuations, origins, strict=True)):
+            kind = origins.index(origin) if origin.is_random else place
+            if type(entry) is Shift:
+                shifted.add(kind)
+            if kind not in shifted or kind not in latest:
+                latest[kind] = place
+            draws.append(latest[kind])
+        return draws
+
     def build(self, rng: np.random.Generator | None = None) -> Schedules:
-        first, *later = (each.build(rng) for each in self.valuations)
+        # Every entry uses up its random numbers, so the seats and the strategies do not depend on the shifts.
+        drawn = [each.build(rng) for each in self._origins]
+        first, *later = (
+            entry.moved(drawn[draw]) if type(entry) is Shift else drawn[draw]
+            for entry, draw in zip(self.valuations, self.draws, strict=True)
+        )
         starts = self.starts[1:] or range(2, len(later) + 2)
         return replace(first, name=str(self)).with_shocks(dict(zip(starts, later, strict=True)))
 

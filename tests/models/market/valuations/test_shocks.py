@@ -81,3 +81,58 @@ def test_a_list_has_one_valuation_for_each_period() -> None:
 def test_periods_that_do_not_fit_together_are_refused(choice: Any, told: str) -> None:
     with pytest.raises(InputError, match=told):
         valuations.choose(choice)
+
+
+def periods(*entries: str) -> list[Schedules]:
+    market = valuations.choose(entries).build(np.random.default_rng(1))
+    return [market.at(period + 1) for period in range(len(entries))]
+
+
+@pytest.mark.parametrize("random", ["uniform", "uniform(units=3)", "private-values", "common-values"])
+@pytest.mark.parametrize(
+    ("entries", "demands"),
+    [
+        (["X", "shift(X, demand=10)"], [0, 10]),
+        (["shift(X, demand=10)", "X"], [10, 0]),
+        (["X", "shift(X, demand=10)", "X", "X"], [0, 10, 0, 0]),
+        (["X", "shift(shift(X, demand=3), demand=4)", "shift(X)"], [0, 7, 0]),
+        (["shift(X, demand=1)", "shift(X, demand=1)", "shift(X, demand=2)"], [1, 1, 2]),
+    ],
+)
+def test_a_shift_moves_the_same_draw(random: str, entries: list[str], demands: list[int]) -> None:
+    (drawn,) = periods(random)
+    for market, demand in zip(
+        periods(*(each.replace("X", random) for each in entries)), demands, strict=True
+    ):
+        assert market.costs == drawn.costs
+        assert np.allclose(market.values, np.add(drawn.values, demand))
+        assert np.allclose(market.signals, np.add(drawn.signals, demand))
+
+
+def test_a_shift_moves_the_latest_draw_of_its_own_valuation() -> None:
+    other = "uniform(high=50)"
+    before = periods("uniform", "uniform", other, "uniform", "uniform", other)
+    after = periods(
+        "uniform", "uniform", other, "shift(uniform, demand=5)", f"shift({other})", "uniform(low=1)"
+    )
+    assert len({each.costs for each in before}) == 6
+    assert [each.costs for each in after[:5]] == [before[place].costs for place in (0, 1, 2, 1, 2)]
+    assert after[5].costs not in [each.costs for each in before]
+
+
+def test_more_demand_never_lowers_the_price() -> None:
+    valuation = "shocks([uniform, shift(uniform, demand=10)], starts=[1, 2])"
+    for seed in range(30):
+        model = Market(
+            valuation=valuation, institution="call-auction", trader="truthful", periods=2, rng=seed
+        )
+        _, before, after = model.run().step_columns()["equilibrium_price"]
+        assert before - 1e-9 <= after <= before + 10 + 1e-9
+
+
+def test_a_shift_does_not_change_the_seats() -> None:
+    first, second = (
+        Market(valuation=["uniform", each], network="ring(n=20)", rng=1).seats
+        for each in ("uniform", "shift(uniform, demand=10)")
+    )
+    assert np.array_equal(first, second)
