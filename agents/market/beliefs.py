@@ -75,7 +75,7 @@ class Private:
     def bids(self, auction: Format, values: Values) -> Values:
         """Return the equilibrium bid for each value; NaN if the bidder does not take part."""
         n, width = self.bidders, self.high - self.low
-        least = self._least_payer() if auction is Format.ALL_PAY else self.reserve
+        least = self.least_bidder(auction)
         bids = values
         if auction in (Format.FIRST_PRICE, Format.ALL_PAY):
             rank, lowest = self._rank(values), self._rank(np.array(least))
@@ -89,10 +89,13 @@ class Private:
         """Return the probability that another bidder has a lower value."""
         return np.clip((values - self.low) / (self.high - self.low), 0, 1)
 
-    def _least_payer(self) -> float:
-        """Return the lowest value with which it is worthwhile to pay the reserve price in an all-pay auction."""
-        if not self.reserve:
-            return 0.0
+    def least_bidder(self, auction: Format) -> float:
+        """Return the lowest value with which a bidder takes part.
+
+        It is the reserve price, except in an all-pay auction, in which a bidder pays this price even if it loses.
+        """
+        if auction is not Format.ALL_PAY or not self.reserve:
+            return self.reserve
         below, above = self.low, self.high
         for _ in range(_HALVINGS):
             value = (below + above) / 2

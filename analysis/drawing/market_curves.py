@@ -7,7 +7,7 @@ from matplotlib.axes import Axes
 
 from ...models.market.interventions import Interventions
 from ...models.market.supply_demand import Equilibrium, Schedules
-from .style import BLUE, GREEN, ORANGE, VERMILION
+from .style import BLACK, BLUE, GREEN, ORANGE, VERMILION
 
 __all__ = ["band", "controls", "curves"]
 
@@ -27,10 +27,11 @@ def curves(ax: Axes, schedules: Schedules, tax: float, *, later: bool = False) -
 
 
 def controls(ax: Axes, interventions: Interventions) -> None:
-    """Draw the ceiling and the floor as horizontal lines."""
+    """Draw the ceiling, the floor and the reserve price as horizontal lines."""
     for price, colour, label in (
         (interventions.ceiling, GREEN, "Ceiling"),
         (interventions.floor, ORANGE, "Floor"),
+        (interventions.reserve, BLACK, "Reserve price"),
     ):
         if price is not None:
             ax.axhline(price, color=colour, linestyle="-.", linewidth=0.9, label=label, zorder=1)

@@ -24,7 +24,7 @@ def period_prices(steps: DataFrame, *, ax: Axes) -> None:
     """Mean price of the deals in each period, with a band that contains 90 % of the runs.
 
     Runs without deals in a period are left out of it. Dashed lines are the mean equilibrium prices of the periods,
-    under the ceiling, the floor and the tax.
+    under the ceiling, the floor, the reserve price and the tax.
 
     Parameters
     ----------

@@ -46,8 +46,8 @@ def _cases(result: Result) -> DataFrame:
 def supply_demand_periods(runs: DataFrame, *, ax: Axes) -> None:
     """Supply and demand in each period of one run, with the prices of the period's deals in order of time.
 
-    The grey band shows the equilibrium prices under the ceiling, the floor and the tax. Crosses mark breached deals. Of
-    more than twelve periods, twelve at even distances are shown.
+    The grey band shows the equilibrium prices under the ceiling, the floor, the reserve price and the tax. Crosses mark
+    breached deals. Of more than twelve periods, twelve at even distances are shown.
 
     Parameters
     ----------

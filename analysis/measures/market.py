@@ -5,8 +5,8 @@ vary. It has means with intervals: efficiency, price, range of prices in a perio
 the equilibrium profits, number of deals, and number of shouts (prices that traders named). Smith's alpha is the
 distance of prices from the equilibrium price in percent. The table has it for all deals of a run, for the first period
 and for the last period. It also has the theoretical efficiency and price. The tax revenue and the realised loss of
-surplus stand next to the theoretical deadweight loss of a ceiling, a floor or a tax. The revenue of the sellers stands
-next to the theoretical revenue of an auction.
+surplus stand next to the theoretical deadweight loss of a ceiling, a floor, a reserve price or a tax. The revenue of
+the sellers stands next to the theoretical revenue of an auction.
 **Input columns.** `valuation`, `institution`, `trader` and the columns of a market's outcome; `disagreement` and
 `alpha` of the frame `steps`.
 """

@@ -1,5 +1,6 @@
 """Predictions for markets: efficiency, price, and the revenue of auctions."""
 
+from dataclasses import replace
 from math import nan
 from typing import NamedTuple
 
@@ -68,8 +69,8 @@ def forecast(
     Buyers and sellers must have the same strategy, and their values and costs must not be random. There are predictions
     for two cases:
 
-    * Truthful traders in a call auction reach the equilibrium of each period, also under a tax. If a ceiling or a floor
-      binds, only the price is known, because chance decides who trades.
+    * Truthful traders in a call auction reach the equilibrium of each period, also under a tax. If a ceiling, a floor
+      or a reserve price binds, only the price is known, because chance decides who trades.
     * Zero-intelligence traders that accept losses trade every unit in a continuous double auction, if there is enough
       time. This prediction needs a market without shocks and interventions.
 
@@ -88,7 +89,10 @@ def forecast(
     is_mixed = sellers is not None or _is_mixed(mix, traders)
     if traitors or is_mixed or network is not None or valuation.is_random:
         return Forecast()
-    schedules, interventions = valuation.build(), Interventions(ceiling, floor, tax)
+    schedules, interventions = (
+        valuation.build(),
+        Interventions(ceiling, floor, tax, institution.reserve_price),
+    )
     markets = [
         schedules.at(period + 1) for period in range(min(periods, max_steps) if schedules.shocks else 1)
     ]
@@ -137,8 +141,9 @@ def auction_revenue(
 ) -> float:
     """Return the seller's expected revenue in all periods of an auction with private values; NaN if it is unknown.
 
-    All buyers must play the equilibrium, and the seller must ask its cost. There must be no traitors, networks or
-    interventions, and a tick must be at most 1 % of the range of values. An all-pay auction must have no reserve price.
+    All buyers must play the equilibrium, and the seller must ask its cost. There must be no traitors, networks,
+    price limits or taxes, and a tick must be at most 1 % of the range of values. The reserve price is the seller's cost
+    or the auction's `reserve`, whichever is higher.
 
     Examples
     --------
@@ -153,9 +158,13 @@ def auction_revenue(
     plays = isinstance(trader, Equilibrium) or (isinstance(trader, Truthful) and auction in _TRUTHFUL)
     if not plays or auction not in beliefs.formats or not isinstance(sellers, Equilibrium | Truthful | None):
         return nan
-    if (auction is Format.ALL_PAY and beliefs.reserve) or _FEWEST_TICKS * tick > beliefs.high - beliefs.low:
+    if _FEWEST_TICKS * tick > beliefs.high - beliefs.low:
         return nan
-    return min(periods, max_steps) * _revenue(beliefs)
+    beliefs = replace(beliefs, reserve=max(beliefs.reserve, institution.reserve_price or 0.0))
+    if beliefs.reserve > beliefs.high:  # the model refuses this
+        return nan
+    # revenue equivalence: only the lowest value that takes part matters
+    return min(periods, max_steps) * _revenue(replace(beliefs, reserve=beliefs.least_bidder(auction)))
 
 
 def _revenue(beliefs: Private) -> float:

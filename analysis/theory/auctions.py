@@ -9,7 +9,7 @@ highest values, and in which a bidder with value 0 pays nothing, have the same e
 value itself is uniform on a wide interval [5]_. English auctions then bring the seller more than second-price
 auctions, and these bring more than first-price auctions [4]_.
 
-`accord.agents.market.beliefs` has the equilibrium bids for other intervals, with reserve prices and with signals.
+`accord.agents.market.beliefs` has the equilibrium bids for other intervals, and with signals.
 
 References
 ----------
@@ -29,7 +29,7 @@ from numpy.typing import ArrayLike, NDArray
 
 from ...agents.errors import InputError, UnknownNameError
 
-__all__ = ["all_pay_bid", "common_value_gain", "first_price_bid", "revenue", "winners_curse"]
+__all__ = ["all_pay_bid", "common_value_gain", "first_price_bid", "revenue", "surplus", "winners_curse"]
 
 
 def revenue(bidders: int, units: int = 1, reserve: float = 0.0) -> float:
@@ -42,8 +42,8 @@ def revenue(bidders: int, units: int = 1, reserve: float = 0.0) -> float:
     units
         Number of units for sale.
     reserve
-        The reserve price, from 0 to 1. The result then does not apply to all-pay auctions, in which fewer bidders take
-        part. The reserve price 1/2 gives the greatest revenue.
+        The reserve price, from 0 to 1. The reserve price 1/2 gives the greatest revenue. In an all-pay auction with the
+        reserve price r, only values from r ** (1 / n) take part. Pass this value instead.
 
     Raises
     ------
@@ -57,11 +57,7 @@ def revenue(bidders: int, units: int = 1, reserve: float = 0.0) -> float:
     >>> round(7 * revenue(6, units=3), 6), round(12 * revenue(2, reserve=0.5), 6)
     (9.0, 5.0)
     """
-    _checked(bidders)
-    if units < 1:
-        raise InputError(f"units={units}: an auction needs at least one unit; use units >= 1")
-    if not 0 <= reserve <= 1:
-        raise InputError(f"reserve={reserve:g} is outside the values; use a number from 0 to 1")
+    _check_auction(bidders, units, reserve)
     if not reserve:
         return units * max(bidders - units, 0) / (bidders + 1)
     from scipy.stats import binom
@@ -72,36 +68,78 @@ def revenue(bidders: int, units: int = 1, reserve: float = 0.0) -> float:
     return float(binom.pmf(above, bidders, 1 - reserve) @ (np.minimum(above, units) * price))
 
 
-def first_price_bid(value: ArrayLike, bidders: int) -> NDArray[np.float64]:
-    """Return the equilibrium bid in a first-price auction with n bidders: the bidder's value times (n - 1) / n.
+def surplus(bidders: int, units: int = 1, reserve: float = 0.0) -> float:
+    """Return the expected surplus in equilibrium, for a seller without costs. The parameters are those of `revenue`.
+
+    The surplus is the sum of the winners' values. A reserve price lowers it, because some units stay unsold.
 
     Raises
     ------
     InputError
-        If there are no bidders.
+        If there are no bidders or no units, or the reserve price is not in [0, 1].
+
+    Examples
+    --------
+    >>> round(surplus(2), 6), round(surplus(2, reserve=0.5) / surplus(2), 6)
+    (0.666667, 0.875)
+    """
+    _check_auction(bidders, units, reserve)
+    from scipy.stats import binom
+
+    # Of k values above the reserve price, the mean of the m highest is (m + 1) / 2 of k + 1 equal gaps below 1.
+    above = np.arange(bidders + 1)
+    sold = np.minimum(above, units)
+    value = 1 - (1 - reserve) * (sold + 1) / 2 / (above + 1)
+    return float(binom.pmf(above, bidders, 1 - reserve) @ (sold * value))
+
+
+def first_price_bid(value: ArrayLike, bidders: int, reserve: float = 0.0) -> NDArray[np.float64]:
+    """Return the equilibrium bid in a first-price auction with n bidders; NaN for a value below the reserve price.
+
+    The bid for the value v is v (n - 1) / n. A reserve price r adds r (r / v) ** (n - 1) / n.
+
+    Raises
+    ------
+    InputError
+        If there are no bidders, or the reserve price is not in [0, 1].
 
     Examples
     --------
     >>> first_price_bid([0.5, 1.0], bidders=5).tolist()
     [0.4, 0.8]
+    >>> first_price_bid([0.25, 0.5, 1.0], bidders=2, reserve=0.5).tolist()
+    [nan, 0.5, 0.625]
     """
-    return np.asarray(value, dtype=np.float64) * (_checked(bidders) - 1) / bidders
+    _check_auction(bidders, 1, reserve)
+    values = np.asarray(value, dtype=np.float64)
+    bids = values * (bidders - 1) / bidders
+    if not reserve:
+        return bids
+    raised = bids + reserve * (reserve / np.maximum(values, reserve)) ** (bidders - 1) / bidders
+    return np.where(values >= reserve, raised, np.nan)
 
 
-def all_pay_bid(value: ArrayLike, bidders: int) -> NDArray[np.float64]:
+def all_pay_bid(value: ArrayLike, bidders: int, reserve: float = 0.0) -> NDArray[np.float64]:
     """Return the equilibrium bid in an all-pay auction: the bid of a first-price auction times the chance to win.
+
+    With the reserve price r, the first-price auction has the reserve price r ** (1 / n). Lower values get NaN.
 
     Raises
     ------
     InputError
-        If there are no bidders.
+        If there are no bidders, or the reserve price is not in [0, 1].
 
     Examples
     --------
     >>> all_pay_bid([0.5, 1.0], bidders=2).tolist()
     [0.125, 0.5]
+    >>> all_pay_bid([0.25, 0.5, 1.0], bidders=2, reserve=0.25).tolist()
+    [nan, 0.25, 0.625]
     """
-    return first_price_bid(value, bidders) * np.asarray(value, dtype=np.float64) ** (bidders - 1)
+    _check_auction(bidders, 1, reserve)
+    return first_price_bid(value, bidders, reserve ** (1 / bidders)) * np.asarray(
+        value, dtype=np.float64
+    ) ** (bidders - 1)
 
 
 def winners_curse(bidders: int, error: float) -> float:
@@ -153,6 +191,14 @@ def common_value_gain(institution: str, bidders: int, error: float) -> float:
     if institution not in factors:
         raise UnknownNameError("auction of a common value", institution, factors)
     return factors[institution] * _checked_error(error) / (bidders + 1)
+
+
+def _check_auction(bidders: int, units: int, reserve: float) -> None:
+    _checked(bidders)
+    if units < 1:
+        raise InputError(f"units={units}: an auction needs at least one unit; use units >= 1")
+    if not 0 <= reserve <= 1:
+        raise InputError(f"reserve={reserve:g} is outside the values; use a number from 0 to 1")
 
 
 def _checked_error(error: float) -> float:

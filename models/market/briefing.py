@@ -74,6 +74,11 @@ class MarketBriefing:
             sentences.append(
                 f"Sellers pay a tax of {tax} for each unit. A cost includes it, a true cost does not."
             )
+        if session.reserve > session.low:
+            sentences.append(
+                f"The reserve price is {listed([session.reserve * session.tick])}. A lower ask counts as an ask at "
+                "this price, and a lower bid is refused."
+            )
         if self.has_signals:
             sentences.append(
                 "The value of a buyer is only a noisy estimate of a value that all buyers share."

@@ -1,10 +1,13 @@
-"""Interventions in a market: a price ceiling, a price floor and a tax, and the equilibrium under them.
+"""Interventions in a market: a price ceiling, a price floor, a tax and a reserve price, and their equilibrium.
 
 A price is always the amount that the buyer pays. The seller passes the tax on to the state, so the tax shifts supply
 upwards. The side that reacts less to the price bears more of the tax [1]_. A ceiling or a floor *binds* if it excludes
 all prices at which supply meets demand. The short side of the market then determines the quantity. Theory assumes that
 the units with the highest values and the lowest costs trade, so its *deadweight loss* is that of the units that no
 longer trade [2]_. If the long side is rationed at random, more surplus is lost [3]_.
+
+The reserve price of an auction has the equilibrium of a floor. But it binds only the sellers: buyers may still name
+lower prices, which are then refused.
 
 References
 ----------
@@ -43,7 +46,7 @@ class Regulated(NamedTuple):
     greatest
         The surplus without interventions.
     rationed
-        True if a ceiling or a floor binds.
+        True if a ceiling, a floor or a reserve price binds.
     """
 
     equilibrium: Equilibrium
@@ -59,7 +62,9 @@ class Regulated(NamedTuple):
 
 @dataclass(frozen=True)
 class Interventions:
-    """A price ceiling, a price floor and a tax for each unit, in money. The object is false if it has none of them.
+    """A price ceiling, a price floor, a tax for each unit and a reserve price, in money.
+
+    The object is false if it has none of them.
 
     Examples
     --------
@@ -72,9 +77,10 @@ class Interventions:
     ceiling: float | None = None
     floor: float | None = None
     tax: float = 0.0
+    reserve: float | None = None
 
     def __bool__(self) -> bool:
-        return self.controls_prices or bool(self.tax)
+        return self.controls_prices or bool(self.tax) or self.reserve is not None
 
     @property
     def controls_prices(self) -> bool:
@@ -89,8 +95,12 @@ class Interventions:
             tick,
         )
 
+    def possible(self, low: float, high: float, tick: float) -> tuple[float, float]:
+        """Return the lowest and the highest price of a deal in ticks: those of `permitted`, from the reserve price."""
+        return self.permitted(low if self.reserve is None else max(low, self.reserve), high, tick)
+
     def check(self, schedules: Schedules, tick: float) -> None:
-        """Raise InputError unless at least two prices are permitted, and the tax is a whole number of ticks."""
+        """Raise InputError unless two prices and the reserve price are permitted, and the tax is in whole ticks."""
         lowest, highest = self.permitted(schedules.low, schedules.high, tick)
         if self.controls_prices and highest <= lowest:
             named = (("floor", self.floor), ("ceiling", self.ceiling))
@@ -98,6 +108,11 @@ class Interventions:
             raise InputError(
                 f"with {given}, fewer than two prices from {schedules.low:g} to {schedules.high:g} are permitted; "
                 "raise the ceiling or lower the floor"
+            )
+        if self.reserve is not None and self.possible(schedules.low, schedules.high, tick)[0] > highest:
+            raise InputError(
+                f"reserve={self.reserve:g} is above the highest permitted price, so nothing could be sold; use "
+                f"reserve <= {round(highest * tick, digits(tick)):.15g}"
             )
         if self.tax > schedules.high - schedules.low:
             raise InputError(
@@ -117,7 +132,7 @@ class Interventions:
         demand, supply = schedules.demand, self._taxed(schedules.supply, tick)
         low, high, *_ = crossings(demand[None], supply[None], schedules.low, schedules.high + self.tax)
         floor, ceiling = (
-            round(each * tick, digits(tick)) for each in self.permitted(schedules.low, schedules.high, tick)
+            round(each * tick, digits(tick)) for each in self.possible(schedules.low, schedules.high, tick)
         )
         lowest, highest = (min(max(each.item(), floor), ceiling) for each in (low, high))
         most = min(len(demand), len(supply))

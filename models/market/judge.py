@@ -135,7 +135,7 @@ class Account:
         """Return a buyer and a seller who could still gain from a deal after the given deals of a period.
 
         The result is empty if there is no such pair. A unit of a broken deal cannot be traded again in the period.
-        The deal must have a permitted price, and its gain must exceed the tax.
+        The deal must have a permitted price that is not below the reserve price, and its gain must exceed the tax.
         """
         session = self.session
         units = np.zeros(session.network.n, dtype=int)
@@ -147,7 +147,7 @@ class Account:
         if session.interventions:
             worths[~session.buys] += session.interventions.tax
             ticks = limits(worths[:, None], session.buys, session.tick)[:, 0]
-            worths[np.where(session.buys, ticks < session.low, ticks > session.high)] = nan
+            worths[np.where(session.buys, ticks < session.reserve, ticks > session.high)] = nan
         if session.public:
             return could_gain(worths[None], session.buys, session.tick)[0]
         for buyer in np.flatnonzero(session.buys & ~np.isnan(worths)).tolist():
@@ -279,7 +279,7 @@ def _validity(account: Account) -> Judgement:
         is_near = session.public or seller in session.reach[buyer]
         if not session.buys[buyer] or session.buys[seller] or not is_near:
             reason = "the parties are not a buyer and a seller who are neighbours"
-        elif not session.low <= price <= session.high:
+        elif not session.reserve <= price <= session.high:
             reason = f"the price {deal.outcome:g} is not permitted"
         elif any(unit >= len(worths[node]) for node, unit in units):
             reason = "a party had no units left"

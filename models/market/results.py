@@ -36,8 +36,8 @@ OUTCOMES: dict[str, Column] = {
     "equilibrium_price": Column(
         "float64",
         "money",
-        "price at which supply meets demand; it includes the tax, and a ceiling or floor limits it; with shocks, mean "
-        "over periods, weighted by their equilibrium quantities",
+        "price at which supply meets demand; it includes the tax, and a ceiling, floor or reserve price limits it; "
+        "with shocks, mean over periods, weighted by their equilibrium quantities",
     ),
     "alpha": Column(
         "float64",
@@ -54,7 +54,9 @@ OUTCOMES: dict[str, Column] = {
     "revenue": Column("float64", "money", "money that the sellers received, after tax"),
     "tax_revenue": Column("float64", "money", "tax on all units traded"),
     "deadweight_loss": Column(
-        "float64", "value", "surplus that ceiling, floor and tax destroy in theory, if the best units trade"
+        "float64",
+        "value",
+        "surplus that ceiling, floor, reserve price and tax destroy in theory, if the best units trade",
     ),
     "realised_loss": Column("float64", "value", "greatest surplus without interventions minus `surplus`"),
 }
@@ -80,14 +82,17 @@ STEP_OUTCOMES: dict[str, Column] = {
     "equilibrium_price": Column(
         "float64",
         "money",
-        "equilibrium price of the period; it includes the tax, and a ceiling or floor limits it; missing at step 0",
+        "equilibrium price of the period; it includes the tax, and a ceiling, floor or reserve price limits it; "
+        "missing at step 0",
     ),
     "equilibrium_quantity": Column("int64", "units", "greatest number of units that trade at this price"),
     "equilibrium_surplus": Column(
         "float64", "value", "surplus of the period's equilibrium; it includes the tax revenue"
     ),
     "deadweight_loss": Column(
-        "float64", "value", "surplus that ceiling, floor and tax destroy in theory in the period"
+        "float64",
+        "value",
+        "surplus that ceiling, floor, reserve price and tax destroy in theory in the period",
     ),
     "realised_loss": Column(
         "float64", "value", "greatest surplus without interventions minus the period's surplus"

@@ -174,8 +174,8 @@ class MarketScenario(DealingScenario):
 
     @property
     def interventions(self) -> Interventions:
-        """The ceiling, the floor and the tax."""
-        return Interventions(self.ceiling, self.floor, self.tax)
+        """The ceiling, the floor, the tax and the reserve price."""
+        return Interventions(self.ceiling, self.floor, self.tax, self.institution.reserve_price)
 
     @property
     def disturbed(self) -> str:

@@ -6,7 +6,7 @@ conduct of a traitor determines the prices that it quotes to each listener, and 
 respects, traitors act like honest traders with the values that they claim.
 
 The session also applies the interventions, so that they work in every institution. A tax raises the limits of the
-sellers. A ceiling and a floor narrow the permitted prices.
+sellers. A ceiling and a floor narrow the permitted prices. A reserve price raises the asks that are lower.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -85,7 +85,7 @@ class Session:
     types
         For each trader, the index of its strategy in `traders`, (n,). By default, each side has one strategy.
     interventions
-        The ceiling, the floor and the tax.
+        The ceiling, the floor, the tax and the reserve price.
     wording, periods
         The rules of the institution in words, and the number of periods. Language models are told both.
 
@@ -97,6 +97,8 @@ class Session:
         `worths` and `claims` of each period so far.
     low, high : float
         The lowest and the highest permitted price, in ticks.
+    reserve : float
+        The lowest price of a deal, in ticks. Without a reserve price, it equals `low`.
     limits : (n,) array
         The claimed value or cost of each trader's next unit, in ticks; NaN if the trader has no units left. `open`
         creates the array.
@@ -136,6 +138,7 @@ class Session:
         low, high, self.tick = prices
         self.interventions = interventions or Interventions()
         self.low, self.high = self.interventions.permitted(low, high, self.tick)
+        self.reserve, _ = self.interventions.possible(low, high, self.tick)
         self._believed, self._is_controlled = (low, high), self.interventions.controls_prices
         self.accounts = accounts = Accounts(len(buys), self.tick, round(self.interventions.tax / self.tick))
         self.money, self.goods, self.gains = accounts.money, accounts.goods, accounts.gains
@@ -239,6 +242,8 @@ class Session:
         luck = self.luck(len(parties)) if luck is None else luck
         limits = self.limits[parties] if limits is None else limits
         prices = self.minds.prices(parties, limits, luck)
+        if self.reserve > self.low:
+            prices = np.where(self.buys[parties], prices, np.maximum(prices, self.reserve))
         if not self._is_controlled:
             return prices
         # a bid above the ceiling becomes a bid at the ceiling, but an ask above the ceiling is withdrawn
@@ -312,7 +317,7 @@ class Session:
             luck=self._lies.random(count) if self._conduct.needs_luck else np.zeros(count),
         )
         quoted = np.round(np.clip(self._conduct.quote(view), low, high) / self.tick)
-        quoted = np.clip(quoted, self.low, self.high)
+        quoted = np.clip(quoted, self.low if self.buys[node] else self.reserve, self.high)
         if np.isnan(quoted).all():
             self._catch(node, Catch.SILENCE)
         quotes: list[float] = quoted.tolist()

@@ -1,13 +1,15 @@
 """Bid what auction theory predicts for the auction and the distribution of values.
 
-**Trader.** A buyer makes the bid of the symmetric equilibrium of risk-neutral bidders. A seller asks its cost, which is
-therefore the reserve price. With the valuation `private-values`, the trader knows first-price, Dutch, second-price,
-English and all-pay auctions of one unit, and uniform-price auctions of any number of units. With `common-values`, it
-knows the same auctions except the all-pay auction. It refuses other markets. Among other traders or traitors, it bids
-as if everybody followed the equilibrium, so its bid need not be a best response.
-**Known.** With independent private values and a reserve price of 0, all these auctions have the same expected revenue
-[1]_. With a common value, the trader takes into account that it wins only if the others have lower signals. It
-therefore avoids the winner's curse [2]_.
+**Trader.** A buyer makes the bid of the symmetric equilibrium of risk-neutral bidders. A seller asks its cost. The
+reserve price is this cost or the auction's `reserve`, whichever is higher. With the valuation `private-values`, the
+trader knows first-price, Dutch, second-price, English and all-pay auctions of one unit, and uniform-price auctions of
+any number of units. With `common-values`, it knows the same auctions except the all-pay auction, if `reserve` is not
+above the lowest value. It refuses other markets. Among other traders or traitors, it bids as if everybody followed the
+equilibrium, so its bid need not be a best response.
+**Known.** With independent private values, these auctions have the same expected revenue if the same buyers take part
+[1]_. At the same reserve price, fewer buyers take part in an all-pay auction than in the others. With a common value,
+the trader takes into account that it wins only if the others have lower signals. It therefore avoids the winner's
+curse [2]_.
 **Names.** Bayes-Nash bidder, risk-neutral Nash equilibrium, RNNE, rational bidder.
 
 References
@@ -99,6 +101,16 @@ def _game(institution: object, valuation: object) -> tuple[Format, Beliefs]:
             f"trader=equilibrium knows no equilibrium of institution={institution} with valuation={valuation}; use "
             f"institution={' or '.join(beliefs.formats)}"
         )
+    reserve = getattr(institution, "reserve_price", None)
+    if reserve is None:
+        return auction, beliefs
+    if isinstance(beliefs, Private):
+        return auction, replace(beliefs, reserve=max(beliefs.reserve, reserve))
+    if reserve > beliefs.low:
+        raise InputError(
+            f"trader=equilibrium knows no equilibrium of valuation={valuation} with reserve={reserve:g}; use reserve "
+            f"<= {beliefs.low:g}, valuation=private-values, or another trader, such as truthful or shaded"
+        )
     return auction, beliefs
 
 
@@ -129,7 +141,7 @@ class _Mind:
     """The bidders of one auction, each with the price of the first exit that it saw."""
 
     def __init__(self, auction: Format, beliefs: Beliefs, seats: Seats) -> None:
-        if isinstance(beliefs, Private):  # the seller rounds its cost up to a tick
+        if isinstance(beliefs, Private):  # the reserve price is rounded up to a tick
             beliefs = replace(beliefs, reserve=np.ceil(beliefs.reserve / seats.tick - ROUNDING) * seats.tick)
         self._auction, self._beliefs, self._tick = auction, beliefs, seats.tick
         self._first_exit = np.full(seats.n, np.nan)

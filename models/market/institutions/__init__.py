@@ -5,9 +5,10 @@ An institution runs a trading period on a `Session`: it asks traders for prices 
 
 from abc import ABC, abstractmethod
 from collections.abc import Sequence
-from typing import ClassVar
+from typing import Any, ClassVar
 
 import numpy as np
+from pydantic import Field
 
 from ....agents.catalogue import Catalogue
 from ....agents.market.beliefs import Format
@@ -15,7 +16,7 @@ from ....agents.parameters import Parameters
 from ..session import Session
 from ..valuations import Valuation
 
-__all__ = ["Auction", "Institution", "Lot", "SealedBids", "institutions"]
+__all__ = ["Auction", "Institution", "Lot", "SealedBids", "WithReserve", "institutions"]
 
 
 class Institution(Parameters, ABC):
@@ -35,6 +36,11 @@ class Institution(Parameters, ABC):
         return None
 
     @property
+    def reserve_price(self) -> float | None:
+        """The lowest price at which the rules let sellers sell, in money. None by default."""
+        return None
+
+    @property
     def wording(self) -> str:
         """The rules in words, for a language model that names prices. Empty by default, which refuses such traders."""
         return ""
@@ -48,6 +54,28 @@ class Institution(Parameters, ABC):
     @abstractmethod
     def trade(self, session: Session) -> None:
         """Run one trading period."""
+
+
+class WithReserve(Institution):
+    """Base of institutions with the parameter `reserve`. The session raises all lower asks to this price."""
+
+    reserve: float | None = Field(
+        None,
+        description="reserve price: no unit is sold for less, whatever the seller asks; none: the seller's ask is the "
+        "reserve price",
+    )
+
+    @classmethod
+    def __pydantic_init_subclass__(cls, **keywords: Any) -> None:
+        """Make `reserve` the last parameter, so that ``english(5)`` sets the parameter of the derived class."""
+        super().__pydantic_init_subclass__(**keywords)
+        if "reserve" in cls.__pydantic_fields__:
+            cls.__pydantic_fields__["reserve"] = cls.__pydantic_fields__.pop("reserve")
+
+    @property
+    def reserve_price(self) -> float | None:
+        """The parameter `reserve`."""
+        return self.reserve
 
 
 class Lot:
@@ -86,12 +114,12 @@ class Lot:
         return {buyer: bid for buyer, bid in bids.items() if bid >= self.reserves[buyer]}
 
 
-class Auction(Institution):
+class Auction(WithReserve):
     """Base of auctions that sell one unit at a time.
 
     Sellers hold their auctions in random order, and each seller auctions its units one after another. For each unit,
-    the seller names a reserve price, which is the lowest price that it accepts. If a unit is not sold, this seller
-    holds no more auctions, and the next seller starts.
+    the seller names a reserve price, which is the lowest price that it accepts. It is at least the parameter
+    `reserve`. If a unit is not sold, this seller holds no more auctions, and the next seller starts.
     """
 
     def _worded(self, payment: str) -> str:

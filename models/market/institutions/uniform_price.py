@@ -1,7 +1,8 @@
 """The highest sealed bids win, and all winners pay the highest losing bid.
 
-**Institution.** This is another name for ``call-auction(k=0)``. All units trade at the lowest price that clears the
-market. This is the highest losing bid or the highest accepted ask, whichever is higher.
+**Institution.** Without `reserve`, this is another name for ``call-auction(k=0)``. All units trade at the lowest price
+that clears the market. This is the highest losing bid or the highest accepted ask, whichever is higher. With `reserve`,
+all asks are at least this reserve price.
 **Known.** If each buyer wants one unit, it is a dominant strategy to bid the true value [1]_. With n buyers whose
 values are uniform on [0, 1], and m < n units at cost 0, the seller receives m(n-m)/(n+1) on average. For six buyers
 and three units, this is 9/7.
@@ -24,12 +25,13 @@ Examples
 
 from typing import ClassVar
 
+from . import WithReserve
 from .call_auction import CallAuction
 
 __all__ = ["UniformPrice"]
 
 
-class UniformPrice(CallAuction):
+class UniformPrice(CallAuction, WithReserve):
     """The call auction at the lowest price that clears the market."""
 
     k: ClassVar[float] = 0.0  # type: ignore[misc]  # a constant replaces the parameter

@@ -39,7 +39,9 @@ class PrivateValues(Valuation):
     low: Number = Field(0.0, ge=0, description="lowest possible value")
     high: Number = Field(100.0, description="highest possible value, and highest permitted price")
     cost: Number = Field(
-        0.0, ge=0, description="seller's cost of each unit, which is the reserve price of a truthful seller"
+        0.0,
+        ge=0,
+        description="seller's true cost of each unit; for a reserve price, use the auction's `reserve`",
     )
 
     @model_validator(mode="after")
