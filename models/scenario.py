@@ -35,6 +35,12 @@ class Scenario(Parameters):
     per_party: ClassVar[tuple[str, ...]] = ()
     """The parameters that can have a value for each party in this model, such as "rule.epsilon"."""
 
+    sometimes_idle: ClassVar[tuple[str, ...]] = ()
+    """The parameters that only some settings use. Their sentences in `idle_settings` begin with their names.
+
+    A sweep does not warn of such a parameter if it has one level, and some point uses it.
+    """
+
     if not TYPE_CHECKING:
 
         def __init__(self, /, *values: Any, **parameters: Any) -> None:

@@ -11,7 +11,7 @@ from .style import colour_of, marker_of
 
 __all__ = ["LINES", "period_bands"]
 
-LINES: Final = ("trader", "sellers", "mix", "traders", "ceiling", "floor", "tax")
+LINES: Final = ("trader", "sellers", "mix", "mix_side", "traders", "ceiling", "floor", "tax")
 """The settings of a market whose levels have their own lines."""
 _COLOURS: Final = 6  # the seventh colour is grey, which marks the equilibrium
 

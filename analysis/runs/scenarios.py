@@ -193,7 +193,7 @@ def idle_settings(runs: pd.DataFrame) -> list[str]:
     for point in sorted(np.random.default_rng(0).permutation(len(rows))[:_CHECKED]):
         if (scenario := _scenario_or_none(kind, rows[point])) is not None:
             idle.add(scenario)
-    return idle.sentences(factors)
+    return idle.sentences({factor: runs[factor].unique() for factor in factors})
 
 
 def with_settings(frame: pd.DataFrame, columns: Collection[str]) -> pd.DataFrame:

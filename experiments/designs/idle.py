@@ -1,7 +1,7 @@
 """Idle settings: what a sweep sets or varies, although it cannot change the runs."""
 
 import re
-from collections.abc import Collection
+from collections.abc import Mapping, Sized
 
 from ...models.scenario import Scenario
 
@@ -16,27 +16,37 @@ class IdleSettings:
     """The sentences about settings without effect, which are collected from the scenarios of a sweep."""
 
     def __init__(self) -> None:
-        self._sentences: dict[
-            str, str
-        ] = {}  # by their text without numbers, because a sweep can vary many numbers
+        self._sentences: dict[str, str] = {}  # by their text without numbers, which a sweep can vary
+        self._used: set[str] = set()  # those of `Scenario.sometimes_idle` that some point uses
         self._most: dict[str, int] = {}  # the greatest number of traitors so far, by parameter
 
     def add(self, scenario: Scenario) -> None:
         """Add the scenario of a point."""
-        for sentence in scenario.idle_settings():
+        sentences = scenario.idle_settings()
+        for sentence in sentences:
             self._sentences.setdefault(_NUMBER.sub("", sentence), sentence)
+        self._used |= set(scenario.sometimes_idle).difference(map(_subject, sentences))
         for count in ("traitors", "liars"):
             if isinstance(number := scenario.__dict__.get(count), int):
                 self._most[count] = max(self._most.get(count, 0), number)
 
-    def sentences(self, factors: Collection[str]) -> list[str]:
-        """Return the sentences of all points, and those for factors that need traitors if no point has any."""
-        named = {factor.partition(".")[0] for factor in factors}
+    def sentences(self, levels: Mapping[str, Sized]) -> list[str]:
+        """Return the sentences for a sweep whose factors have these levels.
+
+        A setting with one level needs no sentence if some point uses it. For example, a comparison of institutions can
+        set `shouts` for the one institution that needs them. Conducts and placements need some point with traitors.
+        """
+        named = {factor.partition(".")[0] for factor in levels}
+        varied = {factor.partition(".")[0] for factor, each in levels.items() if len(each) > 1}
         return [
-            *self._sentences.values(),
+            *(each for each in self._sentences.values() if _subject(each) not in self._used - varied),
             *(
                 f"{name} has no effect, because all runs have {count}=0; add {count}=1"
                 for name, count in _COUNTS.items()
                 if name in named and self._most.get(count) == 0
             ),
         ]
+
+
+def _subject(sentence: str) -> str:
+    return sentence.partition(" ")[0]

@@ -113,9 +113,8 @@ class Market(DealingModel):
         self._traders = np.argsort(self.seats)  # the trader at each node
         buys = self._traders < self.schedules.buyers
         names = network.node_labels if scenario.disturbed else ()
-        self._chosen, self._types = assigned(
-            scenario.sides, scenario.mix, scenario.own_strategies(names), buys, names, initial
-        )
+        own, mixed = scenario.own_strategies(names), scenario.mixed_sides(self.schedules)
+        self._chosen, self._types = assigned(scenario.sides, scenario.mix, mixed, own, buys, names, initial)
         self._playing = [
             each.facing(scenario.institution, scenario.valuation, self.schedules) for each in self._chosen
         ]

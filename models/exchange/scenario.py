@@ -1,6 +1,6 @@
 """The parameters of an exchange, and the checks that they fit together."""
 
-from typing import Annotated
+from typing import Annotated, ClassVar
 
 import numpy as np
 from pydantic import Field, model_validator
@@ -47,6 +47,19 @@ class ExchangeScenario(DealingScenario):
         "only for divisible money",
     )
     parties: Parties = parties_field()
+
+    sometimes_idle: ClassVar[tuple[str, ...]] = ("tolerance",)
+
+    def idle_settings(self) -> list[str]:
+        """Return one sentence for each setting that cannot change the runs of this exchange."""
+        sentences = super().idle_settings()
+        if self.exchange.priced or self.tolerance == self.default_of("tolerance"):
+            return sentences
+        return [
+            *sentences,
+            "tolerance has no effect if parties exchange money, because they have no prices to agree on; omit "
+            "tolerance, or use exchange=barter",
+        ]
 
     @model_validator(mode="after")
     def _suits_the_rule(self) -> "ExchangeScenario":

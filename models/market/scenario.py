@@ -1,7 +1,7 @@
 """The parameters of a market, and their checks."""
 
 from collections.abc import Iterator, Sequence
-from typing import Annotated, ClassVar, Self
+from typing import Annotated, ClassVar, Literal, Self
 
 import numpy as np
 from pydantic import BeforeValidator, Field, model_validator
@@ -20,6 +20,7 @@ from ..networks.topologies import Topology, topologies
 from ..parties.joining import Join
 from ..parties.tables import Parties, parties_field
 from .idle_conducts import hinders, largest_ring
+from .idle_settings import idle_settings
 from .institutions import Institution, institutions
 from .institutions.continuous_double_auction import ContinuousDoubleAuction
 from .interventions import Interventions
@@ -89,16 +90,21 @@ class MarketScenario(DealingScenario):
     )
     mix: Annotated[Mix, *BY_SHARE] = strategies.option(
         "{}",
-        "shares of strategies on each side, such as {zip: 0.5, truthful: 0.5}; if the shares leave a rest, it "
-        "uses `trader` and `sellers`",
+        "shares of strategies on each side of `mix_side`, such as {zip: 0.5, truthful: 0.5}; if the shares leave a "
+        "rest, it uses `trader` and `sellers`",
     )
     ceiling: float | None = Field(None, description="highest price that a buyer may pay; none: no ceiling")
     floor: float | None = Field(None, description="lowest price that a buyer may pay; none: no floor")
     tax: float = Field(0.0, ge=0, description="tax for each unit traded; the seller pays it out of the price")
     parties: Parties = parties_field()
+    mix_side: Literal["both", "buyers", "sellers"] = Field(
+        "both",
+        description="side of the market to which `mix` applies; with both, an only seller keeps the strategy `sellers`",
+    )
 
     sorts_nodes: ClassVar[bool] = True
     per_party: ClassVar[tuple[str, ...]] = ("conduct", "trader")
+    sometimes_idle: ClassVar[tuple[str, ...]] = ("shouts", "tolerance", "trader", "sellers", "mix_side")
 
     @classmethod
     def accepts(cls, parameter: str, entry: str) -> bool:
@@ -166,6 +172,16 @@ class MarketScenario(DealingScenario):
             return self.trader.by_node[0], self.trader.by_node[0]
         return self.trader, self.sellers or self.trader
 
+    def mixed_sides(self, schedules: Schedules) -> tuple[bool, bool]:
+        """Return whether `mix` applies to the buyers, and whether it applies to the sellers."""
+        if self.mix_side != "both":
+            return self.mix_side == "buyers", self.mix_side == "sellers"
+        return True, self.sellers is None or schedules.sellers > 1
+
+    def idle_settings(self) -> list[str]:
+        """Return one sentence for each setting that cannot change the runs of this market."""
+        return [*super().idle_settings(), *idle_settings(self)]
+
     @property
     def used_strategies(self) -> tuple[Trader, ...]:
         """All strategies that traders can have."""
@@ -219,10 +235,12 @@ class MarketScenario(DealingScenario):
         if own and (unused := sorted(changed(self) & {"sellers", "mix"})):
             raise InputError(f"trader={self.trader} gives all traders their strategies; omit {unused[0]}")
         if len(self.mix.shares) > 1 and not self.mix.rest:
-            for name in sorted(changed(self) & {"trader", "sellers"}):
+            buyers, sellers = self.mixed_sides(build(self.valuation, np.random.default_rng(0)))
+            replaced = {"sellers": sellers, "trader": buyers and (sellers or self.sellers is not None)}
+            for name in (each for each in replaced if replaced[each] and each in changed(self)):
                 raise InputError(
                     f"{name}={getattr(self, name)} has no effect, because the shares of mix={self.mix} sum to 1; "
-                    f"omit {name}, or lower the shares"
+                    f"omit {name}, lower the shares, or use mix_side={'buyers' if name == 'sellers' else 'sellers'}"
                 )
         for each in self.used_strategies:
             each.check(self.institution, self.valuation, disturbed=self.disturbed)

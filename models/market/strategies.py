@@ -98,6 +98,7 @@ class Mix(Parameters):
 def assigned(
     sides: tuple[Trader, Trader],
     mix: Mix,
+    mixed: tuple[bool, bool],
     own: OwnStrategies,
     buys: NDArray[np.bool_],
     names: Sequence[str],
@@ -105,8 +106,8 @@ def assigned(
 ) -> tuple[list[Trader], NDArray[np.intp]]:
     """Return a list of strategies, and for each trader the index of its strategy in this list, (n,).
 
-    Traders with their own strategies come first. The shares of `mix` apply to the other traders of each side, who are
-    drawn at random. The rest has the strategy of its side.
+    Traders with their own strategies come first. `mixed` says whether the shares of `mix` apply to the other buyers,
+    and to the other sellers. These traders are drawn at random. The rest has the strategy of its side.
     """
     strategies = [*sides, *mix.strategies, *own.by_name.values()]
     types = np.where(buys, 0, 1).astype(np.intp)
@@ -115,7 +116,8 @@ def assigned(
         types[ids[name]] = place
     for side in (0, 1) if mix.shares else ():
         nodes = rng.permutation(np.flatnonzero(types == side))
-        types[nodes] = np.repeat([*range(2, 2 + len(mix.shares)), side], mix.counts(len(nodes)))
+        if mixed[side]:  # after the permutation, so that the sellers' draw does not depend on the buyers
+            types[nodes] = np.repeat([*range(2, 2 + len(mix.shares)), side], mix.counts(len(nodes)))
     return strategies, types
 
 

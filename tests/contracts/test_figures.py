@@ -123,6 +123,7 @@ FACTORS: dict[str, dict[str, tuple[Any, Any]]] = {
         "roles": (None, None),  # another level needs a network in a file
         "traders": ("{}", "{'buyer 1': shaded}"),
         "mix": ("{}", "{shaded: 0.5}"),
+        "mix_side": ("both", "buyers"),
         "ceiling": (None, 1.5),
         "floor": (None, 2.5),
         "tax": (0.0, 0.5),

@@ -33,7 +33,7 @@ def played(
         network=network,
         **({"conduct": lie, "traitors": 3} if lie else {}),
         periods=2,
-        shouts=30,
+        **({"shouts": 30} if institutions[institution].counts_shouts else {}),
         tick=0.5,
         rng=seed,
         record=["steps", "parties"],

@@ -244,6 +244,7 @@ _OTHER_OF: dict[str, dict[str, Any]] = {
         "roles": "role",
         "traders": "{'buyer 1': zip}",
         "mix": "{zip: 0.5}",
+        "mix_side": "buyers",
         "ceiling": 100.0,
         "floor": 50.0,
         "tax": 5.0,

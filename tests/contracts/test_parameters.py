@@ -42,6 +42,7 @@ SPECIAL: dict[tuple[str, str], tuple[dict[str, Any], Any]] = {
     ("legislature", "probabilities"): ({}, "[8, 1, 1]"),
     ("legislature", "weights"): ({}, "[2, 1, 1]"),
     ("market", "mix"): ({}, "{zip: 0.5}"),
+    ("market", "mix_side"): ({"mix": "{zip: 0.5}"}, "buyers"),
     ("market", "traders"): ({}, "{'buyer 1': truthful}"),
     ("market", "network"): ({}, "ring(n=22)"),
     ("market", "roles"): ({"network": TRADERS}, "role"),

@@ -26,9 +26,12 @@ class Institution(Parameters, ABC):
     ----------
     risks_losses
         True if a buyer can lose money although it never bids more than its value.
+    counts_shouts
+        False if the institution ignores the model's parameter `shouts`. The model then warns of this parameter.
     """
 
     risks_losses: ClassVar[bool] = False
+    counts_shouts: ClassVar[bool] = True
 
     @property
     def format(self) -> Format | None:
@@ -121,6 +124,8 @@ class Auction(WithReserve):
     the seller names a reserve price, which is the lowest price that it accepts. It is at least the parameter
     `reserve`. If a unit is not sold, this seller holds no more auctions, and the next seller starts.
     """
+
+    counts_shouts: ClassVar[bool] = False
 
     def _worded(self, payment: str) -> str:
         """Return the rules in words, given the sentence about the payment."""

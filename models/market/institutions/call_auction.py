@@ -25,6 +25,8 @@ Examples
 ({2.0}, 1.0)
 """
 
+from typing import ClassVar
+
 import numpy as np
 from pydantic import Field
 
@@ -39,6 +41,8 @@ Order = tuple[float, int]  # price and owner
 
 class CallAuction(Institution):
     """Clear the market once in each period."""
+
+    counts_shouts: ClassVar[bool] = False
 
     k: float = Field(
         0.5,

@@ -21,6 +21,7 @@ Examples
 
 from collections.abc import Mapping
 from heapq import heappop, heappush
+from typing import ClassVar
 
 import numpy as np
 
@@ -32,6 +33,8 @@ __all__ = ["PostedPrices"]
 
 class PostedPrices(Institution):
     """The posted-offer market."""
+
+    counts_shouts: ClassVar[bool] = False
 
     @property
     def wording(self) -> str:

@@ -21,3 +21,12 @@ from accord.models.exchange.scenario import ExchangeScenario
 def test_options_that_do_not_fit_together_are_refused(settings: dict[str, Any], message: str) -> None:
     with pytest.raises(InputError, match=message):
         ExchangeScenario(**settings)
+
+
+@pytest.mark.parametrize("rule", ["barter", "coin", "split", "savings", "yard-sale"])
+def test_a_tolerance_needs_prices(rule: str) -> None:
+    assert ExchangeScenario(exchange=rule).idle_settings() == []
+    said = ExchangeScenario(exchange=rule, tolerance=0.1).idle_settings()
+    assert [each.startswith("tolerance has no effect") for each in said] == (
+        [] if rule == "barter" else [True]
+    )

@@ -105,7 +105,7 @@ class Generous(Truthful):
         {"trader": Generous()},
         {"traitors": 2, "conduct": "breach"},
         {"network": "ring(n=11)"},
-        {"institution": "call-auction"},
+        {"institution": "call-auction", "shouts": 200},
     ],
     ids=str,
 )

@@ -79,7 +79,8 @@ def test_a_unit_whose_gain_equals_the_tax_trades() -> None:
 @pytest.mark.parametrize("rules", [{"ceiling": 1.8, "tax": 0.3}, {"floor": 2.3}, {"tax": 0.5}])
 def test_every_institution_obeys(institution: str, rules: dict[str, float]) -> None:
     mix = dict.fromkeys(("zip", "gjerstad-dickhaut", "truthful", "shaded"), 0.2)
-    settings = {"mix": mix, "periods": 2, "shouts": 60, "tick": 0.1, "record": ["deals"]}
+    settings = {"mix": mix, "periods": 2, "tick": 0.1, "record": ["deals"]}
+    settings |= {"shouts": 60} if institutions[institution].counts_shouts else {}
     model = Market(institution=institution, rng=2, **settings, **rules).run()
     deals, row = model.recorded().frames["deals"], model.outcome()
     assert model.verdict.violated == ()

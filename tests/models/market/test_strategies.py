@@ -23,6 +23,28 @@ def test_shares_apply_to_each_side_with_exact_counts() -> None:
     assert first != other
 
 
+@pytest.mark.parametrize(("side", "mixed"), [("buyers", slice(0, 11)), ("sellers", slice(11, 22))])
+def test_a_mix_can_apply_to_one_side(side: str, mixed: slice) -> None:
+    one, both = (
+        Market(trader="shaded", mix={"zip": 0.5}, mix_side=each, rng=1).types for each in (side, "both")
+    )
+    assert one[mixed] == both[mixed]
+    assert Counter(one) == {"zip": 6, "shaded": 16}
+
+
+@pytest.mark.parametrize("mix", [{"zip": 0.5}, {"zip": 1}, {"zip": 0.5, "shaded": 0.5}])
+def test_the_only_seller_keeps_its_strategy(mix: dict[str, float]) -> None:
+    *buyers, seller = Market(valuation="private-values(buyers=4)", sellers="truthful", mix=mix, rng=1).types
+    assert (buyers.count("zip"), seller) == (4 * mix["zip"], "truthful")
+
+
+def test_a_full_mix_leaves_the_other_side_its_strategy() -> None:
+    mix = {"zip": 0.5, "truthful": 0.5}
+    for name in ("trader", "sellers"):
+        assert Market(**{name: "shaded"}, mix=mix, mix_side="buyers", rng=1).types[11:] == ["shaded"] * 11
+    assert Market(trader="shaded", mix=mix, mix_side="sellers", rng=1).types[:11] == ["shaded"] * 11
+
+
 @pytest.mark.parametrize(
     ("shares", "n", "counts"),
     [((0.5, 0.5), 11, [6, 5, 0]), ((1 / 3, 2 / 3), 3, [1, 2, 0]), ((0.29, 0.0), 100, [29, 0, 71])],

@@ -106,7 +106,7 @@ def test_it_cannot_bid_without_a_market() -> None:
 
 def test_among_other_traders_it_keeps_its_strategy() -> None:
     market = {"valuation": "private-values(buyers=4)", "institution": "all-pay"}
-    (model,) = auctions(1, **market, mix={"truthful": 0.5})
+    (model,) = auctions(1, **market, mix={"truthful": 0.5}, mix_side="buyers")
     values, types = np.ravel(model.schedules.values), np.array(model.types[:4])
     assert set(types) == {"equilibrium", "truthful"}
     bids = np.where(types == "truthful", values, 100 * all_pay_bid(values / 100, 4))

@@ -18,7 +18,6 @@ TRADER = "language-model(model=scripted, role='Be fair.')"
 SMALL: dict[str, Any] = {
     "valuation": Given(Schedules(values=((9, 7), (6,)), costs=((2, 4), (8,)), low=0, high=10)),
     "tick": 0.5,
-    "shouts": 8,
 }
 CLOCKS = ("dutch", "english")
 
@@ -44,8 +43,9 @@ def test_true_prices_give_the_deals_of_truthful_traders(network: str | None) -> 
 
 @pytest.mark.parametrize("institution", [each for each in institutions if each not in CLOCKS])
 def test_random_prices_can_lose_money_but_break_no_other_property(institution: str) -> None:
+    few = {"shouts": 8} if institutions[institution].counts_shouts else {}
     with kept_in({}), scripted_server() as server:
-        market = Market(trader=TRADER, institution=institution, periods=2, rng=1, **SMALL).run()
+        market = Market(trader=TRADER, institution=institution, periods=2, rng=1, **SMALL, **few).run()
     assert server.requests
     assert set(market.verdict.violated) <= {"rationality"}
 
@@ -64,7 +64,7 @@ def test_an_invalid_price_is_not_replaced() -> None:
         scripted_server(lambda _: json.dumps({"prices": [5.1]})) as server,
         pytest.raises(InvalidAnswers),
     ):
-        Market(trader=TRADER, rng=1, **SMALL).run()
+        Market(trader=TRADER, shouts=8, rng=1, **SMALL).run()
     assert server.requests == 3
     assert "5.1 is not a multiple of 0.5" in server.received[-1]["messages"][-1]["content"]
 

@@ -1,0 +1,105 @@
+"""Settings that a market accepts, but that cannot change its runs."""
+
+from collections.abc import Iterator
+from typing import Any
+
+import numpy as np
+
+from ...agents.by_party import PerParty
+from ...agents.market.traders import Trader, traders
+from ..networks.built import build
+from .institutions.call_auction import CallAuction
+from .supply_demand import Schedules
+
+__all__ = ["idle_settings"]
+
+
+def idle_settings(scenario: Any) -> Iterator[str]:
+    """Yield one sentence for each setting of a `MarketScenario` that has no effect, with a fix."""
+    if not scenario.institution.counts_shouts and scenario.shouts != scenario.default_of("shouts"):
+        yield (
+            "shouts has no effect outside the continuous double auction, because other institutions ask all traders "
+            "for their prices; omit shouts, or use institution=continuous-double-auction"
+        )
+    has_mix, has_tolerance = bool(scenario.mix.shares), scenario.tolerance != scenario.default_of("tolerance")
+    if scenario.mix_side != "both" and not has_mix:
+        yield "mix_side has no effect without a mix; give one, such as mix={zip: 0.5}, or omit mix_side"
+    is_mixed = has_mix or bool(scenario.traders.by_name)
+    limits = scenario.interventions
+    if not (has_tolerance or is_mixed or limits.controls_prices or limits.reserve):
+        return  # a random valuation costs time
+    schedules = build(scenario.valuation, np.random.default_rng(0))
+    if has_tolerance and _has_one_price(scenario, schedules):
+        yield (
+            "tolerance has no effect if a period has only one price, as in a call auction or with a single unit; omit "
+            "tolerance"
+        )
+    # 0 is the usual first level of a sweep, even if prices begin higher
+    for name, price in (("floor", limits.floor), ("reserve", limits.reserve)):
+        if price and price < schedules.low:
+            yield f"{name} has no effect below the lowest price of the valuation; raise or omit it"
+    if limits.ceiling is not None and limits.ceiling > schedules.high:
+        yield "ceiling has no effect above the highest price of the valuation; lower or omit it"
+    if is_mixed and not isinstance(scenario.trader, PerParty):
+        yield from _strategies(scenario, schedules)
+
+
+def _has_one_price(scenario: Any, schedules: Schedules) -> bool:
+    """Return whether all deals of the last period must have the same price."""
+    if type(scenario.institution).trade is CallAuction.trade and scenario.network is None:
+        return True
+    last = schedules.at(min(scenario.periods, scenario.max_steps))
+    return min(len(last.demand), len(last.supply)) == 1
+
+
+def _strategies(scenario: Any, schedules: Schedules) -> Iterator[str]:
+    """Yield the sentences about strategies that `mix` and `traders` replace, and about shares without a trader."""
+    own = scenario.traders.by_name
+    labels = _labels(scenario, schedules)
+    if not own.keys() <= set(labels):
+        return  # the side of a node can differ between runs
+    mix, mixed = scenario.mix, scenario.mixed_sides(schedules)
+    used: list[list[Trader]] = []
+    for names, usual, is_mixed in zip(
+        (labels[: schedules.buyers], labels[schedules.buyers :]), scenario.sides, mixed, strict=True
+    ):
+        named = [strategy for name, strategy in own.items() if name in names]
+        others = len(names) - len(named)
+        counts = (
+            zip((*mix.strategies, usual), mix.counts(others), strict=True) if is_mixed else [(usual, others)]
+        )
+        used.append([*named, *(strategy for strategy, count in counts if count)])
+    buyers, sellers = used
+    if any(
+        share and each not in buyers + sellers for each, share in zip(mix.strategies, mix.shares, strict=True)
+    ):
+        yield "a share of mix has no effect, because it is rounded to no trader; raise it, or add traders"
+    if scenario.sellers is not None and scenario.sellers not in sellers:
+        yield (
+            "sellers has no effect, because mix or traders gives all sellers other strategies; omit sellers, use "
+            "mix_side=buyers, or name fewer traders"
+        )
+    if scenario.trader == traders.choose(scenario.default_of("trader")):
+        return
+    if scenario.trader not in (buyers + sellers if scenario.sellers is None else buyers):
+        yield (
+            "trader has no effect, because mix or traders gives all its traders other strategies; omit trader, lower "
+            "the shares, or name fewer traders"
+        )
+    elif scenario.mix_side == "both" and scenario.sellers is None:
+        for side, other, count, strategies, name in (
+            ("buyer", "sellers", schedules.buyers, buyers, labels[0]),
+            ("seller", "buyers", schedules.sellers, sellers, labels[-1]),
+        ):
+            if count == 1 and name not in own and scenario.trader not in strategies:
+                yield (
+                    f"mix replaces the strategy of the only {side}, so trader has no effect on it; use "
+                    f"mix_side={other}, or give the {side} its strategy in traders"
+                )
+
+
+def _labels(scenario: Any, schedules: Schedules) -> tuple[str, ...]:
+    """Return the names of the traders, buyers first. On a network, their nodes can have other names."""
+    if scenario.network is None and scenario.parties is not None:
+        return tuple(scenario.everybody(schedules).node_labels)
+    return schedules.labels
