@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from functools import lru_cache
 from logging import getLogger
-from typing import TYPE_CHECKING, Any, ClassVar, Self
+from typing import TYPE_CHECKING, Any, ClassVar, Literal, NamedTuple, Self
 
 from pydantic import BeforeValidator, Field, model_validator
 from pydantic.fields import FieldInfo
@@ -15,7 +15,25 @@ from ..agents.fields import entries
 from ..agents.parameters import Parameters, changed, owner_of, parse, read, written
 from .seeds import numbers_for
 
-__all__ = ["Scenario"]
+__all__ = ["Grain", "Scenario"]
+
+
+class Grain(NamedTuple):
+    """The step of a parameter that takes only its multiples. Samples round their points to it.
+
+    Parameters
+    ----------
+    step
+        The distance between two values.
+    values
+        The values in words, such as "multiples of tick".
+    direction
+        "up" or "down" if the model itself rounds other values in this direction; "nearest" if it refuses them.
+    """
+
+    step: float
+    values: str
+    direction: Literal["nearest", "up", "down"] = "nearest"
 
 
 class Scenario(Parameters):
@@ -133,6 +151,15 @@ class Scenario(Parameters):
         these entries.
         """
         return True
+
+    @classmethod
+    def sample_steps(cls, point: Mapping[str, Any]) -> dict[str, Grain]:
+        """Return the parameters that take only multiples of a step at a point of a design; usually none.
+
+        The point has the levels as the user gave them, so this method may raise an InputError. If the step of a
+        parameter never changes, its field can declare it instead, as in ``json_schema_extra={"multipleOf": 2}``.
+        """
+        return {}
 
     @classmethod
     def choices(cls, parameter: str) -> tuple[str, ...]:

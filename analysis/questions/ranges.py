@@ -20,6 +20,7 @@ from ...experiments.designs import sampling
 from ...experiments.designs.design import Design
 from ...experiments.designs.factors import field_of
 from ...experiments.designs.levels import NUMBER, label, levels
+from ...experiments.designs.rounding import declared_step
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import accepting
 
@@ -145,7 +146,9 @@ def _between(factor: str, given: Any, field: FieldInfo | None) -> Range:
     found = sampling.read_range(factor, given, is_whole)
     assert found is not None
     if found.is_whole and not found.is_log:
-        return Range(levels(f"{found.low}..{found.high}", factor))
+        step = declared_step(field) or 1
+        first = min(found.low + -found.low % step, found.high)
+        return Range(levels(f"{first}..{found.high}..{step}", factor))
     return Range((found.low, found.high), found)
 
 

@@ -13,7 +13,7 @@ import numpy as np
 from ...agents.errors import InputError, NoEffectWarning
 from ...experiments.executors.running import run_plan
 from ...experiments.folders.links import check_links
-from ...experiments.folders.manifest import MANIFEST
+from ...experiments.folders.manifest import MANIFEST, common
 from ...experiments.folders.writing import atomically
 
 __all__ = ["claim", "notes_once", "recorded", "resumable", "round_seed"]
@@ -75,6 +75,13 @@ def recorded(path: Path) -> Any:
         ) from None
 
 
+def _is_same(name: str, before: Any, now: Any) -> bool:
+    """Return whether two questions have the same entry. The parts of an earlier version can lack a new parameter."""
+    if name != "factors" or not isinstance(before, dict) or before.keys() != now.keys():
+        return bool(before == now)
+    return bool(common(before, now) == common(now, before))
+
+
 def claim(folder: Path, question: Mapping[str, Any]) -> None:
     """Write the question of a search to its folder.
 
@@ -89,7 +96,7 @@ def claim(folder: Path, question: Mapping[str, Any]) -> None:
     if path.exists():
         before = recorded(path)
         for name, value in asked.items():
-            if before.get(name) != value:
+            if not _is_same(name, before.get(name), value):
                 raise InputError(
                     f"{folder} contains another search: {name} was {before.get(name)!s:.80} and is now "
                     f"{value!s:.80}; give another folder for the argument `out`, or delete this one"

@@ -15,9 +15,10 @@ from numpy.typing import NDArray
 
 from ...agents.errors import InputError, UnknownNameError, optional, quoted
 from ...agents.parameters import name_of
-from ...experiments.designs.design import Design, paired
+from ...experiments.designs.design import Design
 from ...experiments.designs.levels import label
 from ...experiments.designs.plan import Plan
+from ...experiments.designs.rounding import rounded
 from ...experiments.frames.columns import schema
 from ...experiments.frames.outcomes import NO_OUTCOMES
 from ...experiments.result import Result
@@ -111,8 +112,9 @@ def sensitivity(
             f"samples={quoted(samples)} must be a whole number of at least {chosen.least} for {method}"
         )
     first = {factor: [each.values[0]] for factor, each in ranges.items()}
+    drawn = {factor: each.numbers for factor, each in ranges.items()}
     # this checks the other arguments before the ranges are sampled
-    plan = Plan.of(kind, first, replicates, seed, ())
+    plan = Plan.of(kind, rounded(kind, first, drawn), replicates, seed, ())
     _check_response(kind, plan.design, response)
 
     rng = np.random.default_rng(plan.seed)
@@ -122,7 +124,7 @@ def sensitivity(
     record = needed_record([response])
     result = sweep(
         kind,
-        paired({factor: distinct.get(factor, [each.values[0]]) for factor, each in ranges.items()}),
+        rounded(kind, first | distinct, drawn),
         replicates=replicates,
         seed=seed,
         workers=workers,

@@ -10,7 +10,7 @@ million points therefore needs little memory.
 """
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from math import prod
 from typing import Any
@@ -54,6 +54,8 @@ class Design:
     own_seeds
         Whether each point has its own random numbers, as in a sample. By default, all points have common ones, which
         makes differences between points more precise. Points that share their control point have common numbers, too.
+    unrounded, notes
+        For a sample whose points were rounded: the design before, and sentences that tell the user of the rounding.
     """
 
     levels: Mapping[str, tuple[Any, ...]]
@@ -62,6 +64,8 @@ class Design:
     control: tuple[str, ...] = ()
     chosen: Mapping[str, NDArray[np.intp]] | None = None
     own_seeds: bool = False
+    unrounded: "Design | None" = field(default=None, repr=False, compare=False)
+    notes: tuple[str, ...] = field(default=(), repr=False, compare=False)
 
     def __len__(self) -> int:
         return self._size if self._kept is None else len(self._kept)

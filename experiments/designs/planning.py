@@ -30,6 +30,7 @@ from .levels import label, levels
 from .nesting import nested as _nested
 from .plan import Plan, check_integer, check_seed
 from .precision import Precision
+from .rounding import rounded
 from .sampling import METHODS, read_range, sampled
 from .tables import is_table, tabulated
 
@@ -96,11 +97,10 @@ def planned(
             given = _nested(kind, given, nested)
         elif table is not None:
             given = _beside_table(tabulated(table, kind.Scenario.model_fields), given)
-        elif design in METHODS:
-            given = _sample(kind, given, control or {}, points, design, seed)
-        whole = replace(
-            paired(given, where=where, control=control), own_seeds=table is None and design in METHODS
-        )
+        if table is None and design in METHODS:
+            whole = _sample(kind, given, where, control or {}, points, design, seed)
+        else:
+            whole = paired(given, where=where, control=control)
         where = control = None
     try:
         plan = Plan.of(model, whole, replicates, seed, record, where, control)
@@ -128,12 +128,13 @@ def _beside_table(table: Mapping[str, tuple[Any, ...]], factors: Mapping[str, An
 def _sample(
     model: type[AgreementModel],
     factors: Mapping[str, Any],
+    where: str | None,
     control: Mapping[str, Any],
     points: int | None,
     method: str,
     seed: Any,
-) -> dict[str, tuple[Any, ...]]:
-    """Return the levels of each factor at the points of a sample."""
+) -> Design:
+    """Return the design of a sample."""
     check_seed(seed)
     spaces = {
         factor: given if read_range(factor, given) else levels(given, factor)
@@ -141,7 +142,8 @@ def _sample(
     }
     # each point has a control run, so the sample need not contain the control
     for factor, level in control.items():
-        others = [each for each in spaces[factor] if label(each) != label(level)] if factor in spaces else []
+        given = spaces.get(factor)
+        others = [each for each in given if label(each) != label(level)] if isinstance(given, tuple) else []
         spaces |= {factor: others} if others else {}
     # a parameter of a part, such as network.n, belongs to the class of the part
     listed = Design(
@@ -152,7 +154,12 @@ def _sample(
         for factor in spaces
         if factor.partition(".")[0] in model.Scenario.model_fields
     }
-    return sampled(spaces, points, method, int(seed), whole)
+    return rounded(
+        model,
+        sampled(spaces, points, method, int(seed), whole),
+        {factor: read_range(factor, given, whole.get(factor)) for factor, given in spaces.items()},
+        lambda columns: replace(paired(columns, where=where, control=control), own_seeds=True),
+    )
 
 
 def _is_whole(field: FieldInfo | None) -> bool | None:

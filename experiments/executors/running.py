@@ -23,6 +23,7 @@ from ...agents.language.server import most_requests
 from ...agents.parameters import name_of
 from ...models.mesa_model import MesaModel
 from ...models.networks.stored import contents, is_intact
+from ..designs.design import Design
 from ..designs.parts import Needed, Part
 from ..designs.plan import Plan
 from ..folders.file_names import MANIFEST
@@ -83,10 +84,10 @@ def run_plan(
             )
         plan, out = replace(plan, part=chosen), Path(out) / chosen.folder
     if out is not None:
-        plan = _with_the_seeds_of(Path(out), plan)
+        plan = _with_the_seeds_of(Path(out), _with_the_points_of(Path(out), plan))
     for line in plan.networks():
         _LOG.info(line)
-    for line in plan.notes():
+    for line in (*plan.design.notes, *plan.notes()):
         _LOG.warning(line)
     plan.warn_of_idle_settings()
     if note := plan.model.note_on(plan.record):
@@ -108,6 +109,30 @@ def run_plan(
         raise
 
 
+def _begun(folder: Path, plan: Plan) -> list[Design]:
+    """Return the designs that a folder and the other parts of its sweep already have."""
+    folders = [folder, *(folder.parent.glob("part-*") if plan.part is not None else ())]
+    return [read_manifest(each)[1].design for each in folders if (each / MANIFEST).exists()]
+
+
+def _with_the_points_of(folder: Path, plan: Plan) -> Plan:
+    """Return the plan of a sample without rounding if its folder, or another part of the sweep, has such points.
+
+    Earlier versions recorded the drawn values of parameters that the model rounds, such as a price ceiling.
+    """
+    exact = plan.design.unrounded
+    if exact is None:
+        return plan
+    recorded = _begun(folder, plan)
+    for factor, levels in exact.levels.items():
+        drawn = {each for each in levels if isinstance(each, float)}
+        lost = drawn.difference(plan.design.levels[factor]) if drawn else drawn
+        if lost and any(lost.intersection(each.levels.get(factor, ())) for each in recorded):
+            earlier = Plan.of(plan.model, exact, plan.replicates, plan.seed, plan.record)
+            return replace(earlier, part=plan.part, until=plan.until)
+    return plan
+
+
 def _with_the_seeds_of(folder: Path, plan: Plan) -> Plan:
     """Return the plan of a sample with common random numbers if its folder, or another part of the sweep, has them.
 
@@ -115,8 +140,7 @@ def _with_the_seeds_of(folder: Path, plan: Plan) -> Plan:
     """
     if not plan.design.own_seeds:
         return plan
-    folders = [folder, *(folder.parent.glob("part-*") if plan.part is not None else ())]
-    begun = [read_manifest(each)[1].design for each in folders if (each / MANIFEST).exists()]
+    begun = _begun(folder, plan)
     if not begun or any(each.own_seeds for each in begun):
         return plan
     return replace(plan, design=replace(plan.design, own_seeds=False))

@@ -1,6 +1,7 @@
 """The parameters of an exchange, and the checks that they fit together."""
 
-from typing import Annotated, ClassVar
+from collections.abc import Mapping
+from typing import Annotated, Any, ClassVar
 
 import numpy as np
 from pydantic import Field, model_validator
@@ -13,6 +14,7 @@ from ..deals.base import DealingScenario
 from ..networks.built import build_undirected
 from ..networks.topologies import Topology, topologies
 from ..parties.tables import Parties, parties_field
+from ..scenario import Grain
 from .endowments import Endowment, endowments
 from .holdings import counted
 from .pairs import Pairs
@@ -49,6 +51,12 @@ class ExchangeScenario(DealingScenario):
     parties: Parties = parties_field()
 
     sometimes_idle: ClassVar[tuple[str, ...]] = ("tolerance",)
+
+    @classmethod
+    def sample_steps(cls, point: Mapping[str, Any]) -> dict[str, Grain]:
+        """Return the amounts that must be whole coins."""
+        rule = exchanges.choose(point.get("exchange", cls.model_fields["exchange"].default))
+        return dict.fromkeys(("debt", "endowment.amount"), Grain(1, "whole coins")) if rule.whole else {}
 
     def idle_settings(self) -> list[str]:
         """Return one sentence for each setting that cannot change the runs of this exchange."""

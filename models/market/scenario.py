@@ -1,7 +1,8 @@
 """The parameters of a market, and their checks."""
 
-from collections.abc import Iterator, Sequence
-from typing import Annotated, ClassVar, Literal, Self
+from collections.abc import Iterator, Mapping, Sequence
+from math import inf
+from typing import Annotated, Any, ClassVar, Literal, Self
 
 import numpy as np
 from pydantic import BeforeValidator, Field, model_validator
@@ -19,6 +20,7 @@ from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
 from ..parties.joining import Join
 from ..parties.tables import Parties, parties_field
+from ..scenario import Grain
 from .idle_conducts import hinders, largest_ring
 from .idle_settings import idle_settings
 from .institutions import Institution, institutions
@@ -110,6 +112,16 @@ class MarketScenario(DealingScenario):
     def accepts(cls, parameter: str, entry: str) -> bool:
         """Return whether a parameter accepts a catalogue entry. A market can state its rules to a conduct in words."""
         return super().accepts(parameter, entry) or conducts[entry].needs_briefing
+
+    @classmethod
+    def sample_steps(cls, point: Mapping[str, Any]) -> dict[str, Grain]:
+        """Return the amounts of money, which are multiples of the tick."""
+        tick = point.get("tick", cls.model_fields["tick"].default)
+        if not (isinstance(tick, int | float) and 0 < tick < inf):
+            return {}  # the scenario refuses it
+        nearest = Grain(tick, "multiples of tick")
+        up, down = nearest._replace(direction="up"), nearest._replace(direction="down")
+        return {"tax": nearest, "ceiling": down, "floor": up, "institution.reserve": up}
 
     @model_validator(mode="after")
     def _lies_about_deals(self) -> Self:

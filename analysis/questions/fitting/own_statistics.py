@@ -48,7 +48,7 @@ class OwnStatistics:
         own = cls(function, tuple(map(str, details)))
         try:
             (setting,) = settings_of(model, parameters, (), {})
-            design = setting.design(np.full((1, len(setting.free)), 0.5), [{}])
+            design = setting.design(model, np.full((1, len(setting.free)), 0.5), [{}])
             trial = sweep(model, design, replicates=2, record=own.record, progress=False)
         except InputError as error:
             # the parameters can need a condition, such as the rule, but the data cannot be read without the names

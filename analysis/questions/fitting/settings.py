@@ -9,6 +9,7 @@ import numpy as np
 from ....agents.errors import InputError, quoted
 from ....experiments.designs.design import Design, paired
 from ....experiments.designs.levels import label
+from ....experiments.designs.rounding import rounded
 from ....models.agreement import AgreementModel
 from ..ranges import Range, ranges_of
 from .surface import Floats
@@ -49,13 +50,16 @@ class Setting:
         columns = [each.nearest(column) for each, column in zip(self.free.values(), places.T, strict=True)]
         return np.column_stack(columns) if columns else places
 
-    def design(self, places: Floats, conditions: Sequence[Mapping[str, Any]]) -> Design:
+    def design(
+        self, model: type[AgreementModel], places: Floats, conditions: Sequence[Mapping[str, Any]]
+    ) -> Design:
         """Return a design with all places for the first condition, then all for the second, and so on."""
         factors = {name: [each[name] for each in conditions for _ in places] for name in conditions[0]}
         factors |= {name: [each.values[0]] for name, each in self.ranges.items()}
         factors |= {name: column * len(conditions) for name, column in self.values(places).items()}
         # With common random numbers, all points would repeat the same few runs. Their scatter would be misjudged.
-        return replace(paired(factors), own_seeds=True)
+        drawn = {name: each.numbers for name, each in self.ranges.items()}
+        return rounded(model, factors, drawn, lambda columns: replace(paired(columns), own_seeds=True))
 
 
 def settings_of(

@@ -136,7 +136,7 @@ class Waves:
         replicates = self.replicates
         if not setting.free:  # all points are equal
             places, replicates = places[:1], replicates * len(places)
-        design = setting.design(places, [each.parameters for each in self.conditions])
+        design = setting.design(self.model, places, [each.parameters for each in self.conditions])
         return Plan.of(self.model, design, replicates, round_seed(self.seed, number), self.record)
 
     def explore(self, setting: Setting, finished: Callable[[int], None]) -> Explored:

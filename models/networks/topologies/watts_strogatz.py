@@ -41,7 +41,12 @@ class WattsStrogatz(RandomTopology):
     """A ring lattice with some rewired edges."""
 
     n: int = Field(100, ge=3, description="number of nodes")
-    k: int = Field(4, ge=2, description="number of nearest neighbours in the initial ring, half on each side")
+    k: int = Field(
+        4,
+        ge=2,
+        description="number of nearest neighbours in the initial ring, half on each side",
+        json_schema_extra={"multipleOf": 2},
+    )
     p: float = Field(0.1, ge=0, le=1, description="probability that an edge is rewired")
     connected: Connected = "redraw"
     seed: Seed = None

@@ -1,0 +1,100 @@
+"""Rounding: the points of a sample for parameters that take only multiples of a step, such as a tax in ticks.
+
+Only numbers that accord has drawn from a range are rounded. Levels that the user has listed stay as they are.
+"""
+
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from decimal import Decimal
+from math import ceil, floor, isfinite
+from typing import Any
+
+from ...agents.errors import InputError
+from ...models.agreement import AgreementModel
+from ...models.scenario import Grain
+from .design import Design, paired
+from .factors import field_of
+from .sampling import Range
+
+__all__ = ["declared_step", "rounded"]
+
+Columns = Mapping[str, Sequence[Any]]
+
+_EXACT = 1e-6  # in steps; as in the models, a number this close to a multiple is this multiple
+
+
+def rounded(
+    model: type[AgreementModel],
+    columns: Columns,
+    ranges: Mapping[str, Range | None],
+    design: Callable[[Columns], Design] = paired,
+) -> Design:
+    """Return the design of a sample, with the values that the model really runs.
+
+    Parameters
+    ----------
+    model
+        The model, whose scenario names the steps.
+    columns
+        The level of each factor at each point, or its only level.
+    ranges
+        The range from which each factor was drawn; None or missing for a factor with listed levels.
+    design
+        A function that makes a design of such columns.
+
+    Examples
+    --------
+    >>> from accord.models import Market
+    >>> design = rounded(Market, {"tax": [0.123, 0.777], "tick": [0.1]}, {"tax": Range(0, 1)})
+    >>> design.levels["tax"], design.notes
+    ((0.1, 0.8), ('tax: the sampled values are rounded to multiples of tick',))
+    """
+    exact = design(columns)
+    fields = model.Scenario.model_fields
+    drawn = {name: each for name, each in ranges.items() if each and name.partition(".")[0] in fields}
+    steps = {name: declared_step(field_of(model, exact, name)) for name in drawn}
+    declared = {name: Grain(step, f"multiples of {step}") for name, step in steps.items() if step}
+    changed: dict[str, list[Any]] = {}
+    notes: dict[str, str] = {}
+    for place in range(max(map(len, columns.values())) if drawn else 0):
+        point = {name: levels[place % len(levels)] for name, levels in columns.items()}
+        grains = dict(declared)
+        with suppress(InputError):  # the plan reports it, and names the point
+            grains |= model.Scenario.sample_steps(point)
+        for name in (each for each in drawn if each in grains):
+            value = _multiple(point[name], grains[name], drawn[name])
+            if value != point[name]:
+                if name not in changed:
+                    changed[name] = list(columns[name])
+                    way = "" if grains[name].direction == "nearest" else f" {grains[name].direction}"
+                    notes[name] = f"{name}: the sampled values are rounded{way} to {grains[name].values}"
+                changed[name][place] = value
+    if not changed:
+        return exact
+    return replace(design({**columns, **changed}), unrounded=exact, notes=tuple(notes.values()))
+
+
+def declared_step(field: Any) -> Any:
+    """Return the step that a field declares for its values; None if there is no field or no step."""
+    extra = getattr(field, "json_schema_extra", None)
+    return extra.get("multipleOf") if isinstance(extra, dict) else None
+
+
+def _multiple(value: float, grain: Grain, span: Range) -> float:
+    """Return the multiple of a step that stands for a value.
+
+    The nearest multiple must be in the range. If the range has none, the value stays, and the model refuses it.
+    """
+    steps, low, high = (each / grain.step for each in (value, span.low, span.high))
+    if not isfinite(high - low):
+        return value
+    if grain.direction == "nearest":
+        least, most = ceil(low - _EXACT), floor(high + _EXACT)
+        if least > most:
+            return value
+        count = min(max(floor(steps + 0.5), least), most)
+    else:
+        count = ceil(steps - _EXACT) if grain.direction == "up" else floor(steps + _EXACT)
+    multiple = count * Decimal(str(grain.step))  # 3 times 0.1 must be 0.3
+    return int(multiple) if span.is_whole else float(multiple)
