@@ -45,3 +45,12 @@ def test_an_interruption_says_how_to_continue() -> None:
             resumable("fit", folder),
         ):
             raise KeyboardInterrupt
+
+
+def test_a_part_can_have_a_parameter_that_an_earlier_version_lacked(tmp_path: Path) -> None:
+    claim(tmp_path, {"factors": {"institution": [{"name": "dutch", "step": 1}]}})
+    same = {"name": "dutch", "step": 1, "reserve": None}
+    claim(tmp_path, {"factors": {"institution": [same]}})
+    for other in ({"institution": [{**same, "step": 2}]}, {"institution": [same], "tax": [1]}):
+        with pytest.raises(InputError, match="contains another search"):
+            claim(tmp_path, {"factors": other})
