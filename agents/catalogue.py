@@ -20,7 +20,7 @@ from .errors import InputError, UnknownNameError, quoted, shortened
 from .parameters import Parameters, check_again, parse, split
 from .permissions import has_file
 
-__all__ = ["OWN", "Catalogue", "FileCatalogue"]
+__all__ = ["OWN", "Catalogue", "FileCatalogue", "is_changed"]
 
 T = TypeVar("T")
 _MADE = re.compile(r"(given)\((.*#[0-9a-f]{8})(?:, (.*))?\)", re.DOTALL)
@@ -32,8 +32,29 @@ OWN: dict[str, type[Parameters]] = {}
 
 A catalogue never imports such a file itself, because the name may come from a results folder of unknown origin.
 """
+_CATALOGUES: list["Catalogue[Any]"] = []  # those that are imported
 _JOINED = 100  # largest number of parts that are joined with +
 _SHARED = 1_000  # limit of the cache, because a web server may receive any number of different choices
+
+
+def is_changed(canonical: Mapping[str, Any], parameter: str) -> bool:
+    """Return whether a parameter differs from its default, given the canonical form of an entry.
+
+    The result is False if no imported catalogue has such an entry.
+
+    >>> from accord.agents.opinions.rules import rules
+    >>> [is_changed(rules.choose(each).canonical(), "f") for each in ("w-msr", "w-msr(f=2)")]
+    [False, True]
+    """
+    name, value = canonical.get("name"), canonical[parameter]
+    kinds = [each.get(name) for each in _CATALOGUES] if isinstance(name, str) else []
+    defaults = [
+        kind.model_fields[parameter].default
+        for kind in kinds
+        if parameter in getattr(kind, "model_fields", ())
+    ]
+    # the default of a part is its name
+    return bool(defaults) and (value.get("name") if isinstance(value, Mapping) else value) not in defaults
 
 
 class Catalogue(Mapping[str, T], Generic[T]):
@@ -78,6 +99,7 @@ class Catalogue(Mapping[str, T], Generic[T]):
         self.noun = noun
         self._given, self._type = given, made
         self._chosen: dict[str, Any] = {}
+        _CATALOGUES.append(self)
 
     @cached_property
     def modules(self) -> dict[str, str]:

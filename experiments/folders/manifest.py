@@ -19,6 +19,7 @@ from operator import index
 from pathlib import Path
 from typing import Any
 
+from ...agents.catalogue import is_changed
 from ...agents.errors import InputError
 from ...models.networks.stored import search_in
 from ...models.records import Column
@@ -361,13 +362,17 @@ def fixed(identity: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def common(level: Any, other: Any) -> Any:
-    """Return a level without the parameters that the other level lacks.
+    """Return a level without the parameters that the other level lacks, if they have their defaults.
 
     If only one of two recorded levels has a parameter, the other level comes from a version of accord without this
-    parameter. The parameter then has its default value, so the comparison can ignore it.
+    parameter. The parameter then had its default value there.
     """
     if isinstance(level, Mapping) and isinstance(other, Mapping):
-        return {name: common(level[name], other[name]) for name in sorted(level) if name in other}
+        return {
+            name: common(level[name], other.get(name))
+            for name in sorted(level)
+            if name in other or is_changed(level, name)
+        }
     if isinstance(level, list) and isinstance(other, list) and len(level) == len(other):
         return [common(*each) for each in zip(level, other, strict=True)]
     return level

@@ -10,11 +10,14 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
+from ...agents.by_party import parts_of
 from ...agents.conducts.misreport import Misreport
 from ...agents.errors import InputError
 from ...agents.opinions.rules import Contact
 from ...agents.parameters import Parameters, name_of
 from ...models.bargaining.domains.trade import Trade
+from ...models.market.valuations.shocks import Shocks
+from ...models.networks.built import build
 from ...models.networks.laplacian import own_weights
 from ...models.networks.schemes.trust import Trust
 from ...models.opinions.setup import same_in_all_runs
@@ -71,6 +74,19 @@ def _misreports_a_limit(scenario: Any) -> bool:
     return scenario.traitors > 0 and misreports and isinstance(scenario.domain, Trade)
 
 
+def _shifts_a_draw(scenario: Any) -> bool:
+    """Return whether some entry of `shocks` now uses the draw of an earlier one."""
+    shocks = (part for _, part in parts_of(scenario) if isinstance(part, Shocks))
+    return any(each.draws != list(range(len(each.draws))) for each in shocks)
+
+
+def _replaced_the_seller(scenario: Any) -> bool:
+    """Return whether the mix gave the only seller another strategy than `sellers`."""
+    if scenario.sellers is None or scenario.mix_side != "both" or scenario.mix.counts(1)[-1]:
+        return False
+    return bool(build(scenario.valuation, np.random.default_rng(0)).sellers == 1)
+
+
 CORRECTIONS: Mapping[str, Correction] = {
     "random-neighbours": Correction(
         "averaging",
@@ -116,6 +132,12 @@ CORRECTIONS: Mapping[str, Correction] = {
         "negotiation",
         "in the domain trade, the conduct misreport changes the value or the cost",
         _misreports_a_limit,
+    ),
+    "shifted-draw": Correction(
+        "market", "a shift in shocks moves the same random values and costs", _shifts_a_draw
+    ),
+    "only-seller": Correction(
+        "market", "the only seller keeps the strategy `sellers` in spite of a mix", _replaced_the_seller
     ),
 }
 """The corrections by name. Never rename or remove one, because manifests contain these names."""

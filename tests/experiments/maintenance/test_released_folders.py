@@ -1,0 +1,81 @@
+"""Folders that the released commit 714d4108 wrote.
+
+The archive has one folder for each sweep in `SWEEPS`, with three replicates and without recorded steps.
+"""
+
+import tarfile
+from pathlib import Path
+from typing import Any
+
+import pytest
+from accord.agents import InputError, NoEffectWarning
+from accord.experiments import Result, compare, resume, sweep
+from accord.experiments.maintenance.corrections import CORRECTIONS
+
+pytestmark = pytest.mark.filterwarnings("ignore::accord.experiments.VersionWarning")
+
+SWEEPS: dict[str, tuple[str, dict[str, Any]]] = {
+    "false-limits": (
+        "negotiation",
+        {
+            "domain": "trade(value=80, cost=20)",
+            "traitors": 1,
+            "conduct": "misreport(factor=2)",
+            "deadline": 20,
+        },
+    ),
+    "shifted-draw": ("market", {"valuation": "shocks([uniform, shift(uniform, demand=10)])", "periods": 2}),
+    "only-seller": (
+        "market",
+        {
+            "valuation": "private-values(buyers=4)",
+            "institution": "second-price",
+            "sellers": "truthful",
+            "mix": "{zero-intelligence: 0.5}",
+            "periods": 1,
+        },
+    ),
+    "idle-shouts": ("market", {"institution": "dutch", "shouts": 5, "periods": 1}),
+    "idle-inputs": ("generals", {"initial": [[0, 1, 1, 1]]}),
+}
+
+
+def released(name: str, place: Path) -> Path:
+    with tarfile.open(Path(__file__).with_name("released_714d4108.tar.xz")) as archive:
+        for member in archive:
+            if member.isfile() and member.name.startswith(f"{name}/"):
+                (place / member.name).parent.mkdir(exist_ok=True)
+                (place / member.name).write_bytes(archive.extractfile(member).read())
+    return place / name
+
+
+@pytest.mark.parametrize("name", [each for each in SWEEPS if each in CORRECTIONS])
+def test_runs_from_before_a_correction_open_but_get_no_new_ones(tmp_path: Path, name: str) -> None:
+    folder, (model, factors) = released(name, tmp_path), SWEEPS[name]
+    old = Result.open(folder).runs
+    assert resume(folder).runs.equals(old)
+    assert not sweep(model, factors, replicates=3).runs["honest_gain"].equals(old["honest_gain"])
+    with pytest.raises(InputError, match="repeat the sweep with another folder") as caught:
+        sweep(model, factors, replicates=4, out=folder, record=())
+    assert CORRECTIONS[name].meaning in str(caught.value)
+
+
+@pytest.mark.parametrize("name", ["idle-shouts", "idle-inputs"])
+def test_runs_with_an_idle_setting_replay_resume_and_grow(tmp_path: Path, name: str) -> None:
+    folder, (model, factors) = released(name, tmp_path), SWEEPS[name]
+    old = Result.open(folder)
+    assert old.replay(1).clock == old.runs["steps"][1]
+    with pytest.warns(NoEffectWarning):
+        assert resume(folder).runs.equals(old.runs)
+    with pytest.warns(NoEffectWarning):
+        assert len(sweep(model, factors, replicates=4, out=folder, record=()).runs) == 4
+
+
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
+def test_a_level_without_a_later_parameter_equals_only_its_default(tmp_path: Path) -> None:
+    folder, (model, factors) = released("idle-shouts", tmp_path), SWEEPS["idle-shouts"]
+    reserved = {**factors, "institution": "dutch(reserve=2)"}
+    assert compare(folder, sweep(model, factors, replicates=3, record=())).empty
+    assert "institution" in set(compare(folder, sweep(model, reserved, replicates=3, record=()))["column"])
+    with pytest.raises(InputError, match="institution"):
+        sweep(model, reserved, replicates=3, out=folder, record=())
