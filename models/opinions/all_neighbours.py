@@ -19,6 +19,9 @@ Indices = NDArray[np.intp]
 
 _NOTHING: Mapping[str, Values] = {}
 _CROWD = 500  # number of neighbours from which numpy sorts their opinions faster than the compiled loop
+_PADDING = (
+    5_000  # number of opinions that take less time than another search for vectors, such as geometric medians
+)
 
 
 class AllNeighbours:
@@ -54,8 +57,9 @@ class AllNeighbours:
             weights = layout.link_weights(layout.joined(matrices))
             columns = layout.runs if layout.is_shared else 1
             listener, column = np.divmod(replaced.said_to, columns)
+            cheap = _PADDING if rule.coordinates is Coordinates.TOGETHER else 0
             self._neighbourhoods = Neighbourhoods(
-                *layout.heard, weights, columns, listener, replaced.links, column
+                *layout.heard, weights, columns, listener, replaced.links, column, cheap
             )
 
     def step(

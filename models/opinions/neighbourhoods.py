@@ -39,6 +39,8 @@ class Neighbourhoods:
         Number of columns of the state.
     listener, link, column : (k,)
         For each quote: the node that hears it, the index of its link in `indices`, and the column of the state.
+    cheap_padding
+        All nodes share one bucket if it has at most this number of entries, in all columns together.
     """
 
     indptr: Indices
@@ -48,6 +50,7 @@ class Neighbourhoods:
     listener: Indices
     link: Indices
     column: Indices
+    cheap_padding: int = 0
 
     @cached_property
     def short(self) -> tuple[NDArray[np.integer], NDArray[np.integer]]:
@@ -74,6 +77,8 @@ class Neighbourhoods:
         degree = np.diff(indptr)
         power = np.ceil(np.log2(np.maximum(degree, 1)) / 2).astype(int)
         width = np.minimum(4**power, degree.max())
+        if degree.max() * len(degree) * self.columns <= self.cheap_padding:
+            width[degree > 0] = degree.max()
         buckets = []
         for size in sorted(set(width[degree > 0].tolist())):
             nodes = np.flatnonzero((width == size) & (degree > 0))

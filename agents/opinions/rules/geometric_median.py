@@ -57,37 +57,104 @@ class GeometricMedian(Rule):
         points = np.concatenate([own[None], np.asarray(heard, dtype=float)]).clip(-_LARGEST, _LARGEST)
         parties = points.reshape(len(points), -1, own.shape[-1]).swapaxes(0, 1)
         spoken = ~np.isnan(parties).any(axis=2)
-        medians, counts = parties[:, 0].copy(), spoken.sum(axis=1)
-        # entries for silent neighbours would change the order of summation, and so the last bits
-        for count in sorted({*counts.tolist()} - {0}):
-            group = np.flatnonzero(counts == count)
-            medians[group] = _medians(parties[group][spoken[group]].reshape(len(group), count, -1))
+        medians, some = parties[:, 0].copy(), np.flatnonzero(spoken.any(axis=1))
+        some = some[np.argsort(spoken[some].sum(axis=1), kind="stable")]
+        if len(some):
+            medians[some] = _medians(_Sets.of(parties[some], spoken[some]))
         return medians.reshape(own.shape)
 
 
-def _medians(points: Values) -> Values:
-    """Return the geometric medians of m sets of points, (m, d, k).
+class _Sets:
+    """m sets of points, with the smaller sets first.
+
+    The search treats all sets together, because each call of numpy takes longer than its arithmetic. The last axis of
+    the arrays belongs to the sets, because numpy is slow if this axis is short.
+
+    The result for a set must not depend on the other sets, not even in the last bit. Padding does not change a sum of
+    vectors, which numpy adds one after another. But it would change the order of other sums, so the methods `sums` and
+    `products` treat each size separately.
+
+    Parameters
+    ----------
+    points : (d, k, m)
+        Smaller sets are padded with copies of their first point.
+    counts : (m,)
+        The size of each set, ascending.
+    """
+
+    def __init__(self, points: Values, counts: NDArray[np.intp]) -> None:
+        self.points, self.counts = np.ascontiguousarray(points[: counts[-1]]), counts
+        self.is_point = np.arange(counts[-1])[:, None] < counts
+        ends = {count: place + 1 for place, count in enumerate(counts.tolist())}
+        self._groups = [
+            (slice(start, end), slice(count))
+            for start, (count, end) in zip([0, *ends.values()], ends.items(), strict=False)
+        ]
+
+    @classmethod
+    def of(cls, points: Values, spoken: NDArray[np.bool_]) -> Self:
+        """Return the sets of those points, (m, d, k), that were spoken, (m, d).
+
+        The points are sorted, so that parties that hear the same opinions in another order get the same result.
+        """
+        order = np.lexsort([*points.transpose(2, 0, 1)[::-1], ~spoken])
+        counts = spoken.sum(axis=1)
+        order = np.where(np.arange(order.shape[1]) < counts[:, None], order, order[:, :1])
+        return cls(np.take_along_axis(points, order[..., None], axis=1).transpose(1, 2, 0), counts)
+
+    def only(self, kept: NDArray[np.bool_]) -> Self:
+        """Return some of the sets, at least one."""
+        return type(self)(self.points.compress(kept, axis=2), self.counts[kept])
+
+    def sums(self, values: Values) -> Values:
+        """Return the sum of each set's values, (m,), given one value for each point, (d, m)."""
+        values = _by_set(values)
+        return np.concatenate([np.add.reduce(values[group], axis=1) for group in self._groups])
+
+    def products(self, left: Values, right: Values) -> Values:
+        """Return the sum of the outer products of each set's vectors, (m, k, k), given two arrays (d, k, m)."""
+        left, right = _by_set(left), _by_set(right)
+        return np.concatenate([left[group].swapaxes(1, 2) @ right[group] for group in self._groups])
+
+
+def _by_set(values: Values) -> Values:
+    """Return an array with the axis of the sets first, so that the numbers of a set are next to each other."""
+    return np.ascontiguousarray(values.T if values.ndim == 2 else values.transpose(2, 0, 1))
+
+
+def _lengths(vectors: Values) -> Values:
+    """Return the lengths of vectors, (..., k, m)."""
+    squares = np.square(vectors)
+    # numpy adds fewer than 8 numbers one after another; for more, the order depends on their places in the memory
+    if squares.shape[-2] >= 8:
+        squares = np.ascontiguousarray(squares.swapaxes(-1, -2)).swapaxes(-1, -2)
+    lengths: Values = np.sqrt(np.add.reduce(squares, axis=-2))
+    return lengths
+
+
+def _medians(sets: _Sets) -> Values:
+    """Return the geometric medians of m sets of points, (m, k).
 
     If points lie on a line, their geometric median is the median of each coordinate. Otherwise, the function moves on
     from there, and each place has a smaller sum of distances than the one before.
     """
-    # parties that hear the same opinions in another order get the same result, to the last bit
-    order = np.lexsort(points.transpose(2, 0, 1)[::-1])
-    points = np.take_along_axis(points, order[..., None], axis=1)
-    view = _View.of(points, Median()(points[:, 0], points[:, 1:].swapaxes(0, 1), ()))
-    medians, before, left = view.places.copy(), np.full_like(view.places, np.nan), np.arange(len(points))
+    points = np.where(sets.is_point[:, None], sets.points, np.nan)
+    view = _View.of(sets, Median()(points[0], points[1:], ()))
+    medians, before, left = view.places.copy(), np.full_like(view.places, np.nan), np.arange(len(sets.counts))
     for _ in range(_STEPS):
-        medians[left] = view.places
-        goes_on = ~view.are_optimal() & (view.places != before).any(axis=1)
+        medians[:, left] = view.places
+        goes_on = ~view.are_optimal(sets) & (view.places != before).any(axis=0)
         if not goes_on.any():
             break
-        left, points, view = left[goes_on], points[goes_on], view.only(goes_on)
+        if not goes_on.all():
+            left, sets = left[goes_on], sets.only(goes_on)
+            view = view.only(goes_on, len(sets.points))
         before = view.places
-        view = _moved(points, view)
+        view = _moved(sets, view)
         # steps towards one of the points become ever smaller, and never arrive
-        nearest = _View.of(points, points[np.arange(len(points)), view.distances.argmin(axis=1)])
+        nearest = _View.of(sets, sets.points[view.distances.argmin(axis=0), :, np.arange(len(left))].T)
         view = nearest.where(view.are_worse(nearest), view)
-    return medians
+    return medians.T
 
 
 class _View(NamedTuple):
@@ -95,10 +162,12 @@ class _View(NamedTuple):
 
     Parameters
     ----------
-    places : (m, k)
-    directions : (m, d, k)
-        The directions of the points, as vectors of length 1. The direction of a point at the place itself is zero.
-    distances : (m, d)
+    places : (k, m)
+    directions : (d, k, m)
+        The directions of the points, as vectors of length 1. The direction of a point at the place itself is zero, and
+        so is that of the padding.
+    distances : (d, m)
+        The padding has the distance of the first point.
     """
 
     places: Values
@@ -106,44 +175,41 @@ class _View(NamedTuple):
     distances: Values
 
     @classmethod
-    def of(cls, points: Values, places: Values) -> Self:
-        """Return what is seen of points, (m, d, k).
+    def of(cls, sets: _Sets, places: Values) -> Self:
+        """Return what is seen of sets of points.
 
         The squares of very large or small differences would not be floating-point numbers, so each difference is first
         divided by its greatest coordinate.
         """
-        differences = points - places[:, None]
-        sizes = np.abs(differences).max(axis=2, keepdims=True)
-        differences /= np.where(sizes > 0, sizes, 1.0)
-        lengths = np.sqrt(np.square(differences).sum(axis=2, keepdims=True))
-        differences /= np.where(sizes > 0, lengths, 1.0)
-        return cls(places, differences, (sizes * lengths)[..., 0])
+        differences = np.subtract(sets.points, places, order="C")
+        sizes = np.maximum.reduce(np.abs(differences), axis=1)
+        differences /= np.where(sizes > 0, sizes, 1.0)[:, None]
+        lengths = _lengths(differences)  # 0, or at least 1
+        differences /= np.where(sets.is_point, np.maximum(lengths, 1.0), np.inf)[:, None]
+        return cls(places, differences, sizes * lengths)
 
-    def only(self, kept: NDArray[np.bool_]) -> Self:
-        """Return the views from some of the places."""
-        return type(self)(*(each[kept] for each in self))
+    def only(self, kept: NDArray[np.bool_], size: int) -> Self:
+        """Return the views from some of the places, whose sets have at most the given size."""
+        arrays = self.places, self.directions[:size], self.distances[:size]
+        return type(self)(*(each.compress(kept, axis=-1) for each in arrays))
 
     def where(self, chosen: NDArray[np.bool_], other: Self) -> Self:
         """Return these views where they are chosen, and other views elsewhere."""
-        return type(self)(
-            np.where(chosen[:, None], self.places, other.places),
-            np.where(chosen[:, None, None], self.directions, other.directions),
-            np.where(chosen[:, None], self.distances, other.distances),
-        )
+        if not chosen.any():
+            return other
+        return type(self)(*(np.where(chosen, *both) for both in zip(self, other, strict=True)))
 
-    def are_optimal(self) -> NDArray[np.bool_]:
+    def are_optimal(self, sets: _Sets) -> NDArray[np.bool_]:
         """Return whether no other place has a smaller sum of distances, (m,).
 
         Each point pulls with the same force. At an optimal place, the forces cancel out, or the points at this place
         can hold the pull of the others [2]_. Coordinates have rounding errors, so directions have them, too.
         """
         here = self.distances == 0
-        sizes = np.abs(self.places).max(axis=1, keepdims=True)
-        apart = np.maximum(self.distances, _ROUNDING * sizes)
-        errors = np.divide(sizes, apart, out=np.zeros_like(apart), where=~here)
-        pulls = np.linalg.norm(self.directions.sum(axis=1), axis=1)
-        optimal: NDArray[np.bool_] = pulls <= here.sum(axis=1) + _ROUNDING * (1 + errors).sum(axis=1)
-        return optimal
+        sizes = np.abs(self.places).max(axis=0)
+        errors = sizes / np.where(here, np.inf, np.maximum(self.distances, _ROUNDING * sizes))
+        held = (here & sets.is_point).sum(axis=0)
+        return _lengths(self.directions.sum(axis=0)) <= held + _ROUNDING * sets.sums(1 + errors)
 
     def are_worse(self, other: Self) -> NDArray[np.bool_]:
         """Return whether other places have a smaller sum of distances, (m,).
@@ -151,40 +217,40 @@ class _View(NamedTuple):
         The difference of the two sums would be lost in rounding if one of the points is very far away.
         """
         both = self.distances + other.distances
-        share = (self.distances / np.where(both > 0, both, 1.0))[..., None]
-        pulls = (share * self.directions + (1 - share) * other.directions).sum(axis=1)
-        changes: Values = np.einsum("ij,ij->i", other.places - self.places, pulls)
+        share = (self.distances / np.where(both > 0, both, 1.0))[:, None]
+        pulls = np.add.reduce(share * self.directions + (1 - share) * other.directions)
+        changes: Values = np.einsum("ij,ij->i", _by_set(other.places - self.places), _by_set(pulls))
         return changes > 0
 
 
-def _moved(points: Values, view: _View) -> _View:
+def _moved(sets: _Sets, view: _View) -> _View:
     """Return the views from places with a smaller sum of distances."""
-    ways = _ways(view.directions, view.distances)
+    ways = _ways(sets, view.directions, view.distances)
     while True:
-        after = _View.of(points, view.places + ways)
-        too_long = ~view.are_worse(after) & (after.places != view.places).any(axis=1)
+        after = _View.of(sets, view.places + ways)
+        too_long = ~view.are_worse(after) & (after.places != view.places).any(axis=0)
         if not too_long.any():
             return after
-        ways[too_long] /= 2
+        ways /= np.where(too_long, 2.0, 1.0)
 
 
-def _ways(directions: Values, distances: Values) -> Values:
-    """Return the ways from places that are not optimal towards the geometric medians, (m, k).
+def _ways(sets: _Sets, directions: Values, distances: Values) -> Values:
+    """Return the ways from places that are not optimal towards the geometric medians, (k, m).
 
     Away from all points, this is the step of Newton's method. At a point, the sum of distances has no derivative, and
     the way is that of Vardi and Zhang [2]_.
     """
-    pulls, here = directions.sum(axis=1), distances == 0
+    pulls, here = directions.sum(axis=0), distances == 0
     others = np.where(here, np.inf, distances)
-    nearest = others.min(axis=1, keepdims=True)
+    nearest = others.min(axis=0)
     closeness = nearest / others
-    total = closeness.sum(axis=1)
+    total = sets.sums(closeness)
     # a little more than the curvature, which can be singular if the points are almost on a line
-    curvatures = (1 + 10 * _ROUNDING) * total[:, None, None] * np.eye(pulls.shape[1])
-    curvatures -= (directions * closeness[..., None]).swapaxes(1, 2) @ directions
-    ways = nearest * np.linalg.solve(curvatures, pulls[..., None])[..., 0]
-    held = here.sum(axis=1)
+    curvatures = (1 + 10 * _ROUNDING) * total[:, None, None] * np.eye(len(pulls))
+    curvatures -= sets.products(directions * closeness[:, None], directions)
+    ways = nearest * np.linalg.solve(curvatures, pulls.T[..., None])[..., 0].T
+    held = (here & sets.is_point).sum(axis=0)
     if held.any():
-        free = 1 - held / np.linalg.norm(pulls, axis=1)
-        ways = np.where(held[:, None] > 0, nearest * pulls * (free / total)[:, None], ways)
+        free = 1 - held / _lengths(pulls)
+        ways = np.where(held > 0, nearest * pulls * (free / total), ways)
     return np.asarray(ways)

@@ -115,3 +115,14 @@ def test_liars_cannot_move_it_beyond_the_proven_distance(f: int) -> None:
         farthest = max(farthest, float(np.linalg.norm(median(np.concatenate([honest, lies])))))
     share = f / n
     assert 0.1 < farthest <= (1 - share) / np.sqrt(1 - 2 * share)
+
+
+@pytest.mark.parametrize("coordinates", [1, 2, 3, 9])
+def test_a_median_does_not_depend_on_the_other_parties_in_any_bit(coordinates: int) -> None:
+    rng = np.random.default_rng(coordinates)
+    points = rng.random((40, 30, coordinates))
+    points[:, ::3] = np.round(points[:, ::3] * 2)  # many of these coincide
+    points[1:][rng.random((39, 30)) < np.linspace(0, 1, 30)] = np.nan
+    together = GeometricMedian()(points[0], points[1:], ())
+    alone = [median(each[~np.isnan(each[:, 0])]) for each in points.swapaxes(0, 1)]
+    assert together.tolist() == np.array(alone).tolist()
