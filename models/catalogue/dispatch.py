@@ -17,6 +17,7 @@ situation.
 """
 
 from collections.abc import Collection
+from itertools import groupby
 from math import ceil, inf
 from typing import Any, ClassVar
 
@@ -36,6 +37,7 @@ from ..declarations import Feature, Theory
 from ..dispatch.convergence import LARGEST, expected_rounds
 from ..dispatch.economic_dispatch import Optimum, misallocation, optimum, payments
 from ..dispatch.events import Situation, events_of, situations
+from ..dispatch.few_units import FewUnits
 from ..dispatch.judge import PROPERTIES, Account, judge
 from ..dispatch.scenario import DispatchScenario
 from ..dispatch.supply import Supply
@@ -50,6 +52,7 @@ __all__ = ["Dispatch"]
 
 # default limits of a run, without and with an estimate of its length
 _USUAL_LIMIT, _MOST_ROUNDS = 50_000, 500_000
+_LONG = 50  # number of rounds after the last event from which it pays to prepare a faster form of the rounds
 
 Values = NDArray[np.float64]
 
@@ -165,6 +168,8 @@ class Dispatch(DealingModel):
         self._equip(units)
         self._link(network)
         self._limit = scenario.max_steps or self.course[-1].start + self._usual_limit()
+        self._long = self.course[-1].start + _LONG
+        self._few: FewUnits | None = None
 
         self._at_rest, self._kept = False, np.ones(network.n, dtype=np.bool_)
         self._opening = self.claimed.marginal(self._supply.reference)
@@ -207,7 +212,11 @@ class Dispatch(DealingModel):
         """
         held = self._quotes.say(self.clock + 1, wanted, self._opening)
         powers = self._supply.schedule(self.claimed, held)
-        missing, leader = target - powers, self.scenario.leader
+        self._append(held, powers, target - powers)
+
+    def _append(self, held: Values, powers: Values, missing: Values) -> None:
+        """Record a round. If there is a leader, its measurement replaces the estimated mismatches."""
+        leader = self.scenario.leader
         if leader is not None:
             missing = np.where(np.arange(self.units.n) == leader, self.units.demand - powers.sum(), 0.0)
         self.prices.append(held)
@@ -219,17 +228,46 @@ class Dispatch(DealingModel):
     def advance(self) -> None:
         """Play one round: each unit averages prices, corrects the average for the mismatch and schedules its power."""
         price, power, missing = self.prices[-1], self.powers[-1], self.mismatches[-1]
-        averaged = self._rule(price, self._quotes.heard(price), self._heeded)
-        target = self._matrix @ missing + power
-        if self.clock in self._coming:
-            target += self._enter(self._coming[self.clock]) / self.units.n
-        self._hold(averaged + self._feedback * missing, target)
-        # Prices react to an event only in the next round. They can also stand still while one unit without curvature
-        # takes over the power of another one.
-        change = max(np.abs(self.prices[-1] - price).max(), self._supply.pull)
-        self._at_rest = bool(change < self.scenario.rest) and self.clock > self.course[-1].start
+        if self.clock == self._long:
+            self._few = self._few_units()
+        if self._few is not None:
+            self._append(*self._few.after(price, power, missing))
+        else:
+            averaged = self._rule(price, self._quotes.heard(price), self._heeded)
+            target = self._matrix @ missing + power
+            if self.clock in self._coming:
+                target += self._enter(self._coming[self.clock]) / self.units.n
+            self._hold(averaged + self._feedback * missing, target)
+        if self._is_still(price):
+            self._at_rest = True
         if self._at_rest or self.clock >= self._limit:
             self._sign()
+
+    def _few_units(self) -> FewUnits | None:
+        """Return a faster form of the remaining rounds; None if there is none."""
+        fits = self.course[0].units.is_quadratic and FewUnits.fits(
+            self.claimed, self._rule, self.scenario.conduct, self._quotes, self._matrix
+        )
+        if not fits:
+            return None
+        return FewUnits(
+            self.claimed,
+            self._quotes,
+            self._matrix,
+            feedback=self._feedback,
+            opening=self._opening,
+            step=self.clock + 1,
+        )
+
+    def _is_still(self, before: Values) -> bool:
+        """Return whether the prices have come to rest in this round."""
+        now, rest = self.prices[-1], self.scenario.rest
+        if abs(now.item(0) - before.item(0)) >= rest:  # one unit decides most rounds, which saves time
+            return False
+        # Prices react to an event only in the next round. They can also stand still while one unit without curvature
+        # takes over the power of another one.
+        change = max(np.abs(now - before).max(), self._supply.pull)
+        return bool(change < rest) and self.clock > self.course[-1].start
 
     def _enter(self, situation: Situation) -> float:
         """Begin a new situation, and return the change of the demand."""
@@ -357,12 +395,17 @@ class Dispatch(DealingModel):
         """Return the prices, the power and the cost in each round, and the optimum of that round."""
         prices, powers = np.array(self.prices), np.array(self.powers)
         demand = np.array([each.demand for each in self._earlier])
+        costs, start = [], 0
+        for units, rounds in groupby(self._earlier):
+            stop = start + len([*rounds])
+            costs.append((units.running_costs(powers[start:stop]) + units.c).sum(axis=1))
+            start = stop
         return {
             "step": np.arange(self.clock + 1),
             "disagreement": np.ptp(prices[:, self.honest], axis=1),
             "price": np.median(prices, axis=1),
             "mismatch": powers.sum(axis=1) - demand,
-            "cost": np.array([units.cost(each) for units, each in zip(self._earlier, powers, strict=True)]),
+            "cost": np.concatenate(costs),
             "demand": demand,
             "optimal_price": np.array([each.price for each in self.optima]),
             "optimal_cost": np.array([each.cost for each in self.optima]),

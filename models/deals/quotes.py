@@ -1,6 +1,8 @@
 """Quotes: the numbers that parties hear from their neighbours, some of whom may lie."""
 
+from collections.abc import Callable
 from functools import cached_property
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -14,6 +16,33 @@ Values = NDArray[np.float64]
 Nodes = NDArray[np.intp]
 
 _SAME = 1e-12
+
+
+class _Lazy:
+    """An array of a view that has the same number for all quotes. It is computed when a conduct first reads it."""
+
+    def __init__(self, number: Callable[[Any], Any]) -> None:
+        self._number = number
+
+    def __set_name__(self, owner: type, name: str) -> None:
+        self._name = name
+
+    def __get__(self, view: Any, owner: type) -> Any:
+        if view is None:
+            return self
+        values = view.__dict__[self._name] = np.empty(view.own.shape)
+        values[...] = self._number(view)
+        return values
+
+
+class _LazyView(View):
+    """A view for few quotes. Most conducts read few of its arrays, and the others would take most of a round."""
+
+    low: Any = _Lazy(lambda view: view._believed[0])
+    high: Any = _Lazy(lambda view: view._believed[1])
+    honest_low: Any = _Lazy(lambda view: view._honest.min() if len(view._honest) else 0.0)
+    honest_high: Any = _Lazy(lambda view: view._honest.max() if len(view._honest) else 0.0)
+    honest_mean: Any = _Lazy(lambda view: view._honest.mean() if len(view._honest) else 0.0)
 
 
 def quoted(
@@ -32,25 +61,18 @@ def quoted(
 
     `Lies.tell` explains the other parameters, and `View` explains `turn`.
     """
-    known = (honest.min(), honest.max(), honest.mean()) if len(honest) else (0.0, 0.0, 0.0)
-    low, high, honest_low, honest_high, honest_mean = (
-        np.full(own.shape, each) for each in (*believed, *known)
+    view = object.__new__(_LazyView)  # the constructor would ask for all arrays
+    view.__dict__.update(
+        step=step,
+        own=own,
+        opening=opening,
+        listener=listener,
+        turn=turn,
+        luck=luck.random(own.shape) if conduct.needs_luck else np.zeros(own.shape),
+        _believed=believed,
+        _honest=honest,
     )
-    return conduct.quote(
-        View(
-            step=step,
-            own=own,
-            opening=opening,
-            listener=listener,
-            low=low,
-            high=high,
-            honest_low=honest_low,
-            honest_high=honest_high,
-            honest_mean=honest_mean,
-            turn=turn,
-            luck=luck.random(own.shape) if conduct.needs_luck else np.zeros(own.shape),
-        )
-    )
+    return conduct.quote(view)
 
 
 class Lies:
@@ -89,7 +111,7 @@ class Lies:
         rank = lying - network.indptr[self.speakers]
         self._turn = rank / np.maximum(network.degrees[self.speakers] - 1, 1)
         self._heard_by_honest = ~np.isin(self.listeners, traitors)
-        self._spoken: set[int] = set()
+        self._silent: set[int] = set(self.speakers.tolist())
         self.quoted: Values = np.empty(0)
         self.exposed: set[int] = set()
 
@@ -97,7 +119,8 @@ class Lies:
     def _pairs(self) -> tuple[Nodes, Nodes]:
         """All pairs of quotes from the same traitor that two honest parties can compare, as two index arrays, (p,).
 
-        Two parties can compare quotes if they are neighbours of each other.
+        Two parties can compare quotes if they are neighbours of each other. `_compare` removes the pairs of a traitor
+        when it is exposed.
         """
         ones, others = list[int](), list[int]()
         place = np.full(self._network.n, -1)
@@ -140,7 +163,7 @@ class Lies:
         seen
             Two quotes count as different if they differ by more than this number.
         """
-        self.quoted = quoted(
+        quotes = quoted(
             self._conduct,
             self._luck,
             step,
@@ -151,16 +174,55 @@ class Lies:
             honest=honest,
             turn=self._turn,
         )
-        self._spoken.update(self.speakers[~np.isnan(self.quoted)].tolist())
+        return self.note(quotes, seen)
+
+    def in_advance(self, steps: NDArray[np.int64], opening: Values, believed: tuple[float, float]) -> Values:
+        """Return the quotes of several coming steps, (steps, l). Call `note` with a row when its step has come.
+
+        The conduct must not need the current quotes of other parties, and must accept an array as `View.step`.
+        """
+        shape = len(steps), len(self.speakers)
+        unknown = np.full(shape, np.nan)
+        if not len(self.speakers):
+            return unknown
+        column: Any = steps[:, None]
+        return quoted(
+            self._conduct,
+            self._luck,
+            column,
+            own=unknown,
+            opening=np.broadcast_to(opening, shape),
+            listener=unknown,
+            believed=believed,
+            honest=unknown[0],
+            turn=np.broadcast_to(self._turn, shape),
+        )
+
+    def note(self, quotes: Values, seen: float = _SAME) -> Values:
+        """Let the traitors make the quotes of a round, (l,), and return them. `tell` explains `seen`."""
+        self.quoted = quotes
+        if self._silent:
+            self._silent.difference_update(self.speakers[~np.isnan(quotes)].tolist())
+        self._compare(seen)
+        return quotes
+
+    def _compare(self, seen: float) -> None:
+        """Let honest parties compare the latest quotes of the traitors that are not exposed yet."""
         ones, others = self._pairs
-        apart = np.abs(self.quoted[ones] - self.quoted[others]) > seen
-        self.exposed.update(self.speakers[ones[apart]].tolist())
-        return self.quoted
+        if not len(ones):
+            return
+        differences = self.quoted[ones] - self.quoted[others]
+        if np.count_nonzero(differences):
+            caught = self.speakers[ones[np.abs(differences) > seen]]
+            if len(caught):
+                self.exposed.update(caught.tolist())
+                left = ~np.isin(self.speakers[ones], caught)
+                self._pairs = ones[left], others[left]
 
     @property
     def silent(self) -> list[int]:
         """Traitors that have neighbours to quote to, but have always been silent."""
-        return sorted(set(self.speakers.tolist()) - self._spoken)
+        return sorted(self._silent)
 
 
 class Quotes:
@@ -213,6 +275,10 @@ class Quotes:
         slots, listeners = np.nonzero(np.isin(self.neighbours, traitors) & ~self.silent & conduct.quotes)
         order = np.lexsort((listeners, self.neighbours[slots, listeners]))  # the same order as in `lies`
         self._places = slots[order], listeners[order]
+        self._is_padded = bool(self.silent.any())
+        counts = np.bincount(self.lies.speakers, minlength=n)
+        self._liars = np.flatnonzero(counts)
+        self._counts = counts[self._liars].astype(np.float64)
 
     def say(self, step: int, wanted: Values, opening: Values) -> Values:
         """Let all parties quote a price, and return the prices that they hold, (n,).
@@ -237,17 +303,35 @@ class Quotes:
             honest=wanted[self._honest],
             seen=_SAME,
         )
-        spoken = ~np.isnan(quotes)
+        silent = np.isnan(quotes)
+        if not np.count_nonzero(silent):
+            held = wanted.copy()
+            held[self._liars] = np.bincount(speakers, quotes)[self._liars] / self._counts
+            return held
+        spoken = ~silent
         count = np.bincount(speakers[spoken], minlength=len(wanted))
         total = np.bincount(speakers[spoken], quotes[spoken], minlength=len(wanted))
         return np.where(count > 0, total / np.maximum(count, 1), wanted)
+
+    def in_advance(self, steps: NDArray[np.int64], opening: Values) -> Values:
+        """Return the traitors' quotes in several coming steps, (steps, l); see `Lies.in_advance`."""
+        return self.lies.in_advance(steps, opening[self.lies.speakers], self._believed)
+
+    @cached_property
+    def sources(self) -> Nodes:
+        """The place of each heard price, (d, n), among the n prices that parties hold and then the traitors' quotes."""
+        sources = self.neighbours.copy()
+        sources[self._places] = sources.shape[1] + np.arange(len(self.lies.speakers))
+        return sources
 
     def heard(self, held: Values) -> Values:
         """Return the prices that parties hear from neighbours, (d, n), one column for each party.
 
         Entries are NaN where a neighbour is silent or `neighbours` is padded.
         """
-        heard: Values = np.where(self.silent, np.nan, held[self.neighbours])
+        heard: Values = held[self.neighbours]
+        if self._is_padded:
+            heard[self.silent] = np.nan
         heard[self._places] = self.lies.quoted
         return heard
 

@@ -5,6 +5,7 @@ A unit that produces P megawatts has the cost ``a P^2 + b P + c`` per hour, or p
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from pathlib import PurePath
 from typing import NamedTuple, Self
 
@@ -148,12 +149,20 @@ class Units:
         A unit with linear costs produces its maximum if the price equals its marginal cost.
         """
         short = prices - self.b
+        if self.is_quadratic:
+            powers: Values = (short / (2 * self.a)).clip(self.low, self.high)
+            return powers
         linear = np.where(short < 0, -np.inf, np.inf)
         wanted = np.divide(short, 2 * self.a, out=linear, where=self.a > 0)
         for unit, curve in self.curves.items():
             price = np.broadcast_to(prices, self.n)[unit]
             wanted[unit] = curve.powers[np.searchsorted(curve.slopes, price, side="right")]
         return np.clip(wanted, self.low, self.high)
+
+    @cached_property
+    def is_quadratic(self) -> bool:
+        """Whether no unit has linear or piecewise linear costs."""
+        return bool((self.a > 0).all()) and not self.curves
 
     def running_costs(self, powers: Values) -> Values:
         """Return the variable cost of each unit, (n,): the cost without the constant c."""

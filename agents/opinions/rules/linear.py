@@ -38,6 +38,8 @@ class Linear(Rule):
 
     def __call__(self, own: ArrayLike, heard: ArrayLike, weights: ArrayLike) -> NDArray[np.float64]:
         """Return the weighted means. A neighbour that sent nothing counts as one with the party's own opinion."""
-        own, heard = np.asarray(own), np.asarray(heard)
-        after: NDArray[np.float64] = own + np.nansum(np.asarray(weights) * (heard - own), axis=0)
+        own = np.asarray(own)
+        pulls = np.multiply(weights, np.subtract(heard, own))
+        pulls[np.isnan(pulls)] = 0  # as in numpy.nansum, which is slow for few parties
+        after: NDArray[np.float64] = own + np.add.reduce(pulls)
         return after

@@ -1,0 +1,132 @@
+"""Few units: the rounds of a long run with Python's numbers in place of arrays.
+
+Traitors that never stop changing their quotes keep a run going until its step limit. With few units, numpy then spends
+nearly all of the time on starting its functions. The rounds here have the same results as those of `Dispatch`, to the
+last bit, because they add the same numbers in the same order.
+"""
+
+from collections.abc import Iterator
+from itertools import count
+
+import numpy as np
+from numpy.typing import NDArray
+from scipy.sparse import csr_array
+
+from ...agents.conducts import Conduct
+from ...agents.conducts.drift import Drift
+from ...agents.conducts.random import Random
+from ...agents.opinions.rules import Rule
+from ...agents.opinions.rules.linear import Linear
+from ..deals.quotes import Quotes
+from .units import Units
+
+__all__ = ["FewUnits"]
+
+Values = NDArray[np.float64]
+
+_MOST_WEIGHTS = 100  # with more weights, numpy is faster
+_AT_ONCE = 1024  # number of rounds whose quotes are computed together
+_BLIND = Drift, Random
+"""Conducts whose quotes do not depend on the current prices, and that also work with an array of steps."""
+
+
+class FewUnits:
+    """The rounds of units with quadratic costs that average their prices linearly, after the last event.
+
+    Parameters
+    ----------
+    units
+        The units with their claimed costs.
+    quotes
+        The quotes of the run. From now on, only this object may ask the traitors for quotes.
+    matrix : (n, n)
+        The weights of the units.
+    feedback
+        The change of a price for each MW of missing power.
+    opening : (n,)
+        The first prices.
+    step
+        Number of the step of the next quotes.
+    """
+
+    def __init__(
+        self, units: Units, quotes: Quotes, matrix: csr_array, *, feedback: float, opening: Values, step: int
+    ) -> None:
+        self._lies, self._feedback = quotes.lies, feedback
+        self._coming = _coming_quotes(quotes, opening, step)
+        weights = matrix.toarray()
+        heard = [
+            [
+                (int(quotes.sources[slot, node]), float(weights[node, quotes.neighbours[slot, node]]))
+                for slot in np.flatnonzero(~quotes.silent[:, node])
+            ]
+            for node in range(units.n)
+        ]
+        told = [np.flatnonzero(quotes.lies.speakers == node).tolist() for node in range(units.n)]
+        costs = np.array([units.b, 2 * units.a, units.low, units.high]).T.tolist()
+        self._units = [*zip(range(units.n), heard, told, _rows(matrix), costs, strict=True)]
+
+    @staticmethod
+    def fits(units: Units, rule: Rule, conduct: Conduct, quotes: Quotes, matrix: csr_array) -> bool:
+        """Return whether these rounds can replace those of `Dispatch`, and are faster."""
+        return (
+            type(rule) is Linear
+            and (type(conduct) in _BLIND or not len(quotes.lies.speakers))
+            and units.is_quadratic
+            and matrix.nnz <= _MOST_WEIGHTS
+            and _rounds_alike(matrix)
+        )
+
+    def after(self, prices: Values, powers: Values, mismatches: Values) -> tuple[Values, Values, Values]:
+        """Return the prices, powers and mismatches after the next round, each (n,)."""
+        said, power, missing = (
+            prices.tolist() + self._lies.quoted.tolist(),
+            powers.tolist(),
+            mismatches.tolist(),
+        )
+        quotes = self._lies.note(next(self._coming)).tolist()
+        new_prices, new_powers, new_mismatches = [], [], []
+        for node, heard, told, row, (b, curvature, low, high) in self._units:
+            total = 0.0
+            if told:  # a traitor holds the mean of its quotes
+                for place in told:
+                    total += quotes[place]
+                price = total / len(told)
+            else:
+                own = said[node]
+                for source, weight in heard:
+                    pull = weight * (said[source] - own)
+                    if pull == pull:  # not NaN
+                        total += pull
+                price = own + total + self._feedback * missing[node]
+            wanted = (price - b) / curvature
+            scheduled = low if wanted < low else high if wanted > high else wanted
+            new_prices.append(price)
+            new_powers.append(scheduled)
+            new_mismatches.append(_product(row, missing) + power[node] - scheduled)
+        return np.array(new_prices), np.array(new_powers), np.array(new_mismatches)
+
+
+def _coming_quotes(quotes: Quotes, opening: Values, step: int) -> Iterator[Values]:
+    """Yield the traitors' quotes in each step from a given one, (l,)."""
+    for first in count(step, _AT_ONCE):
+        yield from quotes.in_advance(np.arange(first, first + _AT_ONCE), opening)
+
+
+def _rows(matrix: csr_array) -> list[list[tuple[int, float]]]:
+    """Return the columns and entries of each row, in the order in which scipy adds them."""
+    entries = [*zip(matrix.indices.tolist(), matrix.data.tolist(), strict=True)]
+    return [entries[matrix.indptr[row] : matrix.indptr[row + 1]] for row in range(matrix.shape[0])]
+
+
+def _product(row: list[tuple[int, float]], values: list[float]) -> float:
+    total = 0.0  # the function `sum` rounds differently since Python 3.12
+    for column, entry in row:
+        total += entry * values[column]
+    return total
+
+
+def _rounds_alike(matrix: csr_array) -> bool:
+    """Return whether scipy rounds like Python. On some processors, it multiplies and adds with only one rounding."""
+    rows, probes = _rows(matrix), np.random.default_rng(0).standard_normal((20, matrix.shape[0]))
+    return all((matrix @ each).tolist() == [_product(row, each.tolist()) for row in rows] for each in probes)
