@@ -10,6 +10,7 @@ when all coordinates of the honest opinions have settled, when one of them has d
 """
 
 from collections.abc import Collection
+from dataclasses import replace
 from typing import Annotated, Any, ClassVar
 
 import numpy as np
@@ -143,17 +144,16 @@ class Vectors(AgreementModel):
         """Return a setting for each coordinate.
 
         The coordinates share the random numbers of the rule, so that a party hears the same neighbours in all of them.
+        They also share the changes of the links.
         """
         scenario, network = self.scenario, setting.network
         initial, lies = self.seed.stream(Purpose.INITIAL), self.seed.stream(Purpose.CONDUCT)
         return [
-            Setting(
-                network,
-                setting.matrix,
-                scenario.initial.opinions(network, initial),
-                setting.traitors,
-                luck,
-                self.seed.stream(Purpose.RULE),
+            replace(
+                setting,
+                opinions=scenario.initial.opinions(network, initial),
+                luck=luck,
+                chance=self.seed.stream(Purpose.RULE),
             )
             for luck in lies.spawn(scenario.dimensions)
         ]

@@ -223,8 +223,11 @@ class Opinions:
         for run, (setting, whole) in enumerate(zip(self._settings, self._wholes, strict=True)):
             if whole.changes is None or setting.links is None or setting.scheme is None:
                 continue
-            network = whole.changes.step(setting.network, whole, clock, now[:, run], setting.links)
-            matrix = setting.scheme.matrix(network)
+            if run and self._joined:  # all coordinates have the links of the first one
+                network, matrix = self._settings[0].network, self._settings[0].matrix
+            else:
+                network = whole.changes.step(setting.network, whole, clock, now[:, run], setting.links)
+                matrix = setting.scheme.matrix(network)
             self._settings[run] = replace(setting, network=network, matrix=matrix)
         self._place(now, mass)
         self._before, self._states = self._layout.state(before), None

@@ -90,3 +90,25 @@ def test_a_rule_for_vectors_treats_numbers_as_vectors_with_one_coordinate() -> N
     # on a line, the geometric median of different points is their median
     assert geometric.opinions == pytest.approx(median.opinions, abs=1e-12)
     assert len(set(geometric.opinions)) > 1
+
+
+@pytest.mark.parametrize(
+    "setting",
+    [
+        {"network": "failing(of=petersen, p=0.5)", "rule": "linear"},
+        {"network": "switching", "rule": "median"},
+        {"network": "adaptive(p=0.5)", "rule": "linear"},
+        {"weights": [[0.9, 0.1, 0], [0.01, 0.5, 0.49], [0, 0.2, 0.8]], "rule": "pairwise-gossip"},
+    ],
+)
+def test_the_first_coordinate_has_the_links_and_weights_of_averaging(setting: dict[str, object]) -> None:
+    vectors, numbers = (model(**setting, max_steps=6, rng=1).run() for model in (Vectors, Averaging))
+    assert vectors.opinions[:, 0] == pytest.approx(numbers.opinions, abs=1e-12)
+
+
+@pytest.mark.parametrize("rule", ["linear", "geometric-median"])
+def test_all_coordinates_share_the_changing_links(rule: str) -> None:
+    model = Vectors(
+        network="failing(of=petersen, p=0.5)", rule=rule, initial="ramp", max_steps=3, rng=1
+    ).run()
+    assert model.opinions[:, 0].tolist() == model.opinions[:, 1].tolist()
