@@ -41,6 +41,7 @@ from ..opinions.batch import Batch
 from ..opinions.columns import OUTCOMES, PARTY_OUTCOMES, STEP_OUTCOMES
 from ..opinions.judge import PROPERTIES, judge
 from ..opinions.setup import Setting, initial_settings, same_in_all_runs
+from ..parties.joining import innermost
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, parties_field
 from ..placements import Placement, placements
@@ -93,6 +94,8 @@ class AveragingScenario(PartyScenario):
 
     usable: ClassVar[Collection[Coordinates]] = tuple(Coordinates)
     """The kinds of rules that work for the opinions of this model."""
+
+    has_dynamic_links: ClassVar[bool] = True
 
     briefs_traitors: ClassVar[bool] = True
     """Whether the model accepts conducts that need its rules in words."""
@@ -157,17 +160,14 @@ class AveragingScenario(PartyScenario):
         if self.rule.has_groups and (fixed is None or fixed.m < fixed.n * (fixed.n - 1) // 2):
             raise InputError(
                 f"rule={self.rule} divides all parties into groups, in which everybody hears everybody; use a complete "
-                "network, such as network='complete(n=99)'"
+                f"network, such as network='complete(n={99 if fixed is None else fixed.n})'"
             )
         if is_directed and self.rule.contact is Contact.PAIR:
-            raise InputError(
-                f"rule={self.rule} needs neighbours that hear each other, but the network is directed; use "
-                "rule=push-sum, or undirected=either as a parameter of the network"
-            )
+            self._check_pairs(fixed, has_matrix=own_matrix is not None)
         if isinstance(self.network, ChangingTopology) and not self.weights.is_local:
             raise InputError(
                 f"weights={self.weights} do not work if links change during a run; use weights=metropolis, max-degree, "
-                "constant or uniform"
+                "uniform or constant(alpha=...)"
             )
         if fixed is not None:
             check_traitors(self.traitors, fixed.name, fixed.n)
@@ -178,6 +178,39 @@ class AveragingScenario(PartyScenario):
         elif self.network.size is not None:
             check_traitors(self.traitors, str(self.network), int(self.network.size[0]))
         return self
+
+    def _check_pairs(self, fixed: Network | None, *, has_matrix: bool) -> None:
+        """Raise InputError unless all neighbours in a directed network hear each other. It is None if it is random."""
+        if fixed is not None and fixed.is_mutual and fixed.changes is None:
+            return
+        # push-sum is the usual rule for directed networks, but it cannot use weights
+        is_weighted = has_matrix or (fixed is not None and fixed.edge_weights is not None)
+        start = f"rule={self.rule} needs neighbours that hear each other, but"
+        rule = "voter" if is_weighted else "push-sum"
+        if has_matrix and self.network == self.default_of("network"):
+            raise InputError(
+                f"{start} some trust in the matrix is not returned; use rule={rule}, or a matrix whose entry (j, i) is "
+                "positive whenever (i, j) is"
+            )
+        fields = type(innermost(self.network)).model_fields
+        change = "undirected=either" if "undirected" in fields else "directed=false"
+        raise InputError(
+            f"{start} the network is directed; use rule={rule}, or {change} as a parameter of the network"
+        )
+
+    def idle_settings(self) -> list[str]:
+        """Return a sentence if groups ignore the weights or the directions of links."""
+        if not self.rule.has_groups:
+            return super().idle_settings()
+        network, _ = same_in_all_runs(self.topology, self.weights)
+        is_complete = len(network.indices) == network.n * (network.n - 1)
+        if is_complete and network.edge_weights is None and not isinstance(self.weights, Trust):
+            return super().idle_settings()
+        return [
+            *super().idle_settings(),
+            "the weights and the directions of links have no effect, because the rule divides all parties into random "
+            "groups; use rule=galam with shared=false",
+        ]
 
     def _usual_network(self) -> Topology | None:
         """Return the links of a trust matrix, if `weights` has one."""

@@ -377,6 +377,11 @@ class Network:
             graph_data=self.graph_data and self.graph_data.reversed,
         )
 
+    @cached_property
+    def is_mutual(self) -> bool:
+        """Whether each node is heard by all nodes that it hears. This is true for every undirected network."""
+        return not self.directed or not (self.heard.astype(bool) != self.adjacency.astype(bool)).nnz
+
     def undirected(self, rule: Literal["either", "both"] = "either") -> "Network":
         """Return the network without directions. An undirected network is returned unchanged.
 

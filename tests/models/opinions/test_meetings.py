@@ -123,3 +123,18 @@ def test_messages_are_counted() -> None:
 def test_pairs_need_links_in_both_directions() -> None:
     with pytest.raises(InputError, match=r"neighbours that hear each other.*rule=push-sum"):
         Averaging(network="circulant(n=5, offsets=[1], directed=true)", rule="deffuant", rng=1)
+
+
+@pytest.mark.parametrize(
+    ("network", "name", "value"),
+    [
+        ({"name": "circulant", "n": 5, "offsets": [1]}, "directed", False),
+        ({"name": "erdos-renyi", "n": 9, "p": 0.6}, "directed", False),
+        ({"name": "given", "network": [(0, 1), (1, 2)]}, "undirected", "either"),
+    ],
+)
+def test_the_advice_to_drop_directions_works(network: dict[str, object], name: str, value: object) -> None:
+    directed = {**network, "directed": True}
+    with pytest.raises(InputError, match=f"or {name}={str(value).lower()} as a parameter of the network"):
+        Averaging(network=directed, rule="deffuant", rng=1)
+    Averaging(network={**directed, name: value}, rule="deffuant", rng=1).step()

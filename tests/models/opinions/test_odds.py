@@ -2,7 +2,7 @@
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.agents.errors import InputError, NoEffectWarning
 from accord.models import Averaging
 from accord.models.networks import network
 from accord.models.opinions.layout import Layout
@@ -65,3 +65,23 @@ def test_rules_that_treat_neighbours_alike_refuse_a_trust_matrix(rule: str) -> N
 def test_rules_without_a_meaning_for_weights_refuse_weighted_links(rule: str) -> None:
     with pytest.raises(InputError, match=r"the links of .* have weights; leave the weights out"):
         Averaging(network=[("a", "b", 5), ("b", "c", 1)], rule=rule)
+
+
+@pytest.mark.parametrize("rule", ["deffuant", "pairwise-gossip", "quantised"])
+def test_pairs_meet_with_a_uniform_trust_matrix_as_on_the_complete_network(rule: str) -> None:
+    setting = {"weights": np.full((6, 6), 1 / 6), "rule": rule, "traitors": 1, "max_steps": 30}
+    own, complete = Averaging(**setting, rng=1), Averaging(**setting, network="complete(n=6)", rng=1)
+    first = own.opinions.copy()
+    assert own.run().opinions.tolist() == complete.run().opinions.tolist() != first.tolist()
+    assert own.verdict.judgements == complete.verdict.judgements
+
+
+def test_pairs_need_trust_in_both_directions() -> None:
+    with pytest.raises(InputError, match=r"some trust in the matrix is not returned; use rule=voter, or a"):
+        Averaging(weights=[[1, 0], [0.5, 0.5]], rule="deffuant")
+    Averaging(weights=[[0.9, 0.1], [0.5, 0.5]], rule="deffuant")
+
+
+def test_groups_say_that_they_ignore_a_trust_matrix() -> None:
+    with pytest.warns(NoEffectWarning, match="the weights and the directions of links have no effect"):
+        Averaging(weights=np.full((6, 6), 1 / 6), rule="galam(shared=true)")
