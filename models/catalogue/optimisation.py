@@ -21,9 +21,10 @@ from scipy.sparse import csr_array
 
 from ...agents.conducts import Conduct, conducts
 from ...agents.errors import InputError
-from ...agents.opinions.rules import Rule, rules
+from ...agents.opinions.rules import Contact, Rule, rules
 from ...agents.optimisation.algorithms import Algorithm, State, algorithms
 from ...agents.optimisation.losses import Loss, losses
+from ...agents.parameters import name_of
 from ...agents.party import Negotiator, Traitor
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature, Theory
@@ -77,7 +78,8 @@ class OptimisationScenario(PartyScenario):
         "metropolis", "weights that parties give to their neighbours; they must be symmetric"
     )
     rule: Annotated[Rule, *rules.choice] = rules.option(
-        "linear", "rule by which honest parties combine what they hear, for each coefficient separately"
+        "linear",
+        "rule by which honest parties combine what they hear; only geometric-median treats the coefficients together",
     )
     initial: Annotated[Opening, *openings.choice] = openings.option(
         "uniform", "initial estimates of each coefficient"
@@ -103,13 +105,34 @@ class OptimisationScenario(PartyScenario):
 
     @classmethod
     def accepts(cls, parameter: str, entry: str) -> bool:
-        """Return whether a parameter accepts a catalogue entry. A conduct must be able to quote opinions."""
+        """Return whether a parameter accepts a catalogue entry.
+
+        A conduct must be able to quote opinions, and a rule must need only the current estimates of all neighbours.
+        """
+        if parameter == "rule":
+            return rules[entry].contact is Contact.ALL and not rules[entry].needs()
         return parameter != "conduct" or conducts[entry].works_on("opinions")
+
+    def idle_settings(self) -> list[str]:
+        """Return a sentence if the rule expects random neighbours. Earlier versions accepted such rules."""
+        if self.rule.contact is Contact.ALL:
+            return super().idle_settings()
+        instead = "all neighbours" if self.rule.contact is Contact.PUSH else "its first neighbour"
+        return [
+            *super().idle_settings(),
+            f"rule={name_of(type(self.rule))} chooses no random neighbours in optimisation, so a party always hears "
+            f"{instead}; use one of {', '.join(self.choices('rule'))}",
+        ]
 
     @model_validator(mode="after")
     def _fits(self) -> "OptimisationScenario":
         """Check all parameters that do not depend on random numbers."""
         self.conduct.check(opinions=True)
+        if self.rule.requires() or self.rule.contact is Contact.CHAIN:
+            raise InputError(
+                f"rule={self.rule} needs random neighbours, random numbers or earlier opinions, which optimisation "
+                f"does not have; use one of {', '.join(self.choices('rule'))}"
+            )
         if self.network.is_random:
             return self
         rng = np.random.default_rng(0)

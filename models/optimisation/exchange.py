@@ -7,7 +7,7 @@ from numpy.typing import NDArray
 from scipy.sparse import csr_array, csr_matrix
 
 from ...agents.conducts import Conduct
-from ...agents.opinions.rules import Rule
+from ...agents.opinions.rules import Coordinates, Rule
 from ..deals.quotes import Quotes
 from ..networks.network import Network
 from .private_losses import PrivateLosses
@@ -27,7 +27,8 @@ class Exchange:
     network, matrix
         The network, and its symmetric matrix of weights.
     rule
-        The rule by which honest parties combine what they hear. It is applied to each coefficient separately.
+        The rule by which honest parties combine what they hear. It is applied to each coefficient separately,
+        unless it is a rule for vectors.
     traitors : (k,)
         Nodes of the traitors.
     conduct
@@ -82,10 +83,18 @@ class Exchange:
         self.messages += self._links
         opening = self._openings.setdefault(place, vectors)
         columns = zip(vectors.T, opening.T, strict=True)
+        if self._rule.coordinates is Coordinates.TOGETHER:
+            heard = np.stack([self._heard(*column) for column in columns], axis=2)
+            return self._rule(vectors, heard, self._weights[..., None])
         return np.column_stack([self._combined(*column) for column in columns])
 
-    def _combined(self, values: Values, opening: Values) -> Values:
-        """Return each party's new value of one coefficient, (n,)."""
+    def _heard(self, values: Values, opening: Values) -> Values:
+        """Return the values of one coefficient that the parties hear, (d, n)."""
+        self._lie(values, opening)
+        return self._quotes.heard(values)
+
+    def _lie(self, values: Values, opening: Values) -> None:
+        """Let the traitors choose the values of one coefficient that they send."""
         lies = self._quotes.lies
         speakers, listeners = lies.speakers, lies.listeners
         if len(speakers):
@@ -99,8 +108,14 @@ class Exchange:
                 honest=values[self._honest],
                 seen=0.0,
             )
+
+    def _combined(self, values: Values, opening: Values) -> Values:
+        """Return each party's new value of one coefficient, (n,)."""
         if not self._rule.is_linear:
-            return self._rule(values, self._quotes.heard(values), self._weights)
+            return self._rule(values, self._heard(values, opening), self._weights)
+        self._lie(values, opening)
+        lies = self._quotes.lies
+        speakers, listeners = lies.speakers, lies.listeners
         means: Values = self._matrix @ values
         if len(speakers):
             heard = np.where(np.isnan(lies.quoted), values[listeners], lies.quoted)

@@ -22,7 +22,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Callable
 from enum import StrEnum
 from functools import cache
-from inspect import signature
+from inspect import Parameter, signature
 from typing import Any, ClassVar, Self
 
 import numpy as np
@@ -202,6 +202,16 @@ class Rule(Parameters, ABC):
         ['first', 'node']
         """
         return frozenset(signature(cls.__call__).parameters) & {"first", "previous", "luck", "node"}
+
+    @classmethod
+    def requires(cls) -> frozenset[str]:
+        """Return those arguments of `needs` that have no default.
+
+        >>> sorted(rules["friedkin-johnsen"].requires())
+        ['first']
+        """
+        arguments = signature(cls.__call__).parameters
+        return frozenset(name for name in cls.needs() if arguments[name].default is Parameter.empty)
 
     @classmethod
     def hears_only_neighbours(cls) -> bool:

@@ -2,7 +2,7 @@
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.agents.errors import InputError, NoEffectWarning
 from accord.analysis.theory.optimisation import gradient_descent_limit
 from accord.models import Optimisation
 
@@ -147,3 +147,28 @@ def test_larger_networks_have_the_same_smallest_eigenvalue_by_both_methods(
     dense = optimisation.smallest_eigenvalue(matrix)
     monkeypatch.setattr(optimisation, "_DENSE", 10)
     assert optimisation.smallest_eigenvalue(matrix) == pytest.approx(dense, abs=1e-9)
+
+
+@pytest.mark.parametrize("rule", ["friedkin-johnsen", "galam", "momentum", "q-voter", "sznajd"])
+def test_rules_that_need_more_than_the_estimates_are_refused(rule: str) -> None:
+    assert rule not in Optimisation.Scenario.choices("rule")
+    with pytest.raises(InputError, match=f"rule={rule} needs .*; use one of geometric-median, "):
+        Optimisation(rule=rule)
+
+
+@pytest.mark.parametrize(
+    ("rule", "heard"), [("voter", "its first neighbour"), ("push-sum", "all neighbours")]
+)
+def test_rules_with_random_neighbours_say_whom_parties_hear(rule: str, heard: str) -> None:
+    assert rule not in Optimisation.Scenario.choices("rule")
+    with pytest.warns(
+        NoEffectWarning, match=f"rule={rule} chooses no random neighbours.* hears {heard}; use"
+    ):
+        Optimisation(rule=rule, max_steps=2, rng=1).run()
+
+
+def test_the_geometric_median_combines_the_vectors_of_neighbours() -> None:
+    model = Optimisation(network="complete(n=4)", data="random(features=1)", rule="geometric-median", rng=1)
+    corners = np.array([[0.9, 0.3], [0.2, 0.7], [0.9, 0.1], [0.8, 0.4]])
+    crossing = [139 / 170, 59 / 170]  # of the diagonals
+    assert model._exchange.mean(corners) == pytest.approx(np.tile(crossing, (4, 1)))
