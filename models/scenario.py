@@ -35,6 +35,9 @@ class Grain(NamedTuple):
     values: str
     direction: Literal["nearest", "up", "down"] = "nearest"
 
+_DYNAMIC = frozenset({"adaptive", "delayed", "failing", "switching"})
+"""The networks whose links have delays, or change during a run."""
+
 
 class Scenario(Parameters):
     """The parameters of a model. Each field can be a factor of a sweep.
@@ -52,6 +55,8 @@ class Scenario(Parameters):
 
     per_party: ClassVar[tuple[str, ...]] = ()
     """The parameters that can have a value for each party in this model, such as "rule.epsilon"."""
+    has_dynamic_links: ClassVar[bool] = False
+    """Whether the model can use networks whose links have delays, or change during a run."""
 
     sometimes_idle: ClassVar[tuple[str, ...]] = ()
     """The parameters that only some settings use. Their sentences in `idle_settings` begin with their names.
@@ -169,7 +174,9 @@ class Scenario(Parameters):
         >>> Averaging.Scenario.choices("rule")[-3:]
         ('trimmed-mean', 'voter', 'w-msr')
         """
-        return tuple(name for name in entries(cls.model_fields[parameter]) if cls.accepts(parameter, name))
+        unusable = _DYNAMIC if parameter == "network" and not cls.has_dynamic_links else ()
+        names = entries(cls.model_fields[parameter])
+        return tuple(name for name in names if name not in unusable and cls.accepts(parameter, name))
 
     @classmethod
     def undotted(cls, parameters: Mapping[str, Any]) -> dict[str, Any]:

@@ -103,6 +103,13 @@ class StoreScenario(MessageScenario):
         json_schema_extra={"unit": "rounds"},
     )
 
+    @classmethod
+    def accepts(cls, parameter: str, entry: str) -> bool:
+        """Return whether a parameter accepts a catalogue entry. Clients cannot be corrupted during the run."""
+        if parameter == "client_conduct" and conducts[entry].adaptive is not Conduct.adaptive:
+            return False
+        return super().accepts(parameter, entry)
+
     @model_validator(mode="after")
     def _fits(self) -> "StoreScenario":
         """Check the parameters, and also the network if it is the same in every replicate."""
@@ -124,7 +131,7 @@ class StoreScenario(MessageScenario):
         if self.liars and self.client_conduct.adaptive:
             raise InputError(
                 f"client_conduct={self.client_conduct}: clients cannot be corrupted during the run; "
-                f"use a conduct that is not adaptive"
+                f"use one of {', '.join(self.choices('client_conduct'))}"
             )
         self.check_setup()
         return self
