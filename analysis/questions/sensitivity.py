@@ -16,7 +16,7 @@ from numpy.typing import NDArray
 from ...agents.errors import InputError, UnknownNameError, optional, quoted
 from ...agents.parameters import name_of
 from ...experiments.designs.design import Design
-from ...experiments.designs.levels import label
+from ...experiments.designs.levels import labels
 from ...experiments.designs.plan import Plan
 from ...experiments.designs.rounding import rounded
 from ...experiments.frames.columns import schema
@@ -160,7 +160,7 @@ def _distinct(columns: Mapping[str, list[Any]]) -> tuple[dict[str, list[Any]], N
     ({'rule': ['linear', 'w-msr'], 'traitors': [1, 1]}, array([0, 1, 0]))
     """
     places: dict[tuple[str, ...], int] = {}
-    keys = zip(*([str(label(each)) for each in column] for column in columns.values()), strict=True)
+    keys = zip(*(map(str, labels(column)) for column in columns.values()), strict=True)
     numbers = np.array([places.setdefault(key, len(places)) for key in keys])
     _, first = np.unique(numbers, return_index=True)
     return {factor: [column[each] for each in first] for factor, column in columns.items()}, numbers

@@ -14,7 +14,7 @@ from numpy.typing import NDArray
 from ...agents.conducts import conducts
 from ...agents.errors import InputError
 from ...agents.parameters import owner_of
-from ...experiments.designs.levels import label, levels
+from ...experiments.designs.levels import labels, levels
 from ...models.networks.built import build
 from ...models.networks.network import Network
 from ...models.networks.topologies import topologies
@@ -85,7 +85,7 @@ class Strategies:
             factor: each[0] for factor, each in given.items() if len(each) == 1 and factor != "conduct"
         }
         chosen = {
-            factor: {str(label(level)): level for level in each}
+            factor: dict(zip(map(str, labels(each)), each, strict=True))
             for factor, each in given.items()
             if len(each) > 1 and factor != "conduct"
         }

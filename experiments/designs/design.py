@@ -20,7 +20,7 @@ from numpy.typing import ArrayLike, NDArray
 
 from ...agents.errors import InputError, quoted
 from ...models.seeds import derived_seeds
-from .levels import PLAIN, check_distinct, label, levels, read_levels, same_level
+from .levels import PLAIN, are_same, check_distinct, label, labels, levels, read_levels, same_level
 
 __all__ = ["Design", "check_distinct", "grid", "label", "levels", "paired", "read_levels"]
 
@@ -216,7 +216,7 @@ class Design:
                 "it, or split the sweep"
             )
         # compare labels: a design that is read from a manifest has only these, and must keep the same points
-        levels = {factor: pd.Series([label(each) for each in given]) for factor, given in self.levels.items()}
+        levels = {factor: pd.Series(labels(given)) for factor, given in self.levels.items()}
         parts = np.array_split(np.arange(self._size), self._size // _TOGETHER + 1)
         try:
             judged = [evaluated(where, levels, self._places(points)) for points in parts]
@@ -263,7 +263,7 @@ def grid(
     _check_where(where)
     read = {str(factor): _named(levels(given, str(factor))) for factor, given in factors.items()}
     for factor, level in _control_levels(read, control or {}).items():
-        others = (each for each in read[factor] if label(each) != label(level))
+        others = (each for each in read[factor] if not are_same(each, level))
         read[factor] = (*others, level)
     return Design(read, where=where, control=tuple(control or ()))
 
@@ -282,7 +282,7 @@ def _control_levels(read: Mapping[str, tuple[Any, ...]], control: Mapping[str, A
         (level, *more) = _named(levels(given, f"control {factor}"))
         if more:
             raise InputError(f"the control has {len(more) + 1} levels of {factor}; give one level")
-        if all(label(each) == label(level) for each in read[factor]):
+        if all(are_same(each, level) for each in read[factor]):
             raise InputError(
                 f"{factor}={label(level)} is the control and the only level; add another level of {factor}"
             )

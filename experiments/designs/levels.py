@@ -1,29 +1,34 @@
 """Levels: the values of a factor, in all forms in which users write them."""
 
+import json
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from decimal import Context, Decimal, localcontext
-from hashlib import sha256
 from itertools import islice
-from pickle import dumps
 from typing import Any
 
 import numpy as np
+from pydantic_core import PydanticSerializationError
 
 from ...agents.errors import InputError, quoted, shortened
-from ...agents.parameters import Parameters, parse
+from ...agents.parameters import Parameters, name_of, parse
+from ..user_code.level_contents import checksum
 
 __all__ = [
     "MOST_LEVELS",
     "NUMBER",
     "PLAIN",
     "WRONG_RANGE",
+    "are_same",
     "check_distinct",
-    "checksum",
+    "exactly",
     "label",
+    "labels",
     "levels",
     "read_levels",
     "same_level",
+    "without_addresses",
 ]
 
 NUMBER = r"\s*([-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?)\s*"
@@ -36,6 +41,7 @@ MOST_LEVELS = 1_000_000
 PLAIN = frozenset({bool, int, float, type(None)})
 """The types of levels that have no parts and no parameters."""
 _SHOWN = 10  # largest number of entries of an array that its label lists
+_ADDRESS = re.compile(r"(<function \S+|<functools\.\w+ object) at 0x[0-9a-fA-F]+>")
 _RANGE_KEYS = {"from", "to", "step", "num"}
 
 
@@ -86,13 +92,13 @@ def levels(given: Any, factor: str = "levels", *, distinct: bool = True) -> tupl
 
 
 def check_distinct(factor: str, read: Iterable[Any]) -> None:
-    """Raise InputError if a level occurs twice. Levels are equal if they have the same type and the same label."""
+    """Raise InputError if a level occurs twice. Equal levels have the same type, label and content."""
     read = tuple(read)
     if set(map(type, read)) <= {*PLAIN, str} and len(set(map(repr, read))) == len(read):
         return  # this is faster for a million levels
     seen = set()
-    for each in read:
-        text = same_level(each)
+    for place in (place for places in _alike(read, map(label, read)) for place in places):
+        text = same_level(each := read[place])
         if text in seen:
             raise InputError(
                 f"{factor} has the level {shortened(label(each))} twice; give it once, or put the list in brackets if "
@@ -107,7 +113,29 @@ def same_level(level: Any) -> str:
     >>> same_level(1) == same_level(True), same_level("ring") == same_level("ring")
     (False, True)
     """
-    return f"{type(level).__name__}:{label(level)}"
+    text = f"{type(level).__name__}:{label(level)}"
+    if type(level) in PLAIN or isinstance(level, str):
+        return text
+    return f"{text}:{json.dumps(exactly(level), default=str)}"
+
+
+def are_same(level: Any, other: Any) -> bool:
+    """Return whether two levels mean the same. They can have different forms, such as a text and an object.
+
+    >>> are_same(1, 1.0), are_same("[1]", [1]), are_same([1], [2])
+    (True, True, False)
+    """
+    if label(level) != label(other):
+        return False
+    return type(level) is not type(other) or same_level(level) == same_level(other)
+
+
+def _alike(read: Sequence[Any], texts: Iterable[Any]) -> list[list[int]]:
+    """Return the places of levels that have the same type and the same text, in groups of at least two."""
+    groups = defaultdict(list)
+    for place, (level, text) in enumerate(zip(read, texts, strict=True)):
+        groups[type(level).__name__, str(text)].append(place)
+    return [places for places in groups.values() if len(places) > 1]
 
 
 def read_levels(text: str, factor: str = "levels") -> tuple[Any, ...]:
@@ -143,19 +171,60 @@ def label(level: Any) -> Any:
         return level
     if isinstance(level, Mapping) and "name" in level:
         settings = ", ".join(f"{key}={each}" for key, each in level.items() if key != "name")
-        return f"{level['name']}({settings})" if settings else str(level["name"])
+        return without_addresses(f"{level['name']}({settings})") if settings else str(level["name"])
     if isinstance(level, np.ndarray) and level.size <= _SHOWN:
         return str(level.tolist())
-    text = str(level)
+    text = str(level) if isinstance(level, str) else without_addresses(str(level))
     shape = getattr(level, "shape", None)
     if isinstance(shape, tuple) or ("..." in text and not isinstance(level, str | Parameters)):
         return f"{type(level).__name__}{shape or ''}#{checksum(level)[:8]}"
     return text
 
 
-def checksum(level: Any) -> str:
-    """Return a checksum of an object, in 16 hexadecimal digits."""
-    return sha256(dumps(level)).hexdigest()[:16]
+def labels(read: Sequence[Any], written: Callable[[Any], Any] = label) -> list[Any]:
+    """Return the labels of a factor's levels. If different levels print alike, a checksum follows their labels.
+
+    `written` returns the label of a single level.
+
+    >>> labels([1, "ring", lambda x: x + 1, lambda x: x + 2])
+    [1, 'ring', '<function <lambda>> (#...)', '<function <lambda>> (#...)']
+    """
+    found = [written(each) for each in read]
+    if set(map(type, read)) <= {*PLAIN, str}:
+        return found
+    for places in _alike(read, found):
+        objects = {
+            id(read[place]): read[place] for place in places
+        }  # paired levels can repeat an object often
+        contents = {key: same_level(each) for key, each in objects.items()}
+        for place in places if len({*contents.values()}) > 1 else ():
+            found[place] = f"{found[place]} (#{checksum(contents[id(read[place])])[:8]})"
+    return found
+
+
+def exactly(level: Any) -> Any:
+    """Return the whole content of a level as plain JSON values. Objects of the user have a checksum of it."""
+    if isinstance(level, Parameters):
+        try:
+            return level.canonical()
+        except PydanticSerializationError:  # a parameter is an object of the user, such as a function
+            return {"name": name_of(type(level)), **exactly(dict(level))}
+    if level is None or isinstance(level, bool | int | float | str):
+        return level
+    if isinstance(level, list | tuple):
+        return [exactly(each) for each in level]
+    if isinstance(level, Mapping):
+        return {str(key): exactly(each) for key, each in level.items()}
+    return without_addresses(f"{level} #{checksum(level)}")
+
+
+def without_addresses(text: str) -> str:
+    """Return a text without the places of functions in the memory, which differ between processes.
+
+    >>> without_addresses("functools.partial(<function grow at 0x7f3a>, 2)")
+    'functools.partial(<function grow>, 2)'
+    """
+    return _ADDRESS.sub(r"\1>", text)
 
 
 def _ranged(factor: str, given: Mapping[str, Any]) -> Sequence[Any]:

@@ -26,19 +26,21 @@ from ...models.seeds import Seed, many_runs
 from ..executors.block import Block, Job
 from ..folders.layout import Layout
 from ..frames.columns import schema
+from ..user_code.level_contents import code_in
 from ..user_code.loading import address, load_model, result_name
-from ..user_code.provenance import DECISIVE, accord_code, user_code, versions
+from ..user_code.provenance import DECISIVE, LEVEL, accord_code, code_by_name, user_code, versions
 from ..user_code.stored_files import checksums
 from .design import Design, grid
 from .factors import finished, with_defaults
 from .idle import IdleSettings
-from .levels import PLAIN, checksum, label
+from .levels import PLAIN, exactly, label, labels
 from .parts import Needed, Part
 from .precision import Precision
 
 __all__ = ["Plan", "check_integer", "check_seed"]
 
 _MOST_RUNS = 100_000_000
+_BARE = PLAIN | {str}  # the types of levels that contain no code
 # details that only some models can record, each with such a model
 _OWNERS: dict[str, str] = {
     Detail.OPERATIONS: "a model such as servers",
@@ -155,12 +157,12 @@ class Plan:
     @property
     def layout(self) -> Layout:
         """The layout of the result frames."""
-        labels = {factor: tuple(map(_written, each)) for factor, each in self.design.levels.items()}
+        written = {factor: tuple(labels(each, _written)) for factor, each in self.design.levels.items()}
         columns = schema(
             self.model, self.design.levels, controlled=bool(self.design.control), speaking=bool(self.speaking)
         )
         return Layout(
-            replace(self.design, levels=labels),
+            replace(self.design, levels=written),
             self.replicates,
             self.seed,
             columns,
@@ -229,7 +231,7 @@ class Plan:
         levels = self.design.levels
         return {
             "model": name_of(self.model),
-            "factors": {factor: [_exactly(each) for each in values] for factor, values in levels.items()},
+            "factors": {factor: [exactly(each) for each in values] for factor, values in levels.items()},
             "side_by_side": self.design.side_by_side,
             "where": self.design.where,
             **self._further,
@@ -241,13 +243,17 @@ class Plan:
         }
 
     def code(self) -> dict[str, str | None]:
-        """Return the fingerprints of the code that computes the runs."""
-        parts = [type(each) for values in self.design.levels.values() for each in values]
-        own = [self.model, self.model.Scenario, *parts]
+        """Return the fingerprints of the code that computes the runs.
+
+        Each class or function in a level has its own fingerprint, so that a sweep can get more such levels.
+        """
+        levels = [each for values in self.design.levels.values() for each in values]
+        own = [self.model, self.model.Scenario, *map(type, levels)]
         return {
             "accord": accord_code(),
             "model": user_code(own),
             "model_source": user_code(own, portable=True),
+            **{f"{LEVEL}{name}": each for name, each in _code_of(levels).items()},
         }
 
     def files(self) -> dict[str, str]:
@@ -321,10 +327,7 @@ class Plan:
             "runs": layout.total,
             "networks": self.networks(),
             "scenario": _json_schema(self.model.Scenario),
-            "columns": {
-                frame: {name: [each.dtype, each.unit, each.meaning] for name, each in columns.items()}
-                for frame, columns in layout.columns.items()
-            },
+            "columns": layout.described,
         }
 
     @property
@@ -422,16 +425,14 @@ def _written(level: Any) -> Any:
     return [_written(each) for each in level] if isinstance(level, list | tuple) else label(level)
 
 
-def _exactly(level: Any) -> Any:
-    if isinstance(level, Parameters):
-        return level.canonical()
-    if level is None or isinstance(level, bool | int | float | str):
-        return level
-    if isinstance(level, list | tuple):
-        return [_exactly(each) for each in level]
-    if isinstance(level, Mapping):
-        return {str(key): _exactly(each) for key, each in level.items()}
-    return f"{level} #{checksum(level)}"  # an object that the user defined
+def _code_of(levels: Iterable[Any]) -> dict[str, str]:
+    """Return a fingerprint of the user's code in levels for each class and function, by its name."""
+    found = {}
+    for level in {id(each): each for each in levels if type(each) not in _BARE}.values():
+        if not isinstance(level, Parameters) or has_own_code(level):
+            # the fingerprint of the model covers the class of the level itself
+            found |= {id(each): each for each in code_in(level) if each is not type(level)}
+    return code_by_name(found.values())
 
 
 @lru_cache(maxsize=64)  # it takes longer than some short runs

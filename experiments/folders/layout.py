@@ -62,6 +62,14 @@ class Layout:
         return self.names.get(str(level), level) if self.names else level
 
     @property
+    def described(self) -> dict[str, dict[str, list[str]]]:
+        """The dtype, the unit and the meaning of each column, by frame, as the manifest stores them."""
+        return {
+            frame: {name: [each.dtype, each.unit, each.meaning] for name, each in columns.items()}
+            for frame, columns in self.columns.items()
+        }
+
+    @property
     def total(self) -> int:
         """Number of runs in the whole sweep."""
         return len(self.design) * self.replicates

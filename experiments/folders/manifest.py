@@ -10,6 +10,7 @@ therefore find and repair a damaged manifest.
 """
 
 import json
+import re
 from collections.abc import Mapping
 from contextlib import suppress
 from functools import lru_cache
@@ -24,7 +25,7 @@ from ...agents.errors import InputError
 from ...models.networks.stored import search_in
 from ...models.records import Column
 from ..designs.design import Design
-from ..designs.levels import label
+from ..designs.levels import label, without_addresses
 from ..designs.parts import Needed, Part
 from ..designs.plan import Plan
 from ..frames.columns import MODEL, RESULTS_FOLDER
@@ -32,7 +33,7 @@ from ..maintenance.rewriting import check_complete, complete, is_interrupted
 from ..user_code.loading import located, relative, result_name
 from ..user_code.model_source import ModelSource, copies
 from ..user_code.own_parts import origins
-from ..user_code.provenance import model_sources
+from ..user_code.provenance import LEVEL, changed_levels, code_of_levels, model_sources
 from ..user_code.stored_files import NO_FILES, StoredFiles, with_absolute_paths, with_relative_paths
 from .file_names import MANIFEST, MANIFEST_COPY, shard_files
 from .layout import Layout
@@ -42,6 +43,7 @@ from .writing import atomically
 __all__ = [
     "MANIFEST",
     "NETWORKS",
+    "add_code_of_levels",
     "another_run",
     "claimed",
     "common",
@@ -51,6 +53,7 @@ __all__ = [
     "files_of",
     "first_defaults",
     "fixed",
+    "level_text",
     "manifest_text",
     "read_manifest",
     "recover",
@@ -270,6 +273,11 @@ def claimed(folder: Path, plan: Plan) -> dict[str, Any]:
                 f"{folder} contains another sweep: {changed}; give another folder for the argument `out`, "
                 "or delete this one"
             )
+        for name in changed_levels([manifest["identity"], identity]):
+            raise InputError(
+                f"{folder} contains runs of another version of the source code of {name}, which is in a level; restore "
+                "that code (including comments), or give another folder for the argument `out`"
+            )
         if not is_same_code:
             raise InputError(
                 f"{folder} contains runs of another version of this model's source code; restore that code "
@@ -277,6 +285,7 @@ def claimed(folder: Path, plan: Plan) -> dict[str, Any]:
             )
         manifest["files"] = files
         recorded["model"] = description["model"]  # the file of the model can have moved
+        add_code_of_levels(folder, manifest["identity"], identity)
         # another version of accord may have more frames and columns
         for frame, columns in description["columns"].items():
             recorded["columns"].setdefault(frame, {}).update(columns)
@@ -297,6 +306,17 @@ def claimed(folder: Path, plan: Plan) -> dict[str, Any]:
         "sessions": [],
         "counts": {},
     }
+
+
+def add_code_of_levels(folder: Path, recorded: dict[str, Any], identity: Mapping[str, Any]) -> None:
+    """Add the fingerprints of the code in levels that a folder's identity lacks. Earlier versions recorded none."""
+    now, then = code_of_levels(identity), code_of_levels(recorded)
+    if now and not then and re.search("<(class|function) ", json.dumps(recorded["factors"])):
+        _LOG.warning(
+            "%s does not record the code of %s; if you have changed this code since the first runs, use another folder",
+            *(folder, ", ".join(now)),
+        )
+    recorded["code"] |= {f"{LEVEL}{name}": each for name, each in now.items() if name not in then}
 
 
 def _check_code(folder: Path, manifest: Mapping[str, Any], model: str) -> None:
@@ -396,13 +416,21 @@ def difference(recorded: Any, current: Any, name: str = "") -> str:
             if list(recorded) == list(current) or not name.startswith("factors")
             else "the order of the factors differs"
         )
-    if json.dumps(recorded) == json.dumps(current):  # as text, 1 and 1.0 differ
+    if level_text(recorded) == level_text(current):
         return ""
     if name.startswith("code."):
         return (
             "the code of accord has changed" if name == "code.accord" else "the code of the model has changed"
         )
     return f"{name} was {_short(recorded)} and is now {_short(current)}"
+
+
+def level_text(level: Any) -> str:
+    """Return a recorded level as a text for comparisons, in which 1 and 1.0 differ.
+
+    Earlier versions recorded the places of functions in the memory. The text leaves them out.
+    """
+    return without_addresses(json.dumps(level, sort_keys=True))
 
 
 def _short(value: Any) -> str:

@@ -18,7 +18,16 @@ from ..designs.design import Design
 from ..designs.plan import Plan
 from ..folders.file_names import shard_numbers
 from ..folders.layout import Layout
-from ..folders.manifest import another_run, common, difference, fixed, read_manifest, write_manifest
+from ..folders.manifest import (
+    add_code_of_levels,
+    another_run,
+    common,
+    difference,
+    fixed,
+    level_text,
+    read_manifest,
+    write_manifest,
+)
 from ..folders.sessions import attributed, renumbered
 from ..folders.shard_tables import Tables
 from ..folders.shards import read_shards, read_statuses
@@ -73,6 +82,7 @@ def grow(folder: Path, plan: Plan) -> bool:
     described = json.loads(json.dumps(plan.description(), default=str))
     # other versions of accord can have other defaults, and all runs use those of the first session
     described["scenario"] = manifest["plan"].get("scenario")
+    add_code_of_levels(folder, recorded, identity)
     first = {name: recorded[name] for name in ("code", "versions")}
     larger = {
         **manifest,
@@ -129,8 +139,8 @@ def _same_levels(levels: Sequence[tuple[Any, Any]], among: Sequence[tuple[Any, A
     """
     known: dict[str, int] = {}
     for place, (value, _) in enumerate(among):
-        known.setdefault(json.dumps(value, sort_keys=True), place)
-    found = [known.get(json.dumps(value, sort_keys=True), -1) for value, _ in levels]
+        known.setdefault(level_text(value), place)
+    found = [known.get(level_text(value), -1) for value, _ in levels]
     for place, (value, label) in enumerate(levels):
         # another version of accord can have more parameters
         if found[place] < 0 and isinstance(value, Mapping):

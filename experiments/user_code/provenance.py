@@ -8,7 +8,7 @@ import shlex
 import subprocess
 import sys
 import sysconfig
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cache
 from hashlib import sha256
@@ -21,10 +21,17 @@ from typing import Any
 
 import numpy as np
 
+from ...agents.errors import InputError
+from .level_contents import checksum
+
 __all__ = [
     "DECISIVE",
+    "LEVEL",
     "OWN_PACKAGE",
     "accord_code",
+    "changed_levels",
+    "code_by_name",
+    "code_of_levels",
     "command",
     "git",
     "imported_names",
@@ -38,6 +45,9 @@ __all__ = [
 
 DECISIVE = ("python", "accord", "mesa", "numpy", "scipy", "networkx")
 """Python and the packages that can change the numbers in a result."""
+
+LEVEL = "level "
+"""The beginning of the keys for the classes and functions in levels, among the fingerprints of a sweep's code."""
 
 OWN_PACKAGE = "accord_model_"
 """The beginning of the names of packages for the user's files; see `accord.experiments.user_code.own_modules`."""
@@ -118,8 +128,47 @@ def user_code(roots: Iterable[Any], *, portable: bool = False) -> str | None:
     For the methods that Python generates for a script's dataclasses, the fingerprint covers the bytecode, which depends
     on the version of Python. A portable fingerprint covers the names of the methods' parameters instead.
     """
-    pieces = sorted(set(_pieces(roots, portable)))
-    return sha256("\0".join(pieces).encode()).hexdigest()[:16] if pieces else None
+    return _fingerprint(set(_pieces(roots, portable)))
+
+
+def code_by_name(things: Iterable[type | FunctionType]) -> dict[str, str]:
+    """Return a portable fingerprint of each class or function that is code of the user, by its name."""
+    found, of_module = {}, dict[str, str | None]()
+    for thing in things:
+        module, name = str(thing.__module__), thing.__qualname__
+        if module != "__main__":
+            if module not in of_module:
+                of_module[module] = user_code([thing], portable=True)
+            fingerprint = of_module[module]
+        elif thing.__name__ == "<lambda>":
+            # The source of a lambda is its whole line, which can also have the number of replicates. Its own code is in
+            # the checksum of its level.
+            fingerprint = _fingerprint({*_pieces([thing], True)} - {f"{name}: {_source(thing, True)}"})
+        else:
+            fingerprint = user_code([thing], portable=True)
+        if fingerprint is not None:
+            mark = f"#{checksum(thing)[:8]}" if "<" in name else ""  # several can have this name
+            found[f"{module.rpartition('.')[2]}.{name}{mark}"] = fingerprint
+    return dict(sorted(found.items()))
+
+
+def code_of_levels(origin: Mapping[str, Any]) -> dict[str, str]:
+    """Return an origin's fingerprints of the classes and functions in levels, by their names."""
+    return {key.removeprefix(LEVEL): each for key, each in origin["code"].items() if key.startswith(LEVEL)}
+
+
+def changed_levels(origins: Sequence[Mapping[str, Any]]) -> list[str]:
+    """Return the names of the classes and functions in levels whose code differs between origins.
+
+    Only those count that all origins have. Earlier versions recorded none.
+    """
+    first, *others = map(code_of_levels, origins)
+    shared = [name for name in first if all(name in each for each in others)]
+    return [name for name in shared if any(each[name] != first[name] for each in others)]
+
+
+def _fingerprint(pieces: Collection[str]) -> str | None:
+    return sha256("\0".join(sorted(pieces)).encode()).hexdigest()[:16] if pieces else None
 
 
 def loaded_source(module: ModuleType, source: str | None = None) -> str:
@@ -160,9 +209,18 @@ def told_apart(origins: Sequence[Mapping[str, Any]]) -> list[str]:
 
 
 def model_sources(origins: Sequence[Mapping[str, Any]]) -> list[str | None]:
-    """Return each origin's fingerprint of the model's code: the portable fingerprint if all origins have one."""
+    """Return each origin's fingerprint of the model's code: the portable fingerprint if all origins have one.
+
+    If the code of a level differs between the origins, the fingerprints include it.
+    """
     portable = all("model_source" in each["code"] for each in origins)
-    return [each["code"].get("model_source" if portable else "model") for each in origins]
+    sources = [each["code"].get("model_source" if portable else "model") for each in origins]
+    if changed := changed_levels(origins):
+        return [
+            _fingerprint([str(source), *(f"{name}: {code_of_levels(each)[name]}" for name in changed)])
+            for source, each in zip(sources, origins, strict=True)
+        ]
+    return sources
 
 
 def _versions_of(origin: Mapping[str, Any]) -> dict[str, str]:
@@ -209,9 +267,18 @@ def _pieces(roots: Iterable[Any], portable: bool) -> Iterator[str]:
                 elif isinstance(value, set | frozenset):
                     yield f"{each} = {sorted(map(repr, value))}"
                 elif isinstance(value, list | tuple | dict | np.ndarray):
-                    yield f"{each} = {sha256(dumps(value, 4 if portable else None)).hexdigest()}"
+                    yield f"{each} = {_digest(value, portable)}"
                 elif isinstance(value, type | FunctionType | ModuleType):
                     waiting.append(value)
+
+
+def _digest(value: Any, portable: bool) -> str:
+    try:
+        return sha256(dumps(value, 4 if portable else None)).hexdigest()
+    except Exception:  # such as a dict of lambdas
+        with suppress(InputError):
+            return checksum(value)
+        return type(value).__name__
 
 
 def imported_names(tree: ast.Module, package: str) -> set[str]:

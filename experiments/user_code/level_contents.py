@@ -1,0 +1,115 @@
+"""The contents of an object of the user: its checksum, and the classes and functions in it.
+
+Pickle visits everything that belongs to an object, such as the entries of a dict or the function of a `partial`.
+However, it stores classes and functions only by their names, and refuses those that cannot be imported, such as
+lambdas.
+"""
+
+import io
+import pickle
+import sys
+from contextlib import suppress
+from hashlib import sha256
+from types import CodeType, FunctionType, ModuleType
+from typing import Any
+
+import numpy as np
+
+from ...agents.errors import InputError, shortened
+
+__all__ = ["checksum", "code_in"]
+
+_PLAIN = (bool, int, float, complex, str, bytes, tuple, type(None))
+
+
+def checksum(thing: Any) -> str:
+    """Return a checksum of an object, in 16 hexadecimal digits.
+
+    >>> len({checksum(lambda x, k=k: x + k) for k in (1, 2, 1)})
+    2
+
+    Raises
+    ------
+    InputError
+        If a part of the object cannot be stored, such as an open file.
+    """
+    try:
+        content = pickle.dumps(thing)
+    except Exception:  # objects can raise any error if they are pickled
+        visitor = _Visitor()
+        try:
+            visitor.dump(thing)
+        except Exception as error:
+            raise InputError(
+                f"the level {shortened(thing)} cannot be stored ({error}); create this object in the model, and give "
+                "only its settings as levels"
+            ) from None
+        content = visitor.file.getvalue()
+    return sha256(content).hexdigest()[:16]
+
+
+def code_in(thing: Any) -> list[type | FunctionType]:
+    """Return the classes and functions in an object, including the classes of the object and of its parts.
+
+    >>> from functools import partial
+    >>> [each.__name__ for each in code_in({"rules": [partial(checksum, 1)]})]
+    ['partial', 'checksum']
+    """
+    visitor = _Visitor(skips_numbers=True)
+    with suppress(Exception):  # `checksum` refuses such an object
+        visitor.dump(thing)
+    return visitor.code
+
+
+class _Visitor(pickle.Pickler):
+    """A pickler that lists classes and functions, and describes those that cannot be imported."""
+
+    def __init__(self, *, skips_numbers: bool = False) -> None:
+        self.file = io.BytesIO()
+        super().__init__(self.file, protocol=4)
+        self.code: list[type | FunctionType] = []
+        self._skips_numbers = skips_numbers
+
+    def persistent_id(self, thing: Any) -> Any:
+        """Return what replaces an object in the pickle; None if nothing does."""
+        if isinstance(thing, ModuleType):
+            return thing.__name__
+        if isinstance(
+            thing, CodeType
+        ):  # without its place in the file; the order of a set differs between processes
+            constants = [
+                sorted(map(repr, each)) if type(each) is frozenset else each for each in thing.co_consts
+            ]
+            return [thing.co_code, thing.co_names, constants]
+        if isinstance(thing, np.ndarray):
+            return 0 if self._skips_numbers and thing.dtype != object else None
+        if not isinstance(thing, type | FunctionType):
+            # a cached or compiled function is pickled by its name
+            return [thing.__wrapped__] if callable(thing) and hasattr(thing, "__wrapped__") else None
+        if thing in self.code:
+            return self.code.index(thing)
+        self.code.append(thing)
+        return [thing.__qualname__, thing.__module__ if _has_name(thing) else _parts(thing)]
+
+
+def _has_name(thing: type | FunctionType) -> bool:
+    """Return whether a class or a function can be imported by its name."""
+    found: Any = sys.modules.get(thing.__module__)
+    for name in thing.__qualname__.split("."):
+        found = getattr(found, name, None)
+    return found is thing
+
+
+def _parts(thing: type | FunctionType) -> list[Any]:
+    """Return what distinguishes a class or a function from others with the same name."""
+    if isinstance(thing, type):
+        members = {name: getattr(each, "__func__", each) for name, each in vars(thing).items()}
+        kept = {
+            name: each for name, each in members.items() if isinstance(each, (*_PLAIN, type, FunctionType))
+        }
+        return [thing.__bases__, {name: each for name, each in kept.items() if name != "__firstlineno__"}]
+    enclosed = []
+    for cell in thing.__closure__ or ():
+        with suppress(ValueError):  # the variable has no value yet
+            enclosed.append(cell.cell_contents)
+    return [thing.__code__, thing.__defaults__, thing.__kwdefaults__, enclosed]
