@@ -58,6 +58,7 @@ __all__ = [
     "read_manifest",
     "recover",
     "restore_manifest",
+    "with_recorded_meanings",
     "write_manifest",
 ]
 
@@ -287,7 +288,7 @@ def claimed(folder: Path, plan: Plan) -> dict[str, Any]:
         recorded["model"] = description["model"]  # the file of the model can have moved
         add_code_of_levels(folder, manifest["identity"], identity)
         # another version of accord may have more frames and columns
-        for frame, columns in description["columns"].items():
+        for frame, columns in with_recorded_meanings(description["columns"], recorded["columns"]).items():
             recorded["columns"].setdefault(frame, {}).update(columns)
         return manifest
     if Part.in_folder(folder) or shard_files(folder):
@@ -317,6 +318,14 @@ def add_code_of_levels(folder: Path, recorded: dict[str, Any], identity: Mapping
             *(folder, ", ".join(now)),
         )
     recorded["code"] |= {f"{LEVEL}{name}": each for name, each in now.items() if name not in then}
+
+
+def with_recorded_meanings(columns: Mapping[str, Any], recorded: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the columns of each frame, with the units and meanings that a manifest has recorded for them."""
+    return {
+        frame: {name: [each[0], *recorded.get(frame, {}).get(name, each)[1:]] for name, each in named.items()}
+        for frame, named in columns.items()
+    }
 
 
 def _check_code(folder: Path, manifest: Mapping[str, Any], model: str) -> None:

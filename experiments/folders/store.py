@@ -109,6 +109,9 @@ class Store:
                 self._count(runs, statuses)
             if not len(runs):
                 self._manifest["corrections"] = list(CORRECTIONS)
+            if not self.done[self._layout.wanted].all():  # otherwise, all values have the recorded meanings
+                for frame, columns in self._layout.described.items():
+                    self._manifest["plan"]["columns"][frame].update(columns)
             self._session = {
                 "started": now(),
                 "finished": None,

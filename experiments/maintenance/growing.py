@@ -26,6 +26,7 @@ from ..folders.manifest import (
     fixed,
     level_text,
     read_manifest,
+    with_recorded_meanings,
     write_manifest,
 )
 from ..folders.sessions import attributed, renumbered
@@ -82,6 +83,7 @@ def grow(folder: Path, plan: Plan) -> bool:
     described = json.loads(json.dumps(plan.description(), default=str))
     # other versions of accord can have other defaults, and all runs use those of the first session
     described["scenario"] = manifest["plan"].get("scenario")
+    described["columns"] = with_recorded_meanings(described["columns"], manifest["plan"]["columns"])
     add_code_of_levels(folder, recorded, identity)
     first = {name: recorded[name] for name in ("code", "versions")}
     larger = {

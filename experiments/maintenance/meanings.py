@@ -1,7 +1,7 @@
 """The meanings of columns: if a later version of accord continues a folder, a column can have two meanings.
 
-The manifest has the meaning of each column. A message tells the user about a change if it concerns the values in the
-folder.
+The manifest has the meaning of each column. It keeps these meanings until a session adds runs. A message then tells the
+user about a change if it concerns the values in the folder.
 """
 
 from collections.abc import Iterator, Mapping

@@ -6,7 +6,7 @@ from typing import Any
 
 import mesa
 import pytest
-from accord.experiments import sweep
+from accord.experiments import resume, sweep
 
 NAMED, UNNAMED = "florentine-families", "petersen"
 
@@ -64,3 +64,19 @@ def test_new_runs_with_another_meaning_are_announced(
     sweep(model, factors, out=out, replicates=3)
     assert "earlier version" not in caplog.text  # the user knows
     assert len(first.runs) > 0
+
+
+def test_the_recorded_meanings_stay_until_runs_are_added(
+    tmp_path: Path, caplog: pytest.LogCaptureFixture
+) -> None:
+    sweep("averaging", {"network": [UNNAMED, NAMED]}, out=tmp_path)
+    aged(tmp_path)
+    for result in (
+        resume(tmp_path),
+        sweep("averaging", {"network": [UNNAMED, NAMED]}, out=tmp_path),
+        sweep("averaging", {"network": [NAMED, UNNAMED]}, out=tmp_path),  # the runs get other numbers
+    ):
+        assert result.columns["runs"]["traitor_nodes"].meaning == "the traitors' node ids"
+    result = sweep("averaging", {"network": [NAMED, UNNAMED]}, replicates=2, out=tmp_path)
+    assert "they have node ids instead of names" in caplog.text
+    assert "names of the traitors" in result.columns["runs"]["traitor_nodes"].meaning
