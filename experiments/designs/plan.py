@@ -427,7 +427,7 @@ def _written(level: Any) -> Any:
 
 def _code_of(levels: Iterable[Any]) -> dict[str, str]:
     """Return a fingerprint of the user's code in levels for each class and function, by its name."""
-    found = {}
+    found: dict[int, Any] = {}
     for level in {id(each): each for each in levels if type(each) not in _BARE}.values():
         if not isinstance(level, Parameters) or has_own_code(level):
             # the fingerprint of the model covers the class of the level itself

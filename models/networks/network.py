@@ -380,7 +380,9 @@ class Network:
     @cached_property
     def is_mutual(self) -> bool:
         """Whether each node is heard by all nodes that it hears. This is true for every undirected network."""
-        return not self.directed or not (self.heard.astype(bool) != self.adjacency.astype(bool)).nnz
+        return np.array_equal(self.indptr, self.reversed.indptr) and np.array_equal(
+            self.indices, self.reversed.indices
+        )
 
     def undirected(self, rule: Literal["either", "both"] = "either") -> "Network":
         """Return the network without directions. An undirected network is returned unchanged.

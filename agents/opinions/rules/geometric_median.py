@@ -209,7 +209,9 @@ class _View(NamedTuple):
         sizes = np.abs(self.places).max(axis=0)
         errors = sizes / np.where(here, np.inf, np.maximum(self.distances, _ROUNDING * sizes))
         held = (here & sets.is_point).sum(axis=0)
-        return _lengths(self.directions.sum(axis=0)) <= held + _ROUNDING * sets.sums(1 + errors)
+        pulls = _lengths(self.directions.sum(axis=0))
+        optimal: NDArray[np.bool_] = pulls <= held + _ROUNDING * sets.sums(1 + errors)
+        return optimal
 
     def are_worse(self, other: Self) -> NDArray[np.bool_]:
         """Return whether other places have a smaller sum of distances, (m,).
