@@ -35,6 +35,7 @@ class Grain(NamedTuple):
     values: str
     direction: Literal["nearest", "up", "down"] = "nearest"
 
+
 _DYNAMIC = frozenset({"adaptive", "delayed", "failing", "switching"})
 """The networks whose links have delays, or change during a run."""
 

@@ -26,7 +26,7 @@ from ...models.mesa_model import accepting
 from ..user_code.loading import load_model
 from .design import Design, paired
 from .factors import field_of, with_defaults
-from .levels import label, levels
+from .levels import are_same, levels
 from .nesting import nested as _nested
 from .plan import Plan, check_integer, check_seed
 from .precision import Precision
@@ -143,7 +143,7 @@ def _sample(
     # each point has a control run, so the sample need not contain the control
     for factor, level in control.items():
         given = spaces.get(factor)
-        others = [each for each in given if label(each) != label(level)] if isinstance(given, tuple) else []
+        others = [each for each in given if not are_same(each, level)] if isinstance(given, tuple) else []
         spaces |= {factor: others} if others else {}
     # a parameter of a part, such as network.n, belongs to the class of the part
     listed = Design(

@@ -18,6 +18,7 @@ from ...agents.parameters import Parameters, name_of
 from ...models.bargaining.domains.trade import Trade
 from ...models.market.valuations.shocks import Shocks
 from ...models.networks.built import build
+from ...models.networks.changing import ChangingTopology
 from ...models.networks.laplacian import own_weights
 from ...models.networks.schemes.trust import Trust
 from ...models.opinions.setup import same_in_all_runs
@@ -87,6 +88,14 @@ def _replaced_the_seller(scenario: Any) -> bool:
     return bool(build(scenario.valuation, np.random.default_rng(0)).sellers == 1)
 
 
+def _ignored_links(scenario: Any) -> bool:
+    """Return whether the links change, or random neighbours follow a trust matrix."""
+    network, rule = scenario.network, scenario.rule
+    if any(isinstance(each, ChangingTopology) for each in (network, getattr(network, "of", None))):
+        return True
+    return rule.contact is not Contact.ALL and rule.uses_weights and isinstance(scenario.weights, Trust)
+
+
 CORRECTIONS: Mapping[str, Correction] = {
     "random-neighbours": Correction(
         "averaging",
@@ -138,6 +147,16 @@ CORRECTIONS: Mapping[str, Correction] = {
     ),
     "only-seller": Correction(
         "market", "the only seller keeps the strategy `sellers` in spite of a mix", _replaced_the_seller
+    ),
+    "vector-links": Correction(
+        "vectors",
+        "links change during a run, and rules with random neighbours use a trust matrix",
+        _ignored_links,
+    ),
+    "whole-vectors": Correction(
+        "optimisation",
+        "the rule geometric-median combines the vectors of neighbours",
+        lambda scenario: name_of(type(scenario.rule)) == "geometric-median",
     ),
 }
 """The corrections by name. Never rename or remove one, because manifests contain these names."""

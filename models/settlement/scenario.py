@@ -91,10 +91,13 @@ class SettlementScenario(DealingScenario):
     def accepts(cls, parameter: str, entry: str) -> bool:
         """Return whether a parameter accepts a catalogue entry.
 
-        A rule must need only the current prices, and a protocol must replicate a ledger.
+        A rule must need only the current prices, and a protocol must replicate a ledger. Traders must know their
+        values, which never change.
         """
         if parameter == "rule":
             return rules[entry].hears_only_neighbours()
+        if parameter == "valuation":
+            return entry not in ("common-values", "shocks")
         if parameter == "protocol":
             return protocols[entry].problem is Problem.LEDGER
         if parameter == "server_conduct":

@@ -30,8 +30,6 @@ WORKS_WITH: dict[tuple[str, str], dict[str, Any]] = {
     ("domain", "pie"): {"network": "complete(n=2)"},
     ("domain", "trade"): {"network": "complete(n=2)"},
 }
-# entries that are offered, although every setting refuses them
-NEVER_WORK = {("settlement", "valuation", "common-values"), ("settlement", "valuation", "shocks")}
 
 CALL = r"[a-z][\w-]*(?:\([^()]*\))?"
 FIELDS = [
@@ -97,7 +95,7 @@ def test_an_offered_entry_works_in_some_setting(name: str, field: str) -> None:
         if (field, entry) in WORKS_WITH:
             found += remedies(name, setting | WORKS_WITH[field, entry], patience=0)
         works = any(each[field].partition("(")[0] == entry for each in found)
-        assert works != ((name, field, entry) in NEVER_WORK), refusal(name, setting)
+        assert works, refusal(name, setting)
 
 
 @pytest.mark.parametrize(("name", "field"), FIELDS)

@@ -35,6 +35,8 @@ SWEEPS: dict[str, tuple[str, dict[str, Any]]] = {
             "periods": 1,
         },
     ),
+    "vector-links": ("vectors", {"network": "failing(of=petersen, p=0.5)", "max_steps": 5}),
+    "whole-vectors": ("optimisation", {"rule": "geometric-median", "max_steps": 5}),
     "idle-shouts": ("market", {"institution": "dutch", "shouts": 5, "periods": 1}),
     "idle-inputs": ("generals", {"initial": [[0, 1, 1, 1]]}),
 }
@@ -54,7 +56,7 @@ def test_runs_from_before_a_correction_open_but_get_no_new_ones(tmp_path: Path, 
     folder, (model, factors) = released(name, tmp_path), SWEEPS[name]
     old = Result.open(folder).runs
     assert resume(folder).runs.equals(old)
-    assert not sweep(model, factors, replicates=3).runs["honest_gain"].equals(old["honest_gain"])
+    assert not compare(folder, sweep(model, factors, replicates=3, record=())).empty
     with pytest.raises(InputError, match="repeat the sweep with another folder") as caught:
         sweep(model, factors, replicates=4, out=folder, record=())
     assert CORRECTIONS[name].meaning in str(caught.value)
