@@ -9,10 +9,11 @@ is configured for the actual number of traitors, even if n is below the proven b
 (conducts). Their positions matter, because party 0 is the sender of a broadcast, and in protocols with kings, parties 0
 to f are the kings, one after another. The traitors are therefore random parties, the first parties, the last parties,
 or the first parties after an honest party 0. Without traitors, conduct and placement have no effect, so these runs use
-only one of each. Each point has 100 replicates, with different inputs, coin flips and random positions. Two protocols
-have restrictions. With four or five traitors, the protocol oral-messages sends up to 891,000 messages in a run. These
-runs use only conducts that can be simulated on arrays, which is faster. Below its bound, Ben-Or's protocol may never
-end, so these runs stop after 30 steps.
+only one of each. In a broadcast, `equivocating` and `colluding` lie only through the sender, so they do not run with
+placements that never include it. Each point has 100 replicates, with different inputs, coin flips and random positions.
+Two protocols have restrictions. With four or five traitors, the protocol oral-messages sends up to 891,000 messages in
+a run. These runs use only conducts that can be simulated on arrays, which is faster. Below its bound, Ben-Or's protocol
+may never end, so these runs stop after 30 steps.
 **Expected.** If n reaches the proven bound, agreement, validity and integrity hold. Termination holds if it is
 guaranteed. If n is smaller, at least one conduct violates safety or prevents a decision. The most harmful conduct
 depends on the protocol, and no conduct reveals every weakness. Bracha's broadcast remains safe even below its bound,
@@ -50,6 +51,8 @@ byzantine_threshold = Study(
     where=(
         "traitors <= `network.n` - 2"
         " and (traitors > 0 or conduct == 'silent' and placement == 'random')"
+        " and not (conduct in ['equivocating', 'colluding'] and placement in ['last', 'first(after=1)']"
+        " and protocol in ['oral-messages', 'signed-messages', 'dolev-strong', 'bracha'])"
         " and (traitors <= 3 or protocol != 'oral-messages' or conduct not in ['forging', 'random'])"
         " and (max_steps == 30) == (protocol == 'ben-or-byzantine' and `network.n` <= 5 * traitors)"
     ),

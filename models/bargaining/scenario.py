@@ -7,6 +7,7 @@ import numpy as np
 from pydantic import Field, model_validator
 
 from ...agents.bargaining.tactics import Tactic, tactics
+from ...agents.bargaining.tactics.stubborn import Stubborn
 from ...agents.by_party import PerParty
 from ...agents.conducts import Conduct
 from ...agents.conducts.misreport import Misreport
@@ -156,7 +157,8 @@ class NegotiationScenario(DealingScenario):
                 f"{name}={getattr(self, name)} has no effect, because parties only vote with "
                 f"procedure={self.procedure}; use {name}=annealing, or procedure=alternating-offers"
                 for name in sorted(changed(self) & {"tactic", "rivals"})
-                if not isinstance(getattr(self, name), PerParty)
+                # `stubborn` is the usual name for a party that accepts no loss
+                if not isinstance(getattr(self, name), PerParty | Stubborn)
                 and type(getattr(self, name)).approves is Tactic.approves
             ]
         return sentences

@@ -21,7 +21,7 @@ from ...agents.conducts.stale import Stale
 from ...agents.conducts.stubborn import Stubborn
 from ...agents.errors import InputError
 from ...agents.messages.machine import Decide, Send
-from ...agents.messages.protocols import Problem, Protocol
+from ...agents.messages.protocols import Problem
 from ...agents.messages.protocols.ben_or import BenOr
 from ...agents.messages.protocols.minimum import Minimum
 from ...agents.parameters import is_of_accord
@@ -90,7 +90,7 @@ def misread(field: str, conduct: Conduct, scenario: Any) -> Iterator[str]:
 def _never(conduct: Conduct, scenario: Any) -> str:
     """Return why a conduct cannot act under the protocol, with a fix; empty if it can act."""
     protocol = scenario.protocol
-    if type(conduct) is Hunting and type(protocol).reign is Protocol.reign:
+    if type(conduct) is Hunting and protocol.problem is not Problem.LEDGER:
         return f"protocol={protocol} has no terms or views with a leader; use conduct='crash(at=0)'"
     if protocol.problem not in _ANSWERING:
         return ""
@@ -168,13 +168,14 @@ def _is_too_late(conduct: Stale | Crash, scenario: Any) -> bool:
         traced=True,
         max_events=_MOST_EVENTS,
     )
-    if simulation.drain(inf):  # the run has too many events
+    is_cut = simulation.drain(inf)
+    events = [each for each in simulation.trace or () if isinstance(each, Choice)]
+    if is_cut or len(events) < len(simulation.trace or ()):  # the rest of the trace are coin flips
         return False
     begin = conduct.at * scenario.pace
     # `stale` changes only messages, but a crash can also prevent a decision
     changed = Send if type(conduct) is Stale else (Send, Decide)
-    for event, effects in zip(simulation.trace or (), simulation.deeds, strict=True):
-        assert isinstance(event, Choice)  # the protocol flips no coins
+    for event, effects in zip(events, simulation.deeds, strict=True):
         if event.sender != TIMER and event.time > begin:
             return False
         # the conduct's timer comes after the messages of the same time, but before other timers

@@ -37,6 +37,7 @@ def test_only_traitors_quote_what_they_do_not_hold() -> None:
     assert not hasattr(next(iter(model.agents_by_type[Negotiator])), "quotes")
 
 
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_generals_and_traitors_host_machines() -> None:
     model = Generals(
         network="complete(n=4)", initial="given(values=[1, 0, 0, 0])", traitors=1, placement="last", rng=1

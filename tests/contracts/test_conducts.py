@@ -139,6 +139,7 @@ def signatures(part: Any) -> Iterator[Signature]:
 
 @each_conduct
 @each_protocol
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_promises_hold_at_the_bound_and_nobody_forges_a_signature(protocol: str, conduct: str) -> None:
     tolerated = conducts.choose(conduct).faults <= protocols[protocol].faults
     first, *others = runs(protocol, conduct, 3)
@@ -162,6 +163,7 @@ def test_promises_hold_at_the_bound_and_nobody_forges_a_signature(protocol: str,
 
 @each_conduct
 @pytest.mark.parametrize("protocol", ["bracha", "phase-king", "dolev-strong", "ben-or-byzantine"])
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_among_relays_nothing_is_violated_either(protocol: str, conduct: str) -> None:
     given = {"network": "harary(k=3, n=7)", "relay": True, "traitors": 1}
     for model in runs(protocol, conduct, 3, **given):
@@ -190,6 +192,7 @@ def heard_without_lies(conduct: str) -> list[list[Any]]:
 
 
 @each_conduct
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_it_makes_a_difference_if_it_lies(conduct: str) -> None:
     chosen = conducts.choose(conduct)
     expected = heard_without_lies("adaptive(conduct=honest)" if chosen.adaptive else "honest")

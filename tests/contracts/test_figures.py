@@ -402,6 +402,7 @@ def varied(model: str, own: tuple[tuple[str, tuple[Any, Any]], ...]) -> Result:
 
 
 @pytest.mark.parametrize("name", SHOWN)
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_levels_are_separated_or_named(name: str) -> None:
     figure, (model, own) = figures[name], SHOWN[name]
     result = varied(model, tuple(own.items()))

@@ -41,6 +41,7 @@ def played(
 
 
 @pytest.mark.parametrize(("institution", "trader", "valuation"), MARKETS)
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_money_goods_and_the_honest_are_safe(institution: str, trader: str, valuation: str) -> None:
     constrained = traders.choose(trader).is_constrained
     risky = institutions[institution].risks_losses or valuation.startswith("common-values")
@@ -94,6 +95,7 @@ def test_a_silent_trader_makes_no_deal_and_is_caught(institution: str) -> None:
 
 
 @pytest.mark.parametrize("institution", institutions)
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_a_claim_that_is_the_truth_changes_nothing(institution: str) -> None:
     honest = played(institution, "zero-intelligence", "", None, 1)
     for lie in ("misreport(factor=1)", "bluff(share=0)", "breach(p=0)", "ring(active=99)"):

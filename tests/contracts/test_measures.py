@@ -360,6 +360,7 @@ def test_every_measure_is_tested() -> None:
 
 
 @pytest.mark.parametrize("name", _POINTS)
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_separates_every_setting(name: str, tmp_path: Path) -> None:
     measure, (model, point) = measures[name], _POINTS[name]
     result = _sweep(model, **point)

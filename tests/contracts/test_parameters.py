@@ -138,6 +138,7 @@ def as_text(values: Any) -> Any:
         if (name, each) not in UNUSED
     ],
 )
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_a_parameter_changes_the_results(name: str, parameter: str) -> None:
     fields = models[name].Scenario.model_fields
     contexts = [{}, {"traitors": 1}, {"traitors": 1, "placement": "first"}]

@@ -84,6 +84,7 @@ def test_it_keeps_to_its_budget() -> None:
         assert len(model.traitors) == traitors
 
 
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_where_nobody_leads_nothing_happens() -> None:
     model = Generals(traitors=1, conduct="hunting", rng=1).run()
     assert model.traitors.tolist() == []

@@ -90,6 +90,7 @@ def test_an_address_with_a_late_step_does_not_block_the_page(monkeypatch: pytest
     assert playback.step == 1
 
 
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_a_recorded_run_follows_its_schedule(monkeypatch: pytest.MonkeyPatch) -> None:
     run = explore("minimum", crashes=1)["termination"].run
     assert run is not None

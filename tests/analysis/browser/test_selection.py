@@ -115,7 +115,9 @@ def test_outcomes_that_are_true_or_false_are_not_means() -> None:
 
 
 def test_the_number_of_the_control_run_is_no_outcome() -> None:
-    result = sweep("averaging", {"conduct": "drift", "max_steps": 1}, control={"conduct": "honest"})
+    result = sweep(
+        "averaging", {"traitors": 1, "conduct": "drift", "max_steps": 1}, control={"conduct": "honest"}
+    )
     assert "control" not in outcomes(result)
 
 

@@ -135,6 +135,7 @@ def pixels(drawn: Page) -> bytes:
     return bytes(canvas.buffer_rgba())
 
 
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_draws_many_runs_with_labels_and_a_legend(figure: Figure, own: Result, ax: Axes) -> None:
     frame = frame_of(figure, own, 24)
     before, settings = frame.copy(), dict(mpl.rcParams)

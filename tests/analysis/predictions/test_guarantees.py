@@ -21,6 +21,7 @@ from accord.analysis.predictions.guarantees import guaranteed
         ("negotiation", {}, set()),
     ],
 )
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_guarantees(model: str, factors: dict[str, Any], names: set[str]) -> None:
     runs = sweep(model, {"traitors": 1, "max_steps": 3, **factors}, record=()).runs
     assert set(guaranteed(runs).iloc[0]) == names

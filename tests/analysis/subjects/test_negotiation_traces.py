@@ -71,6 +71,7 @@ def test_examples_are_of_each_tactic_against_its_like(negotiations: Result) -> N
         assert set(chosen[column]) == {chosen[column].iloc[0]}
 
 
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_examples_differ_only_in_their_tactics() -> None:
     tactics = ["time-dependent", "micro"]
     result = sweep(

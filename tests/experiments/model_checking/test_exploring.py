@@ -81,6 +81,7 @@ def test_a_long_search_covers_only_some_inputs_unless_asked(monkeypatch: pytest.
     assert explore("minimum", n=3, inputs="all") == whole
 
 
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_only_the_input_of_a_sender_matters() -> None:
     found = explore("signed-messages", n=3, traitors=0)
     assert found.inputs == ((0, 1, 1), (1, 1, 1))
@@ -102,6 +103,7 @@ def test_thresholds_that_are_too_low_are_found_with_the_coins_that_matter() -> N
     assert model.verdict.violated == ("agreement",)
 
 
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_a_shortest_counterexample_with_a_traitor() -> None:
     found = explore("bracha(echo=2, amplify=2, deliver=2)", n=4, traitors=1, properties="agreement")
     model = found["agreement"].run

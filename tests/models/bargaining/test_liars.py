@@ -90,6 +90,7 @@ def test_offers_may_differ_by_listener() -> None:
     assert [table.mine[0][0] for table in star.tables] == [0, 5, 10]
 
 
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_a_silent_party_votes_against_every_text() -> None:
     given = {"procedure": "single-text", "domain": "random(levels=4)", "deadline": 50}
     honest, silent = (run(**given, conduct="silent", traitors=k).tables[0] for k in (0, 1))
@@ -142,6 +143,7 @@ def test_a_liar_may_harm_itself_and_an_honest_party_never() -> None:
     ],
     ids=str,
 )
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_any_conduct_goes_with_any_tactic_and_procedure(conduct: str, play: dict[str, Any]) -> None:
     given = {"domain": "random(levels=4, reservation=0.2)", "traitors": 1, "deadline": 20, **play}
     model = Negotiation(**{**PIE, **given}, conduct=conduct, rng=3).run()

@@ -62,6 +62,7 @@ def test_every_client_has_a_disk_of_its_own() -> None:
     assert {command.client for command in model.ledger(0)} == {3, 4, 5}
 
 
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_clients_that_lie_harm_no_disk_but_their_own() -> None:
     for conduct in ("forging", "corrupting", "equivocating", "random", "replaying"):
         model = run(clients=3, liars=1, client_conduct=conduct, commands=15, channel="uniform(low=0, high=2)")
@@ -131,7 +132,7 @@ def test_where_messages_are_lost_nothing_is_owed() -> None:
 
 
 def test_a_million_blocks_on_several_servers() -> None:
-    lies: dict[str, Any] = {"traitors": 3, "conduct": "equivocating"}
+    lies: dict[str, Any] = {"traitors": 3, "conduct": "corrupting"}
     model = run(network="complete(n=7)", keys=10**6, commands=50, reads=0.0, **lies)
     assert model.outcome()["answered"] == 50
     seen: set[int] = set()

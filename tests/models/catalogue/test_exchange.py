@@ -130,6 +130,7 @@ def singly(first: NDArray[Any], second: NDArray[Any], n: int) -> Iterator[NDArra
 @pytest.mark.parametrize("rule", [PRICED, "coin", "split"])
 @pytest.mark.parametrize("conduct", ["misreport", "breach(p=0.5)", "random", "equivocating", "ring + silent"])
 @pytest.mark.parametrize("network", ["complete(n=40)", "karate"])
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_waves_are_one_encounter_after_the_other(
     rule: str, conduct: str, network: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -154,6 +155,7 @@ def test_waves_are_one_encounter_after_the_other(
     st.integers(0, 1000),
 )
 @settings(deadline=None, max_examples=40)
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_goods_are_conserved_and_the_honest_never_lose_by_barter(
     rule: str, network: str, traitors: int, conduct: str, seed: int
 ) -> None:
@@ -306,6 +308,7 @@ def test_every_lie_about_prices_makes_a_difference(truth: Exchange, conduct: str
 
 
 @pytest.mark.parametrize("conduct", [*DEALING, "extreme(side=low)", "drift(rate=-1)", "stubborn(value=-1)"])
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_of_money_there_is_nothing_to_claim_and_no_price_to_quote(
     truth_about_money: Exchange, conduct: str
 ) -> None:
@@ -390,6 +393,7 @@ def test_placements_that_try_several_take_the_one_that_costs_the_honest_most() -
 # Records and bad input --------------------------------------------------------------------------
 
 
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_records() -> None:
     model = run(
         exchange="split", network="complete(n=6)", max_steps=4, record=["steps", "trajectories"], traitors=1

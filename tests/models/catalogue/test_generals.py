@@ -54,6 +54,7 @@ def test_parties_host_their_machines() -> None:
     assert party.opinion == model.opinions[0]
 
 
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_opinions_are_inputs_until_there_are_decisions() -> None:
     model = Generals(network="complete(n=4)", initial="given(values=[1, 0, 0, 0])", rng=1)
     assert model.opinions.tolist() == [1, 0, 0, 0]
@@ -240,6 +241,7 @@ LIES = [name for name in conducts if conducts[name].works_on("messages")]
 
 @pytest.mark.parametrize("conduct", LIES)
 @pytest.mark.parametrize("protocol", ["bracha", "phase-king"])
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_connectivity_2f_plus_1_bears_f_traitors_whatever_they_do(protocol: str, conduct: str) -> None:
     # Dolev 1982: n > 3f and connectivity > 2f are enough; the Petersen graph has 10 and 3
     for seed in range(4):
@@ -294,6 +296,7 @@ def test_where_nobody_lies_f_plus_1_routes_are_enough() -> None:
 
 @pytest.mark.parametrize("protocol", ["dolev-strong", "signed-messages"])
 @pytest.mark.parametrize("conduct", ["silent", "equivocating", "forging", "corrupting"])
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_f_plus_1_routes_are_enough_with_signatures(protocol: str, conduct: str) -> None:
     given = {"network": "ring(n=5)", "protocol": protocol, "relay": True, "traitors": 1, "conduct": conduct}
     for placement in ("first", "last"):

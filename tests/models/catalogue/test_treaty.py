@@ -121,6 +121,7 @@ def test_drafts(draft: str, drafts: tuple[int, int]) -> None:
 
 @pytest.mark.parametrize("protocol", VOTED)
 @pytest.mark.parametrize("conduct", ACTING)
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_no_conflict_with_fewer_than_a_third(protocol: str, conduct: str) -> None:
     for n, f, placement in ((4, 1, "first"), (7, 2, "first"), (7, 2, "last"), (10, 3, "random")):
         for scheduler, reservation in (("earliest", 0.2), ("random", 0.6), ("omniscient", 0.2)):
@@ -218,6 +219,7 @@ def test_a_party_that_votes_against_its_interest_is_seen(monkeypatch: pytest.Mon
 
 @settings(deadline=None, max_examples=40)
 @given(data=st.data())
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_whatever_happens_safety_holds(data: st.DataObject) -> None:
     n = data.draw(st.integers(4, 10))
     f = data.draw(st.integers(0, (n - 1) // 3))

@@ -8,6 +8,7 @@ from accord.models.deals.deal import Catch
 SOME = {"network": "path(n=4)", "domain": "pie(steps=10)"}
 
 
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_somebody_must_be_honest() -> None:
     with pytest.raises(
         InputError,
@@ -22,6 +23,7 @@ def test_conducts_for_messages_are_refused_for_deals() -> None:
         Negotiation(**SOME, traitors=1, conduct="crash", rng=1)
 
 
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_traitors_sit_where_they_are_placed() -> None:
     model = Negotiation(**SOME, traitors=2, placement="last", rng=1)
     assert (model.traitors.tolist(), model.honest.tolist()) == ([2, 3], [0, 1])
@@ -39,6 +41,7 @@ def test_the_worst_placement_leaves_the_honest_least() -> None:
     assert {left("random", seed) for seed in range(4)} == set(each)
 
 
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_a_traitor_is_caught_once() -> None:
     model = Negotiation(**SOME, traitors=1, rng=1)
     model.catch(2, Catch.SILENCE)

@@ -26,6 +26,7 @@ def run(**settings: Any) -> Servers:
 
 @pytest.mark.parametrize("protocol", ["raft", "pbft", "hotstuff"])
 @pytest.mark.parametrize("conduct", LIES)
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_clients_that_lie_harm_nobody_but_themselves(protocol: str, conduct: str) -> None:
     model = run(protocol=protocol, liars=1, client_conduct=conduct, channel="uniform(low=0, high=2)")
     outcome = model.outcome()

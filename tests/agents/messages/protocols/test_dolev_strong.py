@@ -178,6 +178,7 @@ def test_no_releases_split_it(data: st.DataObject, protocol: str, f: int) -> Non
 @pytest.mark.parametrize("conduct", ["silent", "equivocating"])
 @pytest.mark.parametrize("placement", ["first", "last"])
 @pytest.mark.parametrize("n", [3, 4, 7])
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_it_bears_all_but_two(n: int, conduct: str, placement: str) -> None:
     model = Generals(
         network=f"complete(n={n})",

@@ -196,6 +196,7 @@ def failures(protocol: str, n: int) -> tuple[list[Any], list[Any]]:
     return split, disobeyed
 
 
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_three_generals_cannot_do_with_one_traitor() -> None:
     assert len(cases(3)) == 16
     # the two: either lieutenant turns the order to attack into one to retreat
@@ -207,6 +208,7 @@ def test_four_generals_can() -> None:
     assert failures("oral-messages", 4) == ([], [])
 
 
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_three_can_when_they_sign() -> None:
     assert failures("signed-messages", 3) == ([], [])
     assert failures("dolev-strong", 3) == ([], [])
@@ -276,6 +278,7 @@ def obeyed(n: int, m: int, order: int, traitors: tuple[int, ...], seed: int) -> 
     seed=st.integers(0, 10**6),
     where=st.data(),
 )
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_it_does_as_the_recursion_does(
     size: tuple[int, int], order: int, seed: int, where: st.DataObject
 ) -> None:
@@ -332,6 +335,7 @@ def test_two_traitors_need_reports_of_reports() -> None:
 
 @pytest.mark.parametrize("conduct", ["silent", "equivocating"])
 @pytest.mark.parametrize("placement", ["first", "last"])
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_it_bears_two_of_seven(conduct: str, placement: str) -> None:
     model = Generals(
         network="complete(n=7)",

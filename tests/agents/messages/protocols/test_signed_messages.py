@@ -74,6 +74,7 @@ class _Relabelling(Puppet):
 
 @pytest.mark.parametrize("order", [0, 1])
 @pytest.mark.parametrize("traitor", [1, 2])
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_three_generals_see_through_a_lieutenant(order: int, traitor: int) -> None:
     """The two cases in which oral messages fail are among these."""
     model = Generals(
@@ -105,6 +106,7 @@ def test_one_round_is_too_few() -> None:
 @pytest.mark.parametrize("conduct", ["silent", "equivocating"])
 @pytest.mark.parametrize("placement", ["first", "last"])
 @pytest.mark.parametrize(("n", "f"), [(4, 2), (6, 4), (7, 2)])
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_it_bears_any_number(n: int, f: int, conduct: str, placement: str) -> None:
     model = Generals(
         network=f"complete(n={n})",

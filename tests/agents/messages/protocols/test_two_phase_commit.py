@@ -115,6 +115,7 @@ def test_a_party_in_doubt_asks_for_the_outcome() -> None:
 @pytest.mark.parametrize("loses", ["nothing", "memory"])
 @pytest.mark.parametrize("placement", ["first", "last"])
 @pytest.mark.parametrize("at", [1.5, 2.5, 3.5])
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_all_decide_after_a_restart(at: float, placement: str, loses: str) -> None:
     conduct = f"crash(at={at}, recover=5, loses={loses})"
     model = run([1] * 4, traitors=1, conduct=conduct, placement=placement)

@@ -82,5 +82,6 @@ def test_it_is_for_two_parties() -> None:
         Negotiation(**settings, rng=1)
 
 
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_with_several_issues_no_difference_can_be_split() -> None:
     assert Negotiation(domain="random", procedure="sealed-offers", rng=1).run().outcome()["ended"] == "left"

@@ -1,0 +1,30 @@
+"""The limits of the warnings about conducts in markets. `tests/contracts/test_lies.py` compares them with runs."""
+
+from typing import Any
+
+import pytest
+from accord.models import Market
+
+AUCTION = {"valuation": "private-values(buyers=4)", "institution": "first-price", "traitors": 1}
+
+
+@pytest.mark.parametrize(
+    ("given", "is_idle"),
+    [
+        ({"traitors": 1, "conduct": "ring"}, True),
+        ({"traitors": 2, "conduct": "ring"}, False),
+        ({"traitors": 2, "conduct": "ring(active=2)"}, True),
+        ({"traitors": 2, "conduct": "ring", "placement": "given(nodes=['buyer 1', 'seller 1'])"}, True),
+        ({"traitors": 1, "conduct": "ring", "valuation": "uniform(units=2)"}, False),
+        ({**AUCTION, "placement": "last"}, True),
+        ({**AUCTION, "placement": "first"}, False),
+        ({**AUCTION, "placement": "last", "conduct": "bluff + misreport"}, False),
+        ({**AUCTION, "conduct": "stubborn", "periods": 1}, True),
+        ({**AUCTION, "conduct": "stubborn", "periods": 2}, False),
+        ({**AUCTION, "conduct": "stubborn(value=5)", "periods": 1}, False),
+        ({"traitors": 1, "trader": "zero-intelligence(constrained=false)"}, True),
+        ({"traitors": 1, "trader": "zero-intelligence(constrained=false)", "sellers": "zip"}, False),
+    ],
+)
+def test_a_conduct_is_idle_only_if_no_traitor_can_use_it(given: dict[str, Any], is_idle: bool) -> None:
+    assert len(Market.Scenario(**given).idle_settings()) == is_idle
