@@ -48,17 +48,27 @@ def changes(recorded: Mapping[str, str], plan: Plan) -> Iterator[str]:
     if "prices that traders quoted" in recorded.get("quotes", ""):
         yield "their traders estimated excess demand and did not exchange bids, so the prices differ if traders lie"
     lists = [name for name in PARTIES if name in recorded and "names" not in recorded[name]]
+    if (
+        "caught_quorum" in recorded
+        and "buyer 1" not in recorded["traitor_nodes"]
+        and _has_names(plan, "buyer 1")
+    ):
+        lists = ["traitor_nodes", "witnesses"]  # the traders of a settlement got their names later
     if lists and _has_names(plan):
         yield f"they have node ids instead of names in {', '.join(lists)}"
 
 
-def _has_names(plan: Plan) -> bool:
-    """Return whether the parties have names in some runs. This looks at one point for each object that is a level."""
+def _has_names(plan: Plan, example: str | None = None) -> bool:
+    """Return whether the parties have names in some runs, or whether one of them has the name `example`.
+
+    This looks at one point for each object that is a level.
+    """
     places = plan.design.places(np.arange(len(plan.design)))
     points = {0}
     for factor, levels in plan.design.levels.items():
         if any(isinstance(each, Parameters) for each in levels):
             points |= {*np.unique(places[factor], return_index=True)[1].tolist()}
     with suppress(Exception):  # a run that cannot start has no names
-        return any(plan.start(point * plan.replicates).has_names for point in sorted(points))
+        models = (plan.start(point * plan.replicates) for point in sorted(points))
+        return any(each.has_names and (not example or example in each.network.labels) for each in models)
     return False

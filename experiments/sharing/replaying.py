@@ -111,9 +111,13 @@ def _row(model: AgreementModel) -> dict[str, Any]:
 def _named(recorded: Any, found: Any, model: AgreementModel) -> Any:
     """Return a list of parties with their names. Earlier versions recorded their node ids."""
     nodes = {str(node): node for node in range(len(model.network.labels))}
-    words = str(recorded).split()
-    are_ids = recorded != found and nodes.keys() >= {*words}
-    return model.names_of(nodes[word] for word in words) if are_ids else recorded
+    # the column `witnesses` has a list for each property, as in "agreement: 3 5; soundness: 2"
+    lists = [each.rpartition(": ") for each in str(recorded).split("; ")]
+    if recorded == found or not nodes.keys() >= {word for *_, ids in lists for word in ids.split()}:
+        return recorded
+    return "; ".join(
+        name + colon + model.names_of(nodes[word] for word in ids.split()) for name, colon, ids in lists
+    )
 
 
 def _failed(error: BaseException) -> dict[str, Any]:

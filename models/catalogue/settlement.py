@@ -89,6 +89,12 @@ class Settlement(DealingModel):
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
         **DealingModel.shared_outcomes,
+        "traitor_nodes": Column(
+            "string",
+            "1",
+            "names of the lying traders, such as 'buyer 1', or their node ids on a network without names; empty "
+            "without traitors",
+        ),
         "price": Column("float64", "money", "median of the traders' final prices"),
         "equilibrium_price": Column("float64", "money", "price at which supply meets demand"),
         "price_bias": Column(

@@ -24,6 +24,7 @@ from ..networks.network import Network
 from ..networks.schemes import Scheme, schemes
 from ..networks.topologies import Topology, topologies
 from ..parties.tables import Parties, parties_field
+from ..placements import Placement, placements
 from ..stores.ledgers.scenario import ServersScenario
 
 __all__ = ["SettlementScenario"]
@@ -82,6 +83,14 @@ class SettlementScenario(DealingScenario):
         le=0.1,
         description="greatest error of a price with which a property still holds, as a share of the range of permitted "
         "prices",
+    )
+    server_placement: Annotated[Placement, *placements.choice] = placements.option(
+        "random", "choice of the faulty servers; first: the servers that lead the first votes"
+    )
+    ranked: bool = Field(
+        False,
+        description="whether the names of the traders follow their ranks in each run, so that a placement can choose "
+        "by rank: buyer 1 has the highest value, and seller 1 the lowest cost",
     )
     parties: Parties = parties_field()
 
@@ -178,15 +187,19 @@ class SettlementScenario(DealingScenario):
         """Return the network, with the names of the traders, and the trader at each node, (n,).
 
         If traders and nodes have names, each trader gets the node with its name. Otherwise, the order is random.
+        Without a network, traders have the same names as in a market, such as "buyer 1". With `ranked`, they have
+        such names on every network.
 
         Raises
         ------
         InputError
-            If the network does not have one node for each trader, the names differ, or it is not connected.
+            If the network does not have one node for each trader, the names differ, or it is not connected. Also if
+            `ranked` would replace other names.
         """
         n, names, source = schedules.n, schedules.names, f"valuation={self.valuation}"
         if self.network is None:
             network: Network = Everybody(n, f"complete(n={n})")
+            names = schedules.labels
         else:
             network = build_undirected(self.topology, links)
         if not network.is_connected:
@@ -194,6 +207,13 @@ class SettlementScenario(DealingScenario):
                 f"network={network.name} has {network.components.max() + 1} components, whose traders cannot agree on "
                 "one price; use a connected network"
             )
+        if self.ranked:
+            if schedules.names or network.labels is not None:
+                owner = source if schedules.names else f"network={network.name}"
+                raise InputError(
+                    f"ranked=True names the traders by rank, but {owner} already has names; omit ranked"
+                )
+            names = _by_rank(schedules)
         if self.parties is not None and set(network.node_labels) == set(schedules.labels or ()):
             names = tuple(schedules.labels or ())  # such as "buyer 1"
         if names and network.labels is not None:
@@ -218,6 +238,7 @@ class SettlementScenario(DealingScenario):
             protocol=self.protocol,
             traitors=faulty,
             conduct=self.server_conduct,
+            placement=self.server_placement,
             clients=1,
             commands=self.periods,
             reads=0.0,
@@ -227,3 +248,16 @@ class SettlementScenario(DealingScenario):
             # a vote needs a few times servers^2 messages, and more if faulty servers delay it
             max_events=min(1_000 * self.servers**2 * self.periods, 1_000_000_000),
         )
+
+
+def _by_rank(schedules: Schedules) -> tuple[str, ...]:
+    """Return a name for each trader that has its rank on its side. The best unit decides first.
+
+    >>> _by_rank(Schedules(values=((6,), (8,)), costs=((5,), (3, 9), (4,)), low=0, high=10))
+    ('buyer 2', 'buyer 1', 'seller 3', 'seller 1', 'seller 2')
+    """
+    names = list[str]()
+    for side, units in (("buyer", schedules.values), ("seller", schedules.costs)):
+        order = sorted(range(len(units)), key=units.__getitem__, reverse=side == "buyer")
+        names += [f"{side} {rank + 1}" for rank in np.argsort(order)]
+    return tuple(names)

@@ -169,6 +169,8 @@ FACTORS: dict[str, dict[str, tuple[Any, Any]]] = {
         "faulty_servers": (None, 1),
         "protocol": ("pbft", "raft"),
         "server_conduct": ("forging", "silent"),
+        "server_placement": ("random", "first"),
+        "ranked": (False, True),
         "periods": (2, 3),
         "patience": (50, 60),
         "tick": (0.01, 0.05),

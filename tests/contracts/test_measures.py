@@ -289,6 +289,8 @@ _OTHER_OF: dict[str, dict[str, Any]] = {
         "faulty_servers": 1,
         "protocol": "raft",
         "server_conduct": "silent",
+        "server_placement": "first",
+        "ranked": True,
         "patience": 60,
         "conduct": "breach",
     },

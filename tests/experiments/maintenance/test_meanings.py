@@ -80,3 +80,17 @@ def test_the_recorded_meanings_stay_until_runs_are_added(
     result = sweep("averaging", {"network": [NAMED, UNNAMED]}, replicates=2, out=tmp_path)
     assert "they have node ids instead of names" in caplog.text
     assert "names of the traitors" in result.columns["runs"]["traitor_nodes"].meaning
+
+
+@pytest.mark.parametrize(("network", "told"), [(None, True), ("ring(n=22)", False)])
+def test_the_names_of_traders_in_a_settlement_are_announced(
+    tmp_path: Path, caplog: pytest.LogCaptureFixture, network: str | None, told: bool
+) -> None:
+    factors = {"network": network, "traitors": 1, "periods": 1}
+    sweep("settlement", factors, out=tmp_path)
+    manifest = json.loads((tmp_path / "manifest.json").read_text())
+    manifest["plan"]["columns"]["runs"]["traitor_nodes"][2] = "names of the traitors, or their node ids"
+    del manifest["checksum"]
+    (tmp_path / "manifest.json").write_text(json.dumps(manifest))
+    sweep("settlement", factors, out=tmp_path, replicates=2)
+    assert ("node ids instead of names in traitor_nodes, witnesses" in caplog.text) == told
