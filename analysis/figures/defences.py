@@ -1,15 +1,18 @@
-"""Harm that traitors do in a settlement, by their number, for each set of defences."""
+"""The gains that honest traders keep in a settlement, by the number of lying traders, for some sets of defences."""
 
+from contextlib import suppress
 from typing import TYPE_CHECKING
 
+import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator, PercentFormatter
-from pandas import DataFrame, concat
+from pandas import DataFrame, Series, concat
 
-from ..drawing.labels import level_labels
-from ..drawing.style import BLACK, BLUE, GREY, ORANGE, VERMILION
+from ...agents.errors import InputError
+from ..drawing.labels import level_labels, plural
+from ..drawing.style import BLACK, BLUE, VERMILION
 from ..statistics.summary import ratio_terms, summarise
-from ..subjects.defences import DEFENCES, harms, missing_defences, with_lies
+from ..subjects.defences import BY_NAME, DEFENCES, harms, named_defences, with_lies
 from . import Overview, figure
 
 if TYPE_CHECKING:
@@ -21,158 +24,127 @@ if TYPE_CHECKING:
 
 __all__ = ["defences"]
 
-_STYLES = {
-    "all defences": (BLACK, "o", "-"),
-    "no trimming": (ORANGE, "^", "-"),
-    "no quorum": (BLUE, "s", "-"),
-    "no proofs": (VERMILION, "D", "-"),
-    "no defences": (GREY, "x", "--"),
-    "only trimming": (ORANGE, "^", "-"),
-    "only quorum": (BLUE, "s", "-"),
-    "only proofs": (VERMILION, "D", "-"),
-}
-_GAIN = "Gains of honest traders"
-_TITLES = {
-    "gain": _GAIN,
-    "imbalance": "Excess demand (units)",
-    "disagreement": "Range of honest prices",
-}
-_EARLIER = {  # for runs of earlier versions
-    "gain": _GAIN,
-    "price_error": "Error of the price",
-    "stolen": "Stolen units",
-}
+_LINES = 4  # largest number of sets of defences that a page shows without a choice
+# Lines often coincide. The baseline is therefore wide, and the others are drawn on it.
+_AVERAGING = {"no": (BLACK, "o", 2.6), "trimmed": (BLUE, "s", 1.3), "plain": (VERMILION, "^", 1.3)}
+_DASHES = {(True, True): "-", (True, False): ":", (False, True): "--", (False, False): "-."}  # quorum, proofs
+_RANDOM, _CHOSEN = "Liars have random places", "Liars choose their places"
 
 
 def _cases(result: "Result") -> DataFrame:
-    """Return the runs once for each panel in which they occur.
-
-    The columns `part` and `whole` have the terms of the ratio that the panel shows, and `bound` its proven bound.
-    """
-    from ..predictions.settlement import imbalance_bound
+    """Return the runs of each panel. The columns `part` and `whole` have the terms of the ratio that it shows."""
     from ..runs.frames import finished, require
     from ..runs.scenarios import described, legible
 
-    runs = described(finished(result.runs))
-    bound = imbalance_bound.of(runs)
-    runs = legible(runs)
+    runs = legible(described(finished(result.runs)))
     require(runs, ("honest_gain", "surplus", "price_bias", "stolen", "trades"), "figure defences")
-    runs = with_lies(runs.assign(bound=bound.astype(float)))
-    shown = harms(runs)
-    panels = [
-        runs.assign(part=shown[name][0], whole=shown[name][1], harm=title)
-        for name, title in (_TITLES if "imbalance" in shown else _EARLIER).items()
-    ]
-    cases = concat(panels, ignore_index=True).assign(compared="")
-    cases.loc[cases["harm"] != _TITLES["imbalance"], "bound"] = float("nan")
-    for each in ("valuation", "network"):
-        levels = cases[each].map(str).where(cases[each].notna(), "everybody")
-        if levels.nunique() > 1:
-            cases["compared"] += levels.map(level_labels(levels)) + "\n"
-    single = cases["defences"].str.startswith("only")
-    if single.any():  # compare missing defences with all, and single ones with none
-        missing = cases["defences"].str.startswith("no ") & (cases["defences"] != "no defences")
-        groups = {
-            "One defence missing": missing | (cases["defences"] == "all defences"),
-            "One defence alone": single | (cases["defences"] == "no defences"),
-        }
-        cases = concat(
-            [
-                cases[(cases["compared"] == market) & group].assign(compared=market + title)
-                for market in cases["compared"].unique()
-                for title, group in groups.items()
-            ],
-            ignore_index=True,
-        )
-    return cases
+    runs = with_lies(runs)
+    if (runs["faulty_servers"] == 0).any():
+        runs = runs[runs["faulty_servers"] == 0]
+    sets = [BY_NAME[name] for name in runs["defences"].unique()]
+    if len(sets) > _LINES:
+        near = [each.name for each in sets if sum(a != b for a, b in zip(each, sets[0], strict=True)) <= 1]
+        runs = runs[runs["defences"].isin(near)]
+    part, whole = harms(runs)["gain"]
+    runs = runs.assign(part=part, whole=whole, market=_markets(runs))
+    places = (runs["placement"] == "random").map({True: _RANDOM, False: _CHOSEN})
+    lied = runs["traitors"] > 0
+    # the runs without liars are the start of the lines in both panels
+    panels = [runs[~lied | (places == each)].assign(places=each) for each in places[lied].unique()]
+    return concat(panels or [runs.assign(places="")], ignore_index=True)
+
+
+def _markets(runs: DataFrame) -> "Series[str]":
+    """Return the title of the market of each run, with its network if this varies."""
+    from ..runs.scenarios import UNKNOWN, values
+
+    titles, first = level_labels(runs["valuation"]), runs.drop_duplicates("valuation")
+    for level, valuation in zip(first["valuation"], values(first, "valuation"), strict=True):
+        if valuation is not UNKNOWN:
+            with suppress(InputError):  # the file of a market can be lost
+                market = valuation.build(np.random.default_rng(0))
+                sides = f"{plural(market.buyers, 'buyer')}, {plural(market.sellers, 'seller')}"
+                titles[level] = f"{sides} ({titles[level]})"
+    markets: Series[str] = runs["valuation"].map(titles).astype(str)
+    networks = runs["network"].map(str).where(runs["network"].notna(), "everybody")
+    return markets + "\n" + networks.map(level_labels(networks)) if networks.nunique() > 1 else markets
+
+
+def _marks(runs: DataFrame) -> DataFrame:
+    """Return the place of each run in its panel: its line and its number of liars."""
+    return DataFrame({"defences": named_defences(runs), "traitors": runs["traitors"]})
 
 
 def _key(page: "Figure", drawn: "Sequence[Axes]") -> None:
-    """Explain the sets of defences, and give panels with the same quantity the same scale."""
-    quantities: dict[object, list[Axes]] = {}
-    for ax in drawn:
-        quantities.setdefault(ax.get_label(), []).append(ax)
-    for panels in quantities.values():
-        top = max(ax.get_ylim()[1] for ax in panels)
-        for ax in panels:
-            ax.set_ylim(-0.03 * top, top)
+    """Explain the sets of defences, above several panels."""
     marks = {label: mark for ax in drawn for mark, label in zip(*ax.get_legend_handles_labels(), strict=True)}
     if len(drawn) == 1:
-        drawn[0].legend(marks.values(), marks.keys())
+        drawn[0].legend(marks.values(), marks.keys(), handlelength=3)
     else:
-        page.legend(marks.values(), marks.keys(), loc="outside lower center", ncols=5)
+        page.legend(marks.values(), marks.keys(), loc="outside lower center", ncols=_LINES, handlelength=3)
 
 
 @figure(
     needs=(*DEFENCES, "traitors", "nodes", "efficiency"),
     cases=_cases,
-    rows="harm",
-    columns="compared",
-    separates=(*DEFENCES, "traitors", "nodes", "valuation", "network"),
-    combines=("conduct",),
+    rows="market",
+    columns="places",
+    separates=_marks,
+    combines=("conduct", "placement"),
     compares=True,
     key=_key,
-    aspect=0.95,
-    shared="x",
+    aspect=0.62,
+    shared="xy",
     overview=Overview("efficiency", columns="traitors", rows="rule"),
 )
 def defences(runs: DataFrame, *, ax: Axes) -> None:
-    """Harm that traitors do, by their share among the traders, with 95 % intervals.
+    """Gains that honest traders keep, as a share of their gains without lies, with 95 % intervals.
 
-    If the traitors have several conducts, each point shows the most harmful one. Gains are shares of the gains of the
-    same traders without lies. Excess demand is the difference between the demand and the supply of the honest traders,
-    without its sign; the grey area is its proven range. The range of honest prices is a share of the equilibrium price.
+    Each point shows the most harmful conduct and placement that were tried. Without averaging, each trader keeps the
+    price that clears the bids. Trimmed averaging ignores extreme prices, and plain averaging does not. Of more than
+    four sets of defences, the figure shows the first one, and those that differ from it in one defence.
 
     Parameters
     ----------
     runs
         `rule`, `quorum`, `proofs`, `traitors`, `nodes` and `efficiency`. A single panel shows the efficiency, or the
-        ratio of the columns `part` and `whole` if the frame has them. The column `bound` is optional.
+        ratio of the columns `part` and `whole` if the frame has them.
     """
+    ax.set_ylabel("Gains that honest\ntraders keep" if "part" in runs.columns else "Efficiency")
     if "part" not in runs.columns:
         runs = runs.assign(part=runs["efficiency"], whole=1.0)
-    for name in ("conduct", "harm"):
-        runs = runs if name in runs.columns else runs.assign(**{name: ""})
-    runs = runs.assign(
-        share=runs["traitors"] / runs["nodes"],
-        defences=runs[[*DEFENCES]].apply(missing_defences, axis=1),
-    )
-    harm = runs["harm"].iloc[0]
-    ax.set_label(harm)
-    names = [name for name in _STYLES if name in set(runs["defences"])]
-    width, top = runs["share"].max() or 1.0, 0.1
-    if "bound" in runs.columns and runs["bound"].notna().any():
-        bound = runs.groupby("share")["bound"].max().dropna()
-        ax.fill_between(bound.index, bound, color=GREY, alpha=0.25, linewidth=0, label="Proven bound")
-        top = bound.max()
-    for place, name in enumerate(names):
-        colour, marker, line = _STYLES[name]
-        part = runs[runs["defences"] == name]
-        by = [part["share"], part["conduct"]]
-        terms = ratio_terms(part["part"].astype(float), part["whole"].astype(float), by)
-        marks = summarise(part, ["share", "conduct"], means={"ratio": terms}).dropna(subset="ratio")
-        marks = marks.sort_values("ratio", ascending=harm in ("", _GAIN), kind="stable")
-        marks = marks.drop_duplicates("share").sort_values("share")
-        shift = 0.012 * width * (place - (len(names) - 1) / 2)
-        at = marks["share"] + shift * (marks["share"] > 0)
-        ax.vlines(at, marks["ratio_low"], marks["ratio_high"], color=colour, linewidth=0.8, alpha=0.7)
+    by = ["traitors", *(each for each in ("conduct", "placement") if each in runs.columns)]
+    names = named_defences(runs)
+    for name in (each for each in BY_NAME if each in set(names)):
+        part, used = runs[names == name], BY_NAME[name]
+        terms = ratio_terms(
+            part["part"].astype(float), part["whole"].astype(float), [part[each] for each in by]
+        )
+        marks = summarise(part, by, means={"ratio": terms}).dropna(subset="ratio")
+        marks = marks.sort_values(["traitors", "ratio"], kind="stable").drop_duplicates("traitors")
+        colour, marker, width = _AVERAGING[used.averaging]
+        is_whole = used.quorum and used.proofs
         ax.plot(
-            at,
+            marks["traitors"],
             marks["ratio"],
             color=colour,
             marker=marker,
-            linestyle=line,
-            markersize=3.5,
-            markerfacecolor="white" if name.startswith("only") else colour,
-            linewidth=1.1,
-            label=name.capitalize(),
+            linestyle=_DASHES[used.quorum, used.proofs],
+            linewidth=width if is_whole else 1.3,
+            markersize=2 + 1.5 * width if is_whole else 4,
+            markerfacecolor=colour if is_whole else "white",
+            label=used.text.capitalize(),
         )
-        means, ends = marks["ratio"].max(), marks["ratio_high"].max()
-        top = max(top, means, min(ends, 1.5 * means))  # with few replicates, intervals can be very long
-    ax.xaxis.set_major_formatter(PercentFormatter(1, decimals=0))
-    if harm == _TITLES["imbalance"]:
-        ax.yaxis.set_major_locator(MaxNLocator(integer=True))
-    else:
-        ax.yaxis.set_major_formatter(PercentFormatter(1))
-    ax.set_ylim(-0.03 * top, 1.05 * top)
-    ax.set_xlabel("Share of traitors")
+        # with few replicates, intervals can be very long, so they do not extend the axis
+        ends = (
+            marks[each].clip(min(0.0, marks["ratio"].min()), max(1.0, marks["ratio"].max()))
+            for each in ("ratio_low", "ratio_high")
+        )
+        ax.vlines(marks["traitors"], *ends, color=colour, linewidth=0.8, alpha=0.7)
+    ax.update_datalim([(0, 0), (0, 1)])
+    ax.autoscale_view()
+    ax.xaxis.set_major_locator(MaxNLocator(integer=True, steps=[1, 2, 5, 10]))
+    ax.yaxis.set_major_formatter(PercentFormatter(1, decimals=0))
+    among = f" among {runs['nodes'].iloc[0]:g}" if runs["nodes"].nunique() == 1 else ""
+    also = " (servers lie too)" if "faulty" in runs.columns and runs["faulty"].any() else ""
+    ax.set_xlabel(f"Lying traders{among}{also}")

@@ -24,7 +24,8 @@ def _answer(table: DataFrame) -> str:
     told = lied["lies"] * lied["runs"]
     caught = (lied["caught"] * told).groupby(lied["defences"], sort=False).sum()
     caught /= told.groupby(lied["defences"], sort=False).sum()
-    return f"Share of lies that were caught: {', '.join(f'{name} {share(part)}' for name, part in caught.items())}."
+    # the names of some sets of defences contain commas
+    return f"Share of lies that were caught: {'; '.join(f'{name} {share(part)}' for name, part in caught.items())}."
 
 
 def _digest(table: DataFrame) -> DataFrame:

@@ -1,19 +1,66 @@
 """The defences of a settlement, and the harm that traitors do without them."""
 
+import re
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from itertools import product
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ...experiments.frames.controls import differences
 
 if TYPE_CHECKING:
     from pandas import DataFrame, Series
 
-__all__ = ["DEFENCES", "harms", "missing_defences", "with_lies"]
+__all__ = ["BY_NAME", "DEFENCES", "Defences", "harms", "missing_defences", "named_defences", "with_lies"]
 
 DEFENCES = ("rule", "quorum", "proofs")
 """The settings that the column `defences` describes."""
 
-_UNTRIMMED = ("linear",)  # rules that ignore no quotes
+_IGNORED = re.compile(r"w-msr\(f=(\d+)\)")
+
+
+class Defences(NamedTuple):
+    """A set of defences. `averaging` is "no", "trimmed" or "plain"."""
+
+    averaging: str
+    quorum: bool
+    proofs: bool
+
+    @classmethod
+    def of(cls, row: Mapping[str, Any]) -> "Defences":
+        """Return the defences of a run. Traders do not average if w-msr ignores the prices of all others."""
+        ignored = _IGNORED.fullmatch(str(row["rule"]))
+        averaging = "plain" if row["rule"] == "linear" else "trimmed"
+        if ignored and "nodes" in row and int(ignored[1]) >= row["nodes"] - 1:
+            averaging = "no"
+        return cls(averaging, bool(row["quorum"]), bool(row["proofs"]))
+
+    @property
+    def text(self) -> str:
+        """The defences in words, for sentences and legends.
+
+        >>> Defences("trimmed", quorum=True, proofs=False).text
+        'trimmed averaging, no proofs'
+        """
+        missing = [f"no {name}" for name in ("quorum", "proofs") if not getattr(self, name)]
+        return ", ".join([f"{self.averaging} averaging", *missing])
+
+    @property
+    def name(self) -> str:
+        """The value in the column `defences`. With averaging, it says what is missing, or which defence is left."""
+        if self.averaging == "no":
+            return self.text
+        on = {"trimming": self.averaging == "trimmed", "quorum": self.quorum, "proofs": self.proofs}
+        used, missing = ([name for name in on if on[name] == wanted] for wanted in (True, False))
+        if len(missing) == 1:
+            return f"no {missing[0]}"
+        return {0: "no defences", 1: f"only {used[0] if used else ''}", 3: "all defences"}[len(used)]
+
+
+BY_NAME = {
+    each.name: each
+    for each in map(Defences._make, product(("no", "trimmed", "plain"), (True, False), (True, False)))
+}
+"""All sets of defences, by their values in the column `defences`."""
 
 
 def missing_defences(row: Mapping[str, Any]) -> str:
@@ -23,12 +70,19 @@ def missing_defences(row: Mapping[str, Any]) -> str:
     'no quorum'
     >>> missing_defences({"rule": "linear", "quorum": False, "proofs": True})
     'only proofs'
+    >>> missing_defences({"rule": "w-msr(f=21)", "quorum": True, "proofs": True, "nodes": 22})
+    'no averaging'
     """
-    on = {"trimming": row["rule"] not in _UNTRIMMED, "quorum": row["quorum"], "proofs": row["proofs"]}
-    used, missing = ([name for name in on if on[name] == wanted] for wanted in (True, False))
-    if len(missing) == 1:
-        return f"no {missing[0]}"
-    return {0: "no defences", 1: f"only {used[0] if used else ''}", 3: "all defences"}[len(used)]
+    return Defences.of(row).name
+
+
+def named_defences(runs: "DataFrame") -> "Series[str]":
+    """Return the name of the defences of each run."""
+    # failed runs lack the number of traders, which other runs in the same market have
+    nodes = runs["nodes"].astype(float)
+    if "valuation" in runs.columns:
+        nodes = nodes.fillna(nodes.groupby(runs["valuation"], observed=True).transform("first"))
+    return runs[[*DEFENCES]].assign(nodes=nodes).apply(missing_defences, axis=1)
 
 
 def with_lies(runs: "DataFrame") -> "DataFrame":
@@ -47,7 +101,7 @@ def with_lies(runs: "DataFrame") -> "DataFrame":
     else:
         total = honest * runs["honest_due"] + (liars * runs["traitor_due"]).fillna(0.0)
         runs = runs.assign(honest_before=runs["honest_due"], surplus_before=total, trades_before=float("nan"))
-    return runs.assign(defences=runs[[*DEFENCES]].apply(missing_defences, axis=1))
+    return runs.assign(defences=named_defences(runs))
 
 
 def harms(runs: "DataFrame") -> "dict[str, tuple[Series[float], Series[float]]]":

@@ -20,8 +20,8 @@ RUNS = pd.DataFrame(
 def test_each_set_of_defences_has_a_line() -> None:
     ax = defences(RUNS, ax=Figure(layout="constrained").add_subplot())
     assert {line.get_label(): line.get_ydata().tolist() for line in ax.lines} == {
-        "All defences": [1.0, 0.9],
-        "No proofs": [1.0, 0.4],
+        "Trimmed averaging": [1.0, 0.9],
+        "Trimmed averaging, no proofs": [1.0, 0.4],
     }
 
 
@@ -31,43 +31,41 @@ def test_a_line_shows_the_ratio_of_means() -> None:
     assert [line.get_ydata().tolist() for line in ax.lines] == [[pytest.approx(0.3)], [0.0]]
 
 
-def test_a_point_shows_the_most_harmful_conduct() -> None:
-    runs = RUNS.assign(conduct=["a", "a", "b", "b"], proofs=True, traitors=11)
+@pytest.mark.parametrize("choice", ["conduct", "placement"])
+def test_a_point_shows_the_most_harmful_attack(choice: str) -> None:
+    runs = RUNS.assign(**{choice: ["a", "a", "b", "b"]}, proofs=True, traitors=11)
     ax = defences(runs, ax=Figure(layout="constrained").add_subplot())
     assert [line.get_ydata().tolist() for line in ax.lines] == [[pytest.approx(0.7)]]
-    imbalance = runs.assign(part=runs["efficiency"], whole=1.0, harm="not a gain")
-    ax = defences(imbalance, ax=Figure(layout="constrained").add_subplot())
-    assert [line.get_ydata().tolist() for line in ax.lines] == [[pytest.approx(0.95)]]
 
 
 FACTORS = {"traitors": [0, 6], "conduct": ["extreme", "equivocating"], "periods": 1}
 
 
-def test_the_page_compares_missing_and_single_defences() -> None:
-    factors = {**FACTORS, "rule": ["w-msr", "linear"], "quorum": [True, False], "proofs": [True, False]}
+def test_the_page_compares_random_with_chosen_places() -> None:
+    chosen = "given(nodes=['seller 1', 'seller 2', 'seller 3', 'buyer 9', 'buyer 10', 'buyer 11'])"
+    factors = {**FACTORS, "rule": "w-msr(f=21)", "placement": ["random", chosen], "faulty_servers": [0, 2]}
     result = sweep("settlement", factors, control={"conduct": "honest"}, seed=1, record=())
     page = defences.page(result)
-    titles = [ax.get_title() for ax in page.axes]
-    assert titles == ["One defence missing", "One defence alone", "", "", "", ""]
-    lines = [{line.get_label() for line in ax.lines} for ax in page.axes[:2]]
-    assert lines == [
-        {"All defences", "No trimming", "No quorum", "No proofs"},
-        {"No defences", "Only trimming", "Only quorum", "Only proofs"},
+    assert [ax.get_title() for ax in page.axes] == ["Liars have random places", "Liars choose their places"]
+    (line,) = page.axes[1].lines
+    assert (line.get_label(), line.get_ydata().tolist()) == ("No averaging", pytest.approx([1, 1 / 6]))
+    assert "faulty_servers = 0" in page.get_suptitle()
+
+
+def test_of_many_sets_of_defences_the_page_shows_those_near_the_first() -> None:
+    factors = {**FACTORS, "rule": ["w-msr", "linear"], "quorum": [True, False], "proofs": [True, False]}
+    result = sweep("settlement", factors, control={"conduct": "honest"}, seed=1, record=())
+    (ax,) = defences.page(result).axes
+    assert [line.get_label() for line in ax.lines] == [
+        "Trimmed averaging",
+        "Trimmed averaging, no proofs",
+        "Trimmed averaging, no quorum",
+        "Plain averaging",
     ]
-    (area,) = page.axes[2].collections[:1]
-    assert area.get_label() == "Proven bound"
-    assert area.get_paths()[0].vertices.max() == 6  # the units of six liars
+    assert ax.get_xlabel() == "Lying traders among 22 (servers lie too)"
 
 
-def test_only_panels_with_the_same_quantity_have_the_same_scale() -> None:
-    result = sweep(
-        "settlement", {**FACTORS, "rule": "linear"}, control={"conduct": "honest"}, seed=1, record=()
-    )
-    gains, excess, _ = (ax.get_ylim()[1] for ax in defences.page(result).axes)
-    assert gains < 1.2 < 5 < excess
-
-
-def test_the_page_of_an_earlier_version_shows_prices_and_thefts() -> None:
+def test_the_page_of_an_earlier_version_shows_the_gains() -> None:
     result = sweep("settlement", FACTORS, control={"conduct": "honest"}, seed=1, record=())
     result.runs = result.runs.drop(columns=["price_range", "imbalance", "imbalance_bound", "balance"])
-    assert defences.cases(result)["harm"].str.contains("Stolen|Error|Gains").all()
+    assert defences.page(result).axes[0].lines[0].get_ydata()[0] == 1

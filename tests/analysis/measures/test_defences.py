@@ -1,5 +1,7 @@
 """The measure of defences, on runs written by hand."""
 
+from typing import Any
+
 import pandas as pd
 import pytest
 from accord.analysis.measures.defences import defences
@@ -48,7 +50,8 @@ def test_imbalances_are_compared_with_their_bound() -> None:
 def test_runs_of_earlier_versions_have_no_imbalances() -> None:
     table = defences(RUNS.drop(columns=["price_range", "imbalance", "imbalance_bound"]))
     assert "imbalance" not in table.columns
-    assert defences.answer(table).endswith("no proofs: 56.7 %.")
+    assert defences.answer(table).count("theorem") == 0
+    assert "Trimmed averaging, no proofs: 57 %." in defences.answer(table)
 
 
 def test_the_loss_is_the_difference_between_runs_with_the_same_random_numbers() -> None:
@@ -60,17 +63,64 @@ def test_the_loss_is_the_difference_between_runs_with_the_same_random_numbers() 
     assert pd.isna(row["lost_low"])
 
 
-def test_the_answer_compares_the_defences() -> None:
-    assert defences.answer(defences(RUNS)) == (
-        "Gains that honest traders keep, as a share of their gains without lies, with 4 traitors: all defences: "
-        "93.3 %; no proofs: 56.7 %. In 2 runs, a theorem says that honest demand and supply differ by at most the "
-        "liars' units. They differed by more in 1 of these runs."
+def joined(*changes: dict[str, Any]) -> pd.DataFrame:
+    """Return a copy of the runs for each change. `kept` is the share of their gains that honest traders keep."""
+    parts = []
+    for place, change in enumerate(changes):
+        runs = RUNS.assign(run=RUNS["run"] + 8 * place, control=RUNS["control"] + 8 * place)
+        lied = runs["conduct"] != "honest"
+        runs = runs.assign(**{name: each for name, each in change.items() if name not in ("kept", "conduct")})
+        runs.loc[lied, "conduct"] = change.get("conduct", "misreport")
+        runs.loc[lied, "honest_gain"] = [2.0 * change["kept"], 4.0 * change["kept"]] * 2
+        parts.append(runs[runs["proofs"]])
+    return pd.concat(parts, ignore_index=True)
+
+
+def test_the_answer_compares_the_defences_and_says_what_it_lacks() -> None:
+    assert defences.answer(defences(RUNS.assign(faulty=1))) == (
+        "These are the gains that honest traders keep, as a share of their gains without lies, if 4 traders lie. The "
+        "liars have random places; chosen places can do more harm. Some servers lie too; faulty_servers=0 shows the "
+        "harm of the traders alone. Trimmed averaging: 93 %. Trimmed averaging, no proofs: 57 %. The baseline without "
+        "averaging is missing; with 22 traders, it is rule=w-msr(f=21). In 2 runs with lying traders, a theorem says "
+        "that honest demand and supply differ by at most the liars' units. They differed by more in 1 of these runs."
     )
-    several = pd.concat(
-        [RUNS, RUNS.assign(run=RUNS["run"] + 8, control=RUNS["control"] + 8)], ignore_index=True
-    )
-    several["conduct"] = ["bluff"] * 4 + ["honest"] * 4 + ["breach"] * 4 + ["honest"] * 4
-    several["honest_gain"] = [*RUNS["honest_gain"], 0.6, 0.6, 0.3, 0.3, 2.0, 4.0, 2.0, 4.0]
-    worst = "with 4 traitors and the most harmful conduct: all defences: 20 %; no proofs: 10 %."
-    assert worst in defences.answer(defences(several))
     assert "no runs with traitors" in defences.answer(defences(RUNS.assign(traitors=0)))
+
+
+def test_the_answer_and_the_report_show_the_most_harmful_conduct_and_placement() -> None:
+    table = defences(
+        joined(
+            {"placement": "random", "conduct": "bluff", "kept": 0.9},
+            {"placement": "random", "conduct": "breach", "kept": 0.8},
+            {"placement": "first", "conduct": "bluff", "kept": 0.2},
+            {"placement": "last", "conduct": "bluff", "kept": 0.5},
+        )
+    )
+    answer = defences.answer(table)
+    assert "most harmful attack that was tried. Trimmed averaging: 20 %." in answer
+    assert "random places" not in answer
+    shown = defences.digest(table)[["conduct", "placement", "chosen"]]
+    assert shown.to_numpy().tolist() == [["breach", "random", False], ["bluff", "first", True]]
+
+
+def test_the_answer_compares_averaging_with_its_baseline_in_each_market() -> None:
+    kept = {("smith", 21): 0.7, ("smith", 7): 0.2, ("uniform", 21): 0.5, ("uniform", 7): 0.51}
+    runs = joined(
+        *({"valuation": market, "rule": f"w-msr(f={f})", "kept": each} for (market, f), each in kept.items())
+    )
+    assert (
+        "Smith. No averaging: 70 %. Trimmed averaging: 20 %. Uniform. No averaging: 50 %. Trimmed averaging: 51 %. "
+        "Compared with no averaging, trimmed averaging was better at 0 and worse at 1 of 2 points"
+    ) in defences.answer(defences(runs))
+
+
+def test_the_answer_separates_lying_servers_from_lying_traders() -> None:
+    runs = joined(
+        {"faulty_servers": 0, "traitors": 4, "kept": 0.9},
+        {"faulty_servers": 1, "traitors": 4, "kept": 0.1},
+        {"faulty_servers": 1, "traitors": 0, "kept": 0.8},
+        {"faulty_servers": 2, "traitors": 0, "kept": 0.0},
+    )
+    answer = defences.answer(defences(runs))
+    assert "Trimmed averaging: 90 %." in answer
+    assert "if 1, 2 servers and no traders lie. Trimmed averaging: 80 %, 0 %." in answer

@@ -2,7 +2,7 @@
 
 import pandas as pd
 import pytest
-from accord.analysis.subjects.defences import missing_defences, with_lies
+from accord.analysis.subjects.defences import missing_defences, named_defences, with_lies
 
 
 @pytest.mark.parametrize(
@@ -17,6 +17,25 @@ from accord.analysis.subjects.defences import missing_defences, with_lies
 )
 def test_missing_defences_are_named(rule: str, quorum: bool, proofs: bool, name: str) -> None:
     assert missing_defences({"rule": rule, "quorum": quorum, "proofs": proofs}) == name
+
+
+@pytest.mark.parametrize(
+    ("rule", "nodes", "proofs", "name"),
+    [
+        ("w-msr(f=21)", 22, True, "no averaging"),
+        ("w-msr(f=21)", 22, False, "no averaging, no proofs"),
+        ("w-msr(f=21)", 23, True, "all defences"),
+    ],
+)
+def test_a_rule_that_ignores_all_others_does_not_average(
+    rule: str, nodes: int, proofs: bool, name: str
+) -> None:
+    assert missing_defences({"rule": rule, "quorum": True, "proofs": proofs, "nodes": nodes}) == name
+
+
+def test_a_failed_run_has_the_same_defences_as_the_others() -> None:
+    runs = pd.DataFrame({"valuation": "smith", "rule": "w-msr(f=21)", "nodes": [22, None]})
+    assert named_defences(runs.assign(quorum=True, proofs=True)).tolist() == ["no averaging"] * 2
 
 
 def test_without_control_runs_the_benchmark_is_theory() -> None:
