@@ -1,50 +1,82 @@
-"""Settlement: what three defences prevent, as the number of liars grows.
+"""Settlement: what honest traders keep if other traders or servers lie.
 
-**Question.** Traders agree on a price, make deals and settle them on a ledger. Some traders and the same share of the
-servers lie. What do the honest traders lose, if each defence is used alone or if it is the only one that is missing?
-The defences are trimmed averaging of prices, a quorum of servers for each block, and proofs with signatures.
-**Design.** There are two markets with 22 traders. In Smith's market, supply and demand are symmetric. In the other one,
-15 buyers compete for the units of 7 sellers, and values and costs are random. Eleven servers keep the ledger for five
-periods. Traders always ignore the seven lowest and the seven highest prices, however many liars there are. The study
-compares all eight combinations of the defences, with the same random numbers. In the control runs, the same parties are
-honest. Each point has 16 replicates.
-**Lies.** Lying servers vote only for forged blocks, and show an old ledger to traders. Lying traders have one of nine
-conducts. Five are simple: the lowest bids and prices, a different bid and price for each listener, twice as many units
-as they own, silence, and broken deals. `accord attack` found the others. It searched for the conduct of six traders
-that minimises the gains of the honest ones in Smith's market, with 60 trials for each combination of the defences.
-**Expected.** With all defences, honest demand and supply differ by at most the liars' units, as long as fewer than a
-third of the traders lie. With linear averaging, a few liars determine the price. Without proofs, liars bid for units
-that they do not have. Without a quorum, one lying server can leave out deals of the traitors. However, if more than
-three of the eleven servers lie, no quorum can commit blocks, and all trade ends.
+**Question.** Traders sign bids, compute the price that clears them, and settle their deals on a ledger. Which share of
+their gains do honest traders keep if other traders or servers lie? What do averaging of prices, proofs with signatures
+and a quorum of servers save?
+**Design.** There are two markets with 22 traders, all of whom are neighbours. In Smith's market, supply and demand are
+symmetric. In the other one, 15 buyers compete for the units of 7 sellers, and values and costs are random. Eleven
+servers keep the ledger for five periods. In the baseline, traders do not average: w-msr(f=21) ignores all other prices.
+Trimmed averaging ignores seven prices on each side, and plain averaging none. The baseline and trimmed averaging also
+run without proofs. In the control runs, the same parties are honest. Each point has 16 replicates.
+**Lying traders.** The servers are honest. Liars at random places have one of eight conducts. Liars that choose their
+places have one of three conducts, and are the first traders of one of three lists. A search with other seeds found
+these attacks. The names in the lists are ranks: buyer 1 has the highest value, and seller 1 the lowest cost.
+**Lying servers.** One, three or four servers vote only for forged blocks, and show an old ledger. They are random
+servers, or the first leaders. All traders are honest, or four of them break their deals. These runs have no averaging,
+and all combinations of quorum and proofs.
+**Expected.** With proofs and without averaging, honest demand and supply differ by at most the liars' units, however
+many traders lie. Trimmed averaging saves no gains from the most harmful attack, and loses the guarantee from eight
+liars. With plain averaging, two liars destroy more than half of the gains. Liars do much more harm at chosen places than
+at random ones. Without proofs, liars bid for units that they do not have. A quorum tolerates three lying servers, although
+lying leaders delay a block. Four lying servers stop all blocks of a quorum. Units are stolen only without quorum and
+proofs.
 """
 
 from ..study import Small, Study
 
 __all__ = ["settlement"]
 
-_SIMPLE = ["extreme(side=low)", "equivocating", "misreport(factor=2)", "silent", "breach"]
-_FOUND = [  # by searches for each combination of defences
+
+def _places(*sides: tuple[str, range]) -> str:
+    """Return the placement on traders with these ranks. With k liars, the first k traders of the list lie."""
+    return f"given(nodes={[f'{side} {rank}' for side, ranks in sides for rank in ranks]})"
+
+
+# `_settlement_search.py` found these places and conducts
+_SELLERS = _places(("seller", range(1, 8)), ("buyer", range(1, 4)))
+_BUYERS = _places(("buyer", range(1, 5)), ("seller", range(1, 3)), ("buyer", range(5, 9)))
+_BOTH_ENDS = _places(("seller", range(1, 4)), ("buyer", range(11, 4, -1)))
+# a condition compares complete texts, so the factor needs its decimal point
+_FOUND = [
+    "extreme",
+    "extreme(side=low)",
+    "misreport(factor=2.0) + plausible + breach",
+]
+
+_SIMPLE = ["equivocating", "silent", "breach"]
+_JOINED = [  # `accord attack` found these conducts for liars at random places
     "misreport + extreme + breach",
-    "misreport + plausible + breach",
-    "misreport + silent + breach",
     "misreport(factor=0.609) + drift(rate=5.65, swing=0.418) + breach(p=0.202)",
 ]
 
+_TRADERS_LIE = (
+    "faulty_servers == 0 and server_placement == 'random' and quorum and (proofs or rule != 'linear')"
+    f" and (placement == 'random' or conduct in {_FOUND})"
+)
+_SERVERS_LIE = (
+    "faulty_servers > 0 and (quorum or server_placement == 'random') and rule == 'w-msr(f=21)'"
+    " and traitors in [0, 4] and placement == 'random' and conduct == 'breach'"
+)
+
 settlement = Study(
     name="settlement",
-    question="What does each defence of a settlement prevent, as the number of liars grows?",
+    question="Which share of their gains do honest traders keep if other traders or servers lie?",
     model="settlement",
     factors={
         "valuation": ["smith", "uniform(buyers=15, sellers=7)"],
-        "rule": ["w-msr(f=7)", "linear"],
+        "ranked": True,
+        "rule": ["w-msr(f=21)", "w-msr(f=7)", "linear"],
         "quorum": [True, False],
         "proofs": [True, False],
         "traitors": [0, 2, 4, 6, 8, 10],
-        "conduct": [*_SIMPLE, *_FOUND],
-        "server_conduct": "forging + stale(at=0)",
+        "conduct": [*_FOUND, *_SIMPLE, *_JOINED],
+        "placement": ["random", _SELLERS, _BUYERS, _BOTH_ENDS],
         "servers": 11,
+        "faulty_servers": [0, 1, 3, 4],
+        "server_conduct": "forging + stale(at=0)",
+        "server_placement": ["random", "first"],
     },
-    where="traitors > 0 or conduct == 'breach'",
+    where=f"(({_TRADERS_LIE}) or ({_SERVERS_LIE})) and (traitors > 0 or conduct == 'breach')",
     control={"conduct": "honest", "server_conduct": "honest"},
     replicates=16,
     seed=1,
@@ -52,6 +84,13 @@ settlement = Study(
     measures=("defences", "lie-checks"),
     figures=("defences",),
     small=Small(
-        factors={"valuation": ["smith"], "conduct": ["breach", "equivocating", _FOUND[0]]}, replicates=6
+        factors={
+            "valuation": ["smith"],
+            "traitors": [0, 2, 4, 6, 8],
+            "conduct": [*_FOUND[1:], "breach"],
+            "placement": ["random", _BUYERS],
+            "faulty_servers": [0, 3, 4],
+        },
+        replicates=4,
     ),
 )

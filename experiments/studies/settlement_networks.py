@@ -1,0 +1,45 @@
+"""Settlement on networks: whether averaging helps if traders do not see the same bids.
+
+**Question.** Traders that know the same bids compute the same price, and need no averaging. Their bids differ if liars
+tell each trader another bid, change forwarded bids, or cut the honest traders apart. Does trimmed averaging help then?
+**Design.** The two markets of the study `settlement` run on a complete network, on a random network with four
+neighbours for each trader, and on a ring. Traders do not average, or they ignore seven prices on each side and average
+the rest. They check proofs or not. Without proofs, liars can change forwarded messages. On the ring, they cut the
+honest traders apart. Four traders lie in their bids and prices, in one of six ways. They are random traders, the
+cheapest sellers or the best buyers, and their nodes are random. The servers are honest. In the control runs, the same
+traders are honest. Each point has 16 replicates.
+**Expected.** On the complete network without proofs, trimmed averaging brings honest prices together. It saves no gains
+from the most harmful attack on any network. It loses gains if liars change forwarded prices, or cut the network apart.
+"""
+
+from ..study import Small, Study
+
+__all__ = ["settlement_networks"]
+
+_BEST = [f"given(nodes={[f'{side} {rank}' for rank in range(1, 5)]})" for side in ("seller", "buyer")]
+
+settlement_networks = Study(
+    name="settlement-networks",
+    question="Does averaging of prices help if traders do not see the same bids?",
+    model="settlement",
+    factors={
+        "valuation": ["smith", "uniform(buyers=15, sellers=7)"],
+        "ranked": True,
+        "network": ["complete(n=22)", "random-regular(n=22, d=4)", "ring(n=22)"],
+        "rule": ["w-msr(f=21)", "w-msr(f=7)"],
+        "proofs": [True, False],
+        "traitors": 4,
+        "conduct": ["extreme", "extreme(side=low)", "equivocating", "colluding", "random", "silent"],
+        "placement": ["random", *_BEST],
+        "faulty_servers": 0,
+    },
+    control={"conduct": "honest"},
+    replicates=16,
+    seed=1,
+    record=(),
+    measures=("defences",),
+    small=Small(
+        factors={"valuation": ["smith"], "conduct": ["extreme", "equivocating"], "placement": ["random"]},
+        replicates=4,
+    ),
+)
