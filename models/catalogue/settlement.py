@@ -7,9 +7,9 @@ block with all payments and deliveries. Each deal is settled completely or not a
 ask a server whether it was settled, and check the answer. Then traders get their endowments again, and the next period
 begins.
 
-Some traders and some servers can be traitors, which lie in each of these steps. There are three defences: a rule that
-ignores extreme prices, a quorum of servers that must agree on each block, and proofs with hashes and signatures. Each
-of them can be switched off.
+Some traders and some servers can be traitors, which lie in each of these steps. Proofs with hashes and signatures limit
+the effect of lying traders. A quorum of servers, which must agree on each block, limits that of lying servers. A rule
+that ignores extreme prices protects the averaging. Each of these defences can be switched off, as can the averaging.
 
 **Emergence.** The price, the deals and the losses result from the bids, the votes and the lies of all parties.
 **Objectives.** Traders want to buy below their values, and to sell above their costs.

@@ -12,7 +12,8 @@ its bids and prices no longer count.
 rule ignores at least as many prices on each side as there are liars. Then honest demand and supply differ by at most
 the number of the liars' units, at the price of every honest trader. The reason is that each honest trader knows all
 honest bids, and u false bids move a price by at most u places in the sorted list. Averaging never leaves the range of
-honest prices. The bound is related to median validity [1]_.
+honest prices. A rule that ignores all other prices does not average, and has the guarantee for any number of liars.
+The bound is related to median validity [1]_.
 
 References
 ----------

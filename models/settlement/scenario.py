@@ -47,7 +47,8 @@ class SettlementScenario(DealingScenario):
     rule: Annotated[Rule, *rules.choice] = rules.option(
         "w-msr",
         "rule by which a trader averages the prices of all traders; by default, w-msr ignores the f lowest and the f "
-        "highest prices, where f is the greatest number below a third of the traders; linear: this defence is off",
+        "highest prices, where f is the greatest number below a third of the traders; linear: no price is ignored; "
+        "w-msr(f=n-1) with n traders: no averaging",
     )
     quorum: bool = Field(
         True,
