@@ -10,7 +10,7 @@ from pandas import DataFrame, Series, concat
 
 from ...agents.errors import InputError
 from ..drawing.labels import level_labels, plural
-from ..drawing.style import BLACK, BLUE, VERMILION
+from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
 from ..statistics.summary import ratio_terms, summarise
 from ..subjects.defences import BY_NAME, DEFENCES, harms, named_defences, with_lies
 from . import Overview, figure
@@ -27,7 +27,7 @@ __all__ = ["defences"]
 _LINES = 4  # largest number of sets of defences that a page shows without a choice
 # Lines often coincide. The baseline is therefore wide, and the others are drawn on it.
 _AVERAGING = {"no": (BLACK, "o", 2.6), "trimmed": (BLUE, "s", 1.3), "plain": (VERMILION, "^", 1.3)}
-_DASHES = {(True, True): "-", (True, False): ":", (False, True): "--", (False, False): "-."}  # quorum, proofs
+_MISSING = {(True, False): GREEN, (False, True): ORANGE, (False, False): PURPLE}  # quorum, proofs
 _RANDOM, _CHOSEN = "Liars have random places", "Liars choose their places"
 
 
@@ -76,7 +76,7 @@ def _marks(runs: DataFrame) -> DataFrame:
 
 
 def _key(page: "Figure", drawn: "Sequence[Axes]") -> None:
-    """Explain the sets of defences, above several panels."""
+    """Explain the sets of defences, below the panels if there are several."""
     marks = {label: mark for ax in drawn for mark, label in zip(*ax.get_legend_handles_labels(), strict=True)}
     if len(drawn) == 1:
         drawn[0].legend(marks.values(), marks.keys(), handlelength=3)
@@ -101,8 +101,9 @@ def defences(runs: DataFrame, *, ax: Axes) -> None:
     """Gains that honest traders keep, as a share of their gains without lies, with 95 % intervals.
 
     Each point shows the most harmful conduct and placement that were tried. Without averaging, each trader keeps the
-    price that clears the bids. Trimmed averaging ignores extreme prices, and plain averaging does not. Of more than
-    four sets of defences, the figure shows the first one, and those that differ from it in one defence.
+    price that clears the bids. Trimmed averaging ignores extreme prices, and plain averaging does not. Hollow marks
+    lack proofs or a quorum. Of more than four sets of defences, the figure shows the first one, and those that differ
+    from it in one defence.
 
     Parameters
     ----------
@@ -123,13 +124,13 @@ def defences(runs: DataFrame, *, ax: Axes) -> None:
         marks = summarise(part, by, means={"ratio": terms}).dropna(subset="ratio")
         marks = marks.sort_values(["traitors", "ratio"], kind="stable").drop_duplicates("traitors")
         colour, marker, width = _AVERAGING[used.averaging]
+        colour = _MISSING.get((used.quorum, used.proofs), colour)
         is_whole = used.quorum and used.proofs
         ax.plot(
             marks["traitors"],
             marks["ratio"],
             color=colour,
             marker=marker,
-            linestyle=_DASHES[used.quorum, used.proofs],
             linewidth=width if is_whole else 1.3,
             markersize=2 + 1.5 * width if is_whole else 4,
             markerfacecolor=colour if is_whole else "white",

@@ -22,6 +22,7 @@ __all__ = ["defences"]
 
 _ATTACK = ("conduct", "placement", "server_conduct", "server_placement")  # the liars choose these settings
 _MOST = 6  # largest number of settings whose gains the answer lists
+_ENOUGH = 10  # with fewer runs at a point, the answer warns of chance
 _EQUAL = 0.02  # smaller differences between shares of gains do not count
 
 
@@ -109,11 +110,15 @@ def _answer(table: DataFrame) -> str:
         if (table.loc[table["runs"] > 0, "traitors"] > 0).any():
             return "Honest traders gain nothing without lies, so their gains are no share of anything."
         return "There are no runs with traitors; sweep traitors=1..3."
+    if (fewest := table.loc[table["runs"] > 0, "runs"].min()) < _ENOUGH:
+        sentences.append(
+            f"Points have as few as {plural(fewest, 'run')}, so differences can be chance; see the intervals."
+        )
     if "covered" in table.columns:
         covered, beyond = table.loc[table["traitors"] > 0, ["covered", "beyond"]].sum()
         sentences.append(
-            f"In {covered:,} runs with lying traders, a theorem says that honest demand and supply differ by at most "
-            f"the liars' units. They differed by more in {beyond:,} of these runs."
+            f"In {plural(covered, 'run')} with lying traders, a theorem says that honest demand and supply differ by "
+            f"at most the liars' units. They differed by more in {beyond:,} of these runs."
         )
     return " ".join(sentences)
 

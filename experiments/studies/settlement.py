@@ -16,10 +16,10 @@ servers, or the first leaders. All traders are honest, or four of them break the
 and all combinations of quorum and proofs.
 **Expected.** With proofs and without averaging, honest demand and supply differ by at most the liars' units, however
 many traders lie. Trimmed averaging saves no gains from the most harmful attack, and loses the guarantee from eight
-liars. With plain averaging, two liars destroy more than half of the gains. Liars do much more harm at chosen places than
-at random ones. Without proofs, liars bid for units that they do not have. A quorum tolerates three lying servers, although
-lying leaders delay a block. Four lying servers stop all blocks of a quorum. Units are stolen only without quorum and
-proofs.
+liars. With plain averaging, two liars destroy more than half of the gains. Liars do much more harm at chosen places
+than at random ones. Without proofs, liars bid for units that they do not have. A quorum tolerates three lying servers,
+although lying leaders delay a block. Four lying servers stop all blocks of a quorum. Units are stolen only without
+quorum and proofs.
 """
 
 from ..study import Small, Study
@@ -37,11 +37,7 @@ _SELLERS = _places(("seller", range(1, 8)), ("buyer", range(1, 4)))
 _BUYERS = _places(("buyer", range(1, 5)), ("seller", range(1, 3)), ("buyer", range(5, 9)))
 _BOTH_ENDS = _places(("seller", range(1, 4)), ("buyer", range(11, 4, -1)))
 # a condition compares complete texts, so the factor needs its decimal point
-_FOUND = [
-    "extreme",
-    "extreme(side=low)",
-    "misreport(factor=2.0) + plausible + breach",
-]
+_FOUND = ["extreme", "extreme(side=low)", "misreport(factor=2.0) + plausible + breach"]
 
 _SIMPLE = ["equivocating", "silent", "breach"]
 _JOINED = [  # `accord attack` found these conducts for liars at random places

@@ -56,6 +56,11 @@ SPECIAL: dict[tuple[str, str], tuple[dict[str, Any], Any]] = {
     ("servers", "allow_below_bound"): ({"traitors": 2, "f": 1}, True),
     ("servers", "client_conduct"): ({"liars": 1, "clients": 3}, "crash"),
     ("settlement", "network"): ({}, "ring(n=22)"),
+    ("settlement", "ranked"): (
+        {"valuation": "uniform", "traitors": 1, "placement": "given(nodes=['seller 1'])"},
+        True,
+    ),
+    ("settlement", "server_placement"): ({"faulty_servers": 1, "server_conduct": "silent"}, "first"),
     ("settlement", "server_conduct"): ({"faulty_servers": 2}, "equivocating"),
     ("settlement", "tolerance"): ({"traitors": 3, "conduct": "equivocating", "periods": 1}, 0.1),
     ("swarm", "clearance"): ({}, 0.1),

@@ -81,8 +81,9 @@ def test_the_answer_compares_the_defences_and_says_what_it_lacks() -> None:
         "These are the gains that honest traders keep, as a share of their gains without lies, if 4 traders lie. The "
         "liars have random places; chosen places can do more harm. Some servers lie too; faulty_servers=0 shows the "
         "harm of the traders alone. Trimmed averaging: 93 %. Trimmed averaging, no proofs: 57 %. The baseline without "
-        "averaging is missing; with 22 traders, it is rule=w-msr(f=21). In 2 runs with lying traders, a theorem says "
-        "that honest demand and supply differ by at most the liars' units. They differed by more in 1 of these runs."
+        "averaging is missing; with 22 traders, it is rule=w-msr(f=21). Points have as few as 2 runs, so differences "
+        "can be chance; see the intervals. In 2 runs with lying traders, a theorem says that honest demand and supply "
+        "differ by at most the liars' units. They differed by more in 1 of these runs."
     )
     assert "no runs with traitors" in defences.answer(defences(RUNS.assign(traitors=0)))
 

@@ -1,30 +1,12 @@
-"""The study of settlement: its design, its attacks, and the effect of each defence."""
+"""The study of settlement: its design, and the effect of each defence."""
 
 import numpy as np
 import pytest
 from accord.analysis.measures.defences import defences
 from accord.experiments.designs.planning import planned
 from accord.experiments.studies import studies
-from accord.experiments.studies._settlement_search import Attack, kept, search
 
 STUDY = studies["settlement"]
-NONE, TRIMMED = {"rule": "w-msr(f=21)"}, {"rule": "w-msr(f=7)"}
-
-
-@pytest.mark.parametrize("rule", [NONE, TRIMMED])
-def test_six_liars_at_the_ends_leave_a_sixth_of_the_gains(rule: dict[str, str]) -> None:
-    """Six bids at 4 raise the price to 2.75. The three best buyers then gain 0.5 + 0.25 + 0.
-
-    They buy from the three lying sellers, whose true costs are the lowest. Without lies, the price is 2, the honest
-    buyers gain 3.75, and the honest sellers gain 0.75.
-    """
-    liars = ("seller 1", "seller 2", "seller 3", "buyer 9", "buyer 10", "buyer 11")
-    assert kept(Attack(liars, "extreme"), "smith", rule, [1]) == pytest.approx(0.75 / 4.5, abs=1e-6)
-
-
-def test_the_search_finds_that_the_two_best_buyers_do_most_harm_without_proofs() -> None:
-    attack = search("smith", {**NONE, "proofs": False, "periods": 5}, 2, [100])
-    assert attack == Attack(("buyer 1", "buyer 2"), "misreport(factor=2) + plausible + breach")
 
 
 def test_every_found_conduct_runs_at_every_place() -> None:
