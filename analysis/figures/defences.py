@@ -51,7 +51,8 @@ def _cases(result: "Result") -> DataFrame:
     lied = runs["traitors"] > 0
     # the runs without liars are the start of the lines in both panels
     panels = [runs[~lied | (places == each)].assign(places=each) for each in places[lied].unique()]
-    return concat(panels or [runs.assign(places="")], ignore_index=True)
+    cases: DataFrame = concat(panels or [runs.assign(places="")], ignore_index=True)
+    return cases
 
 
 def _markets(runs: DataFrame) -> "Series[str]":
@@ -137,11 +138,9 @@ def defences(runs: DataFrame, *, ax: Axes) -> None:
             label=used.text.capitalize(),
         )
         # with few replicates, intervals can be very long, so they do not extend the axis
-        ends = (
-            marks[each].clip(min(0.0, marks["ratio"].min()), max(1.0, marks["ratio"].max()))
-            for each in ("ratio_low", "ratio_high")
-        )
-        ax.vlines(marks["traitors"], *ends, color=colour, linewidth=0.8, alpha=0.7)
+        limits = min(0.0, marks["ratio"].min()), max(1.0, marks["ratio"].max())
+        low, high = (marks[each].clip(*limits) for each in ("ratio_low", "ratio_high"))
+        ax.vlines(marks["traitors"], low, high, color=colour, linewidth=0.8, alpha=0.7)
     ax.update_datalim([(0, 0), (0, 1)])
     ax.autoscale_view()
     ax.xaxis.set_major_locator(MaxNLocator(integer=True, steps=[1, 2, 5, 10]))

@@ -17,6 +17,7 @@ from typing import Any, NamedTuple
 
 from ...models.catalogue.settlement import Settlement
 from ...models.placements.given import Given
+from ...models.settlement.scenario import SettlementScenario
 
 __all__ = ["Attack", "kept", "search"]
 
@@ -43,7 +44,7 @@ def _without_lies(valuation: str, seed: int) -> dict[str, float]:
 
 def kept(attack: Attack, valuation: str, defences: Mapping[str, Any], seeds: Sequence[int]) -> float:
     """Return the share of their gains that honest traders keep; infinite if they gain nothing without lies."""
-    scenario = Settlement.Scenario(
+    scenario = SettlementScenario(
         valuation=valuation,
         ranked=True,
         traitors=len(attack.liars),
