@@ -114,6 +114,14 @@ class Scenario(Parameters):
         """
         return []
 
+    def numbers_of_traitors(self) -> dict[str, int]:
+        """Return the number of each kind of traitors, by the parameter that sets it; empty for a model without any."""
+        fields = type(self).model_fields
+        # a user's model can have parameters with these names that mean something else
+        if not any(name in fields and entries(fields[name]) for name in ("conduct", "placement")):
+            return {}
+        return {name: self.__dict__[name] for name in ("traitors", "liars") if name in fields}
+
     def log_notes(self) -> None:
         """Log the `reading_notes` that this process has not logged before, as in a loop over seeds."""
         for note in self.reading_notes():

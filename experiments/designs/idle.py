@@ -1,14 +1,24 @@
 """Idle settings: what a sweep sets or varies, although it cannot change the runs."""
 
 import re
-from collections.abc import Mapping, Sized
+from collections.abc import Iterator, Mapping, Sized
 
+from ...agents.parameters import Parameters
 from ...models.scenario import Scenario
+from .design import Design
+from .factors import part_of
 
-__all__ = ["IdleSettings"]
+__all__ = ["IdleSettings", "unmatched_texts"]
 
 _NUMBER = re.compile(r"-?\d+(\.\d+)?(e[-+]?\d+)?")
-_COUNTS = {"conduct": "traitors", "placement": "traitors", "client_conduct": "liars"}
+_TEXT = re.compile(r"""'([^']*)'|"([^"]*)\"""")
+_COUNTS = {
+    "conduct": "traitors",
+    "placement": "traitors",
+    "client_conduct": "liars",
+    "server_conduct": "faulty_servers",
+    "server_placement": "faulty_servers",
+}
 """The parameters of traitors, each with the parameter that counts these traitors."""
 
 
@@ -26,9 +36,8 @@ class IdleSettings:
         for sentence in sentences:
             self._sentences.setdefault(_NUMBER.sub("", sentence), sentence)
         self._used |= set(scenario.sometimes_idle).difference(map(_subject, sentences))
-        for count in ("traitors", "liars"):
-            if isinstance(number := scenario.__dict__.get(count), int):
-                self._most[count] = max(self._most.get(count, 0), number)
+        for count, number in scenario.numbers_of_traitors().items():
+            self._most[count] = max(self._most.get(count, 0), number)
 
     def sentences(self, levels: Mapping[str, Sized]) -> list[str]:
         """Return the sentences for a sweep whose factors have these levels.
@@ -46,6 +55,21 @@ class IdleSettings:
                 if name in named and self._most.get(count) == 0
             ),
         ]
+
+
+def unmatched_texts(kind: type[Scenario], design: Design) -> Iterator[str]:
+    """Yield a sentence for each text in `where` that means a level, but differs from the label of this level.
+
+    Such a text matches no point. It cannot be given another meaning, because folders store the condition.
+    """
+    texts = dict.fromkeys(map("".join, _TEXT.findall(design.where or "")))
+    for factor, levels in design.levels.items() if texts else ():
+        if factor not in kind.model_fields or not any(isinstance(each, Parameters) for each in levels):
+            continue
+        known = set(map(str, levels))
+        for text in (each for each in texts if each not in known and "(" in each):
+            if (meant := str(part_of(kind.model_fields[factor], text))) in known:
+                yield f"where: no level of {factor} is written as {text!r}; write {meant!r}"
 
 
 def _subject(sentence: str) -> str:

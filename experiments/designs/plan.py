@@ -20,6 +20,7 @@ from ...models.networks.built import build
 from ...models.networks.network import Network
 from ...models.networks.topologies.given import Given
 from ...models.parties.tables.given import Given as GivenTable
+from ...models.placements.worst import Worst
 from ...models.records import Detail
 from ...models.scenario import Scenario
 from ...models.seeds import Seed, many_runs
@@ -32,7 +33,7 @@ from ..user_code.provenance import DECISIVE, LEVEL, accord_code, code_by_name, u
 from ..user_code.stored_files import checksums
 from .design import Design, grid
 from .factors import finished, with_defaults
-from .idle import IdleSettings
+from .idle import IdleSettings, unmatched_texts
 from .levels import PLAIN, exactly, label, labels
 from .parts import Needed, Part
 from .precision import Precision
@@ -292,11 +293,19 @@ class Plan:
         notes: dict[str, str] = {}
         for note in (note for each in scenarios for note in each.reading_notes(scenarios)):
             notes.setdefault(note.partition(": ")[0], note)
+        if self.design.control and any(
+            isinstance(each, Worst) for each in self.design.levels.get("placement", ())
+        ):
+            notes["placement"] = (
+                "placement=worst chooses the traitors of each run anew, so a control run can have other traitors; "
+                "compare the column traitor_nodes, or use placement=given(nodes=...)"
+            )
         return [*notes.values()]
 
     def warn_of_idle_settings(self) -> None:
         """Issue a `NoEffectWarning` for each setting that cannot change the runs."""
-        for sentence in self.idle.sentences(self.design.levels):
+        design = self.design
+        for sentence in (*self.idle.sentences(design.levels), *unmatched_texts(self.model.Scenario, design)):
             warn(sentence, NoEffectWarning, stacklevel=2)
 
     def _parts(self) -> list[Parameters]:

@@ -176,6 +176,10 @@ class SettlementScenario(DealingScenario):
             )
         return sentences
 
+    def numbers_of_traitors(self) -> dict[str, int]:
+        """Return the numbers of lying traders and of faulty servers."""
+        return {**super().numbers_of_traitors(), "faulty_servers": self.voting.traitors}
+
     def largest_ring(self) -> float:
         """Return the greatest number of units that the traitors can have."""
         schedules = build(self.valuation, np.random.default_rng(0))

@@ -45,6 +45,8 @@ def test_sentences_that_differ_only_in_numbers_are_issued_once() -> None:
         ("averaging", {"conduct": ["extreme", "drift"]}, ["conduct has no effect, because all runs have traitors=0"]),
         ("averaging", {"placement": "first", "traitors": 0}, ["placement has no effect"]),
         ("registers", {"client_conduct": "forging"}, ["client_conduct has no effect, because all runs have liars=0"]),
+        ("settlement", {"traitors": 2, "server_conduct": "silent"}, ["server_conduct has no effect"]),
+        ("settlement", {"traitors": [2, 6], "server_conduct": "silent"}, []),
         ("averaging", {"conduct": "extreme", "traitors": [0, 1]}, []),
     ],
 )  # fmt: skip
@@ -52,6 +54,22 @@ def test_conducts_need_traitors(model: str, factors: dict[str, Any], sentences: 
     said = warned(model, {**factors, "max_steps": 2})
     assert len(said) == len(sentences)
     assert all(map(str.startswith, said, sentences))
+
+
+def test_a_condition_that_misses_a_level_by_its_form() -> None:
+    factors = {"traitors": 1, "conduct": ["extreme(reach=2)", "drift"], "max_steps": 1}
+    assert warned("averaging", factors, where="conduct != 'extreme(reach=2)'") == [
+        "where: no level of conduct is written as 'extreme(reach=2)'; write 'extreme(reach=2.0)'"
+    ]
+    assert not warned("averaging", factors, where="conduct not in ['extreme(reach=2.0)', 'extreme(reach=3)']")
+
+
+def test_a_control_of_the_worst_placement_gets_a_note(caplog: pytest.LogCaptureFixture) -> None:
+    factors = {"traitors": 1, "conduct": "extreme", "max_steps": 1}
+    sweep("averaging", factors, control={"conduct": "honest"})
+    assert not caplog.text
+    sweep("averaging", {**factors, "placement": "worst(draws=2)"}, control={"conduct": "honest"})
+    assert "a control run can have other traitors" in caplog.text
 
 
 def test_a_filter_can_stop_the_sweep_before_it_writes_anything(tmp_path: Path) -> None:
