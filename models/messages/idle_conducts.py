@@ -120,8 +120,8 @@ def _not_alone(conduct: Conduct, scenario: Any) -> str:
     is_broadcast = protocol.problem is Problem.BROADCAST
     if type(conduct) in _TWINS and is_broadcast and 0 not in (_nodes(scenario) or [0]):
         return (
-            "it changes only a party's input, and only the honest party 0 has an input; use conduct=corrupting, or "
-            "placement=first"
+            "it changes only a party's input, only party 0 has an input, and this party is honest with "
+            f"placement={scenario.placement}; use conduct=corrupting, or placement=first"
         )
     if type(conduct) is Stubborn:
         # in a treaty, every input is 0, which stands for the proposer's draft
