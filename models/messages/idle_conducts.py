@@ -69,7 +69,7 @@ def idle_clients(scenario: Any) -> Iterator[str]:
 
 def misread(field: str, conduct: Conduct, scenario: Any) -> Iterator[str]:
     """Yield a sentence if a parameter of a conduct names a lie that no message can contain."""
-    if type(conduct) in (Equivocating, Random) and getattr(conduct, "reach", 0):
+    if (type(conduct) is Equivocating or type(conduct) is Random) and conduct.reach:
         yield (
             f"{field}={conduct}: reach has no effect, because a lie in a message is 0, 1 or the input of a party; "
             "remove reach"
