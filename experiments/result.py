@@ -17,7 +17,7 @@ from numpy.typing import NDArray
 from ..agents.catalogue import OWN
 from ..agents.errors import InputError
 from ..agents.language.records import recorded_in
-from ..display import Displayed
+from ..display import Summarised
 from ..models.agreement import AgreementModel
 from ..models.declarations import Feature, Theory, members
 from ..models.records import Column, Detail
@@ -45,7 +45,7 @@ if TYPE_CHECKING:
 __all__ = ["Result"]
 
 
-class Result(Displayed):
+class Result(Summarised):
     """The results of a sweep.
 
     Parameters

@@ -127,6 +127,9 @@ class AgreementModel(Displayed, mesa.Model):  # type: ignore[misc]  # Mesa 3.3 h
         are derived from the model's attributes.
     theory : collection of str
         The theoretical results that apply to the model's runs, from `accord.models.declarations.Theory`.
+    headlines : tuple of str
+        The two to four results that plots, summaries and reports show first, in this order: names of `outcomes`, of
+        `properties`, or of `accord.analysis.runs.quantities`. By default, these are all outcomes with numbers.
 
     Raises
     ------
@@ -138,6 +141,7 @@ class AgreementModel(Displayed, mesa.Model):  # type: ignore[misc]  # Mesa 3.3 h
     running: bool
     has: ClassVar[Collection[str] | None] = None
     theory: ClassVar[Collection[str]] = ()
+    headlines: ClassVar[tuple[str, ...]] = ()
     properties: ClassVar[tuple[Property, ...]] = ()
     outcomes: ClassVar[dict[str, Column]] = {}
     step_outcomes: ClassVar[dict[str, Column]] = {}

@@ -1,6 +1,6 @@
 """Tables of a report: as Markdown for the report, as LaTeX for a paper, and as CSV for other programs.
 
-Markdown and LaTeX show each value and its confidence interval in one column.
+Markdown and LaTeX show each value in one column, with its confidence interval and the numbers of runs that lack it.
 """
 
 import re
@@ -12,6 +12,7 @@ import pandas as pd
 
 from ...experiments.user_code.stored_files import StoredFiles
 from ..drawing.labels import heading, number
+from ..statistics.endings import GAPS
 from .plain_text import escaped, for_spreadsheets
 
 __all__ = [
@@ -169,22 +170,33 @@ def _filled(table: pd.DataFrame) -> pd.DataFrame:
     >>> _filled(pd.DataFrame({"rule": ["linear"], "theory": [None], "unsafe_by": [""]})).columns.tolist()
     ['rule']
     """
-    filled = [each for each in table.columns if any(number(value) for value in table[each])]
+    counted = {str(each).rpartition("_")[0] for each in table.columns if str(each).endswith(GAPS[:3])}
+    filled = [each for each in table.columns if each in counted or any(map(number, table[each]))]
     return table[filled] if filled else table
 
 
 def _columns(table: pd.DataFrame) -> dict[Any, list[str]]:
-    """Return the texts of each column that has values. The ends of an interval are in the column of their value."""
-    ends = {f"{each}_{end}" for each in table.columns for end in ("low", "high")}
-    rows = table.head(ROWS).to_dict("records")
-    columns = {each: [_cell(row, each) for row in rows] for each in table.columns if each not in ends}
+    """Return the texts of each column that has values. Intervals and gaps are in the column of their value."""
+    ends = {f"{each}_{end}" for each in table.columns for end in ("low", "high", *GAPS)}
+    rows, is_change = table.head(ROWS).to_dict("records"), "against" in table.attrs
+    columns = {
+        each: [_cell(row, each, is_change) for row in rows] for each in table.columns if each not in ends
+    }
     return {each: texts for each, texts in columns.items() if any(texts) or not rows}
 
 
-def _cell(row: dict[Any, Any], column: Any) -> str:
+def _cell(row: dict[Any, Any], column: Any, is_change: bool) -> str:
+    """Return a value with its interval, and with the numbers of runs that lack it. A lower bound has no interval."""
     value = number(row[column])
     low, high = (number(row.get(f"{column}_{end}")) for end in ("low", "high"))
-    return f"{value} ({low} to {high})" if value and low and high else value
+    counts = {gap: row.get(f"{column}_{gap}", 0) for gap in GAPS}
+    # an empty cell already says that all values are missing
+    notes = [f"{number(n)} {gap}" for gap, n in counts.items() if n > 0 and (value or gap != "missing")]
+    if value and counts["unfinished"] > 0 and not is_change:
+        value = f"≥ {value}"
+    elif value and low and high:
+        notes.insert(0, f"{low} to {high}")
+    return f"{value} ({'; '.join(notes)})".strip() if notes else value
 
 
 def _is_numeric(column: "pd.Series[Any]") -> bool:
@@ -197,5 +209,5 @@ def _typeset(numbers: str) -> str:
     >>> print(_typeset("-0.5 (-1.5e-07 to 2)"))
     $-$0.5 ($-$1.5$\cdot 10^{-7}$ to 2)
     """
-    signed = re.sub(r"(?<![\w.])-(?=\d)", "$-$", numbers)
+    signed = re.sub(r"(?<![\w.])-(?=\d)", "$-$", numbers.replace("≥", r"$\geq$"))
     return re.sub(r"e([+-]\d+)", lambda power: rf"$\cdot 10^{{{int(power[1])}}}$", signed)

@@ -27,13 +27,33 @@ class Quantity(NamedTuple):
     of
         Function that returns the value of each run in a frame.
     is_share
-        Whether the values are true or false. Summaries then show the share of runs, and otherwise the mean.
+        Whether the values are true or false. Summaries then show the share of runs, and otherwise the mean. That
+        is a fraction from 0 to 1, unless the quantity is a duration.
+    properties
+        The properties that hold if the quantity is true, the main one first. Their verdicts say which runs decided it.
+    fails
+        Function that marks further runs in which the quantity is surely false.
+    is_awaited
+        Whether the quantity can still grow after any step. A run that was cut then leaves it open.
+    tested
+        Function that marks the runs in which the quantity could have become true.
+    is_duration
+        Whether the quantity is a time, which is missing if it has not ended.
+
+    See Also
+    --------
+    accord.analysis.statistics.endings.outcome_of : The values without the runs that did not decide the quantity.
     """
 
     title: str
     needs: tuple[str, ...]
     of: "Callable[[DataFrame], Series[Any]]"
     is_share: bool = True
+    properties: tuple[str, ...] = ()
+    fails: "Callable[[DataFrame], Series[bool]] | None" = None
+    is_awaited: bool = False
+    tested: "Callable[[DataFrame], Series[bool]] | None" = None
+    is_duration: bool = False
 
 
 def _after(runs: DataFrame) -> "Series[float]":
@@ -42,29 +62,69 @@ def _after(runs: DataFrame) -> "Series[float]":
     return (last - since).where(np.isfinite(since))
 
 
+def _together(title: str, *properties: str) -> Quantity:
+    """Return the quantity that is true if some properties held."""
+    return Quantity(
+        title, properties, lambda runs: (runs[list(properties)] == "held").all(axis=1), properties=properties
+    )
+
+
+def _is_blocked(runs: DataFrame) -> "Series[bool]":
+    """Mark the runs in which honest parties wait forever. The verdict leaves them open if nothing was guaranteed."""
+    return (runs["termination"] != "held") & (runs.get("ended") == "blocked")
+
+
 quantities: dict[str, Quantity] = {
-    "tolerated": Quantity(
-        "Agreed and stayed valid",
-        ("agreement", "validity"),
-        lambda runs: (runs["agreement"] == "held") & (runs["validity"] == "held"),
-    ),
-    "solved": Quantity("Solved", JUDGED, is_solved),
+    "tolerated": _together("Agreed and stayed valid", "agreement", "validity"),
+    "solved": Quantity("Solved", JUDGED, is_solved, properties=JUDGED, fails=_is_blocked),
+    "consistent": _together("Consistent ledger and answers", "agreement", "linearizability"),
+    "exclusive": _together("Mutual exclusion", "agreement"),
     "settled": Quantity(
-        "Deal in every session", ("deals", "tables"), lambda runs: runs["deals"] == runs["tables"]
+        "Deal in every session",
+        ("deals", "tables"),
+        lambda runs: runs["deals"] == runs["tables"],
+        is_awaited=True,
     ),
-    "one_deal": Quantity("One ratified deal", ("deals", "approvals"), lambda runs: runs["deals"] == 1),
+    "deal_share": Quantity(
+        "Share of deals",
+        ("deals", "tables"),
+        lambda runs: runs["deals"] / runs["tables"],
+        is_share=False,
+        is_awaited=True,
+    ),
+    "one_deal": Quantity(
+        "One ratified deal", ("deals", "approvals"), lambda runs: runs["deals"] == 1, is_awaited=True
+    ),
+    "passed": Quantity(
+        "A proposal passed", ("proposals", "ended"), lambda runs: runs["ended"] == "agreed", is_awaited=True
+    ),
+    "both_attack": Quantity(
+        "Both generals attack", ("attackers",), lambda runs: runs["attackers"] == 2, is_awaited=True
+    ),
     "all_answered": Quantity(
-        "All commands answered", ("asked", "answered"), lambda runs: runs["answered"] == runs["asked"]
+        "All commands answered",
+        ("asked", "answered"),
+        lambda runs: runs["answered"] == runs["asked"],
+        is_awaited=True,
     ),
-    "any_wrong": Quantity("Any wrong read", ("wrong_reads",), lambda runs: runs["wrong_reads"] > 0),
+    "any_wrong": Quantity(
+        "Any wrong read",
+        ("wrong_reads", "answered_reads"),
+        lambda runs: runs["wrong_reads"] > 0,
+        tested=lambda runs: runs["answered_reads"] > 0,
+    ),
     "deceived": Quantity(
-        "Accepted a false block", ("accepted_false",), lambda runs: runs["accepted_false"] > 0
+        "Accepted a false block",
+        ("accepted_false", "claims"),
+        lambda runs: runs["accepted_false"] > 0,
+        tested=lambda runs: runs["claims"] > 0,
     ),
     "after": Quantity(
         "Last decision after stabilisation",
         ("channel", "termination", "last_decision"),
         _after,
         is_share=False,
+        is_duration=True,
     ),
 }
 """The quantities by name. No column of a frame of runs has the name of a quantity."""

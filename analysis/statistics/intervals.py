@@ -13,7 +13,7 @@ References
        proportions", Computational Statistics & Data Analysis 53 (2009) 1080-1085, doi:10.1016/j.csda.2008.09.033.
 """
 
-import math
+from typing import Any
 
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
@@ -22,7 +22,9 @@ from scipy.special import stdtrit
 from ...agents.errors import InputError, quoted
 from ...experiments.designs.precision import share_limits
 
-__all__ = ["mean_interval", "share_interval", "stratified"]
+__all__ = ["mean_interval", "mean_intervals", "share_interval", "stratified"]
+
+Floats = NDArray[np.float64]
 
 _ROUNDING = 1e-12  # smaller relative differences between means are rounding errors
 
@@ -54,16 +56,35 @@ def mean_interval(totals: ArrayLike, counts: ArrayLike = 1, confidence: float = 
     >>> round(low, 4), round(high, 4)
     (1.0368, 4.9632)
     """
-    _check(confidence)
     total, count = np.broadcast_arrays(np.asarray(totals, dtype=float), np.asarray(counts, dtype=float))
-    if len(total) < 2 or not np.isfinite(total).all() or _all_equal(total / count):
-        return math.nan, math.nan
-    n, whole = len(total), count.sum()
-    mean = float(total.sum() / whole)
-    # hypot, because the squares can be too large or too small for floats
-    error = math.hypot(*(total - mean * count)) / whole * math.sqrt(n / (n - 1))
-    half = float(stdtrit(n - 1, (1 + confidence) / 2) * error)
-    return mean - half, mean + half
+    _, low, high = mean_intervals(np.zeros(len(total), dtype=np.intp), total, count, 1, confidence)
+    return float(low[0]), float(high[0])
+
+
+def mean_intervals(
+    groups: NDArray[np.integer[Any]], totals: Floats, counts: Floats, size: int, confidence: float = 0.95
+) -> tuple[Floats, Floats, Floats]:
+    """Return the mean of each of `size` groups, and the ends of its interval, as in `mean_interval`.
+
+    `groups`, `totals` and `counts` have one entry for each observation.
+
+    >>> means, low, _ = mean_intervals(np.array([0, 0, 1]), np.array([1.0, 3.0, 5.0]), np.ones(3), 3)
+    >>> means.tolist(), low.round(1).tolist()
+    ([2.0, 5.0, nan], [-10.7, nan, nan])
+    """
+    _check(confidence)
+    n, whole = np.bincount(groups, minlength=size), np.bincount(groups, counts, size)
+    with np.errstate(all="ignore"):
+        means, own = np.bincount(groups, totals, size) / whole, totals / counts
+        least, most = np.full(size, np.inf), np.full(size, -np.inf)
+        np.minimum.at(least, groups, own)
+        np.maximum.at(most, groups, own)
+        scale = np.maximum(np.abs(least), np.abs(most))
+        # in units of the greatest value, because the squares can be too large or too small for floats
+        squares = np.bincount(groups, ((totals - means[groups] * counts) / scale[groups]) ** 2, size)
+        half = stdtrit(n - 1, (1 + confidence) / 2) * scale * np.sqrt(squares * n / (n - 1)) / whole
+        half = np.where((n > 1) & np.isfinite(scale) & (most - least > _ROUNDING * scale), half, np.nan)
+        return means, means - half, means + half
 
 
 def share_interval(
@@ -140,10 +161,6 @@ def stratified(
     total = float(weight @ share)
     below, above = (float(np.sqrt((weight**2) @ (end - share) ** 2)) for end in (low, high))
     return total, total - below, total + above
-
-
-def _all_equal(means: NDArray[np.float64]) -> bool:
-    return bool(np.ptp(means) <= _ROUNDING * np.abs(means).max())
 
 
 def _check(confidence: float) -> None:

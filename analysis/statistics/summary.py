@@ -11,7 +11,8 @@ from ...agents.errors import InputError, quoted
 from ..drawing.labels import level_labels, number, panel_title, plural
 from ..runs.frames import finished, group_numbers, require
 from ..runs.scenarios import Row, recorded_model, settings
-from .intervals import mean_interval, share_interval
+from .endings import GAPS, Outcome, is_cut, outcome_of
+from .intervals import mean_intervals, share_interval
 
 __all__ = [
     "factors",
@@ -37,6 +38,7 @@ def summarise(
     *,
     shares: Mapping[str, Values] | None = None,
     means: Mapping[str, Values] | Sequence[str] = (),
+    outcomes: Mapping[str, Outcome] | Sequence[str] = (),
     ranges: Mapping[str, tuple[float, float]] | None = None,
     confidence: float = 0.95,
     chance: bool = False,
@@ -45,7 +47,8 @@ def summarise(
 
     An interval describes the uncertainty that random numbers cause. All runs of one replicate share random numbers, so
     they are one observation. If all replicates are equal, the runs do not depend on random numbers. They are then also
-    one observation. A single observation has no interval.
+    one observation. A single observation has no interval. `accord.analysis.statistics.endings` has the rule for runs
+    that did not end normally.
 
     Parameters
     ----------
@@ -55,11 +58,13 @@ def summarise(
         Columns to group by. Rows are in the order in which their levels first appear.
     shares
         Names of the shares, each with its condition. A condition is an expression for `DataFrame.eval`
-        ("agreement == 'held'"), or a series of true and false values with the index of `runs`. The intervals are those
-        of Clopper and Pearson.
+        ("agreement == 'held'"), or a series of true and false values with the index of `runs`. A missing value is
+        inconclusive. The intervals are those of Clopper and Pearson.
     means
         Names of the means, each with its quantity, which is an expression or a series. To use only columns, give a list
         of their names. Missing values are ignored. The intervals are t intervals.
+    outcomes
+        Names of properties, columns or quantities, or names with their `Outcome`. Each gets a share or a mean.
     ranges
         For names of means, the smallest and the greatest possible value of the quantity. Intervals end there.
     confidence
@@ -73,7 +78,8 @@ def summarise(
     DataFrame
         The columns of `by`; `runs`, the number of finished runs, on which shares and means are based; `failed`, the
         number of runs that failed, crashed or timed out; and `name`, `name_low`, `name_high` for each share and mean.
-        The ends of an interval are NaN if there is no interval.
+        The ends of an interval are NaN if there is no interval. Further counts have a column only if they are not all
+        0: `cut`, and `name_untested`, `name_inconclusive`, `name_unfinished` and `name_missing`.
 
     Raises
     ------
@@ -97,46 +103,78 @@ def summarise(
     """
     require(runs, by, "a summary")
     ended = finished(runs)
-    counted = {name: _evaluated(runs, ended, name, given) for name, given in (shares or {}).items()}
     named = means if isinstance(means, Mapping) else dict(zip(means, means, strict=True))
-    averaged = {name: _evaluated(runs, ended, name, given) for name, given in named.items()}
+    results = {
+        **{name: _share(_evaluated(runs, ended, name, given)) for name, given in (shares or {}).items()},
+        **{name: _mean(runs, ended, name, given) for name, given in named.items()},
+        **(
+            outcomes if isinstance(outcomes, Mapping) else {name: outcome_of(runs, name) for name in outcomes}
+        ),
+    }
     keys = group_numbers(runs, by)
     total = np.bincount(keys)
-    places = keys.loc[ended.index].to_numpy()
+    places = _of(ended, keys)
     done = np.bincount(places, minlength=len(total))
     levels = runs[list(by)][~keys.duplicated()].reset_index(drop=True)
     # collect all columns first, because pandas takes long to add each single one to a table
     table: dict[str, Any] = {**{each: levels[each] for each in by}, "runs": done, "failed": total - done}
+
+    def count(column: str, marks: "pd.Series[bool]") -> None:
+        if (flags := _of(ended, marks)).any():
+            table[column] = np.bincount(places[flags], minlength=len(total))
+
+    count("cut", is_cut(runs))
     groups, place = _observations(ended, places)
-    sizes = np.bincount(place)
-    # an observation with many runs counts more, so the others together are worth fewer observations
-    squares = np.bincount(groups, weights=sizes**2.0, minlength=len(total))
-    trials = np.divide(done**2.0, squares, out=np.zeros(len(total)), where=done > 0)
-    several = np.bincount(groups, minlength=len(total)) > 1
-    if counted and not chance:
-        several &= ~_without_chance(ended, groups, place, len(total))
-    for name, flags in counted.items():
-        hits = np.bincount(places, weights=flags.to_numpy(dtype=float, na_value=0.0), minlength=len(total))
-        share = np.divide(hits, done, out=np.full(len(total), np.nan), where=done > 0)
-        ends = share_interval(np.where(done > 0, share, 0.0) * trials, trials, confidence)
-        table[name] = share
-        table[f"{name}_low"], table[f"{name}_high"] = (np.where(several, end, np.nan) for end in ends)
-    for name, values in averaged.items():
-        numbers = values.to_numpy(dtype=float, na_value=np.nan)
-        known = ~np.isnan(numbers)
-        counts = np.bincount(place, weights=known)
-        sums = np.bincount(place, weights=np.where(known, numbers, 0.0))
-        bounds = np.searchsorted(groups, np.arange(1, len(total)))
-        samples = [
-            (part[count > 0], count[count > 0])
-            for part, count in zip(np.split(sums, bounds), np.split(counts, bounds), strict=True)
-        ]
-        table[name] = [part.sum() / count.sum() if len(part) else np.nan for part, count in samples]
-        intervals = np.array([mean_interval(part, count, confidence) for part, count in samples])
-        table[f"{name}_low"], table[f"{name}_high"] = np.clip(
-            intervals, *(ranges or {}).get(name, (None, None))
-        ).T
+    is_random = np.ones(len(total), dtype=bool)
+    if not chance and any(each.is_share for each in results.values()):
+        is_random = ~_without_chance(ended, groups, place, len(total))
+    for name, outcome in results.items():
+        values = _of(ended, outcome.values)
+        known = ~np.isnan(values)
+        counts = np.bincount(place, weights=known, minlength=len(groups))
+        sums = np.bincount(place, weights=np.where(known, values, 0.0), minlength=len(groups))
+        observed = groups[counts > 0], sums[counts > 0], counts[counts > 0]
+        if outcome.is_share:
+            table[name], *ends = _share_intervals(*observed, is_random, confidence)
+        else:
+            table[name], *ends = mean_intervals(*observed, len(total), confidence)
+        table[f"{name}_low"], table[f"{name}_high"] = np.clip(ends, *(ranges or {}).get(name, outcome.bounds))
+        for gap in GAPS:
+            if gap in outcome.gaps:
+                count(f"{name}_{gap}", outcome.gaps[gap])
     return pd.DataFrame(table)
+
+
+def _share(flags: pd.Series) -> Outcome:
+    values = pd.Series(flags.to_numpy(dtype=float, na_value=np.nan), index=flags.index)
+    return Outcome(values, True, {"inconclusive": values.isna()}, (0, 1))
+
+
+def _mean(runs: pd.DataFrame, ended: pd.DataFrame, name: str, given: Values) -> Outcome:
+    """Return the values of a mean. Only a column can be known as a duration."""
+    numbers = _evaluated(runs, ended, name, given)
+    values = pd.Series(numbers.to_numpy(dtype=float, na_value=np.nan), index=numbers.index)
+    gaps = outcome_of(runs, given).gaps if isinstance(given, str) and given in runs.columns else {}
+    return Outcome(values, False, {gap: marks for gap, marks in gaps.items() if gap == "unfinished"})
+
+
+def _of(runs: pd.DataFrame, values: pd.Series) -> NDArray[Any]:
+    """Return the values that belong to some runs."""
+    return (values if values.index.equals(runs.index) else values.loc[runs.index]).to_numpy()
+
+
+def _share_intervals(
+    groups: Places, hits: NDArray[Any], counts: NDArray[Any], is_random: NDArray[np.bool_], confidence: float
+) -> tuple[NDArray[Any], ...]:
+    """Return the share of each group, and the ends of its interval. The first three arguments describe observations."""
+    size = len(is_random)
+    whole = np.bincount(groups, counts, size)
+    share = np.divide(np.bincount(groups, hits, size), whole, out=np.full(size, np.nan), where=whole > 0)
+    # an observation with many runs counts more, so the others together are worth fewer observations
+    trials = np.divide(whole**2, np.bincount(groups, counts**2, size), out=np.zeros(size), where=whole > 0)
+    ends = share_interval(np.nan_to_num(share) * trials, trials, confidence)
+    several = is_random & (np.bincount(groups, minlength=size) > 1)
+    return share, *(np.where(several, end, np.nan) for end in ends)
 
 
 def ratio_terms(

@@ -326,6 +326,7 @@ class Plan:
             "model_name": layout.model_name,
             "has": None if self.model.has is None else sorted(self.model.has),
             "theory": sorted(self.model.theory),
+            "headlines": list(self.model.headlines),
             "factors": {factor: list(each) for factor, each in layout.design.levels.items()},
             "side_by_side": self.design.side_by_side,
             "where": self.design.where,

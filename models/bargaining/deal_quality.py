@@ -1,5 +1,6 @@
 """Deal quality: the theoretical solutions of a bargain, and the distance of actual deals from them."""
 
+from collections.abc import Sequence
 from math import nan, sqrt
 from typing import NamedTuple
 from weakref import WeakKeyDictionary
@@ -12,7 +13,7 @@ from ..records import Column
 from .bargain import Bargain
 from .session import Table
 
-__all__ = ["GAINED", "POINTS", "Standing", "gained", "standing"]
+__all__ = ["GAINED", "POINTS", "REALISED", "Standing", "gained", "realised_efficiency", "standing"]
 
 POINTS = ("nash", "kalai_smorodinsky", "egalitarian", "utilitarian")
 _DISTANCES = tuple(f"{name}_distance" for name in POINTS)
@@ -64,6 +65,15 @@ GAINED = {
     },
 }
 """The columns of a run. Each column is the mean, over all sessions, of one value that `gained` returns."""
+
+
+REALISED = Column(
+    "float64",
+    "1",
+    "undiscounted gains of all sessions as a share of their greatest possible gains; a session without a deal, or with "
+    "a broken one, gains nothing; missing if no gain is possible, or if a session is still open",
+)
+"""The column that `realised_efficiency` computes."""
 
 
 class Standing(NamedTuple):
@@ -132,6 +142,20 @@ def gained(table: Table) -> dict[str, float]:
         "efficiency": float(utilities.sum()) / best if best > 0 else nan,
         **distances,
     }
+
+
+def realised_efficiency(tables: Sequence[Table]) -> float:
+    """Return the gains of all sessions over no deal, as a share of the greatest gains that all parties would accept."""
+    realised = possible = 0.0
+    for table in tables:
+        if table.deal is None:
+            return nan
+        none = table.bargain.disagreement
+        gains = standing(table.bargain).frontier - none
+        possible += float(gains.sum(axis=1).max(initial=0.0, where=gains.min(axis=1) >= 0))
+        if table.agreed is not None:
+            realised += float((table.bargain.utilities[table.agreed] - none).sum())
+    return realised / possible if possible > 0 else nan
 
 
 def _worth(got: NDArray[np.float64], none: NDArray[np.float64]) -> dict[str, float]:

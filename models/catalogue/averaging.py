@@ -248,6 +248,7 @@ class Averaging(AgreementModel):
     """
 
     Scenario: ClassVar[type[AnyScenario]] = AveragingScenario
+    headlines = ("tolerated", "steps")
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.OPINIONS)
     theory: ClassVar[Collection[str]] = (Theory.SPECTRUM, Theory.ROBUSTNESS)
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES

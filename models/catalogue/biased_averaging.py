@@ -149,6 +149,7 @@ class BiasedAveraging(AgreementModel):
     """
 
     Scenario: ClassVar[type[AnyScenario]] = BiasedAveragingScenario
+    headlines = ("final_disagreement", "mean_error")
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.OPINIONS)
     theory: ClassVar[Collection[str]] = (Theory.INTEGRAL_ACTION,)
     properties: ClassVar[tuple[Property, ...]] = (

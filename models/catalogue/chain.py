@@ -153,6 +153,7 @@ class Chain(AgreementModel):
     """
 
     Scenario: ClassVar[type[AnyScenario]] = ChainScenario
+    headlines = ("stale", "revenue", "double_spent")
     has: ClassVar[tuple[str, ...]] = (Feature.NETWORK,)
     theory: ClassVar[tuple[str, ...]] = (Theory.MINING,)
     quantity = ("blocks in the longest chain", "blocks")

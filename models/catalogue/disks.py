@@ -71,6 +71,7 @@ class Disks(StoreModel):
     """
 
     Scenario: ClassVar[type[AnyScenario]] = DisksScenario
+    headlines = ("deceived", "all_answered", "latency")
     theory: ClassVar[Collection[str]] = (Theory.PROTOCOLS, Theory.HASHES)
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {

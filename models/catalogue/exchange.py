@@ -88,6 +88,7 @@ class Exchange(DealingModel):
     """
 
     Scenario: ClassVar[type[AnyScenario]] = ExchangeScenario
+    headlines = ("gini", "honest_gain", "traitor_gain")
     theory: ClassVar[Collection[str]] = (Theory.MONEY,)
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {

@@ -105,6 +105,7 @@ class Generals(MessageModel):
     """
 
     Scenario: ClassVar[type[AnyScenario]] = GeneralsScenario
+    headlines = ("solved", "last_decision", "messages")
     quantity = ("decisions", "1")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {

@@ -122,6 +122,7 @@ class Ledgers(AgreementModel):
     """
 
     Scenario: ClassVar[type[AnyScenario]] = LedgersScenario
+    headlines = ("throughput", "latency", "attack_success")
     has: ClassVar[tuple[str, ...]] = (Feature.NETWORK,)
     theory: ClassVar[tuple[str, ...]] = (Theory.SCALING,)
     quantity = ("known blocks", "blocks")

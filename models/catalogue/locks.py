@@ -72,6 +72,7 @@ class Locks(AgreementModel):
     """
 
     Scenario: ClassVar[type[AnyScenario]] = LocksScenario
+    headlines = ("exclusive", "mean_wait", "longest_wait")
     has: ClassVar[tuple[str, ...]] = (Feature.NETWORK,)
     theory: ClassVar[tuple[str, ...]] = (Theory.LOCKS,)
     quantity = ("visits to the critical section", "1")

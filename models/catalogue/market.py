@@ -80,6 +80,7 @@ class Market(DealingModel):
     """
 
     Scenario: ClassVar[type[AnyScenario]] = MarketScenario
+    headlines = ("efficiency", "honest_gain", "price")
     theory: ClassVar[Collection[str]] = (Theory.MARKET,)
     quantity = ("prices", "money")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES

@@ -120,6 +120,7 @@ class Matching(DealingModel):
     """
 
     Scenario: ClassVar[type[AnyScenario]] = MatchingScenario
+    headlines = ("honest_gain", "traitor_gain", "deals")
     quantity = ("shares that the parties ask for", "value")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {

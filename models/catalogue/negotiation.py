@@ -25,7 +25,7 @@ from numpy.typing import NDArray
 
 from ...agents.party import Bargainer
 from ..agreement import AnyScenario
-from ..bargaining.deal_quality import GAINED, gained, standing
+from ..bargaining.deal_quality import GAINED, REALISED, gained, realised_efficiency, standing
 from ..bargaining.judge import PROPERTIES, Account, judge
 from ..bargaining.offers import OFFERS, offer_columns, values_text
 from ..bargaining.scenario import NegotiationScenario
@@ -67,6 +67,7 @@ class Negotiation(DealingModel):
     """
 
     Scenario: ClassVar[type[AnyScenario]] = NegotiationScenario
+    headlines = ("realised_efficiency", "deal_share", "honest_gain", "traitor_gain")
     theory: ClassVar[Collection[str]] = (Theory.BARGAINING,)
     quantity = ("utilities that the parties ask for", "utility")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
@@ -106,6 +107,7 @@ class Negotiation(DealingModel):
             "party at least the utility that it has without a deal",
         ),
         **GAINED,
+        "realised_efficiency": REALISED,
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
         "disagreement": Column(
@@ -306,6 +308,7 @@ class Negotiation(DealingModel):
             "opposition": _mean([each.opposition for each in standings]),
             "zone": _mean([each.zone for each in standings]),
             **{name: _mean([each[name] for each in came]) for name in came[0]},
+            "realised_efficiency": realised_efficiency(self.tables),
         }
 
     def step_columns(self) -> dict[str, NDArray[Any]]:

@@ -238,6 +238,7 @@ class Optimisation(AgreementModel):
     """
 
     Scenario: ClassVar[type[AnyScenario]] = OptimisationScenario
+    headlines = ("distance", "steps")
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.OPINIONS)
     theory: ClassVar[Collection[str]] = (Theory.OPTIMISATION,)
     quantity = ("estimates", "1")

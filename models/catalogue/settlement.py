@@ -83,6 +83,7 @@ class Settlement(DealingModel):
     """
 
     Scenario: ClassVar[type[AnyScenario]] = SettlementScenario
+    headlines = ("efficiency", "honest_gain", "price", "stolen")
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.OPINIONS, Feature.DEALS)
     theory: ClassVar[Collection[str]] = (Theory.FALSE_BIDS,)
     quantity = ("prices", "money")

@@ -82,6 +82,7 @@ class Shards(AgreementModel):
     """
 
     Scenario: ClassVar[type[AnyScenario]] = ShardsScenario
+    headlines = ("any_unsafe", "throughput")
     has: ClassVar[tuple[str, ...]] = (Feature.OPINIONS,)
     theory: ClassVar[tuple[str, ...]] = (Theory.SHARDS,)
     quantity = ("", "1")  # the numbers are only names

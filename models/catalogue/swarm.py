@@ -117,6 +117,7 @@ class Swarm(AgreementModel):
     """
 
     Scenario: ClassVar[type[AnyScenario]] = SwarmScenario
+    headlines = ("order", "final_disagreement", "groups")
     has: ClassVar[Collection[str]] = (Feature.OPINIONS, Feature.MOTION)
     theory: ClassVar[Collection[str]] = (Theory.FLOCKS,)
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES

@@ -97,6 +97,7 @@ class Treaty(MessageModel):
     """
 
     Scenario: ClassVar[type[AnyScenario]] = TreatyScenario
+    headlines = ("one_deal", "agreement", "honest_gain")
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.MESSAGES, Feature.DEALS)
     theory: ClassVar[Collection[str]] = (Theory.PROTOCOLS, Theory.RATIFICATION)
     quantity = ("ratified drafts", "1")

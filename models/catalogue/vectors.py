@@ -71,6 +71,7 @@ class Vectors(AgreementModel):
     """
 
     Scenario: ClassVar[type[AnyScenario]] = VectorsScenario
+    headlines = ("tolerated", "steps")
     has: ClassVar[Collection[str]] = (Feature.NETWORK,)
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {

@@ -1,0 +1,60 @@
+"""Headlines: the results that the model of a sweep declares as the first ones to show.
+
+Plots, summaries, reports, notebooks and the browser all take them from here.
+"""
+
+from typing import NamedTuple
+
+from ...experiments.result import Result
+from ...experiments.user_code.loading import known_model
+from .outcomes import numbers, properties
+from .quantities import quantities
+
+__all__ = ["Headlines", "headlines"]
+
+
+class Headlines(NamedTuple):
+    """The headline results of a sweep.
+
+    Parameters
+    ----------
+    names
+        The columns, properties or quantities, the most important one first.
+    remark
+        A sentence about declared results that the runs lack; usually empty.
+    """
+
+    names: tuple[str, ...]
+    remark: str = ""
+
+
+def headlines(result: Result) -> Headlines:
+    """Return the headline results of a sweep. Without a declaration, these are the model's columns with numbers.
+
+    A result is left out if no run has a value, such as the gain of traitors in a sweep without any.
+
+    >>> from accord import sweep
+    >>> headlines(sweep("market", {"periods": 1})).names
+    ('efficiency', 'honest_gain', 'price')
+    """
+    kind, runs, stored = known_model(result.model), result.runs, result.columns["runs"]
+    declared = tuple(result.manifest["plan"].get("headlines", ()) if kind is None else kind.headlines)
+    lacking = [
+        name
+        for name in declared
+        if name not in stored
+        and not (name in quantities and all(each in stored for each in quantities[name].needs))
+    ]
+    names = [name for name in declared if name not in lacking]
+    if not names:
+        own = numbers(result)
+        # the steps of a model that never ends by itself only repeat its limit
+        is_limit = len(own) > 1 and runs["steps"].nunique() <= 1
+        names = [*own[:-1], *properties(result), *(() if is_limit else own[-1:])]
+    filled = [name for name in names if name not in runs.columns or runs[name].notna().any()]
+    remark = (
+        f"These runs lack the result {', '.join(f'`{each}`' for each in lacking)}, so the next one is shown."
+        if lacking
+        else ""
+    )
+    return Headlines(tuple(filled or names), remark)

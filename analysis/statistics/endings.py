@@ -1,0 +1,327 @@
+"""Endings: the one rule for runs that did not end normally. Every mean, share and curve follows it.
+
+=================  =====================================================================================================
+Failed             The run has another status than "ok". It has no values.
+Cut                A limit of steps or events stopped the run before it ended. Its results describe this moment.
+Untested           A property held only because the run did not test it. This is no success.
+Inconclusive       The run did not decide a property, or it was cut before an event that could still come. This is no
+                   failure.
+Unfinished         A duration had not ended. A mean that includes such runs is a lower bound.
+Missing            A finished run has no value, such as a price without deals.
+=================  =====================================================================================================
+
+A share is therefore the share among the runs that decided it. All other runs are counted, and each table, figure or
+sentence says how many they are. Over time, a run that ended keeps its last value. A run that was cut has no value at
+later steps.
+"""
+
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any, NamedTuple
+
+import numpy as np
+import pandas as pd
+from numpy.typing import ArrayLike
+
+from ...agents.errors import InputError, UnknownNameError
+from ...models.scenario import Scenario
+from ..drawing.labels import heading, plural
+from ..runs.frames import require
+from ..runs.quantities import Quantity, quantities
+from ..runs.scenarios import recorded_model
+
+__all__ = ["GAPS", "Outcome", "at_steps", "counts_in_words", "held", "is_cut", "outcome_of", "title_of"]
+
+Marks = pd.Series
+
+GAPS = ("untested", "inconclusive", "unfinished", "missing")
+"""The ways in which a finished run can lack a result. A summary counts them in columns such as `agreement_untested`."""
+
+_LIMITS = (
+    "step-limit|event-limit|schedule-limit|open"  # the values of the column `ended` for runs that were cut
+)
+
+_DURATIONS: Mapping[str, tuple[str, Callable[[pd.DataFrame], Marks]] | None] = {
+    **dict.fromkeys(("steps", "recovery_time", "decision_time", "first_decision", "first_ratification")),
+    **dict.fromkeys(("last_decision", "rounds"), ("undecided", lambda runs: runs["undecided"] > 0)),
+    "last_ratification": None,
+    "round": ("tables", lambda runs: runs["deals"] < runs["tables"]),
+    **dict.fromkeys(
+        ("latency", "latency_median", "latency_p95", "latency_p99", "latency_max"),
+        ("unanswered", lambda runs: runs["unanswered"] > 0),
+    ),
+    **dict.fromkeys(
+        ("mean_wait", "longest_wait"), ("unfinished_waits", lambda runs: runs["unfinished_waits"] > 0)
+    ),
+}
+"""The columns with durations. Some have another column, and a function that reads it to mark unfinished waits."""
+
+
+class Outcome(NamedTuple):
+    """One result of each run. All series have the index of the runs.
+
+    Parameters
+    ----------
+    values
+        The numbers; 1 or 0 for a share. NaN if the run failed, or if it has no such result.
+    is_share
+        Whether the mean of the values is a share of runs.
+    gaps
+        For some of the names in `GAPS`, the finished runs to which the name applies.
+    bounds
+        The smallest and the greatest possible mean; None if there is none.
+    """
+
+    values: "pd.Series[float]"
+    is_share: bool = False
+    gaps: Mapping[str, Marks] = {}
+    bounds: tuple[float | None, float | None] = (None, None)
+
+
+def is_cut(runs: pd.DataFrame) -> Marks:
+    """Mark the runs that a limit of steps or events stopped before they ended.
+
+    A model without a verdict on termination may never end by itself. Its runs count as cut only if other runs ended
+    before their limit.
+
+    >>> runs = pd.DataFrame({"termination": ["held", "inconclusive", "inconclusive"], "steps": [3, 9, 4]})
+    >>> is_cut(runs.assign(max_steps=9)).tolist()
+    [False, True, False]
+    """
+    limit = _limit(runs)
+    known = limit is not None and "steps" in runs.columns
+    at_limit = _marks(runs["steps"] >= limit) if known else pd.Series(False, index=runs.index)
+    if "termination" not in runs.columns:
+        return at_limit & bool((~at_limit & _is_ok(runs)).any())
+    is_open = _marks(runs["termination"] == "inconclusive")
+    if not is_open.any():
+        return is_open
+    if "ended" in runs.columns and not pd.api.types.is_numeric_dtype(runs["ended"]):
+        return is_open & _marks(runs["ended"].astype(str).str.contains(_LIMITS))
+    if isinstance(limit, pd.Series):
+        at_limit |= limit.isna()  # the model chooses its limit
+    return is_open & at_limit if known else is_open
+
+
+def held(runs: pd.DataFrame, *properties: str, fails: Marks | None = None) -> Outcome:
+    """Return whether some properties held together.
+
+    A run fails if it violated one of them, or if `fails` marks it. Otherwise, it is inconclusive if one of them is, and
+    untested if it did not test the first one.
+
+    >>> runs = pd.DataFrame({"validity": ["held", "violated", "inconclusive", "held"]})
+    >>> held(runs.assign(vacuous=["", "", "", "validity"]), "validity").values.tolist()
+    [1.0, 0.0, nan, nan]
+    """
+    require(runs, properties, "a share")
+    failed, is_open = (
+        pd.Series(np.any([_marks(runs[each] == status) for each in properties], axis=0), index=runs.index)
+        for status in ("violated", "inconclusive")
+    )
+    if fails is not None:
+        failed |= _marks(fails)
+    is_judged = runs[properties[0]].notna() & _is_ok(runs)
+    is_open &= is_judged & ~failed
+    untested = _names(runs, properties[0]) & is_judged & ~failed & ~is_open
+    values = (~failed).astype(float).where(is_judged & ~is_open & ~untested)
+    return Outcome(values, True, {"untested": untested, "inconclusive": is_open}, (0, 1))
+
+
+def outcome_of(runs: pd.DataFrame, name: str) -> Outcome:
+    """Return a property, a column with numbers, or one of `quantities`, under the rule of this module.
+
+    >>> runs = pd.DataFrame({"termination": ["held", "inconclusive"], "steps": [3, 9]})
+    >>> outcome_of(runs, "steps").gaps["unfinished"].tolist()
+    [False, True]
+
+    Raises
+    ------
+    InputError
+        If the runs have no such result, or if it has texts.
+    """
+    if name not in runs.columns:
+        if name in quantities:
+            return _of_quantity(runs, name, quantities[name])
+        raise UnknownNameError("result", name, _results(runs))
+    column = runs[name]
+    if not pd.api.types.is_numeric_dtype(column) and _is_property(runs, name):
+        return held(runs, name)
+    try:
+        values = pd.Series(column.to_numpy(dtype=float, na_value=np.nan), index=runs.index).where(
+            _is_ok(runs)
+        )
+    except (TypeError, ValueError):
+        raise InputError(
+            f"{name} contains texts, which have no mean; use one of {', '.join(_results(runs))}"
+        ) from None
+    missing = values.isna() & _is_ok(runs)
+    # the columns of a model without a verdict are the user's, and can mean something else
+    if name == "steps" or (name in _DURATIONS and "termination" in runs.columns):
+        unfinished = missing | is_cut(runs)
+        if (waits := _DURATIONS[name]) and waits[0] in runs.columns:
+            unfinished |= _marks(waits[1](runs))
+        return Outcome(values, False, {"unfinished": unfinished}, (0, None))
+    is_share = pd.api.types.is_bool_dtype(column) or _has_zeros_and_ones(values)
+    is_bounded = is_share or (_is_fraction(runs, name) and not ((values < 0) | (values > 1)).any())
+    return Outcome(values, is_share, {"missing": missing}, (0, 1) if is_bounded else (None, None))
+
+
+def title_of(name: str, columns: Sequence[str] = ()) -> str:
+    """Return the name of a result for readers. A name in `columns` is a column, also if a quantity has this name.
+
+    >>> title_of("tolerated"), title_of("honest_gain")
+    ('Agreed and stayed valid', 'Honest gain')
+    """
+    return quantities[name].title if name in quantities and name not in columns else heading(name)
+
+
+def at_steps(steps: pd.DataFrame, runs: pd.DataFrame, column: str, wanted: ArrayLike) -> pd.DataFrame:
+    """Return the values of a column at some steps, with the index of `runs` and one column for each step.
+
+    A run that ended keeps its last value. A run that was cut has NaN at later steps, and a failed run at all steps.
+
+    Parameters
+    ----------
+    steps
+        The frame of steps, sorted by run and step. A step that it lacks has the value of the step before.
+    runs
+        Some rows of the frame of runs.
+    column
+        A column of `steps`.
+    wanted : (k,)
+        The numbers of the steps.
+
+    Examples
+    --------
+    >>> runs = pd.DataFrame({"run": [0, 1], "termination": ["held", "inconclusive"]})
+    >>> steps = pd.DataFrame({"run": [0, 0, 1, 1], "step": [0, 1, 0, 1], "range": [1.0, 0.0, 1.0, 0.5]})
+    >>> at_steps(steps, runs, "range", [1, 2]).to_numpy().tolist()
+    [[0.0, 0.0], [0.5, nan]]
+    """
+    asked, numbers = np.atleast_1d(np.asarray(wanted)), runs["run"].to_numpy()
+    table = np.full((len(runs), len(asked)), np.nan)
+    owners, times = steps["run"].to_numpy(), steps["step"].to_numpy()
+    values = steps[column].to_numpy(dtype=float, na_value=np.nan)
+    starts, ends = (np.searchsorted(owners, numbers, side=side) for side in ("left", "right"))
+    is_shown, cut = _is_ok(runs).to_numpy() & (ends > starts), is_cut(runs).to_numpy()
+    for row in np.flatnonzero(is_shown).tolist():
+        own = times[starts[row] : ends[row]]
+        latest = own.searchsorted(asked, side="right") - 1
+        is_known = (latest >= 0) & ((asked <= own[-1]) | ~cut[row])
+        table[row, is_known] = values[starts[row] + latest[is_known]]
+    return pd.DataFrame(table, index=runs.index, columns=asked)
+
+
+def counts_in_words(table: pd.DataFrame, name: str = "") -> str:
+    """Return how many runs in some rows of a summary did not end normally; empty if all did.
+
+    With a `name`, the text also counts the runs that lack this result.
+
+    >>> table = pd.DataFrame({"runs": [30, 29], "failed": [0, 1], "cut": [22, 0], "steps_unfinished": [22, 0]})
+    >>> counts_in_words(table, "steps")
+    'Of 60 runs, 1 failed, and 22 were cut by a limit. Means with unfinished durations (22 runs) are lower bounds.'
+    """
+    total = int(table["runs"].sum() + (table["failed"].sum() if "failed" in table.columns else 0))
+    counts = {
+        each: int(table[column].sum())
+        for each, column in {
+            "failed": "failed",
+            "cut": "cut",
+            **{gap: f"{name}_{gap}" for gap in GAPS},
+        }.items()
+        if column in table.columns
+    }
+    verbs = {
+        "failed": ("failed", "failed"),
+        "cut": ("was cut by a limit", "were cut by a limit"),
+        "untested": ("did not test this", "did not test this"),
+        "inconclusive": ("was inconclusive", "were inconclusive"),
+        "missing": ("has no value", "have no value"),
+    }
+    parts = [f"{counts[each]:,} {verb[counts[each] > 1]}" for each, verb in verbs.items() if counts.get(each)]
+    listed = f"{', '.join(parts[:-1])}, and {parts[-1]}" if len(parts) > 1 else "".join(parts)
+    sentences = [f"Of {plural(total, 'run')}, {listed}."] if parts else []
+    if counts.get("untested") or counts.get("inconclusive"):
+        sentences.append("Only the runs that decided it count.")
+    if counts.get("unfinished"):
+        sentences.append(
+            f"Means with unfinished durations ({plural(counts['unfinished'], 'run')}) are lower bounds."
+        )
+    return " ".join(sentences)
+
+
+def _of_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome:
+    """Return a quantity that combines several columns."""
+    require(runs, quantity.needs, name)
+    if quantity.properties:
+        return held(runs, *quantity.properties, fails=quantity.fails and quantity.fails(runs))
+    ok = _is_ok(runs)
+    given = quantity.of(runs[ok]).reindex(runs.index) if ok.any() else pd.Series(np.nan, index=runs.index)
+    values = pd.Series(given.to_numpy(dtype=float, na_value=np.nan), index=runs.index)
+    if quantity.is_duration:
+        return Outcome(values, False, {"unfinished": (values.isna() & ok) | is_cut(runs)})
+    gaps = {"missing": values.isna() & ok}
+    if quantity.is_awaited:
+        gaps["inconclusive"] = is_cut(runs) & (values < 1)
+    if quantity.tested:
+        gaps["untested"] = ok & ~_marks(quantity.tested(runs)) & (values == 0)
+    values = values.mask(np.any([*gaps.values()], axis=0))
+    is_share = quantity.is_share or not ((values > 0) & (values < 1)).any()
+    return Outcome(values, is_share, gaps, (0, 1))
+
+
+def _limit(runs: pd.DataFrame) -> Any:
+    """Return the limit of steps of each run, or of all runs; None if it is unknown."""
+    if "max_steps" in runs.columns:
+        return pd.to_numeric(runs["max_steps"], errors="coerce")
+    kind = recorded_model(runs.iloc[:1])
+    if kind is not None:
+        return kind.Scenario.model_fields["max_steps"].default
+    return None if "termination" in runs.columns else Scenario.model_fields["max_steps"].default
+
+
+def _is_ok(runs: pd.DataFrame) -> Marks:
+    return _marks(runs["status"] == "ok") if "status" in runs.columns else pd.Series(True, index=runs.index)
+
+
+def _marks(flags: Marks) -> Marks:
+    """Return true and false values without missing ones."""
+    return pd.Series(flags.to_numpy(dtype=bool, na_value=False), index=flags.index)
+
+
+def _names(runs: pd.DataFrame, name: str) -> Marks:
+    """Mark the runs whose column `vacuous` names a property."""
+    if "vacuous" not in runs.columns:
+        return pd.Series(False, index=runs.index)
+    return runs["vacuous"].isin([each for each in runs["vacuous"].unique() if name in str(each).split()])
+
+
+def _is_property(runs: pd.DataFrame, name: str) -> bool:
+    statuses = {"held", "violated", "inconclusive"}
+    return f"{name}_step" in runs.columns or statuses.issuperset(runs[name].dropna().unique())
+
+
+def _has_zeros_and_ones(values: "pd.Series[float]") -> bool:
+    """Return whether the values are 0 and 1, and both occur."""
+    zeros, ones = int((values == 0).sum()), int((values == 1).sum())
+    return min(zeros, ones) > 0 and zeros + ones == values.count()
+
+
+def _is_fraction(runs: pd.DataFrame, name: str) -> bool:
+    """Return whether the model declares a column as a share of something."""
+    kind = recorded_model(runs.iloc[:1])
+    column = None if kind is None else kind.outcomes.get(name)
+    return column is not None and column.unit == "1" and "share of" in column.meaning
+
+
+def _results(runs: pd.DataFrame) -> list[str]:
+    """Return the names of the results that have a share or a mean."""
+    later = runs.columns[runs.columns.get_loc("status") + 1 :] if "status" in runs.columns else runs.columns
+    return [
+        *(
+            str(each)
+            for each in later
+            if f"{each}_step" in runs.columns
+            or (pd.api.types.is_numeric_dtype(runs[each]) and not str(each).endswith("_step"))
+        ),
+        *(name for name, each in quantities.items() if set(each.needs) <= set(runs.columns)),
+    ]
