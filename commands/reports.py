@@ -1,9 +1,11 @@
 """Commands that write reports, figures and descriptions for papers."""
 
 import re
+import sys
 from collections.abc import Sequence
 from html import unescape
 from pathlib import Path
+from textwrap import wrap
 from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
@@ -24,7 +26,9 @@ from accord.commands.options import (
 if TYPE_CHECKING:
     from accord.experiments import Result, Study
 
-__all__ = ["odd", "plot", "show_result", "study_of", "write_report"]
+__all__ = ["odd", "plot", "show_result", "show_summary", "study_of", "write_report"]
+
+_WIDTH = 110  # characters in a line of an answer
 
 
 def plot(
@@ -60,9 +64,9 @@ def plot(
 ) -> None:
     """Compute measures of results, draw figures, and write a report.
 
-    A sweep that is not a study defines no measures and no figures. Its report says which factor changes which outcome,
-    and the command lists the measures and figures that you can also select. Some figures repeat runs. If the runs used
-    your own model, these figures need --model.
+    A sweep that is not a study defines no measures and no figures. Its report says how each factor changes the headline
+    results of the model, and the command lists the measures and figures that you can also select. Some
+    figures repeat runs. If the runs used your own model, these figures need --model.
 
     \b
     accord plot results/traitors
@@ -71,12 +75,11 @@ def plot(
     """
     check_sweep(folder)
     import_libraries()
-    from accord.experiments import Result, Study
+    from accord.analysis.reports import shown
+    from accord.experiments import Result
 
     result = Result.open(folder, model)
-    study = study_of(result) or Study(
-        name=folder.resolve().name, question="", model=result.manifest["plan"]["model"], factors={}
-    )
+    study = shown.study_of(result)
     for kind, names in (("measure", measure), ("figure", figure)):
         for name in names or ():
             catalogue(kind)[name]  # raises an error for an unknown name before anything is drawn
@@ -150,15 +153,11 @@ def odd(
 
 def study_of(result: "Result") -> "Study | None":
     """Return the study that the manifest of a folder describes; None if the sweep belongs to no study."""
-    from accord.experiments import Study
-    from accord.experiments.study import is_folder_name
-
-    study, plan = result.manifest.get("study"), result.manifest["plan"]
-    if not study:
+    if not result.manifest.get("study"):
         return None
-    if not is_folder_name(study["name"]):  # earlier versions accepted such names
-        study = {**study, "name": result.folder.resolve().name}
-    return Study(**study, model=plan["model"], factors={}, record=plan["record"])
+    from accord.analysis.reports import shown
+
+    return shown.study_of(result)
 
 
 def write_report(
@@ -174,8 +173,9 @@ def write_report(
     from accord.analysis.reports.report import BUG, write_report
 
     report = write_report(result, study, folder, only, workers=workers)
-    typer.echo(f"report   {report}")
     text, is_complete = report.read_text(encoding="utf-8"), True
+    _show_answer(text)
+    typer.echo(f"report   {report}")
     for name in asked:
         missing = re.search(
             rf"{re.escape(heading(name))}(?:\.\*\*)?\s+\*Not available: (.+)\.\*$", text, re.MULTILINE
@@ -188,6 +188,37 @@ def write_report(
         is_complete = False
     if not is_complete:
         raise typer.Exit(1)
+
+
+def _show_answer(report: str) -> None:
+    """Show the answer of a report as plain text."""
+    answer = report.partition("\n## Answer\n")[2].partition("\n## ")[0]
+    # the warnings were shown before the runs, and the command lists the measures itself
+    paragraphs = [
+        each for each in answer.split("\n") if each and not each.startswith(("**Warning", "Available "))
+    ]
+    for place, paragraph in enumerate(paragraphs):
+        plain = unescape(re.sub(r"\\(.)|\*\*|`", r"\1", paragraph))
+        _show("" if place else "answer", "\n".join(wrap(plain, _WIDTH, break_on_hyphens=False)))
+
+
+def show_summary(result: "Result") -> None:
+    """Show the means of the headline results, if some runs of a whole sweep have finished."""
+    from accord.analysis.reports.short_summary import short_summary
+
+    if "ok" in result.counts and not result.manifest.get("part"):
+        texts, remarks = short_summary(result.without_absolute_paths())
+        _show("summary", f"{texts.to_string(index=False)}\n{remarks}")
+
+
+def _show(label: str, text: str) -> None:
+    """Show some lines after a label. Characters that the terminal cannot show are replaced."""
+    encoding = getattr(sys.stdout, "encoding", None) or "ascii"
+    text = text if "≥".encode(encoding, "ignore") else text.replace("≥ ", ">=").replace("≥", ">=")
+    for place, line in enumerate(text.encode(encoding, "replace").decode(encoding).split("\n")):
+        typer.echo(
+            f"{'' if place else label:<8} {''.join(each if each.isprintable() else '?' for each in line)}"
+        )
 
 
 def show_result(result: "Result") -> None:

@@ -29,7 +29,7 @@ from accord.commands.options import (
     nested_levels_of,
     widths_of,
 )
-from accord.commands.reports import show_result, study_of, write_report
+from accord.commands.reports import show_result, show_summary, study_of, write_report
 
 if TYPE_CHECKING:
     from accord.experiments import Study
@@ -179,6 +179,7 @@ def sweep(
         time_limit=time_limit,
         part=part,
     )
+    show_summary(result)
     show_result(result)
 
 

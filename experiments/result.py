@@ -69,6 +69,8 @@ class Result(Summarised):
         For models with deals: one row for each deal.
     tables : dict of DataFrame
         For Mesa models: the tables of the DataCollector.
+    is_temporary : bool
+        Whether the folder is deleted together with the result.
     manifest : dict
         The settings of the sweep, and the time, code and versions of each session. A session is a call that wrote to
         the folder.
@@ -81,6 +83,7 @@ class Result(Summarised):
     def __init__(self, folder: Path | str) -> None:
         self.folder = Path(folder)
         self.manifest, self._layout = read_manifest(self.folder)
+        self.is_temporary = False
         self._plan: Plan | None = None
         self._whole: Result | None = None  # the complete result, if this one has only the runs in `_kept`
         self._kept = np.zeros(0, dtype=np.int64)
@@ -110,7 +113,7 @@ class Result(Summarised):
     @classmethod
     def _of(cls, folder: Path, plan: Plan, *, temporary: bool = False) -> Self:
         result = cls(folder)
-        result._plan = plan
+        result._plan, result.is_temporary = plan, temporary
         if temporary:
             weakref.finalize(result, rmtree, folder, ignore_errors=True)
         return result

@@ -10,13 +10,12 @@ from ...experiments.result import Result
 from ...models.agreement import AgreementModel
 from ...models.verdict import Verdict
 from ..drawing.labels import heading
-from ..runs.outcomes import equal_replicates, numbers, properties
+from ..reports.short_summary import short_summary
+from ..runs.outcomes import equal_replicates
 from .one_run import picture
 
 __all__ = ["of_model", "of_result", "of_verdict"]
 
-_ROWS = 5
-_COLUMNS = 12
 _DPI = 70
 
 
@@ -40,23 +39,21 @@ def of_model(model: AgreementModel) -> str:
 
 
 def of_result(result: Result) -> str:
-    """Return the design of a sweep, the number of runs by status, and the first rows of the frame of runs."""
+    """Return the design of a sweep, the number of runs by status, and the means of its headline results."""
     counts = ", ".join(f"{count:,} {status}" for status, count in result.counts.items())
     factors = "".join(
         f"<li>{escape(factor)}: {escape(', '.join(map(str, levels[:8])))}{', ...' if len(levels) > 8 else ''}</li>"
         for factor, levels in result.factors.items()
     )
     name = escape(result.manifest["identity"]["model"])
-    varied = [factor for factor, levels in result.factors.items() if len(levels) > 1]
-    wanted = dict.fromkeys(
-        ["run", *varied, "replicate", "status", *properties(result), "steps", *numbers(result)]
-    )
-    columns = [each for each in wanted if each in result.runs.columns][:_COLUMNS]
-    rows = result.runs.head(_ROWS)[columns].to_html(index=False, border=0)
+    table = ""
+    if "ok" in result.counts:
+        texts, remarks = short_summary(result)
+        table = f"{texts.to_html(index=False, border=0)}<p>{escape(remarks)}</p>"
     size = f"{len(result.design):,} points, {result.replicates:,} replicates ({counts})"
     remark = equal_replicates(result)
     size += f". {remark}" if remark else ""
-    return f"<div><p><b>Sweep of {name}</b>: {size}</p><ul>{factors}</ul>{rows}</div>"
+    return f"<div><p><b>Sweep of {name}</b>: {size}</p><ul>{factors}</ul>{table}</div>"
 
 
 def of_verdict(verdict: Verdict) -> str:

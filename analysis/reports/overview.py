@@ -1,10 +1,10 @@
 """Overview: the part of a report that fits the results of any model.
 
-It answers which factor changes which outcome, and has the means for each combination of levels. Reports without
-selected measures and figures contain it.
+It has the answer, the means and the figures of the model's headline results. Reports without selected measures and
+figures contain it.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -12,80 +12,108 @@ import pandas as pd
 from matplotlib import pyplot as plt
 
 from ...agents.errors import InputError
-from ...experiments.frames.outcomes import has_status
 from ...experiments.result import Result
-from ..drawing.labels import heading, number
+from ..drawing.labels import axis_label, heading, number
 from ..drawing.style import save
 from ..pictures.many_runs import draw
 from ..runs.frames import finished
-from ..runs.outcomes import equal_replicates, numbers, properties
+from ..runs.headlines import headlines
+from ..runs.outcomes import properties
 from ..statistics.effects import effects
-from ..statistics.summary import summarise
-from .plain_text import code
-from .tables import ROWS, markdown, write_csv
+from ..statistics.endings import outcome_of, title_of
+from ..statistics.of_result import summary_of, varied
+from .answer import answer
+from .plain_text import escaped
+from .short_summary import for_readers
+from .tables import ROWS, latex, markdown, write_csv
 
-__all__ = ["overview"]
+__all__ = ["latex_of", "overview"]
 
-_MOST = 8  # largest number of outcomes with a sentence and figures
-_NOTICEABLE = 0.05  # smallest share of the differences between runs that a text mentions
+_MOST = 8  # largest number of results with figures
+_MEANS = "The values are those at the end of each run."
+_EXPLAINED = (
+    "`explains` is the share of the differences between runs that a factor explains alone, corrected for chance. "
+    "`least` and `most` are the smallest and the largest mean over the levels of the factor, without the runs that "
+    "lack the result."
+)
 
 
 def overview(result: Result, folder: Path) -> tuple[str, list[str]]:
     """Return the answer in words, and the lines with tables and figures. Write the tables and figures to `folder`."""
-    runs = finished(result.runs)
-    factors = [factor for factor, levels in result.factors.items() if len(levels) > 1]
-    if runs.empty:
+    runs = result.runs
+    if finished(runs).empty:
         return "No run has finished.", []
-    judged = properties(result)
-    outcomes = {name: has_status(runs[name], "held").astype(float) for name in judged}
-    outcomes |= {name: runs[name] for name in numbers(result) if not judged or name == "steps"}
-    outcomes = {name: values for name, values in outcomes.items() if values.nunique() > 1 or not judged}
-    if len(outcomes) > 1 and "steps" in outcomes and outcomes["steps"].nunique() == 1:
-        del outcomes["steps"]  # all runs have ended at the step limit
-    table = effects(runs, factors, outcomes)
-    shown = [*dict.fromkeys([*table["outcome"], *outcomes])][:_MOST]  # the strongest effects first
-    means = summarise(result.runs, factors or ["model"], means=outcomes)
-    cut = [f"The figures show {_MOST} of the {len(outcomes)} outcomes.", ""] if len(outcomes) > _MOST else []
-    lines = [
-        *_table("Which factor changes what", table, "effects", folder, _EXPLAINED),
-        *_table("Means", means, "means", folder, _MEANS),
+    shown = headlines(result)
+    names = list(shown.names[:_MOST])
+    # the file for other programs has the verdicts too
+    whole = summary_of(result, [*shown.names, *properties(result), "steps"])
+    write_csv(whole, folder / "tables" / "means.csv")
+    main = summary_of(result, names)
+    (folder / "tables" / "means.tex").write_text(_latex(result, main, names) + "\n", encoding="utf-8")
+    table = effects(runs, varied(result), {name: outcome_of(runs, name).values for name in shown.names})
+    more = len(shown.names) > _MOST
+    return answer(result, shown), [
+        "## Means",
+        "",
+        f"{_MEANS} Brackets contain 95 % confidence intervals, and the numbers of runs that a mean leaves out.",
+        "",
+        *markdown(for_readers(result, main, names), equal=True),
+        "",
+        *_meanings(result, names),
+        f"{_first_rows(main)}For papers, this table is also in [tables/means.tex](tables/means.tex). "
+        "[tables/means.csv](tables/means.csv) has all rows, and also the verdicts.",
+        "",
+        *_effects(table, folder),
         "## Figures",
         "",
-        *cut,
-        *(line for name in shown for line in _pictures(result, name, folder)),
+        *([f"The report shows {_MOST} of the {len(shown.names)} results.", ""] if more else []),
+        *(line for name in names for line in _pictures(result, name, folder)),
     ]
-    words = " ".join(_words(table, shown)) if factors else "No factor varies in this sweep."
-    return f"{words} {equal_replicates(result)}".strip(), lines
 
 
-_MEANS = "The values are those at the end of each run. Brackets contain 95 % confidence intervals."
-_EXPLAINED = (
-    "`explains` is the share of the differences between runs that a factor explains, corrected for chance. `least` and "
-    "`most` are the smallest and the largest mean over the levels of the factor."
-)
+def latex_of(result: Result, columns: Sequence[str], against: Mapping[str, Any] | None) -> str:
+    """Return the table that `Result.latex` documents."""
+    result = result.without_absolute_paths()
+    return _latex(result, summary_of(result, columns, against), columns or headlines(result).names)
 
 
-def _words(table: pd.DataFrame, shown: list[str]) -> Iterator[str]:
-    """Yield a sentence about the strongest factor for each outcome."""
-    for outcome in shown:
-        found = table[(table["outcome"] == outcome) & (table["explains"] >= _NOTICEABLE)]
-        if found.empty:
-            yield f"No factor changes {code(outcome)} noticeably."
-            continue
-        best = found.iloc[0]
-        ends = [
-            f"{number(best[end])} ({code(best['factor'])} = {best[f'{end}_at']})" for end in ("least", "most")
-        ]
-        yield f"{code(best['factor'])} changes {code(outcome)} most: its mean is between {' and '.join(ends)}."
+def _latex(result: Result, table: pd.DataFrame, names: Sequence[str]) -> str:
+    levels = ", ".join(
+        f"`{factor}` = {number(level)}" for factor, level in table.attrs.get("against", {}).items()
+    )
+    caption = (
+        f"Paired differences to the runs with {levels}." if levels else "Means over the runs of each setting."
+    )
+    if any(f"{name}_unfinished" in table.columns for name in names):
+        caption += (
+            " Differences of unfinished durations are uncertain in both directions."
+            if levels
+            else " Means with unfinished durations are lower bounds."
+        )
+    return latex(for_readers(result, table, names), caption, "differences" if levels else "means", equal=True)
 
 
-def _table(title: str, table: pd.DataFrame, name: str, folder: Path, caption: str) -> list[str]:
+def _meanings(result: Result, names: Sequence[str]) -> list[str]:
+    """Return a list with the meaning of each result that is a declared column."""
+    declared = result.columns["runs"]
+    items = [
+        f"- **{escaped(axis_label(heading(name), declared[name].unit))}**: {escaped(declared[name].meaning)}."
+        for name in names
+        if name in declared and declared[name].meaning != name
+    ]
+    return [*items, ""] if items else []
+
+
+def _first_rows(table: pd.DataFrame) -> str:
+    return f"These are the first {ROWS} of {len(table)} rows. " if len(table) > ROWS else ""
+
+
+def _effects(table: pd.DataFrame, folder: Path) -> list[str]:
     if table.empty:
         return []
-    write_csv(table, folder / "tables" / f"{name}.csv")
-    cut = f"These are the first {ROWS} of {len(table)} rows. " if len(table) > ROWS else ""
-    whole = f"{cut}The table is also in [tables/{name}.csv](tables/{name}.csv)."
-    return [f"## {title}", "", caption, "", *markdown(table), "", whole, ""]
+    write_csv(table, folder / "tables" / "effects.csv")
+    whole = f"{_first_rows(table)}The table is also in [tables/effects.csv](tables/effects.csv)."
+    return ["## Which factor changes what", "", _EXPLAINED, "", *markdown(table), "", whole, ""]
 
 
 def _pictures(result: Result, outcome: str, folder: Path) -> Iterator[str]:
@@ -100,9 +128,9 @@ def _pictures(result: Result, outcome: str, folder: Path) -> Iterator[str]:
             continue
         png, pdf = save(grid.figure, folder / "figures" / name)
         plt.close(grid.figure)
-        title = f"{heading(outcome)} {kind}".strip()
+        title = escaped(f"{title_of(outcome, [*result.runs.columns])} {kind}".strip())
         yield f"![{title}](figures/{png.name})"
         yield ""
-        which = " of the runs that have reached each step," if kind else ""
-        yield f"**{title}.** Means{which} with 95 % intervals. ([PDF](figures/{pdf.name}))"
+        which = " A run that ended keeps its last value." if kind else ""
+        yield f"**{title}.** Means with 95 % intervals.{which} ([PDF](figures/{pdf.name}))"
         yield ""

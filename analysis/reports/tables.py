@@ -3,11 +3,13 @@
 Markdown and LaTeX show each value in one column, with its confidence interval and the numbers of runs that lack it.
 """
 
+import math
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import Any
 
+import numpy as np
 import pandas as pd
 
 from ...experiments.user_code.stored_files import StoredFiles
@@ -17,6 +19,7 @@ from .plain_text import escaped, for_spreadsheets
 
 __all__ = [
     "ROWS",
+    "cells",
     "latex",
     "markdown",
     "markdown_row",
@@ -73,8 +76,8 @@ def write_latex(table: pd.DataFrame, caption: str, path: Path) -> None:
     path.write_text(latex(table, caption, path.stem) + "\n", encoding="utf-8")
 
 
-def markdown(table: pd.DataFrame) -> list[str]:
-    """Return the first 40 rows of a table as lines of Markdown.
+def markdown(table: pd.DataFrame, *, equal: bool = False) -> list[str]:
+    """Return the first 40 rows of a table as lines of Markdown. With `equal`, a column has equally many decimals.
 
     >>> table = pd.DataFrame({"rule": ["linear"], "share": [0.5], "share_low": [0.2], "share_high": [0.8]})
     >>> for line in markdown(table):
@@ -84,7 +87,7 @@ def markdown(table: pd.DataFrame) -> list[str]:
     | linear | 0.5 (0.2 to 0.8) |
     """
     table = _filled(table)
-    columns = _columns(table)
+    columns = cells(table, equal=equal)
     rows = zip(*columns.values(), strict=True)
     return [
         markdown_row(heading(str(each)) for each in columns),
@@ -103,8 +106,10 @@ def markdown_row(cells: Iterable[str]) -> str:
     return f"| {' | '.join(texts)} |"
 
 
-def latex(table: pd.DataFrame, caption: str, name: str) -> str:
+def latex(table: pd.DataFrame, caption: str, name: str, *, equal: bool = False) -> str:
     r"""Return the first 40 rows of a table in LaTeX, with its caption. The document needs the package booktabs.
+
+    With `equal`, all numbers of a result have equally many decimals.
 
     >>> table = pd.DataFrame({"rule": ["linear"], "share": [0.5], "share_low": [0.2], "share_high": [0.8]})
     >>> print(latex(table, "Share of runs that agreed.", "agreement"))
@@ -122,19 +127,19 @@ def latex(table: pd.DataFrame, caption: str, name: str) -> str:
     \end{table}
     """
     table = _filled(table)
-    columns = _columns(table)
+    columns = cells(table, equal=equal)
     if any(f"{each}_low" in table.columns for each in columns):
         caption += " Brackets contain 95 % confidence intervals."
     if len(table) > ROWS:
         caption += f" These are the first {ROWS} of {len(table)} rows."
-    kinds, cells = "", []
+    kinds, body = "", []
     for each, texts in columns.items():
         if _is_numeric(table[each]):
             kinds += "r"
-            cells.append([_typeset(text) for text in texts])
+            body.append([_typeset(text) for text in texts])
         else:
             kinds += r"p{0.6\linewidth}" if max(map(len, texts), default=0) > _LONG else "l"
-            cells.append([tex(text) for text in texts])
+            body.append([tex(text) for text in texts])
     return "\n".join(
         [
             r"\begin{table}",
@@ -145,7 +150,7 @@ def latex(table: pd.DataFrame, caption: str, name: str) -> str:
             r"\toprule",
             rf"{' & '.join(tex(heading(str(each))) for each in columns)} \\",
             r"\midrule",
-            *(rf"{' & '.join(row)} \\" for row in zip(*cells, strict=True)),
+            *(rf"{' & '.join(row)} \\" for row in zip(*body, strict=True)),
             r"\bottomrule",
             r"\end{tabular}",
             r"\end{table}",
@@ -175,20 +180,42 @@ def _filled(table: pd.DataFrame) -> pd.DataFrame:
     return table[filled] if filled else table
 
 
-def _columns(table: pd.DataFrame) -> dict[Any, list[str]]:
-    """Return the texts of each column that has values. Intervals and gaps are in the column of their value."""
+def cells(table: pd.DataFrame, *, equal: bool = False) -> dict[Any, list[str]]:
+    """Return the texts of each column that has values. Intervals and gaps are in the column of their value.
+
+    With `equal`, all numbers of a column with intervals have equally many decimals.
+
+    >>> table = pd.DataFrame({"x": [0.5, 12], "x_low": [0.25, 9], "x_high": [0.75, 15], "x_unfinished": [0, 3]})
+    >>> cells(table, equal=True)
+    {'x': ['0.50 (0.25 to 0.75)', '≥ 12.00 (3 unfinished)']}
+    """
     ends = {f"{each}_{end}" for each in table.columns for end in ("low", "high", *GAPS)}
-    rows, is_change = table.head(ROWS).to_dict("records"), "against" in table.attrs
-    columns = {
-        each: [_cell(row, each, is_change) for row in rows] for each in table.columns if each not in ends
-    }
+    shown, is_change = table.head(ROWS), "against" in table.attrs
+    rows, columns = shown.to_dict("records"), {}
+    for each in (each for each in table.columns if each not in ends):
+        written = _with_equal_decimals(shown, each) if equal and f"{each}_low" in table.columns else number
+        columns[each] = [_cell(row, each, written, is_change) for row in rows]
     return {each: texts for each, texts in columns.items() if any(texts) or not rows}
 
 
-def _cell(row: dict[Any, Any], column: Any, is_change: bool) -> str:
+def _with_equal_decimals(table: pd.DataFrame, column: Any) -> Callable[[Any], str]:
+    """Return a function that writes numbers with two to four digits of the greatest mean, as its intervals need."""
+    means = table[column].to_numpy(dtype=float)
+    greatest = float(np.abs(means[np.isfinite(means)]).max(initial=0.0)) or 1.0
+    if not 1e-4 <= greatest < 1e7:
+        return lambda value: f"{value:.2e}" if pd.notna(value) else ""
+    widths = (table[f"{column}_high"] - table[f"{column}_low"]).to_numpy(dtype=float)
+    narrowest = float(widths[widths > 0].min(initial=np.inf))
+    first = -math.floor(math.log10(greatest))  # the decimal of the first digit
+    needed = first + 2 if math.isinf(narrowest) else -math.floor(math.log10(narrowest / 2)) + 1
+    decimals = max(min(needed, first + (2 if greatest < 1 else 3)), first + 1, 0)
+    return lambda value: f"{value:z.{decimals}f}" if pd.notna(value) else ""
+
+
+def _cell(row: dict[Any, Any], column: Any, written: Callable[[Any], str], is_change: bool) -> str:
     """Return a value with its interval, and with the numbers of runs that lack it. A lower bound has no interval."""
-    value = number(row[column])
-    low, high = (number(row.get(f"{column}_{end}")) for end in ("low", "high"))
+    value = written(row[column])
+    low, high = (written(row.get(f"{column}_{end}")) for end in ("low", "high"))
     counts = {gap: row.get(f"{column}_{gap}", 0) for gap in GAPS}
     # an empty cell already says that all values are missing
     notes = [f"{number(n)} {gap}" for gap, n in counts.items() if n > 0 and (value or gap != "missing")]

@@ -98,6 +98,9 @@ quantities: dict[str, Quantity] = {
     "passed": Quantity(
         "A proposal passed", ("proposals", "ended"), lambda runs: runs["ended"] == "agreed", is_awaited=True
     ),
+    "attacks_alone": Quantity(
+        "One general attacks alone", ("attackers",), lambda runs: runs["attackers"] == 1, is_awaited=True
+    ),
     "both_attack": Quantity(
         "Both generals attack", ("attackers",), lambda runs: runs["attackers"] == 2, is_awaited=True
     ),

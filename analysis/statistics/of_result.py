@@ -31,7 +31,7 @@ def summary_of(
     names = list(dict.fromkeys(columns if chosen is None else chosen.names))
     by = varied(result) or ["model"]
     for name in names:
-        if not isinstance(name, str) or name in result.factors:
+        if not isinstance(name, str) or name in varied(result):
             raise InputError(f'{quoted(name)} is no result of the runs; name results as in summary("steps")')
     # a model's own column can have the name of a count, such as `failed`
     outcomes = {

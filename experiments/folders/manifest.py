@@ -287,9 +287,10 @@ def claimed(folder: Path, plan: Plan) -> dict[str, Any]:
         manifest["files"] = files
         recorded["model"] = description["model"]  # the file of the model can have moved
         add_code_of_levels(folder, manifest["identity"], identity)
-        # another version of accord may have more frames and columns
+        # another version of accord may have more frames; further columns come with the first new runs
         for frame, columns in with_recorded_meanings(description["columns"], recorded["columns"]).items():
-            recorded["columns"].setdefault(frame, {}).update(columns)
+            known = recorded["columns"].setdefault(frame, columns)
+            known.update({name: each for name, each in columns.items() if name in known})
         return manifest
     if Part.in_folder(folder) or shard_files(folder):
         raise InputError(_without_manifest(folder))

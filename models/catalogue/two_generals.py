@@ -96,7 +96,7 @@ class TwoGenerals(AgreementModel):
     """
 
     Scenario: ClassVar[type[AnyScenario]] = TwoGeneralsScenario
-    headlines = ("agreement", "both_attack", "messages")
+    headlines = ("attacks_alone", "both_attack", "messages")
     has: ClassVar[tuple[str, ...]] = (Feature.NETWORK,)
     theory: ClassVar[tuple[str, ...]] = (Theory.COORDINATION,)
     quantity = ("decisions to attack", "1")

@@ -21,7 +21,9 @@ def test_sweep_leaves_a_folder_and_says_so(called: Called, capsys: pytest.Captur
         called("sweep", "averaging", "--set", *QUICK, "traitors=0..2", "--replicates", "3", "--out", "first")
         == 0
     )
-    assert capsys.readouterr().out == "results  first\nruns     9 ok\nnext     accord plot first\n"
+    summary, _, rest = capsys.readouterr().out.partition("results ")
+    assert summary.startswith("summary  Traitors")
+    assert rest == " first\nruns     9 ok\nnext     accord plot first\n"
     runs = Result.open("first").runs
     assert runs["traitors"].tolist() == [0] * 3 + [1] * 3 + [2] * 3
     assert set(runs["network"]) == {"petersen"}
@@ -177,3 +179,17 @@ def test_a_setting_without_effect_gets_a_line(
     assert called("sweep", "negotiation", "traitors=0,1", "deadline=5", "--out", str(tmp_path)) == 0
     [line] = capsys.readouterr().err.splitlines()
     assert line.startswith("warning  conduct=misreport has no effect")
+
+
+@pytest.mark.usefixtures("blank_figures")
+def test_a_sweep_prints_its_summary_and_a_study_its_answer(
+    called: Callable[..., int], capsys: pytest.CaptureFixture[str], tmp_path: Path
+) -> None:
+    assert called("sweep", "legislature", "discount=0.5,1", "--out", str(tmp_path / "a")) == 0
+    header, first, *_ = capsys.readouterr().out.splitlines()
+    assert header.split()[:5] == ["summary", "Discount", "Runs", "Proposer", "share"]
+    assert first.split()[:3] == ["0.5", "1", "0.833"]  # 1 - d/3
+    assert called("run", "rubinstein", "--small", "--out", str(tmp_path / "b")) == 0
+    printed = capsys.readouterr().out.partition("answer")[2].partition("\nreport ")[0]
+    written = (tmp_path / "b" / "report.md").read_text().partition("## Answer")[2].partition("\n## ")[0]
+    assert printed.split() == written.replace("`", "").replace("\\", "").split() != []

@@ -1,5 +1,6 @@
 """The report on any model says which factor changes which outcome."""
 
+import re
 from pathlib import Path
 
 import accord
@@ -15,9 +16,37 @@ def test_the_strongest_effect_is_named_first(tmp_path: Path, capsys) -> None:
         main(["plot", str(tmp_path / "wealth")])
     assert not end.value.code
     report = (tmp_path / "wealth" / "report.md").read_text()
-    assert "`n` changes `Gini` most: its mean is between" in report
+    assert re.search(r"\*\*Gini\*\*: the mean rises from 0\.\d+ to 0\.\d+ as `n` goes from 10 to 100", report)
     assert "no measure fits" not in capsys.readouterr().out
     assert "## Which factor changes what" in report
     assert "| 10 | 10 |" in report  # the means of each combination
     for file in ("tables/effects.csv", "tables/means.csv", "figures/gini.png", "figures/gini-over-time.pdf"):
         assert (tmp_path / "wealth" / file).stat().st_size > 0
+
+
+@pytest.mark.usefixtures("blank_figures")
+def test_the_report_of_a_market_is_about_its_headlines(tmp_path: Path) -> None:
+    result = accord.sweep("market", {"conduct": "breach", "traitors": [0, 8]}, replicates=5, record=())
+    report = result.report(tmp_path).read_text()
+    assert "## Answer\n\n**Efficiency**: the mean falls from" in report
+    assert re.findall(r"!\[(.+?)\]", report) == ["Efficiency", "Honest gain", "Price"]
+    assert "- **Price (money)**: mean price of the deals" in report
+    assert (tmp_path / "tables" / "means.tex").read_text() == result.latex() + "\n"
+    assert "agreement_inconclusive" in (tmp_path / "tables" / "means.csv").read_text()
+
+
+def test_the_table_in_latex_has_few_columns_and_equal_decimals() -> None:
+    factors = {
+        "network": ["complete(n=10)", "ring(n=10)"],
+        "rule": "voter",
+        "initial": "halves",
+        "max_steps": 30,
+    }
+    result = accord.sweep("averaging", factors, replicates=10, record=())
+    header, *rows = [line for line in result.latex("steps").splitlines() if "&" in line]
+    assert header == r"Network & Runs & Cut & Steps \\"
+    assert re.fullmatch(r"complete.* & 10 & 0 & \d\.\d \(\d\.\d to \d+\.\d\) \\\\", rows[0])
+    assert re.fullmatch(r"ring\(n=10\) & 10 & (\d) & \$\\geq\$ \d+\.\d \(\1 unfinished\) \\\\", rows[1])
+    changes = result.latex("steps", against={"network": "complete(n=10)"})
+    assert "Paired differences to the runs with" in changes
+    assert "geq" not in changes

@@ -81,3 +81,12 @@ def test_a_level_without_a_later_parameter_equals_only_its_default(tmp_path: Pat
     assert "institution" in set(compare(folder, sweep(model, reserved, replicates=3, record=()))["column"])
     with pytest.raises(InputError, match="institution"):
         sweep(model, reserved, replicates=3, out=folder, record=())
+
+
+def test_a_folder_without_a_headline_shows_the_next_one_and_does_not_change(tmp_path: Path) -> None:
+    folder = released("false-limits", tmp_path)
+    before = {file: file.read_bytes() for file in folder.iterdir()}
+    table = Result.open(folder).summary()
+    assert [*table.columns[3::3]] == ["deal_share", "honest_gain", "traitor_gain"]
+    assert "lack the result `realised_efficiency`" in table.attrs["remark"]
+    assert {file: file.read_bytes() for file in folder.iterdir()} == before

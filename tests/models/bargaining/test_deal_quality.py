@@ -8,8 +8,9 @@ import pytest
 from accord.agents.bargaining.outcomes import Integer, Space
 from accord.agents.bargaining.profile import Profile
 from accord.agents.bargaining.tactics.stubborn import Stubborn
+from accord.models import Negotiation
 from accord.models.bargaining.bargain import Bargain
-from accord.models.bargaining.deal_quality import POINTS, gained, standing
+from accord.models.bargaining.deal_quality import POINTS, gained, realised_efficiency, standing
 from accord.models.bargaining.session import Table
 from accord.models.deals.deal import Ending
 
@@ -97,3 +98,19 @@ def test_worthless_outcomes_have_no_efficiency() -> None:
     assert isnan(told["efficiency"])
     assert isnan(told["share"])
     assert not np.isnan(told["frontier_distance"])
+
+
+def test_the_realised_efficiency_counts_sessions_that_failed() -> None:
+    given = {"domain": "trade(value=80, cost=20)", "network": "path(n=5)", "deadline": 20, "rng": 1}
+    outcome = Negotiation(**given, traitors=1, conduct="breach", placement="first").run().outcome()
+    assert (outcome["efficiency"], outcome["realised_efficiency"]) == (1, 0.75)
+    assert np.isnan(Negotiation(**given, max_steps=2).run().outcome()["realised_efficiency"])
+    assert np.isnan(Negotiation(domain="trade(value=20, cost=80)").run().outcome()["realised_efficiency"])
+
+
+def test_the_realised_efficiency_is_about_gains_that_all_parties_accept() -> None:
+    # The first party refuses the outcome with the greatest sum. The gains of the others are 1 + 1 and 3 + 1.
+    profiles = [Profile([0, 2, 4], reservation=1), Profile([20, 2, 2], reservation=1)]
+    table = Negotiation(domain=Bargain(Space([Integer("x", 0, 2)]), profiles)).tables[0]
+    table.closed(Ending.AGREED, 0, 1)
+    assert realised_efficiency([table]) == 0.5

@@ -1,0 +1,32 @@
+"""The headline results that models declare."""
+
+import accord
+import pytest
+from accord.analysis.runs.headlines import headlines
+from accord.analysis.runs.quantities import quantities
+from accord.models import Market, models
+from mesa.examples import BoltzmannWealth
+
+
+@pytest.mark.parametrize("name", models)
+def test_every_model_declares_two_to_four_results(name: str) -> None:
+    kind = models[name]
+    columns = {"steps", *kind.outcomes, *kind.Scenario.model_fields, *(each.name for each in kind.properties)}
+    assert 2 <= len(set(kind.headlines)) == len(kind.headlines) <= 4
+    for each in kind.headlines:
+        assert each in columns or set(quantities[each].needs) <= columns
+    table = accord.sweep(name, {"max_steps": 3}, record=()).summary(*kind.headlines)
+    assert set(kind.headlines) <= set(table.columns)
+
+
+class Mine(Market):
+    headlines = ("revenue", "trades")
+
+
+def test_a_model_of_the_user_has_its_own_or_its_numbers() -> None:
+    assert headlines(accord.sweep(Mine, {"periods": 1})).names == ("revenue", "trades")
+    assert headlines(accord.sweep(BoltzmannWealth, {"n": 5, "max_steps": 2})).names == ("Gini",)
+
+
+def test_a_result_without_values_is_left_out() -> None:
+    assert "traitor_gain" not in headlines(accord.sweep("matching", {"max_steps": 2})).names

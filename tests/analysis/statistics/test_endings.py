@@ -1,0 +1,102 @@
+"""The rule for runs that did not end normally."""
+
+from typing import Any
+
+import accord
+import numpy as np
+import pandas as pd
+import pytest
+from accord.agents import InputError
+from accord.analysis.statistics.endings import at_steps, is_cut, outcome_of
+from accord.analysis.statistics.summary import summarise
+
+VOTERS = {"network": "complete(n=10)", "rule": "voter", "initial": "halves"}
+
+
+def test_a_share_counts_only_the_runs_that_decided_it() -> None:
+    runs = pd.DataFrame(
+        {
+            "group": 0,
+            "status": ["ok"] * 6 + ["failed"],
+            "validity": ["held", "held", "violated", "held", "held", "inconclusive", None],
+            "vacuous": ["", "weak_validity", "", "validity", "agreement validity", "validity", None],
+        }
+    )
+    row = summarise(runs, ["group"], outcomes=["validity"]).iloc[0]
+    assert row[["runs", "failed", "validity_untested", "validity_inconclusive"]].tolist() == [6, 1, 2, 1]
+    # Clopper and Pearson's interval for 2 of 3
+    assert row[["validity", "validity_low", "validity_high"]].tolist() == pytest.approx(
+        [2 / 3, 0.0943, 0.9916], abs=1e-4
+    )
+
+
+@pytest.mark.parametrize(
+    ("model", "factors", "cut"),
+    [
+        ("averaging", {"max_steps": 1}, True),
+        ("averaging", {"traitors": 1, "conduct": "random"}, True),  # at the limit that the model chooses
+        ("averaging", {}, False),
+        ("generals", {"max_events": 5}, True),
+        ("generals", {"traitors": 2, "placement": "last", "allow_below_bound": True}, False),  # blocked
+        ("negotiation", {"max_steps": 1}, True),
+        ("negotiation", {"deadline": 1}, False),
+        ("market", {"max_steps": 1}, True),
+        ("settlement", {"faulty_servers": 2}, False),  # termination is inconclusive, but the run ended
+        ("locks", {"max_steps": 200}, False),  # the limit is its length
+    ],
+)
+def test_which_runs_are_cut(model: str, factors: dict[str, Any], cut: bool) -> None:
+    assert is_cut(accord.sweep(model, factors, record=()).runs).tolist() == [cut]
+
+
+def test_a_model_without_a_verdict_is_cut_only_if_it_can_end() -> None:
+    assert is_cut(pd.DataFrame({"steps": [3, 9], "max_steps": 9})).tolist() == [False, True]
+    assert not is_cut(pd.DataFrame({"steps": [9, 9], "max_steps": 9})).any()
+
+
+@pytest.mark.parametrize(
+    ("model", "factors", "name", "value", "gap"),
+    [
+        ("generals", {}, "solved", 1, None),
+        ("generals", {"traitors": 1, "placement": "first"}, "solved", np.nan, "untested"),
+        ("generals", {"max_steps": 1}, "solved", np.nan, "inconclusive"),
+        ("generals", {"traitors": 2, "placement": "last", "allow_below_bound": True}, "solved", 0, None),
+        ("generals", {"max_steps": 1}, "last_decision", np.nan, "unfinished"),
+        (
+            "averaging",
+            {"network": "petersen", "traitors": 1, "conduct": "extreme", "max_steps": 20},
+            "tolerated",
+            0,
+            None,
+        ),
+        ("negotiation", {"max_steps": 1}, "deal_share", np.nan, "inconclusive"),
+        ("negotiation", {"tactic": "stubborn", "rivals": "stubborn"}, "deal_share", 0, None),
+        ("registers", {"reads": 0.0}, "any_wrong", np.nan, "untested"),
+        ("registers", {"max_steps": 10}, "all_answered", np.nan, "inconclusive"),
+        ("registers", {"max_steps": 10}, "latency", 4, "unfinished"),
+    ],
+)
+def test_results_of_single_runs(
+    model: str, factors: dict[str, Any], name: str, value: float, gap: str | None
+) -> None:
+    outcome = outcome_of(accord.sweep(model, factors, record=()).runs, name)
+    assert outcome.values.item() == pytest.approx(value, nan_ok=True)
+    assert [each for each, marks in outcome.gaps.items() if marks.item()] == ([gap] if gap else [])
+
+
+def test_a_run_that_ended_keeps_its_value_and_a_cut_run_has_none() -> None:
+    result = accord.sweep("averaging", {**VOTERS, "max_steps": 6}, replicates=20)
+    cut = (result.runs["termination"] != "held").to_numpy()
+    assert 0 < cut.sum() < 20
+    filled = result.steps.pivot(index="run", columns="step", values="range").ffill(axis=1)
+    table = at_steps(result.steps, result.runs, "range", [3, 6, 7])
+    assert np.array_equal(table[[3, 6]], filled[[3, 6]])
+    assert np.array_equal(table[7], np.where(cut, np.nan, 0), equal_nan=True)
+
+
+def test_texts_and_unknown_names_are_refused() -> None:
+    runs = accord.sweep("negotiation", record=()).runs
+    with pytest.raises(InputError, match=r"ended contains texts, .* use one of agreement"):
+        outcome_of(runs, "ended")
+    with pytest.raises(InputError, match="did you mean 'welfare'"):
+        outcome_of(runs, "wellfare")
