@@ -15,15 +15,15 @@ sentence says how many they are. Over time, a run that ended keeps its last valu
 later steps.
 """
 
-from collections.abc import Callable, Mapping, Sequence
-from typing import Any, NamedTuple
+from collections.abc import Mapping, Sequence
+from typing import NamedTuple
 
 import numpy as np
 import pandas as pd
 from numpy.typing import ArrayLike
 
 from ...agents.errors import InputError, UnknownNameError
-from ...models.scenario import Scenario
+from ...experiments.frames.outcomes import decided, is_cut, is_ok, is_unfinished, marks
 from ..drawing.labels import heading, plural
 from ..runs.frames import require
 from ..runs.quantities import Quantity, quantities
@@ -35,25 +35,6 @@ Marks = pd.Series
 
 GAPS = ("untested", "inconclusive", "unfinished", "missing")
 """The ways in which a finished run can lack a result. A summary counts them in columns such as `agreement_untested`."""
-
-_LIMITS = (
-    "step-limit|event-limit|schedule-limit|open"  # the values of the column `ended` for runs that were cut
-)
-
-_DURATIONS: Mapping[str, tuple[str, Callable[[pd.DataFrame], Marks]] | None] = {
-    **dict.fromkeys(("steps", "recovery_time", "decision_time", "first_decision", "first_ratification")),
-    **dict.fromkeys(("last_decision", "rounds"), ("undecided", lambda runs: runs["undecided"] > 0)),
-    "last_ratification": None,
-    "round": ("tables", lambda runs: runs["deals"] < runs["tables"]),
-    **dict.fromkeys(
-        ("latency", "latency_median", "latency_p95", "latency_p99", "latency_max"),
-        ("unanswered", lambda runs: runs["unanswered"] > 0),
-    ),
-    **dict.fromkeys(
-        ("mean_wait", "longest_wait"), ("unfinished_waits", lambda runs: runs["unfinished_waits"] > 0)
-    ),
-}
-"""The columns with durations. Some have another column, and a function that reads it to mark unfinished waits."""
 
 
 class Outcome(NamedTuple):
@@ -77,31 +58,6 @@ class Outcome(NamedTuple):
     bounds: tuple[float | None, float | None] = (None, None)
 
 
-def is_cut(runs: pd.DataFrame) -> Marks:
-    """Mark the runs that a limit of steps or events stopped before they ended.
-
-    A model without a verdict on termination may never end by itself. Its runs count as cut only if other runs ended
-    before their limit.
-
-    >>> runs = pd.DataFrame({"termination": ["held", "inconclusive", "inconclusive"], "steps": [3, 9, 4]})
-    >>> is_cut(runs.assign(max_steps=9)).tolist()
-    [False, True, False]
-    """
-    limit = _limit(runs)
-    known = limit is not None and "steps" in runs.columns
-    at_limit = _marks(runs["steps"] >= limit) if known else pd.Series(False, index=runs.index)
-    if "termination" not in runs.columns:
-        return at_limit & bool((~at_limit & _is_ok(runs)).any())
-    is_open = _marks(runs["termination"] == "inconclusive")
-    if not is_open.any():
-        return is_open
-    if "ended" in runs.columns and not pd.api.types.is_numeric_dtype(runs["ended"]):
-        return is_open & _marks(runs["ended"].astype(str).str.contains(_LIMITS))
-    if isinstance(limit, pd.Series):
-        at_limit |= limit.isna()  # the model chooses its limit
-    return is_open & at_limit if known else is_open
-
-
 def held(runs: pd.DataFrame, *properties: str, fails: Marks | None = None) -> Outcome:
     """Return whether some properties held together.
 
@@ -113,17 +69,8 @@ def held(runs: pd.DataFrame, *properties: str, fails: Marks | None = None) -> Ou
     [1.0, 0.0, nan, nan]
     """
     require(runs, properties, "a share")
-    failed, is_open = (
-        pd.Series(np.any([_marks(runs[each] == status) for each in properties], axis=0), index=runs.index)
-        for status in ("violated", "inconclusive")
-    )
-    if fails is not None:
-        failed |= _marks(fails)
-    is_judged = runs[properties[0]].notna() & _is_ok(runs)
-    is_open &= is_judged & ~failed
-    untested = _names(runs, properties[0]) & is_judged & ~failed & ~is_open
-    values = (~failed).astype(float).where(is_judged & ~is_open & ~untested)
-    return Outcome(values, True, {"untested": untested, "inconclusive": is_open}, (0, 1))
+    values, gaps = decided(runs, properties, fails)
+    return Outcome(values, True, gaps, (0, 1))
 
 
 def outcome_of(runs: pd.DataFrame, name: str) -> Outcome:
@@ -146,19 +93,13 @@ def outcome_of(runs: pd.DataFrame, name: str) -> Outcome:
     if not pd.api.types.is_numeric_dtype(column) and _is_property(runs, name):
         return held(runs, name)
     try:
-        values = pd.Series(column.to_numpy(dtype=float, na_value=np.nan), index=runs.index).where(
-            _is_ok(runs)
-        )
+        values = pd.Series(column.to_numpy(dtype=float, na_value=np.nan), index=runs.index).where(is_ok(runs))
     except (TypeError, ValueError):
         raise InputError(
             f"{name} contains texts, which have no mean; use one of {', '.join(_results(runs))}"
         ) from None
-    missing = values.isna() & _is_ok(runs)
-    # the columns of a model without a verdict are the user's, and can mean something else
-    if name == "steps" or (name in _DURATIONS and "termination" in runs.columns):
-        unfinished = missing | is_cut(runs)
-        if (waits := _DURATIONS[name]) and waits[0] in runs.columns:
-            unfinished |= _marks(waits[1](runs))
+    missing = values.isna() & is_ok(runs)
+    if (unfinished := is_unfinished(runs, name)) is not None:
         return Outcome(values, False, {"unfinished": unfinished}, (0, None))
     is_share = pd.api.types.is_bool_dtype(column) or _has_zeros_and_ones(values)
     is_bounded = is_share or (_is_fraction(runs, name) and not ((values < 0) | (values > 1)).any())
@@ -202,7 +143,7 @@ def at_steps(steps: pd.DataFrame, runs: pd.DataFrame, column: str, wanted: Array
     owners, times = steps["run"].to_numpy(), steps["step"].to_numpy()
     values = steps[column].to_numpy(dtype=float, na_value=np.nan)
     starts, ends = (np.searchsorted(owners, numbers, side=side) for side in ("left", "right"))
-    is_shown, cut = _is_ok(runs).to_numpy() & (ends > starts), is_cut(runs).to_numpy()
+    is_shown, cut = is_ok(runs).to_numpy() & (ends > starts), is_cut(runs).to_numpy()
     for row in np.flatnonzero(is_shown).tolist():
         own = times[starts[row] : ends[row]]
         latest = own.searchsorted(asked, side="right") - 1
@@ -254,7 +195,7 @@ def _of_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome:
     require(runs, quantity.needs, name)
     if quantity.properties:
         return held(runs, *quantity.properties, fails=quantity.fails and quantity.fails(runs))
-    ok = _is_ok(runs)
+    ok = is_ok(runs)
     given = quantity.of(runs[ok]).reindex(runs.index) if ok.any() else pd.Series(np.nan, index=runs.index)
     values = pd.Series(given.to_numpy(dtype=float, na_value=np.nan), index=runs.index)
     if quantity.is_duration:
@@ -263,36 +204,10 @@ def _of_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome:
     if quantity.is_awaited:
         gaps["inconclusive"] = is_cut(runs) & (values < 1)
     if quantity.tested:
-        gaps["untested"] = ok & ~_marks(quantity.tested(runs)) & (values == 0)
+        gaps["untested"] = ok & ~marks(quantity.tested(runs)) & (values == 0)
     values = values.mask(np.any([*gaps.values()], axis=0))
     is_share = quantity.is_share or not ((values > 0) & (values < 1)).any()
     return Outcome(values, is_share, gaps, (0, 1))
-
-
-def _limit(runs: pd.DataFrame) -> Any:
-    """Return the limit of steps of each run, or of all runs; None if it is unknown."""
-    if "max_steps" in runs.columns:
-        return pd.to_numeric(runs["max_steps"], errors="coerce")
-    kind = recorded_model(runs.iloc[:1])
-    if kind is not None:
-        return kind.Scenario.model_fields["max_steps"].default
-    return None if "termination" in runs.columns else Scenario.model_fields["max_steps"].default
-
-
-def _is_ok(runs: pd.DataFrame) -> Marks:
-    return _marks(runs["status"] == "ok") if "status" in runs.columns else pd.Series(True, index=runs.index)
-
-
-def _marks(flags: Marks) -> Marks:
-    """Return true and false values without missing ones."""
-    return pd.Series(flags.to_numpy(dtype=bool, na_value=False), index=flags.index)
-
-
-def _names(runs: pd.DataFrame, name: str) -> Marks:
-    """Mark the runs whose column `vacuous` names a property."""
-    if "vacuous" not in runs.columns:
-        return pd.Series(False, index=runs.index)
-    return runs["vacuous"].isin([each for each in runs["vacuous"].unique() if name in str(each).split()])
 
 
 def _is_property(runs: pd.DataFrame, name: str) -> bool:

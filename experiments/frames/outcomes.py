@@ -1,17 +1,56 @@
-"""Outcomes: columns of the frame of runs, as numbers that have a mean."""
+"""Outcomes: columns of the frame of runs, as numbers that have a mean, and the runs that did not end normally.
 
+`accord.analysis.statistics.endings` explains the rule for such runs. This module has the part that sweeps need, too.
+"""
+
+from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
+import numpy as np
+
 from ...agents.errors import InputError, UnknownNameError
+from ...models.scenario import Scenario
 from ...models.verdict import Status
+from ..user_code.loading import known_model
 
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["NO_OUTCOMES", "has_status", "outcome_values"]
+    Marks = pd.Series[bool]
+
+__all__ = [
+    "NO_OUTCOMES",
+    "decided",
+    "has_status",
+    "is_cut",
+    "is_ok",
+    "is_unfinished",
+    "marks",
+    "outcome_values",
+]
 
 NO_OUTCOMES = ("run", "control", "replicate", "seed", "model_seed")
 """Columns with numbers that are not outcomes of the model."""
+
+
+_LIMITS = (
+    "step-limit|event-limit|schedule-limit|open"  # the values of the column `ended` for runs that were cut
+)
+
+_DURATIONS: Mapping[str, tuple[str, "Callable[[pd.DataFrame], Marks]"] | None] = {
+    **dict.fromkeys(("steps", "recovery_time", "decision_time", "first_decision", "first_ratification")),
+    **dict.fromkeys(("last_decision", "rounds"), ("undecided", lambda runs: runs["undecided"] > 0)),
+    "last_ratification": None,
+    "round": ("tables", lambda runs: runs["deals"] < runs["tables"]),
+    **dict.fromkeys(
+        ("latency", "latency_median", "latency_p95", "latency_p99", "latency_max"),
+        ("unanswered", lambda runs: runs["unanswered"] > 0),
+    ),
+    **dict.fromkeys(
+        ("mean_wait", "longest_wait"), ("unfinished_waits", lambda runs: runs["unfinished_waits"] > 0)
+    ),
+}
+"""The columns with durations. Some have another column, and a function that reads it to mark unfinished waits."""
 
 
 def has_status(verdicts: "pd.Series[Any]", *statuses: str) -> "pd.Series[Any]":
@@ -42,3 +81,100 @@ def outcome_values(runs: "pd.DataFrame", outcome: str) -> "pd.Series[Any]":
     if f"{outcome}_step" in runs:
         return has_status(values, Status.HELD)
     raise InputError(f"{outcome} is not a number, so it has no mean; use another outcome")
+
+
+def is_cut(runs: "pd.DataFrame") -> "Marks":
+    """Mark the runs that a limit of steps or events stopped before they ended.
+
+    A model without a verdict on termination may never end by itself. Its runs count as cut only if other runs ended
+    before their limit.
+
+    >>> import pandas as pd
+    >>> runs = pd.DataFrame({"termination": ["held", "inconclusive", "inconclusive"], "steps": [3, 9, 4]})
+    >>> is_cut(runs.assign(max_steps=9)).tolist()
+    [False, True, False]
+    """
+    import pandas as pd
+
+    limit = _limit(runs)
+    known = limit is not None and "steps" in runs.columns
+    at_limit = marks(runs["steps"] >= limit) if known else pd.Series(False, index=runs.index)
+    if "termination" not in runs.columns:
+        return at_limit & bool((~at_limit & is_ok(runs)).any())
+    is_open = marks(runs["termination"] == "inconclusive")
+    if not is_open.any():
+        return is_open
+    if "ended" in runs.columns and not pd.api.types.is_numeric_dtype(runs["ended"]):
+        return is_open & marks(runs["ended"].astype(str).str.contains(_LIMITS))
+    if isinstance(limit, pd.Series):
+        at_limit |= limit.isna()  # the model chooses its limit
+    return is_open & at_limit if known else is_open
+
+
+def decided(
+    runs: "pd.DataFrame", properties: Sequence[str], fails: "Marks | None" = None
+) -> "tuple[pd.Series[float], dict[str, Marks]]":
+    """Return whether some properties held together: 1, 0 or NaN. Also mark the untested and the inconclusive runs.
+
+    A run fails if it violated one of them, or if `fails` marks it. Otherwise, it is inconclusive if one of them is, and
+    untested if it did not test the first one.
+    """
+    import pandas as pd
+
+    failed, is_open = (
+        pd.Series(np.any([marks(runs[each] == status) for each in properties], axis=0), index=runs.index)
+        for status in ("violated", "inconclusive")
+    )
+    if fails is not None:
+        failed |= marks(fails)
+    is_judged = runs[properties[0]].notna() & is_ok(runs)
+    is_open &= is_judged & ~failed
+    untested = _names(runs, properties[0]) & is_judged & ~failed & ~is_open
+    values = (~failed).astype(float).where(is_judged & ~is_open & ~untested)
+    return values, {"untested": untested, "inconclusive": is_open}
+
+
+def is_unfinished(runs: "pd.DataFrame", name: str) -> "Marks | None":
+    """Mark the runs in which a duration had not ended. Return None if the column is no duration."""
+    # the columns of a model without a verdict are the user's, and can mean something else
+    if name != "steps" and not (name in _DURATIONS and "termination" in runs.columns):
+        return None
+    unfinished = (runs[name].isna() & is_ok(runs)) | is_cut(runs)
+    if (waits := _DURATIONS[name]) and waits[0] in runs.columns:
+        unfinished |= marks(waits[1](runs))
+    return unfinished
+
+
+def _limit(runs: "pd.DataFrame") -> Any:
+    """Return the limit of steps of each run, or of all runs; None if it is unknown."""
+    import pandas as pd
+
+    if "max_steps" in runs.columns:
+        return pd.to_numeric(runs["max_steps"], errors="coerce")
+    kind = known_model(str(runs["model"].iloc[0])) if "model" in runs.columns and len(runs) else None
+    if kind is not None:
+        return kind.Scenario.model_fields["max_steps"].default
+    return None if "termination" in runs.columns else Scenario.model_fields["max_steps"].default
+
+
+def is_ok(runs: "pd.DataFrame") -> "Marks":
+    """Mark the runs that did not fail."""
+    import pandas as pd
+
+    return marks(runs["status"] == "ok") if "status" in runs.columns else pd.Series(True, index=runs.index)
+
+
+def marks(flags: "Marks") -> "Marks":
+    """Return true and false values without missing ones."""
+    import pandas as pd
+
+    return pd.Series(flags.to_numpy(dtype=bool, na_value=False), index=flags.index)
+
+
+def _names(runs: "pd.DataFrame", name: str) -> "Marks":
+    """Mark the runs whose column `vacuous` names a property."""
+    import pandas as pd
+
+    if "vacuous" not in runs.columns:
+        return pd.Series(False, index=runs.index)
+    return runs["vacuous"].isin([each for each in runs["vacuous"].unique() if name in str(each).split()])
