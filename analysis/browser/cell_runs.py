@@ -20,8 +20,11 @@ from ...experiments.user_code.stored_files import StoredFiles
 from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
 from ..drawing.labels import heading, number
+from ..runs.headlines import headlines
 from ..runs.outcomes import properties
+from ..statistics.endings import title_of
 from .address import Address
+from .cell_texts import run_texts
 from .game import has_person, recorded_moves
 
 __all__ = ["MOST", "Listed", "changed_since", "kind_of", "listed", "reopened", "table"]
@@ -58,12 +61,18 @@ def listed(
     result: Result, runs: pd.DataFrame, page: int, models: Mapping[str, type[AgreementModel]]
 ) -> list[Listed]:
     """Return one page of the list of the given runs. Pages are counted from 0."""
-    judged = properties(result)
-    columns = ["run", *result.factors, "replicate", "status", *judged, "steps"]
-    columns += ["value"] if "value" in runs.columns else []
+    shown = runs.iloc[page * MOST : (page + 1) * MOST]
+    settings = [each for each in ("run", *result.factors, "replicate", "status") if _varies(result, each)]
+    names = [*headlines(result).names, *properties(result), "steps", *["value"] * ("value" in runs.columns)]
+    texts = {
+        title_of(name, list(runs.columns)): _texts(result, shown, name)
+        for name in names
+        if name not in settings
+    }
     rows = []
-    for row in runs.iloc[page * MOST : (page + 1) * MOST].to_dict("records"):
-        cells = {heading(str(each)): number(row[each]) for each in columns if _varies(result, each)}
+    for place, row in enumerate(shown.to_dict("records")):
+        cells = {heading(each): number(row[each]) for each in settings}
+        cells |= {title: column[place] for title, column in texts.items()}
         error = row["error"] if isinstance(row["error"], str) else ""
         try:
             rows.append(Listed(cells, reopened(result, row["run"], models), "", error))
@@ -180,6 +189,14 @@ def _difference(
             if changed:
                 return changed
     return ""
+
+
+def _texts(result: Result, runs: pd.DataFrame, name: str) -> list[str]:
+    """Return a result of some runs as texts."""
+    try:
+        return run_texts(result.runs, name, runs.index)
+    except InputError:  # a column of the user's model can have texts
+        return [number(each) for each in runs[name]]
 
 
 def _varies(result: Result, column: str) -> bool:

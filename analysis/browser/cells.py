@@ -1,5 +1,6 @@
 """Cells: the runs of a sweep, grouped by two of its factors, and the heat map that shows them."""
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from html import escape
 from typing import Any, NamedTuple
@@ -9,13 +10,14 @@ import pandas as pd
 from matplotlib import colormaps
 from matplotlib.colors import to_hex
 
-from ...experiments.frames.outcomes import has_status
 from ...experiments.result import Result
 from ..drawing.labels import heading, level_labels, number, plural, share
-from ..drawing.style import GREY, VALUES, VERMILION, ink
+from ..drawing.style import VALUES, VERMILION, ink
+from ..questions.tally import has_gaps, marks_of, remark_on
 from ..runs.outcomes import properties
-from ..runs.quantities import quantities
+from ..statistics.endings import Outcome, outcome_of
 from ..statistics.summary import summarise
+from .cell_texts import AT_LEAST, NO_VALUE, cell_label, is_share
 from .selection import Selection, level_texts, outcomes, places, worst
 from .views import Chart
 
@@ -47,6 +49,10 @@ class Cell(NamedTuple):
         The most harmful settings, if the cell has only the runs with these settings; otherwise empty.
     unanswered
         The mean share of commands without an answer, if the value is a latency; otherwise 0.
+    counts
+        The numbers of runs that did not end normally, by the names of `accord.analysis.questions.tally`.
+    open
+        The number of runs with other harmful settings, if none of the runs with these settings has a result.
     """
 
     row: int
@@ -60,6 +66,8 @@ class Cell(NamedTuple):
     unfinished: int
     harm: str = ""
     unanswered: float = 0.0
+    counts: Mapping[str, int] = {}
+    open: int = 0
 
 
 class Cells:
@@ -83,7 +91,7 @@ class Cells:
     def __init__(self, result: Result, selection: Selection) -> None:
         self._selection = selection
         self.title = outcomes(result)[selection.shown]
-        self.shares = _is_share(result, selection.shown)
+        self.shares = is_share(result.runs, _result_of(result, selection.shown))
         self._rows, self._columns = (_names(result, each) for each in (selection.rows, selection.columns))
         self._chosen = tuple(
             [str(each) for each in result.factors[axis]].index(level)
@@ -98,9 +106,23 @@ class Cells:
 
     @property
     def note(self) -> str:
-        """What the mark ``*`` means, if a cell has it."""
-        marked = any(each.unanswered for each in self.cells)
-        return "* Some commands got no answer. They are not part of the latency." if marked else ""
+        """What the marks ``*`` and ``†`` mean, if a cell has them."""
+        notes = {
+            "* Some commands got no answer. They are not part of the latency.": "unanswered",
+            "† With some other harmful settings, no run has a result.": "open",
+        }
+        return " ".join(
+            text for text, mark in notes.items() if any(getattr(each, mark) for each in self.cells)
+        )
+
+    @property
+    def endings(self) -> str:
+        """How many runs of the cells did not end normally; empty if all did."""
+        total: Counter[str] = Counter()
+        for each in self.cells:
+            total.update(each.counts)
+        is_partial = any(0 < each.valued < each.runs for each in self.cells)
+        return remark_on(total) + " In a cell, n is the number of runs with a result." * is_partial
 
     @property
     def option(self) -> Chart:
@@ -129,7 +151,11 @@ class Cells:
             "series": [
                 {
                     "type": "heatmap",
-                    "label": {"show": len(self._rows) * len(self._columns) <= _LEGIBLE, "fontSize": 11},
+                    "label": {
+                        "show": len(self._rows) * len(self._columns) <= _LEGIBLE,
+                        "fontSize": 11,
+                        "lineHeight": 13,
+                    },
                     "itemStyle": {"borderWidth": 1, "borderColor": "rgba(128, 128, 128, 0.35)"},
                     "emphasis": {"itemStyle": {"borderColor": VERMILION, "borderWidth": 2}},
                     "data": [
@@ -142,22 +168,25 @@ class Cells:
         }
 
     def _item(self, cell: Cell, least: float, most: float) -> dict[str, Any]:
+        lines = self._explained(cell)
         item: dict[str, Any] = {
+            "name": escape("; ".join(lines), quote=False),  # for the table of the map
             "go": [cell.row, cell.column],
-            "tooltip": {"formatter": self._explained(cell)},
+            "tooltip": {"formatter": "<br>".join(map(escape, lines)), "confine": True},
             "itemStyle": {},
         }
         if self._is_chosen(cell):
             item["itemStyle"] = {"borderColor": VERMILION, "borderWidth": 3}
         if cell.value is None:  # the cell has runs, but none of them has a value
             item["value"], item["visualMap"] = [cell.column, cell.row, least], False
-            item["itemStyle"] |= {"color": GREY, "opacity": 0.5}
-            item["label"] = {"formatter": "failed" if cell.unfinished == cell.runs else "none"}
+            item["itemStyle"] |= {"color": NO_VALUE}
+            item["label"] = {"formatter": cell_label("", 0, cell.counts), "color": "#222"}
             return item
         colour = colormaps[VALUES]((cell.value - least) / ((most - least) or 1))
         item["value"] = [cell.column, cell.row, cell.value]
+        text = self._written(cell.value) + "*" * bool(cell.unanswered) + "†" * bool(cell.open)
         item["label"] = {
-            "formatter": self._written(cell.value) + "*" * bool(cell.unanswered),
+            "formatter": cell_label(text, cell.valued, cell.counts),
             "color": ink(colour),
         }
         return item
@@ -166,8 +195,8 @@ class Cells:
         places = {self._selection.rows: cell.row, self._selection.columns: cell.column}
         return bool(self._chosen) and tuple(places[axis] for axis in self._selection.axes) == self._chosen
 
-    def _explained(self, cell: Cell) -> str:
-        """Return the tooltip of a cell as HTML."""
+    def _explained(self, cell: Cell) -> list[str]:
+        """Return the lines that explain a cell."""
         axes = (
             (self._selection.rows, self._rows, cell.row),
             (self._selection.columns, self._columns, cell.column),
@@ -181,55 +210,65 @@ class Cells:
             if not np.isnan(cell.low):
                 lines.append(f"95 % interval {self._written(cell.low)} to {self._written(cell.high)}")
         else:
-            lines.append(f"{self.title} of {runs}: {self._written(cell.value)}")
+            bound = AT_LEAST * bool(cell.counts["unfinished"])
+            lines.append(f"{self.title} of {runs}: {bound}{self._written(cell.value)}")
             lines.append(f"smallest {self._written(cell.low)}, largest {self._written(cell.high)}")
         if cell.unanswered:
             lines.append(f"{share(cell.unanswered)} of the commands got no answer")
         if cell.harm and cell.value != 1:
             lines.append(f"most harmful: {cell.harm}")
-        if cell.unfinished:
+        if cell.open:
+            lines.append(f"no result in {plural(cell.open, 'run')} with other harmful settings")
+        if cell.counts["cut"] or has_gaps(cell.counts):
+            lines += remark_on(cell.counts, advice=False).replace(". ", ".\n").splitlines()
+        elif cell.unfinished:
             lines.append(f"{plural(cell.unfinished, 'run')} did not finish")
-        return "<br>".join(map(escape, lines))
+        return lines
 
     def _written(self, value: float) -> str:
         return share(value) if self.shares else number(value)
 
 
-def _is_share(result: Result, shown: str) -> bool:
-    """Return whether an outcome has only the values true and false. The cells then show the share of true values."""
-    if shown in quantities:
-        return quantities[shown].is_share
-    columns = result.columns["runs"]
-    return shown not in columns or columns[shown].dtype.startswith("bool")
-
-
 def _cells(result: Result, selection: Selection, shares: bool) -> Iterator[Cell]:
     runs = selection.runs(result)
+    # whether a run was cut can depend on the other runs, so the filters apply afterwards
+    outcome = _outcome(result, selection.shown)
+    marks = marks_of(result.runs, outcome).loc[runs.index]
     latency = selection.shown.startswith("latency") and "unanswered" in runs
     found, nowhere = places(result, runs), np.zeros(len(runs), dtype=np.intp)
-    ended = (runs["status"] == "ok").to_numpy()
-    table = pd.DataFrame(
-        {
-            "row": found.get(selection.rows, nowhere),
-            "column": found.get(selection.columns, nowhere),
-            "value": np.where(ended, _values(result, runs, selection.shown), np.nan),
-            "unfinished": ~ended,
-            "harm": _settings(result, found, worst(result, selection)),
-            "unanswered": runs["unanswered"].to_numpy(float, na_value=0.0) if latency else 0.0,
-        }
+    table = marks.assign(
+        row=found.get(selection.rows, nowhere),
+        column=found.get(selection.columns, nowhere),
+        value=outcome.values,
+        harm=_settings(result, found, worst(result, selection)),
+        unanswered=runs["unanswered"].to_numpy(float, na_value=0.0) if latency else 0.0,
     )
-    kept = _most_harmful(table)
-    runs, table = runs[kept], table[kept]
-    intervals = _intervals(runs, table) if shares else {}
+    has_result = table.groupby(["row", "column", "harm"])["value"].transform("count") > 0
+    without = table[~has_result].groupby(["row", "column"]).size().to_dict()
+    table = table[_most_harmful(table)]
+    intervals = _intervals(runs.loc[table.index], table) if shares else {}
+    sums = table.groupby(["row", "column"])[list(marks.columns)].sum().to_dict("index")
     place: Any
     for place, part in table.groupby(["row", "column"]):
         known = part["value"].dropna()
         value = float(known.mean()) if len(known) else None
         low, high = intervals.get(place, (np.nan, np.nan)) if shares else (known.min(), known.max())
-        row, column = map(int, place)
-        counts = len(known), int(known.sum()) if shares else 0, len(part), int(part["unfinished"].sum())
-        missing = float(part["unanswered"].mean())
-        yield Cell(row, column, value, float(low), float(high), *counts, part["harm"].iloc[0], missing)
+        counts = {str(name): int(count) for name, count in sums[place].items()}
+        yield Cell(
+            row=int(place[0]),
+            column=int(place[1]),
+            value=value,
+            low=float(low),
+            high=float(high),
+            valued=len(known),
+            successes=int(known.sum()) if shares else 0,
+            runs=len(part),
+            unfinished=counts["failed"],
+            harm=part["harm"].iloc[0],
+            unanswered=float(part["unanswered"].mean()),
+            counts=counts,
+            open=without.get(place, 0) if value else 0,  # no other settings can be worse than 0
+        )
 
 
 def _settings(result: Result, found: Mapping[str, Any], factors: Sequence[str]) -> Any:
@@ -252,29 +291,28 @@ def _most_harmful(table: pd.DataFrame) -> Any:
 
 def _intervals(runs: pd.DataFrame, table: pd.DataFrame) -> dict[tuple[int, int], tuple[float, float]]:
     """Return the interval of the share in each cell that has runs with a value."""
-    known = table["value"].notna().to_numpy()
-    if not known.any():
+    if table["value"].isna().all():
         return {}
     axes = ["row of the map", "column of the map"]  # no factor has such a name
-    some = runs[known].assign(
-        **dict(zip(axes, (table.loc[known, each].array for each in ("row", "column")), strict=True))
-    )
-    happened = pd.Series(table.loc[known, "value"].to_numpy() == 1, index=some.index)
-    found = summarise(some, axes, shares={"share": happened})
+    placed = runs.assign(**dict(zip(axes, (table["row"], table["column"]), strict=True)))
+    found = summarise(placed, axes, outcomes={"share": Outcome(table["value"], is_share=True)})
     return {
         (row, column): (low, high)
         for row, column, low, high in found[[*axes, "share_low", "share_high"]].to_numpy()
     }
 
 
-def _values(result: Result, runs: pd.DataFrame, shown: str) -> Any:
-    """Return the outcome of each run as a number. It is NaN if the run has no value."""
-    if shown in quantities:
-        return quantities[shown].of(runs).to_numpy(dtype=float, na_value=np.nan)
-    name, _, status = shown.rpartition(" ")
-    if name in properties(result):
-        return has_status(runs[name], status).to_numpy(dtype=float, na_value=np.nan)
-    return runs[shown].to_numpy(dtype=float, na_value=np.nan)
+def _result_of(result: Result, shown: str) -> str:
+    """Return the name of the result in an outcome such as "agreement held"."""
+    name = shown.rpartition(" ")[0]
+    return name if name in properties(result) else shown
+
+
+def _outcome(result: Result, shown: str) -> Outcome:
+    """Return the outcome of all runs."""
+    name = _result_of(result, shown)
+    found = outcome_of(result.runs, name)
+    return found._replace(values=1 - found.values) if shown == f"{name} violated" else found
 
 
 def _names(result: Result, factor: str) -> list[str]:

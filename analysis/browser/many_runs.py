@@ -5,20 +5,19 @@ from html import escape
 from itertools import islice
 from threading import Event
 from time import monotonic
-from typing import Any
 
 import solara
 from solara.alias import rv
 
 from ...agents.errors import InputError
 from ...models.scenario import Scenario
-from ..drawing.labels import heading, plural
+from ..drawing.labels import plural
 from .choice import Choice
 from .controls import Control, changed, controls
 from .drawing import Drawing
 from .error_messages import message_of
 from .playback import Playback
-from .small_sweep import SmallSweep
+from .small_sweep import SmallSweep, results_of
 
 __all__ = ["ManyRuns", "suggested"]
 
@@ -30,7 +29,7 @@ _NONE = "nothing"
 def ManyRuns(
     playback: Playback, sweep: SmallSweep | None, set_sweep: Callable[[SmallSweep | None], None]
 ) -> None:
-    """Let the user vary one or two settings, and show the share of runs in which a property held.
+    """Let the user vary one or two settings, and show a share or a mean of the runs. The first is a headline result.
 
     The page keeps the `sweep` when the user opens one of its runs.
     """
@@ -41,9 +40,7 @@ def ManyRuns(
     levels, set_levels = solara.use_state({})
     proposed: dict[str, str] = solara.use_memo(dict, [])  # the page is drawn again at every step
     number, set_number = solara.use_state("10")
-    judged, set_judged = solara.use_state(
-        playback.kind.properties[0].name if playback.kind.properties else ""
-    )
+    judged, set_judged = solara.use_state(next(iter(results_of(playback.kind)), ""))
     wrong, set_wrong = solara.use_state("")
     finished, set_finished = solara.use_state(0)
     cell, set_cell = solara.use_state(None)
@@ -133,13 +130,18 @@ def _Map(
     finished: int,
     choose: Callable[[tuple[int, ...]], None],
 ) -> None:
-    """Show the map, the property that it shows, and the command for the same runs."""
-    option: Any = sweep.option(judged)
+    """Show the map, the result that it shows, and the command for the same runs."""
+    # the page is drawn again at every step of its run
+    option, endings = solara.use_memo(
+        lambda: (sweep.option(judged), sweep.endings(judged)), [sweep, judged, finished]
+    )
     with solara.Row(gap="12px", style="align-items: center"):
-        Choice("property", judged, sweep.properties, set_judged)
+        Choice("result", judged, sweep.results, set_judged)
         solara.Text("All runs are finished." if finished < 0 else f"{plural(finished, 'run')} finished")
-    name = f"Share of runs in which {heading(judged).lower()} held"
+    name = sweep.title(judged)
     solara.HTML(tag="h3", unsafe_innerHTML=escape(name))
+    if endings:
+        solara.HTML(tag="p", unsafe_innerHTML=escape(endings))
     rows = max([len(each) for each in list(sweep.levels.values())[1:]], default=1)
     Drawing(option=option, name=name, height=128 + 34 * rows, event_go=lambda cell: choose(tuple(cell)))
     solara.HTML(
@@ -153,9 +155,10 @@ def _Runs(sweep: SmallSweep, cell: tuple[int, ...], judged: str) -> None:
     """List the runs of a cell. A click opens a run."""
     solara.HTML(tag="h3", unsafe_innerHTML=escape(f"Runs with {sweep.where(cell)}"))
     with rv.Html(tag="ul", class_="accord-links"):
-        for number, run in enumerate(sweep.runs(cell), start=1):
+        texts = sweep.texts(cell, judged)
+        for number, (result, run) in enumerate(zip(texts, sweep.runs(cell), strict=False), start=1):
             with rv.Html(tag="li"), solara.Link(str(run.address)):
-                text = f"run {number}: {judged} {run.verdict[judged]}"
+                text = f"run {number}: {judged} {result}"
                 solara.HTML(tag="span", unsafe_innerHTML=escape(text))
 
 

@@ -11,6 +11,7 @@ from solara.alias import rv
 from ...agents.errors import InputError
 from ...experiments.result import Result
 from ..drawing.labels import heading, plural
+from ..runs.headlines import headlines
 from .cell_runs import MOST, changed_since, listed, table
 from .cells import Cells
 from .choice import Boxes, Choice
@@ -96,6 +97,9 @@ def About(result: Result, reload: Callable[[], None]) -> None:
             solara.Button("Reload", icon_name="mdi-reload", on_click=reload, text=True, small=True)
         for line in result.manifest["plan"].get("networks", ()):
             solara.Text(line)
+        remark = solara.use_memo(lambda: headlines(result).remark.replace("`", ""), [id(result)])
+        if remark:
+            solara.Info(remark, dense=True)
         changed = solara.use_memo(lambda: changed_since(result), [id(result)])
         if changed:
             solara.Warning(
@@ -162,6 +166,8 @@ def Map(result: Result, chosen: Selection, fitted: Selection, go_to: Callable[[S
     with solara.Div(classes=["accord-view"]):
         solara.HTML(tag="h3", unsafe_innerHTML=escape(cells.title))
         solara.HTML(tag="p", unsafe_innerHTML=escape(f"{_explained(result, fitted)} {cells.note}"))
+        if endings := cells.endings:
+            solara.HTML(tag="p", unsafe_innerHTML=escape(endings))
         Drawing(option=option, name=cells.title, height=cells.height, event_go=go)
 
 

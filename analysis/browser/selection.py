@@ -14,6 +14,7 @@ from ...experiments.result import Result
 from ...experiments.user_code.loading import known_model
 from ..drawing.labels import heading
 from ..figures import Overview, figures
+from ..runs.headlines import headlines
 from ..runs.outcomes import properties
 from ..runs.quantities import quantities
 from ..runs.scenarios import spelled_out
@@ -109,8 +110,8 @@ class Selection:
         """Return the selection with defaults for its missing parts.
 
         By default, the map shows the same quantity by the same factors as the first figure of the study. Without a
-        study, the factors with the most levels define the columns and the rows, and the cells show the share of runs in
-        which the first property held. If another factor would vary within the cells, it is held at one level. To
+        study, the factors with the most levels define the columns and the rows, and the cells show the model's first
+        headline result. If another factor would vary within the cells, it is held at one level. To
         combine several of its levels, name them in `kept`.
 
         Raises
@@ -206,11 +207,11 @@ class Selection:
 def outcomes(result: Result) -> dict[str, str]:
     """Return the outcomes that a map can show, with their labels: shares of runs, and means.
 
-    Properties and outcomes with the values true and false have shares.
+    The model's headline results come first. Properties and outcomes with the values true and false have shares.
 
     >>> from accord import sweep
-    >>> list(outcomes(sweep("averaging", {"network": "petersen"})).items())[:2]
-    [('agreement held', 'Agreement held'), ('agreement violated', 'Agreement violated')]
+    >>> list(outcomes(sweep("averaging", {"network": "petersen"})).items())[:3]
+    [('tolerated', 'Agreed and stayed valid'), ('steps', 'Mean steps'), ('agreement held', 'Agreement held')]
     """
     shares = [f"{name} {status}" for name in properties(result) for status in ("held", "violated")]
     numbers = {
@@ -223,7 +224,9 @@ def outcomes(result: Result) -> dict[str, str]:
         for name, each in quantities.items()
         if {*each.needs} <= {*result.columns["runs"], *result.factors}
     }
-    return {each: heading(each) for each in shares} | combined | numbers
+    known = {each: heading(each) for each in shares} | combined | numbers
+    first = (_shown(result, name) for name in headlines(result).names)
+    return {name: known[name] for name in first if name in known} | known
 
 
 def mixed(result: Result, selection: Selection) -> list[str]:
@@ -249,12 +252,18 @@ def places(result: Result, runs: pd.DataFrame) -> "dict[str, NDArray[np.intp]]":
     return result.design.places(runs["run"].to_numpy() // result.replicates)
 
 
+def _shown(result: Result, name: str) -> str:
+    """Return the outcome that shows a result. For a property, it is the share of runs in which it held."""
+    return f"{name} held" if name in properties(result) else name
+
+
 def _overview(result: Result, shown: str) -> Overview:
     """Return the map with which the page opens, or a map of another outcome by the same factors."""
     known = outcomes(result)
     study = result.manifest.get("study") or {}
     maps = (figures[name].overview for name in study.get("figures", ()) if name in figures)
-    first = next((each for each in maps if each and each.shown in known), Overview(next(iter(known)), ""))
+    named = (each._replace(shown=_shown(result, each.shown)) for each in maps if each)
+    first = next((each for each in named if each.shown in known), Overview(next(iter(known)), ""))
     return first if shown in ("", first.shown) else Overview(shown, first.columns, first.rows)
 
 

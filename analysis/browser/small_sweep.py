@@ -4,25 +4,33 @@ They are the same runs as those of the command ``accord sweep``, which the page 
 """
 
 from collections.abc import Iterator, Mapping
+from html import escape
 from shlex import quote
 from typing import Any, NamedTuple
 
 import numpy as np
+import pandas as pd
 
 from ...agents.errors import InputError
 from ...agents.parameters import name_of, written
 from ...experiments.designs.levels import read_levels
 from ...experiments.designs.plan import Plan
+from ...models.agreement import AgreementModel
 from ...models.verdict import Status
-from ..drawing.labels import heading, plural
+from ..drawing.labels import heading, number, plural, share
+from ..questions.tally import has_gaps, marks_of, remark_on, tally_of
+from ..runs.quantities import quantities
+from ..statistics.endings import outcome_of, title_of
 from .address import Address
 from .allowance import without_answers
+from .cell_texts import AT_LEAST, NO_VALUE, cell_label, is_share, run_texts
 from .playback import Playback
 from .scale import gradient
 
-__all__ = ["SmallSweep", "Watched"]
+__all__ = ["SmallSweep", "Watched", "results_of"]
 
 _LEGIBLE = {"color": "#222", "textBorderColor": "#fff", "textBorderWidth": 3}  # on every colour of the map
+_NUMBERS = {"bool": "boolean", "int64": "float64", "float64": "float64"}  # types that allow missing values
 _MOST = 2_000  # largest number of runs in a page
 
 
@@ -31,6 +39,24 @@ class Watched(NamedTuple):
 
     address: Address
     verdict: Mapping[str, Status]
+
+
+def results_of(kind: type[AgreementModel]) -> list[str]:
+    """Return the results that the map of a model offers: its headlines, or else its numbers; and then its properties.
+
+    >>> from accord.models import Averaging
+    >>> results_of(Averaging)[:3]
+    ['tolerated', 'steps', 'agreement']
+    """
+    properties = [each.name for each in kind.properties]
+    numbers = [name for name, column in kind.outcomes.items() if column.dtype in _NUMBERS]
+    columns = {"steps", *kind.outcomes, *properties}
+    first = [
+        name
+        for name in kind.headlines
+        if name in columns or (name in quantities and columns.issuperset(quantities[name].needs))
+    ]
+    return list(dict.fromkeys([*(first or numbers), *properties]))
 
 
 class SmallSweep:
@@ -80,6 +106,7 @@ class SmallSweep:
         )
         self.levels = {name: [written(each) for each in given] for name, given in levels.items()}
         self.properties = [each.name for each in playback.kind.properties]
+        self.results = results_of(playback.kind)
         factors: dict[str, Any] = {
             **{name: [*read_levels(text, name)] for name, text in held.items()},
             **levels,
@@ -89,6 +116,11 @@ class SmallSweep:
         self._name = address.model
         self._runs: dict[tuple[int, ...], list[Watched]] = {}
         self._finished = 0
+        self._rows: list[tuple[tuple[int, ...], dict[str, Any]]] = []  # the cell and the results of each run
+        self._types = {
+            name: _NUMBERS.get(column.dtype, "object") for name, column in playback.kind.outcomes.items()
+        }
+        self._latest: tuple[pd.DataFrame, dict[tuple[int, ...], list[int]]] = pd.DataFrame(), {}
 
     def compute(self) -> Iterator[int]:
         """Compute one run of each combination, then a second one, and so on. Yield the number of finished runs.
@@ -107,6 +139,7 @@ class SmallSweep:
             statuses = {name: judgement.status for name, judgement in verdict.items()}
             cell = tuple(int(places[name][point]) for name in self.levels)
             self._runs.setdefault(cell, []).append(Watched(address, statuses))
+            self._rows.append((cell, {**model.recorded().run, "max_steps": model.scenario.max_steps}))
             self._finished += 1
             yield self._finished
 
@@ -120,34 +153,92 @@ class SmallSweep:
             f"{name} {each[at]}" for (name, each), at in zip(self.levels.items(), cell, strict=True)
         )
 
+    def title(self, shown: str) -> str:
+        """Return the title of the map of a result."""
+        outcomes = self._plan.model.outcomes
+        if shown in self.properties:
+            return f"Share of runs in which {heading(shown).lower()} held"
+        title = title_of(shown, list(outcomes))
+        is_flag = (
+            outcomes[shown].dtype == "bool"
+            if shown in outcomes
+            else shown != "steps" and quantities[shown].is_share
+        )
+        return f"{title} (share of runs)" if is_flag else f"Mean {title.lower()}"
+
+    def texts(self, cell: tuple[int, ...], shown: str) -> list[str]:
+        """Return a result of each finished run of a cell, as text."""
+        runs, places = self._frame()
+        return run_texts(runs, shown, pd.Index(places[cell])) if cell in places else []
+
+    def endings(self, shown: str) -> str:
+        """Return how many runs did not end normally, or lack a result; empty if there are none."""
+        runs, _ = self._frame()
+        return remark_on(tally_of(marks_of(runs, outcome_of(runs, shown)))) if len(runs) else ""
+
     def option(self, judged: str) -> dict[str, Any]:
-        """Return a heat map with the share of runs in which a property held. A click on a cell reports its place."""
+        """Return a heat map with the share or the mean of one of the `results`. A click on a cell reports its place."""
         columns, *rows = self.levels
         below = self.levels[rows[0]] if rows else [""]
-        data = []
-        for cell, runs in sorted(self._runs.items()):
-            share = sum(run.verdict[judged] is Status.HELD for run in runs) / len(runs)
-            label = {"formatter": f"{share:.0%}"}
-            value = [cell[0], cell[1] if rows else 0, share]
-            name = (
-                f"{self.where(cell)}: {share:.0%} of {plural(len(runs), 'run')}"  # for the table of the map
-            )
-            data.append({"name": name, "value": value, "go": [*cell], "label": label})
+        runs, _ = self._frame()
+        data = self._items(judged) if len(runs) else []
+        values = [each["value"][2] for each in data if "visualMap" not in each]
+        least, most = min(values, default=0.0), max(values, default=0.0)
+        scale = gradient(least, most, dimension=2, ends=(number(least), number(most)))
+        if len(runs) and is_share(runs, judged):
+            scale = gradient(0, 1, dimension=2, ends=("0%", "100%"))
         axis = {"type": "category", "nameLocation": "middle", "axisLabel": {"interval": 0}}
         return {
             "animation": False,
             "grid": {"left": 50, "right": 90, "top": 30, "bottom": 34, "containLabel": True},
             "xAxis": {**axis, "data": self.levels[columns], "name": heading(columns), "nameGap": 30},
             "yAxis": {**axis, "data": below, "name": heading(rows[0]) if rows else "", "nameLocation": "end"},
-            "visualMap": gradient(0, 1, dimension=2, ends=("0%", "100%")),
+            "tooltip": {"confine": True},
+            "visualMap": {**scale, "itemHeight": 90},
             "series": [
                 {
                     "type": "heatmap",
-                    "label": {"show": True, **_LEGIBLE},
+                    "label": {"show": True, "lineHeight": 14, **_LEGIBLE},
                     "data": data,
                 }
             ],
         }
+
+    def _items(self, shown: str) -> list[dict[str, Any]]:
+        """Return the cells of the map."""
+        runs, places = self._frame()
+        outcome = outcome_of(runs, shown)
+        marks, items = marks_of(runs, outcome), []
+        for cell, own in sorted(places.items()):
+            known, counts = outcome.values.loc[own].dropna(), tally_of(marks.loc[own])
+            mean = float(known.mean()) if len(known) else 0.0
+            text = share(mean).replace(" ", "") if is_share(runs, shown) else number(mean)
+            whole = f"{AT_LEAST * bool(counts['unfinished'])}{text} of {plural(len(known), 'run')}"
+            lines = [
+                f"{self.where(cell)}: {whole if len(known) else 'no result'}",
+                *filter(None, [remark_on(counts, advice=False)]),
+            ]
+            item = {
+                "name": ". ".join(lines) if has_gaps(counts) else lines[0],  # for the table of the map
+                "value": [cell[0], cell[1] if len(cell) > 1 else 0, mean],
+                "go": [*cell],
+                "label": {"formatter": cell_label(text, len(known), counts)},
+                "tooltip": {"formatter": "<br>".join(map(escape, lines)).replace(". ", ".<br>")},
+            }
+            items.append(
+                item if len(known) else {**item, "visualMap": False, "itemStyle": {"color": NO_VALUE}}
+            )
+        return items
+
+    def _frame(self) -> tuple[pd.DataFrame, dict[tuple[int, ...], list[int]]]:
+        """Return the frame of the finished runs, and the rows of each cell."""
+        finished = [*self._rows]  # another thread adds runs
+        if len(finished) > len(self._latest[0]):
+            places: dict[tuple[int, ...], list[int]] = {}
+            for place, (cell, _) in enumerate(finished):
+                places.setdefault(cell, []).append(place)
+            self._latest = pd.DataFrame([row for _, row in finished]).astype(self._types), places
+        return self._latest
 
 
 def _held(playback: Playback, varied: Mapping[str, str]) -> dict[str, str]:

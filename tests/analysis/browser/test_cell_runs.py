@@ -149,3 +149,11 @@ def test_changed_versions_are_reported() -> None:
     assert (
         changed_since(Result.open(result.folder)) == f"numpy 0.1, but this page uses numpy {np.__version__}"
     )
+
+
+def test_the_list_starts_with_the_headlines_and_marks_unclear_results() -> None:
+    found = sweep("sampling", {"voters": 100, "traitors": 30, "max_steps": 20})
+    (row,) = listed(found, found.runs, 0, models)
+    results = list(row.cells.items())[3:6]
+    assert results == [("Agreement", "not tested"), ("Decided", "0"), ("Validity", "not tested")]
+    assert row.cells["Steps"] == "≥ 20"

@@ -167,3 +167,33 @@ def test_labels_are_escaped() -> None:
 def test_the_height_does_not_depend_on_filters(result: Result) -> None:
     whole = cells(result, rows="network")
     assert cells(result, rows="network", kept={"network": ("petersen",)}).height == whole.height
+
+
+def labels(shown: Cells) -> list[str]:
+    return [each["label"]["formatter"] for each in shown.option["series"][0]["data"]]
+
+
+def test_runs_without_a_clear_result_are_marked_and_counted() -> None:
+    # with 30 liars, no voter decides
+    found = sweep("sampling", {"voters": 100, "traitors": [0, 30], "max_steps": 60}, replicates=2)
+    assert labels(cells(found)) == ["100 %", "not tested"]
+    assert labels(cells(found, shown="agreement violated")) == ["0 %", "not tested"]
+    assert labels(cells(found, shown="termination held")) == ["100 %", "inconclusive"]
+    assert labels(cells(found, shown="steps"))[1] == "≥ 60"
+    assert cells(found).endings.startswith("Of 4 runs, 2 were cut by a limit, and 2 did not test this.")
+    assert "no run has a value" in cells(found).option["series"][0]["data"][1]["name"]
+    assert not cells(found, kept={"traitors": ("0",)}).endings
+
+
+def test_harmful_settings_without_a_result_are_marked() -> None:
+    # if the sender is silent, no party delivers a value
+    attacks = {
+        "placement": ["last", "first"],
+        "conduct": "silent",
+        "network.n": [4, 5],
+        "network": "complete",
+    }
+    found = sweep("generals", {"protocol": "bracha", "traitors": 1, **attacks}, replicates=2)
+    found.manifest["study"] = {"figures": ["phase-diagram"]}
+    assert labels(cells(found)) == ["100 %†"] * 2
+    assert cells(found).note.startswith("†")

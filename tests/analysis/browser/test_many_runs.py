@@ -40,5 +40,5 @@ def test_a_click_computes_the_map(rendered: Callable[..., Any]) -> None:
         assert time.monotonic() < until
         time.sleep(0.05)
     (chart,) = (each for each in every() if hasattr(each, "option"))
-    assert chart.name == "Share of runs in which agreement held"
+    assert chart.name == "Agreed and stayed valid (share of runs)"
     assert len(json.loads(chart.option)["series"][0]["data"]) == 5

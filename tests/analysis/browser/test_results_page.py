@@ -56,7 +56,7 @@ def test_a_sweep_has_a_map_and_the_runs_behind_a_cell(rendered: Rendered, folder
     every = rendered(ResultsPage("?results"))()
     assert not alerts(every)
     (drawing,) = (each for each in every if hasattr(each, "option"))
-    assert drawing.name == "Agreement held"
+    assert drawing.name == "Agreed and stayed valid"
     assert len(json.loads(drawing.option)["series"][0]["data"]) == 4
     assert "accord-table" not in texts(every)
     chosen = rendered(ResultsPage("?results&cell=1&cell=petersen"))()
@@ -221,3 +221,13 @@ def test_a_sweep_is_read_while_it_is_being_written(folder: Path) -> None:
     assert not isinstance(last, str)
     assert len(last.runs) == 80
     assert seen == sorted(seen)
+
+
+def test_the_page_says_that_a_headline_is_missing(
+    rendered: Rendered, folder: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    filled(folder)
+    monkeypatch.setattr("accord.models.Averaging.headlines", ("newer", "steps"))
+    every = rendered(ResultsPage("?results"))()
+    assert "These runs lack the result newer" in alerts(every)
+    assert [each.name for each in every if hasattr(each, "option")] == ["Mean steps"]

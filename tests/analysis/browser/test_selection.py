@@ -40,7 +40,7 @@ def test_selections_survive_writing_and_reading() -> None:
 
 def test_the_factors_with_most_levels_make_the_map(result: Result) -> None:
     fitted = Selection().fitted(result)
-    assert (fitted.rows, fitted.columns, fitted.shown) == ("network", "traitors", "agreement held")
+    assert (fitted.rows, fitted.columns, fitted.shown) == ("network", "traitors", "tolerated")
     assert fitted.axes == ("network", "traitors")
     assert Selection(columns="max_steps").fitted(result).rows == "traitors"
 
@@ -155,3 +155,10 @@ def test_a_sweep_without_factors_has_no_cells_to_choose() -> None:
 def test_a_factor_may_have_any_name() -> None:
     selection = Selection.read("?results&keep.rows=1&keep.page=2")
     assert selection.kept == {"rows": ("1",), "page": ("2",)}
+
+
+def test_the_page_opens_with_the_headlines() -> None:
+    result = sweep("market", {"periods": [1, 2]})
+    assert Selection().fitted(result).shown == "efficiency"
+    assert list(outcomes(result))[:3] == ["efficiency", "honest_gain", "price"]
+    assert Selection.read("/?results&shown=agreement%20held&cell=2").fitted(result).shown == "agreement held"

@@ -85,3 +85,27 @@ def test_an_invalid_sweep_is_refused(playback: Playback, varied: dict, replicate
     with pytest.raises(InputError) as error:
         SmallSweep(playback, varied, replicates)
     assert told in str(error.value)
+
+
+def test_runs_without_a_clear_result_are_marked_and_counted() -> None:
+    address = Address("sampling", {"voters": "100", "max_steps": "60"})
+    sweep = SmallSweep(Playback(models["sampling"], address), {"traitors": "0,30"}, 2)
+    list(sweep.compute())
+    last = {
+        name: sweep.option(name)["series"][0]["data"][1] for name in ("agreement", "termination", "steps")
+    }
+    assert [each["label"]["formatter"] for each in last.values()] == ["not tested", "inconclusive", "≥ 60"]
+    assert last["agreement"]["visualMap"] is False
+    assert sweep.texts((1,), "agreement") == ["not tested"] * 2
+    assert "2 did not test this" in sweep.endings("agreement")
+
+
+@pytest.mark.parametrize("name", list(models))
+def test_the_map_of_each_model_starts_with_its_headlines(name: str) -> None:
+    sweep = SmallSweep(Playback(models[name], Address(name)), {"max_steps": "2"}, 1)
+    assert sweep.results[: len(models[name].headlines)] == list(models[name].headlines)
+    assert not sweep.option(sweep.results[0])["series"][0]["data"]
+    list(sweep.compute())
+    for shown in sweep.results:
+        assert sweep.title(shown)
+        assert len(sweep.option(shown)["series"][0]["data"]) == len(sweep.texts((0,), shown)) == 1

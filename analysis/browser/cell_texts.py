@@ -1,0 +1,70 @@
+"""The texts in the cells of heat maps, and in the lists of their runs. They show which runs did not end normally."""
+
+from collections.abc import Mapping
+
+import pandas as pd
+
+from ..drawing.labels import number
+from ..runs.quantities import quantities
+from ..statistics.endings import outcome_of
+
+__all__ = ["AT_LEAST", "NO_VALUE", "cell_label", "is_share", "run_texts"]
+
+AT_LEAST = "≥ "
+"""The sign before a lower bound."""
+NO_VALUE = "#d4d4d4"
+"""The colour of a cell in which no run has a result."""
+
+_REASONS = {
+    "failed": "failed",
+    "untested": "not tested",
+    "inconclusive": "inconclusive",
+    "unfinished": "not ended",
+    "missing": "none",
+}
+
+
+def cell_label(value: str, valued: int, counts: Mapping[str, int]) -> str:
+    r"""Return the text in a cell. `value` is the share or mean of `valued` runs, and `counts` their tally.
+
+    >>> counts = {"ok": 10, "untested": 7}
+    >>> cell_label("100 %", 3, counts), cell_label("", 0, counts), cell_label("9", 2, {"ok": 2, "unfinished": 1})
+    ('100 %\nn = 3 of 10', 'not tested', '≥ 9')
+    """
+    if not valued:
+        reasons = sorted((gap for gap in _REASONS if counts.get(gap)), key=lambda gap: -counts[gap])
+        return "\n".join(_REASONS[gap] for gap in reasons[:2]) or _REASONS["missing"]
+    total = int(counts.get("ok", 0) + counts.get("failed", 0))
+    return (
+        AT_LEAST * bool(counts.get("unfinished"))
+        + value
+        + f"\nn = {valued:,} of {total:,}" * (valued < total)
+    )
+
+
+def is_share(runs: pd.DataFrame, name: str) -> bool:
+    """Return whether a result is true or false in each run. A number that happens to be 0 or 1 is not."""
+    if name not in runs.columns:
+        return quantities[name].is_share
+    return runs[name].dtype.kind not in "iuf"
+
+
+def run_texts(runs: pd.DataFrame, name: str, index: "pd.Index[int]") -> list[str]:
+    """Return a result as a text for each run in `index`. It is empty if the run failed.
+
+    >>> runs = pd.DataFrame({"termination": ["held", "inconclusive"], "vacuous": ["termination", ""], "steps": [0, 9]})
+    >>> run_texts(runs, "termination", runs.index), run_texts(runs, "steps", runs.index)
+    (['not tested', 'inconclusive'], ['0', '≥ 9'])
+    """
+    outcome = outcome_of(runs, name)
+    words = ("violated", "held") if name in runs.columns and runs[name].dtype.kind != "b" else ("no", "yes")
+    texts = []
+    for place, value in outcome.values.loc[index].items():
+        gap = next((gap for gap, marks in outcome.gaps.items() if marks.at[place]), "")
+        if pd.isna(value):
+            texts.append(_REASONS.get(gap, ""))
+        elif is_share(runs, name):
+            texts.append(words[int(value)])
+        else:
+            texts.append(AT_LEAST * (gap == "unfinished") + number(value))
+    return texts

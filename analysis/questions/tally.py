@@ -1,0 +1,49 @@
+"""Tallies: how many runs of a question did not end normally, and what the user can do about them."""
+
+from collections import Counter
+from collections.abc import Mapping
+
+import pandas as pd
+
+from ...experiments.frames.outcomes import is_cut, is_ok
+from ..statistics.endings import GAPS, Outcome, counts_in_words
+
+__all__ = ["has_gaps", "marks_of", "remark_on", "tally_of", "undecided"]
+
+
+def marks_of(runs: pd.DataFrame, outcome: Outcome) -> pd.DataFrame:
+    """Return a column of marks for the runs that are "ok", "failed" or "cut", and for each gap of an outcome.
+
+    The column "too_short" marks the cut runs that have a gap. The sums of the columns are a tally.
+    """
+    ok, cut = is_ok(runs), is_cut(runs)
+    gaps = pd.DataFrame({gap: outcome.gaps.get(gap, False) for gap in GAPS}, index=runs.index)
+    return gaps.assign(ok=ok, failed=~ok, cut=cut, too_short=cut & gaps.any(axis=1))
+
+
+def tally_of(marks: pd.DataFrame) -> Counter[str]:
+    """Return the number of runs with each mark. Tallies can be added."""
+    return +Counter({str(name): int(count) for name, count in marks.sum().items()})
+
+
+def undecided(tally: Mapping[str, int]) -> int:
+    """Return the number of runs that were untested or inconclusive."""
+    return tally.get("untested", 0) + tally.get("inconclusive", 0)
+
+
+def has_gaps(tally: Mapping[str, int]) -> bool:
+    """Return whether a finished run lacks the result, or has only a lower bound."""
+    return any(tally.get(gap) for gap in GAPS)
+
+
+def remark_on(tally: Mapping[str, int], *, advice: bool = True) -> str:
+    """Return how many runs did not end normally, with advice if longer runs would help; empty if all ended normally.
+
+    >>> remark_on({"ok": 10, "cut": 2, "missing": 2, "too_short": 2})
+    'Of 10 runs, 2 were cut by a limit, and 2 have no value. Use a greater max_steps, so that more runs end.'
+    """
+    row = {f"value_{name}" if name in GAPS else name: count for name, count in tally.items()}
+    text = counts_in_words(pd.DataFrame([{**row, "runs": tally.get("ok", 0)}]), "value")
+    if advice and tally.get("too_short"):
+        return f"{text} Use a greater max_steps, so that more runs end."
+    return text

@@ -1,0 +1,32 @@
+"""Tallies count the runs that did not end normally, and advise longer runs only if they would help."""
+
+import pandas as pd
+from accord.analysis.questions.tally import has_gaps, marks_of, remark_on, tally_of, undecided
+from accord.analysis.statistics.endings import outcome_of
+
+RUNS = pd.DataFrame(
+    {
+        "status": ["ok", "ok", "ok", "failed"],
+        "agreement": ["held", "held", "inconclusive", None],
+        "validity": ["held", "held", "held", None],
+        "termination": ["held", "held", "inconclusive", None],
+        "vacuous": ["", "agreement", "", None],
+    }
+)
+
+
+def test_each_ending_is_counted() -> None:
+    tally = tally_of(marks_of(RUNS, outcome_of(RUNS, "agreement")))
+    assert tally == {"ok": 3, "failed": 1, "cut": 1, "untested": 1, "inconclusive": 1, "too_short": 1}
+    assert undecided(tally) == 2
+    assert (
+        remark_on(tally)
+        == f"{remark_on(tally, advice=False)} Use a greater max_steps, so that more runs end."
+    )
+
+
+def test_a_cut_run_with_a_result_needs_no_advice() -> None:
+    tally = tally_of(marks_of(RUNS, outcome_of(RUNS, "validity")))
+    assert not has_gaps(tally)
+    assert remark_on(tally) == "Of 4 runs, 1 failed, and 1 was cut by a limit."
+    assert not remark_on({"ok": 4})
