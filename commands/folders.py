@@ -168,6 +168,11 @@ def _differences(rows: "pd.DataFrame", table: "pd.DataFrame", first: Path, secon
             f"{plural(count, 'run')} with other values; for example run {row['run_a']} | run {row['run_b']}: "
             f"{row['a']} | {row['b']}"
         )
+    for gap in ("untested", "inconclusive", "unfinished"):
+        one, other = (int(rows[name].sum()) if name in rows else 0 for name in (f"{gap}_a", f"{gap}_b"))
+        if one or other:
+            effect = "means are lower bounds" if gap == "unfinished" else "shares leave them out"
+            yield f"{gap} in {one:,} | {other:,} runs; {effect}"
     rows = rows[rows["difference"].abs() > 0]
     if len(rows):
         row = rows.iloc[int(rows["difference"].abs().to_numpy().argmax())]

@@ -25,7 +25,7 @@ from scipy.special import betaincinv, stdtrit
 
 from ...agents.errors import InputError, UnknownNameError, quoted
 from ...models.records import Column
-from ..frames.outcomes import outcome_values
+from ..frames.outcomes import gaps_of, is_cut, outcome_values
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -129,6 +129,21 @@ class Precision:
             low, high = intervals(outcome_values(runs, outcome), points, size, len(self.rounds))
             found[outcome] = ~(high - low <= width)  # also if there are too few values for an interval
         return found
+
+    def remarks(self, runs: "pd.DataFrame") -> list[str]:
+        """Return a line for each outcome that some runs did not decide or finish."""
+        lines = []
+        for outcome in self.widths:
+            for gap, marks in gaps_of(runs, outcome).items():
+                if marks.any():
+                    effect = (
+                        "its mean is a lower bound" if gap == "unfinished" else "its share leaves them out"
+                    )
+                    advice = "; use a greater max_steps" * bool((marks & is_cut(runs)).any())
+                    lines.append(
+                        f"{outcome} is {gap} in {marks.sum()} of {len(runs)} runs, so {effect}{advice}"
+                    )
+        return lines
 
 
 def intervals(

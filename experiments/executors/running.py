@@ -170,6 +170,8 @@ def _run_until(folder: Path, plan: Plan, *how: Any) -> Result:
                 "the interval of %s is still too wide at %d of %d points with %d replicates",
                 *(outcome, wide.sum(), len(wide), until.most),
             )
+    for line in until.remarks(result.runs):
+        _LOG.warning(line)
     return result
 
 

@@ -9,6 +9,7 @@ from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
 from ...agents.errors import InputError
+from .outcomes import is_cut
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -52,8 +53,7 @@ def honest_gains(runs: "pd.DataFrame") -> "pd.Series[float]":
     if "control" not in runs.columns:
         return runs["traitor_due"]
     gains = runs["traitor_gain"].astype(float)
-    ended = gains.where(runs["termination"] == "held") if "termination" in runs.columns else gains
-    found: pd.Series[float] = _of_controls(runs, ended)
+    found: pd.Series[float] = _of_controls(runs, gains.mask(is_cut(runs)))
     return found
 
 

@@ -6,7 +6,7 @@ import numpy as np
 
 from ...agents.errors import InputError
 from ..designs.precision import Precision, intervals
-from .outcomes import outcome_values
+from .outcomes import gaps_of, is_cut, is_ok, outcome_values
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -29,7 +29,9 @@ def estimates(result: "Result") -> "pd.DataFrame":
     DataFrame
         One row for each point, with its factors, the number of `replicates`, and for each outcome its mean and the
         limits of the interval, as in `steps`, `steps_low` and `steps_high`. The mean of a property is the share of runs
-        in which it held.
+        in which it held, among the runs that decided it. Further counts of runs have a column only if they are not all
+        0: `failed`, `cut`, and for each outcome, as in `agreement_untested`, `agreement_inconclusive` and
+        `steps_unfinished`. A mean with unfinished durations is a lower bound.
 
     Raises
     ------
@@ -48,6 +50,7 @@ def estimates(result: "Result") -> "pd.DataFrame":
         for factor, places in design.places(np.arange(len(design))).items()
     }
     columns["replicates"] = np.bincount(points, minlength=len(design))
+    counted = {"failed": ~is_ok(runs), "cut": is_cut(runs)}
     for outcome in precision.widths:
         values = outcome_values(runs, outcome)
         columns[outcome] = (
@@ -55,4 +58,8 @@ def estimates(result: "Result") -> "pd.DataFrame":
         )
         limits = intervals(values, points, len(design), len(precision.rounds))
         columns[f"{outcome}_low"], columns[f"{outcome}_high"] = limits
+        counted |= {f"{outcome}_{gap}": marks for gap, marks in gaps_of(runs, outcome).items()}
+    for name, marks in counted.items():
+        if marks.any() and name not in columns:  # a factor or an outcome of the user keeps its name
+            columns[name] = np.bincount(points[marks.to_numpy()], minlength=len(design))
     return pd.DataFrame(columns)

@@ -10,7 +10,6 @@ import numpy as np
 
 from ...agents.errors import InputError, UnknownNameError
 from ...models.scenario import Scenario
-from ...models.verdict import Status
 from ..user_code.loading import known_model
 
 if TYPE_CHECKING:
@@ -21,6 +20,7 @@ if TYPE_CHECKING:
 __all__ = [
     "NO_OUTCOMES",
     "decided",
+    "gaps_of",
     "has_status",
     "is_cut",
     "is_ok",
@@ -64,7 +64,7 @@ def has_status(verdicts: "pd.Series[Any]", *statuses: str) -> "pd.Series[Any]":
 
 
 def outcome_values(runs: "pd.DataFrame", outcome: str) -> "pd.Series[Any]":
-    """Return an outcome as numbers. A property is true in runs in which it held.
+    """Return an outcome as numbers. A property is true if it held, and missing if the run did not decide it.
 
     Raises
     ------
@@ -79,8 +79,18 @@ def outcome_values(runs: "pd.DataFrame", outcome: str) -> "pd.Series[Any]":
     if pd.api.types.is_numeric_dtype(values):
         return values
     if f"{outcome}_step" in runs:
-        return has_status(values, Status.HELD)
+        return decided(runs, [outcome])[0].astype("boolean")
     raise InputError(f"{outcome} is not a number, so it has no mean; use another outcome")
+
+
+def gaps_of(runs: "pd.DataFrame", outcome: str) -> "dict[str, Marks]":
+    """Mark the runs in which a property was "untested" or "inconclusive", or in which a duration was "unfinished"."""
+    if outcome not in runs:
+        return {}
+    if f"{outcome}_step" in runs and runs[outcome].dtype.kind not in "biuf":
+        return decided(runs, [outcome])[1]
+    unfinished = is_unfinished(runs, outcome)
+    return {} if unfinished is None else {"unfinished": unfinished}
 
 
 def is_cut(runs: "pd.DataFrame") -> "Marks":

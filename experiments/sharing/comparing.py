@@ -14,12 +14,11 @@ from numpy.typing import NDArray
 
 from ...agents.errors import InputError
 from ...agents.parameters import Parameters
-from ...models.verdict import Status
 from ..designs.factors import part_of
 from ..designs.levels import label
 from ..executors.packet import RunStatus
 from ..folders.manifest import common
-from ..frames.outcomes import has_status
+from ..frames.outcomes import gaps_of, has_status, outcome_values
 from ..result import Result
 from ..user_code.loading import known_model
 
@@ -32,12 +31,11 @@ Places = NDArray[np.integer[Any]]
 
 _NOT_COMPARED = ("run", "model", "results_folder", "control", "replicate", "seed", "seconds", "traceback")
 """Columns that identify a run, or that can differ between equal runs."""
-_VERDICTS = {*map(str, Status), *map(str, RunStatus)}
-_SUCCESS = ("held", "ok")  # the mean of a verdict is the share of runs with one of these texts
 _COLUMNS = (
     *("column", "runs", "differing", "run_a", "run_b", "a", "b", "largest"),
     *("mean_a", "mean_b", "difference", "low", "high"),
 )
+_COUNTS = tuple(f"{gap}_{side}" for gap in ("untested", "inconclusive", "unfinished") for side in "ab")
 _ROUNDING = 1e-12  # smaller relative differences between replicates are rounding errors
 
 
@@ -67,7 +65,10 @@ def compare(first: Result | Path | str, second: Result | Path | str) -> "pd.Data
         - `run_a` and `run_b` are the numbers of the run that differs most. `a` and `b` are its values, and `largest` is
           their distance.
         - `mean_a` and `mean_b` are the means of matching runs. For verdicts and the status, they are the shares of runs
-          with the values "held" and "ok".
+          with the values "held" and "ok". A pair of runs counts for a property only if both runs decided it.
+        - `untested_a`, `inconclusive_a` and `unfinished_a` count the runs of the first result that did not decide a
+          property or finish a duration. `untested_b` and so on are those of the second. A mean with unfinished
+          durations is a lower bound. These columns exist only if they are not all 0.
         - `difference` is `mean_b` minus `mean_a`. `low` and `high` are the ends of its 95 % confidence interval, which
           is Student's t interval for paired values. There is no interval if there is only one replicate, or if all
           replicates have the same difference.
@@ -128,18 +129,24 @@ def compare(first: Result | Path | str, second: Result | Path | str) -> "pd.Data
             continue
         columns = [frame.get(name, pd.Series([None] * len(frame))) for frame in runs]
         if "seed" in constants:
-            means = _means(columns, points)
-            tables.append(means[means["difference"].abs() > 0].assign(column=name, runs=0, differing=0))
+            found = _means(runs, name, points, [np.arange(len(each)) for each in runs])
+            differs = found["difference"].abs() > 0
+            for one, other in zip(_COUNTS[::2], _COUNTS[1::2], strict=True):
+                if one in found and other in found:  # equal means can be those of different numbers of runs
+                    differs |= (found[one] - found[other]).abs() > 0
+            tables.append(found[differs].assign(column=name, runs=0, differing=0))
             continue
         found = _exact(name, columns, runs, pairs, point)
         if len(found):
-            matching = [column.iloc[place] for column, place in zip(columns, pairs, strict=True)]
-            found = found.join(_means(matching, [point, point], paired=True))
+            found = found.join(_means(runs, name, points, pairs, paired=True))
         tables.append(found)
 
     shown = [each for each in factors if each.partition(".")[0] not in apart]
     levels = pd.concat([_with_defaults(each, shown) for each in results]).groupby(joint).first()
-    table = pd.concat([each for each in tables if len(each)] or tables[:1]).reindex(columns=_COLUMNS)
+    table = pd.concat([each for each in tables if len(each)] or tables[:1])
+    counts = [each for each in _COUNTS if each in table and table[each].any()]
+    table = table.reindex(columns=[*_COLUMNS, *counts])
+    table[counts] = table[counts].fillna(0).astype(int)
     return levels.join(table, how="inner").reset_index(drop=True)
 
 
@@ -307,25 +314,32 @@ def _exact(
     return table.assign(largest=gaps.iloc[chosen].to_numpy())
 
 
-def _quantity(column: "pd.Series[Any]") -> NDArray[np.float64]:
-    """Return a column as numbers. For verdicts and the status, they are 1 for success and otherwise 0."""
-    import pandas as pd
-
-    if not pd.api.types.is_numeric_dtype(column):
-        if not set(column.dropna().unique()) <= _VERDICTS:
-            return np.full(len(column), np.nan)
-        column = has_status(column, *_SUCCESS)
+def _quantity(runs: "pd.DataFrame", name: str) -> NDArray[np.float64]:
+    """Return a column as numbers. For verdicts and the status, they are 1 for success and 0 for failure."""
+    try:
+        column = has_status(runs[name], RunStatus.OK) if name == "status" else outcome_values(runs, name)
+    except InputError:  # the column has texts, or only the other result has it
+        return np.full(len(runs), np.nan)
     return column.to_numpy(dtype=float, na_value=np.nan)
 
 
 def _means(
-    columns: Sequence["pd.Series[Any]"], points: Sequence[Places], *, paired: bool = False
+    runs: Sequence["pd.DataFrame"],
+    name: str,
+    points: Sequence[Places],
+    places: Sequence[Places],
+    *,
+    paired: bool = False,
 ) -> "pd.DataFrame":
-    """Return the means at each setting, their difference and its confidence interval. Missing values are ignored."""
+    """Return the means of a column at each setting, their difference and its confidence interval.
+
+    `places` selects the runs of each frame. Missing values are ignored. Runs without a clear result are counted.
+    """
     import pandas as pd
     from scipy.stats import t
 
-    values = [_quantity(each) for each in columns]
+    values = [_quantity(frame, name)[place] for frame, place in zip(runs, places, strict=True)]
+    points = [point[place] for point, place in zip(points, places, strict=True)]
     if paired:
         frame = pd.DataFrame({"mean_a": values[0], "mean_b": values[1], "difference": values[1] - values[0]})
         known = frame.notna().all(axis=1)
@@ -344,6 +358,11 @@ def _means(
         freedom = error**4 / (squares[0] ** 2 / (one["count"] - 1) + squares[1] ** 2 / (other["count"] - 1))
     error = error.where(error > _ROUNDING * table["difference"].abs())
     ends = np.asarray(t.interval(0.95, freedom, table["difference"], error))
-    is_share = not any(map(pd.api.types.is_numeric_dtype, columns))
+    is_share = not any(pd.api.types.is_numeric_dtype(each[name]) for each in runs if name in each)
     table["low"], table["high"] = np.clip(ends, -1, 1) if is_share else ends
-    return table
+    counts = {
+        f"{gap}_{side}": pd.Series(marks.to_numpy()[place]).groupby(point).sum()
+        for side, frame, point, place in zip("ab", runs, points, places, strict=True)
+        for gap, marks in gaps_of(frame, name).items()
+    }
+    return table.join(pd.DataFrame(counts), how="outer") if counts else table

@@ -69,3 +69,9 @@ def test_missing_control_runs() -> None:
         False,
         True,
     ]
+
+
+def test_only_a_cut_control_run_has_no_gain() -> None:
+    runs = pd.DataFrame({"run": [0, 1], "control": [0, 1], "traitor_gain": [3.0, 1.0], "steps": [9, 4]})
+    gains = honest_gains(runs.assign(termination="inconclusive", max_steps=9))
+    assert gains.fillna(-1).tolist() == [-1, 1]

@@ -18,3 +18,15 @@ def test_each_point_has_its_means_and_replicates(walk: Any) -> None:
 def test_a_fixed_number_of_replicates_has_no_estimates(walk: Any) -> None:
     with pytest.raises(InputError, match="fixed number of replicates"):
         estimates(sweep(walk, {}))
+
+
+def test_cut_runs_are_counted_and_are_no_failures(caplog: pytest.LogCaptureFixture) -> None:
+    factors = {"network": "path(n=4)", "max_steps": [2, 500]}
+    result = sweep("averaging", factors, replicates=3, until={"agreement": 0.9, "steps": 99}, most=6)
+    short, long = estimates(result).to_dict("records")
+    assert short["agreement"] != short["agreement"]
+    assert (short["agreement_low"], short["agreement_high"], long["agreement"]) == (0, 1, 1)
+    assert short["cut"] == short["agreement_inconclusive"] == short["steps_unfinished"] == 6
+    assert long["cut"] == 0
+    assert "agreement is inconclusive in 6 of" in caplog.text
+    assert "its mean is a lower bound; use a greater max_steps" in caplog.text

@@ -16,7 +16,7 @@ RUNS = DataFrame(
 
 
 def test_a_failed_run_has_no_verdict() -> None:
-    assert outcome_values(RUNS, "agreement").tolist() == [False, True, NA]
+    assert outcome_values(RUNS, "agreement").tolist() == [NA, True, NA]  # an inconclusive run is no failure
     assert has_status(RUNS["agreement"], "inconclusive", "held").tolist() == [True, True, NA]
 
 

@@ -131,3 +131,12 @@ def test_levels_are_not_compared_in_pairs(monkeypatch: pytest.MonkeyPatch) -> No
     levels, places = [{"name": "ring", "n": n} for n in range(100)], np.arange(100)
     assert comparing._numbers((levels, places), (levels[::-1], places))[1].tolist() == [*range(100)][::-1]
     assert len(calls) == 200
+
+
+@pytest.mark.parametrize("seed", [0, 1])
+def test_inconclusive_runs_are_counted_and_are_no_failures(seed: int) -> None:
+    long = sweep("averaging", {"network": "path(n=4)", "max_steps": 500}, replicates=3, seed=0)
+    short = sweep("averaging", {"network": "path(n=4)", "max_steps": 2}, replicates=3, seed=seed)
+    table = compare(long, short).set_index("column")
+    assert np.isnan(table.loc["agreement", ["mean_b", "difference"]].to_numpy(float)).all()
+    assert table["inconclusive_b"]["agreement"] == table["unfinished_b"]["steps"] == 3
