@@ -113,5 +113,7 @@ def threshold(
     typer.echo(f"target   {title(found)}")
     for line in answer(found):
         typer.echo(f"         {line}")
+    if found.remark:
+        typer.echo(f"note     {found.remark}")
     typer.echo(f"runs     {found.runs:,} of the {found.grid:,} runs of the full grid")
     typer.echo(f"report   {found.folder}/report.md")

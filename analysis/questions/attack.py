@@ -11,6 +11,7 @@ After an interruption, the same call finds the finished runs in the folder, and 
 budget.
 """
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -37,6 +38,7 @@ from .optimiser import Optimiser
 from .repeated_sweeps import claim, notes_once
 from .response import Response
 from .strategies import Strategies, Strategy
+from .tally import marks_of, tally_of, undecided
 
 __all__ = ["Attack", "attack"]
 
@@ -58,7 +60,8 @@ class Attack:
     strategies : DataFrame
         One row for each strategy that was tried: its number `strategy`; `origin`, which is "catalogue" for a conduct
         with its default parameters, and otherwise "search"; one column for each factor that the traitors choose;
-        `runs`, the number of runs that have a value; and `value`, the mean of these values.
+        `runs`, the number of runs that have a value; and `value`, the mean of these values. The columns
+        `value_untested`, `value_inconclusive` and `value_unfinished` count such runs, unless they are all 0.
     check : Result
         The runs with new random numbers. The first third has the most harmful strategy, the second third the most
         harmful conduct of the catalogue with its default parameters, and the last third has honest traitors.
@@ -76,6 +79,9 @@ class Attack:
         The reason why no proof covers some of the strategies; empty if the model gives no reasons.
     broken : tuple of str
         For each guaranteed property that was violated nevertheless, the first such run.
+    tallies : tuple of mappings
+        The numbers of runs that did not end normally in each third of `check`, as in
+        `accord.analysis.questions.tally`. A mean with unfinished durations is a lower bound.
     """
 
     response: Response
@@ -88,6 +94,7 @@ class Attack:
     proven: tuple[str, ...]
     unproven: str
     broken: tuple[str, ...]
+    tallies: tuple[Mapping[str, int], ...] = ({}, {}, {})
 
 
 def attack(
@@ -117,6 +124,7 @@ def attack(
         for its parameters, as in "crash(at=0..50)".
     response
         A column of the frame of runs with numbers or booleans, or a property, which the traitors want to violate.
+        Its share is that among the runs that decided it.
     smallest
         Whether the traitors want the smallest value of the response. By default, they want the greatest.
     budget
@@ -171,11 +179,15 @@ def attack(
                     tried += found
                     show({"ok": len(tried)})
             last = f"{budget}-{checks}"  # with a larger budget, others can win
+            # earlier versions counted undecided runs and could choose other winners, whose runs stay in the folder
+            last += "-decided" * any(undecided(each.tally) for each in (*known, *tried))
             best = [*_worst_first(known, sign)[:_FINALISTS], *_worst_first(tried, sign)[:_FINALISTS]]
             again = runs.simulate([each.strategy for each in best], f"selection-{last}", checks, stage=1)
             winner = _worst_first(again, sign)[0]
             usual = _worst_first(again[: min(_FINALISTS, len(known))], sign)[0]
             control = {**winner.strategy, "conduct": Honest()}
+            if not last.endswith("-decided") and any(undecided(each.tally) for each in again):
+                last += "-decided"
             final = runs.simulate(
                 [winner.strategy, usual.strategy, control], f"check-{last}", checks, stage=2
             )
@@ -195,14 +207,16 @@ def attack(
         proven=tuple(runs.proven or ()),
         unproven=runs.unproven,
         broken=tuple(runs.broken.values()),
+        tallies=tuple(each.tally for each in final),
     )
 
 
 class _Tried(NamedTuple):
-    """A strategy, and the value of the response in each of its runs."""
+    """A strategy, the value of the response in each of its runs, and the tally of these runs."""
 
     strategy: Strategy
     values: NDArray[np.float64]
+    tally: Counter[str]
 
     @property
     def mean(self) -> float:
@@ -264,8 +278,13 @@ class _Runs:
         if not (runs["status"] == "ok").any():
             raise InputError(f"all {len(runs)} runs failed; the first error is: {runs['error'].iloc[0]}")
         self._compare(runs[runs["status"] == "ok"], name)
-        values = np.asarray(self.response.values(runs), dtype=np.float64).reshape(-1, replicates)
-        return [_Tried(strategy, each) for strategy, each in zip(strategies, values, strict=True)]
+        outcome = self.response.outcome(runs)
+        values, marks = outcome.values.to_numpy(dtype=np.float64), marks_of(runs, outcome)
+        places = (slice(first, first + replicates) for first in range(0, len(runs), replicates))
+        return [
+            _Tried(strategy, values[own], tally_of(marks.iloc[own]))
+            for strategy, own in zip(strategies, places, strict=True)
+        ]
 
     def _compare(self, runs: pd.DataFrame, name: str) -> None:
         if "uncovered" in runs.columns and not self.unproven:
@@ -299,15 +318,21 @@ def _check_influence(response: Response, tried: Sequence[_Tried]) -> None:
         )
     values = np.array([each.values for each in tried])
     known = ~np.isnan(values)
-    if not known.any():
+    if not known.any() and not any(undecided(each.tally) for each in tried):  # other strategies can decide it
         raise InputError(
             f"response={response.name} is empty in all {values.size} runs; choose another response"
         )
     same = all(len(np.unique(column[there])) <= 1 for column, there in zip(values.T, known.T, strict=True))
     if same and not response.is_share and values[known].any():
+        is_limit = any(each.tally["unfinished"] for each in tried)
+        advice = (
+            "these runs were cut, so use a greater max_steps"
+            if is_limit
+            else "choose another response or other settings"
+        )
         raise InputError(
             f"response={response.name} does not depend on the traitors: all {len(tried)} strategies lead to "
-            f"{response.name}={values[known][0]:g}; choose another response or other settings"
+            f"{response.name}={values[known][0]:g}; {advice}"
         )
 
 
@@ -328,7 +353,9 @@ def _listed(known: Sequence[_Tried], tried: Sequence[_Tried]) -> pd.DataFrame:
         }
         for number, each in enumerate([*known, *tried])
     ]
-    return pd.DataFrame(rows)
+    gaps = ("untested", "inconclusive", "unfinished")
+    counts = {f"value_{gap}": [each.tally[gap] for each in (*known, *tried)] for gap in gaps}
+    return pd.DataFrame(rows).assign(**{name: column for name, column in counts.items() if any(column)})
 
 
 def _compared(response: Response, final: Sequence[_Tried]) -> pd.DataFrame:
@@ -342,6 +369,6 @@ def _compared(response: Response, final: Sequence[_Tried]) -> pd.DataFrame:
         rows.append({"traitors": name, **levels, "mean": each.mean, "mean_low": low, "mean_high": high})
     changes = final[0].values - final[1].values
     low, high = mean_interval(changes[~np.isnan(changes)])
-    mean = _Tried({}, changes).mean
+    mean = _Tried({}, changes, Counter()).mean
     rows.append({"traitors": "difference", "mean": mean, "mean_low": low, "mean_high": high})
     return pd.DataFrame(rows)

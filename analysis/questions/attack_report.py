@@ -1,6 +1,8 @@
 """Report of a search for the worst strategy: the answer, a table, a figure of the progress, and the worst run."""
 
 import os
+from collections import Counter
+from collections.abc import Mapping
 from dataclasses import replace
 from importlib.metadata import version
 from pathlib import Path
@@ -19,6 +21,7 @@ from ..reports.plain_text import code, code_block
 from ..reports.tables import markdown, without_absolute_paths, write_csv
 from .attack import Attack
 from .report_parts import figure_lines, reproduction_lines, write_lines
+from .tally import has_gaps, remark_on
 
 __all__ = ["answer", "progress", "theory", "write_attack"]
 
@@ -55,9 +58,9 @@ def write_attack(found: Attack, folder: Path) -> tuple[Path, str]:
         "",
         *markdown(found.table),
         "",
-        f"Each row is based on {plural(found.check.replicates, 'run')} with random numbers that the search did not "
+        f"Each row has {plural(found.check.replicates, 'run')} with random numbers that the search did not "
         "use. Brackets contain 95 % confidence intervals. The last row compares the first two in pairs of runs with "
-        "equal random numbers." + _failures(found),
+        "equal random numbers.",
         "",
         *figure_lines(
             drawn,
@@ -86,24 +89,31 @@ def answer(found: Attack) -> list[str]:
     """Return the answer in sentences."""
     worst, usual, honest, change = found.table.to_dict("records")
     name, tried = code(found.response.name), _strategies(found)
-    if found.response.is_share and not found.strategies["value"].any() and not worst["mean"]:
-        return [f"No run {_event(found)}. The search tried {tried}."]
+    if found.strategies["value"].isna().all() and np.isnan(worst["mean"]):
+        return [f"No run decided {name}, so the worst of {tried} is unknown.", *_remarks(found)]
+    if found.response.is_share and not found.strategies["value"].any() and not worst["mean"] > 0:
+        empty = int(found.strategies["value"].isna().sum())
+        doubt = f" For {empty:,} of them, no run has a result." if empty else ""
+        return [f"No run {_event(found)}. The search tried {tried}.{doubt}", *_remarks(found)]
     settings = [each for each in found.table.columns if not each.startswith(("traitors", "mean"))]
     strategy = code(" ".join(f"{each}={written(worst[each])}" for each in settings))
-    text = (
-        f"{_value(found, worst)} of the runs {_event(found)}"
-        if found.response.is_share
-        else f"{name} is {_value(found, worst)}"
-    )
+    values = [_value(found, *each) for each in zip((worst, usual, honest), found.tallies, strict=True)]
+    is_share = found.response.is_share and not np.isnan(worst["mean"])
+    text = f"{values[0]} of the runs {_event(found)}" if is_share else f"{name} is {values[0]}"
     sign = -1 if found.smallest else 1
     ends = [sign * change[each] for each in ("mean_low", "mean_high")]
     is_worse = min(ends) > 0 or (np.isnan(ends[0]) and sign * change["mean"] > 0)
     return [
         f"With the worst of {tried}, {strategy}, {text}.",
         f"With the worst conduct of the catalogue and its default parameters, {code(usual['conduct'])}, the result is "
-        f"{_value(found, usual)}. With honest traitors, it is {_value(found, honest)}.",
-        *([] if is_worse else ["The search found nothing that is significantly worse than the catalogue."]),
+        f"{values[1]}. With honest traitors, it is {values[2]}.",
+        *(
+            []
+            if is_worse or np.isnan(change["mean"])
+            else ["The search found nothing that is significantly worse than the catalogue."]
+        ),
         *(f"A wider range may do more damage: {code(f'conduct={written(each)}')}." for each in found.beyond),
+        *_remarks(found),
     ]
 
 
@@ -157,16 +167,23 @@ def progress(found: Attack, *, ax: Axes | None = None) -> Axes:
         )
     if found.response.is_share:
         ax.yaxis.set_major_formatter(PercentFormatter(1))
-    ax.set_xlabel("Strategy")
-    ax.set_ylabel(axis_label(heading(found.response.name), found.response.unit))
+    empty = int(table["value"].isna().sum())
+    ax.set_xlabel(f"Strategy ({empty:,} without a result)" if empty else "Strategy")
+    bound = ", lower bound" if "value_unfinished" in table.columns else ""
+    ax.set_ylabel(axis_label(heading(found.response.name) + bound, found.response.unit))
     ax.legend(loc="upper center", bbox_to_anchor=(0.45, -0.18), ncols=2)  # inside, it would hide strategies
     return ax
 
 
-def _failures(found: Attack) -> str:
-    """Return how many runs are missing in the table; empty if there are none."""
-    count = len(found.check.failed)
-    return f" {plural(count, 'run')} did not finish, and the table leaves them out." if count else ""
+def _remarks(found: Attack) -> list[str]:
+    """Return how many of the runs with new random numbers did not end normally."""
+    total = sum(map(Counter, found.tallies), Counter[str]())
+    if not has_gaps(total):
+        return [f"Final check: {text}" for text in [remark_on(total)] if text]
+    names = ("The worst strategy", "The worst conduct of the catalogue", "Honest traitors")
+    texts = zip(names, (remark_on(each, advice=False) for each in found.tallies), strict=True)
+    advice = ["Use a greater max_steps, so that more runs end."] if total["too_short"] else []
+    return [*(f"{name}: {text}" for name, text in texts if text), *advice]
 
 
 def _event(found: Attack) -> str:
@@ -175,11 +192,14 @@ def _event(found: Attack) -> str:
     return f"violated {name}" if found.response.is_property else f"had {name}"
 
 
-def _value(found: Attack, row: dict[Any, Any]) -> str:
-    """Return a mean with its interval."""
+def _value(found: Attack, row: dict[Any, Any], tally: Mapping[str, int]) -> str:
+    """Return a mean with its interval. A lower bound is marked."""
+    if np.isnan(row["mean"]):
+        return "unknown"
     form = share if found.response.is_share else number
     mean, low, high = (form(row[each]) for each in ("mean", "mean_low", "mean_high"))
-    return f"{mean} ({low} to {high})" if low else mean
+    bound = "at least " if tally.get("unfinished") else ""
+    return bound + (f"{mean} ({low} to {high})" if low else mean)
 
 
 def _strategies(found: Attack) -> str:

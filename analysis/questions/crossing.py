@@ -15,6 +15,9 @@ however the levels are chosen and whenever the search stops. The runs must be in
 with runs, or a level whose runs contradict all remaining answers. If the share crosses the target several
 times, the search then excludes all answers.
 
+**Runs without a result.** The share is that among the runs with a result. The search prefers levels at which runs have
+one, and gives up a level after five runs without any. The interval then includes what this level could have excluded.
+
 **Levels and stakes.** A Bayesian model of the share, a logistic curve with unknown threshold and slope, learns from all
 runs [2]_. The next run takes place where the bets are expected to gain most against the remaining answers. At
 first, the expected information about the curve also counts. If the true curve has another shape, the interval becomes
@@ -42,6 +45,7 @@ _SURPRISE = 0.01  # smallest share of successes, and of failures, in the Bayesia
 _TRUST = 1.0  # weight of the Bayesian model in a prediction, as a number of runs at the same level
 _EXPLORATION = 20  # number of choices that also consider the information about the curve
 _CHECK = 8  # every eighth choice, from the 16th on, checks the assumption
+_PATIENCE = 5  # a level is given up after so many runs, if none has a result
 
 
 class Crossing:
@@ -63,6 +67,8 @@ class Crossing:
     ----------
     successes, runs : (levels,)
         Number of successes and of runs at each level.
+    skipped : (levels,)
+        Number of further runs at each level, which have no result.
 
     Examples
     --------
@@ -78,7 +84,8 @@ class Crossing:
 
     def __init__(self, levels: int, target: float, confidence: float = 0.95) -> None:
         self.successes, self.runs = np.zeros(levels), np.zeros(levels)
-        self._target, self._limit, self._choices = target, -log(1 - confidence), 0
+        self.skipped = np.zeros(levels)
+        self.target, self._limit, self._choices = target, -log(1 - confidence), 0
         # logarithm of the capital against each place, if the share falls (row 0) or rises (row 1) with the level
         self._capital = np.zeros((2, levels + 1))
         # an answer against which the capital has reached the limit never returns
@@ -99,8 +106,15 @@ class Crossing:
 
     @property
     def is_settled(self) -> bool:
-        """Whether further runs are unlikely to change the confidence set, because it has at most one place."""
-        places = self.places()
+        """Whether further runs are unlikely to change the confidence set, because it has at most one place.
+
+        It can have more places if only levels without results could tell them apart.
+        """
+        places, given_up = self.places(), self._given_up
+        if len(places) and given_up.any():
+            above, below = (each.sum(axis=0) for each in self._claims())
+            is_disputed = (above > 0) & (below > 0) & ~given_up
+            return not is_disputed.any() and not self._doubtful().any()
         return len(places) == 0 or (len(places) == 1 and not self._doubtful().any())
 
     def choose(self) -> int:
@@ -113,7 +127,8 @@ class Crossing:
             doubtful = self._doubtful()
             if doubtful.any():
                 return int(np.where(doubtful, self.runs, np.inf).argmin())
-            distance = np.abs(np.arange(len(self.runs))[:, None] - np.flatnonzero(self.runs)).min(axis=1)
+            tried = np.flatnonzero(self.runs + self.skipped)
+            distance = np.abs(np.arange(len(self.runs))[:, None] - tried).min(axis=1)
             if distance.any():
                 return int(distance.argmax())
         above, below = self._claims()
@@ -126,14 +141,20 @@ class Crossing:
         if is_early:
             information = _entropy(belief @ self._curves) - belief @ self._entropies
             worth += information * (above + below).sum(axis=0)
+        if self.skipped.any():
+            worth = np.where(self._given_up, -np.inf, worth * self._chance_of_result())
         return int(worth.argmax())
+
+    def skip(self, level: int) -> None:
+        """Count a run that has no result."""
+        self.skipped[level] += 1
 
     def add(self, level: int, success: bool) -> None:
         """Add the outcome of a run."""
         at_level = self._curves[:, level]
         expected = _TRUST * (self._belief @ at_level) + self.successes[level]
         expected /= _TRUST + self.runs[level]
-        target = self._target
+        target = self.target
         won = log(expected / target) if success else log((1 - expected) / (1 - target))
         # bet against all answers that claim the opposite: a share above the target although a smaller one is expected
         before, after = slice(None, level + 1), slice(level + 1, None)
@@ -190,8 +211,18 @@ class Crossing:
     def _doubtful(self) -> NDArray[np.bool_]:
         """Mark the levels at which most runs so far contradict all remaining answers."""
         above, below = (each.sum(axis=0) for each in self._claims())
-        surplus = self.successes - self._target * self.runs
+        surplus = self.successes - self.target * self.runs
         return np.asarray(((above == 0) & (surplus > 0)) | ((below == 0) & (surplus < 0)))
+
+    def _chance_of_result(self) -> NDArray[np.float64]:
+        """Estimate how probably a run at each level has a result. Levels without runs are like their neighbours."""
+        tried = np.flatnonzero(self.runs + self.skipped)
+        shares = (self.runs + 0.5) / (self.runs + self.skipped + 0.5)
+        return np.asarray(np.interp(np.arange(len(self.runs)), tried, shares[tried]))
+
+    @property
+    def _given_up(self) -> NDArray[np.bool_]:
+        return (self.runs == 0) & (self.skipped >= _PATIENCE)
 
     @property
     def _belief(self) -> NDArray[np.float64]:

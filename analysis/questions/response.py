@@ -1,11 +1,11 @@
 """The response of a run: the result that a question is about, as a number, or as true or false.
 
 A *statistic* is a column of the frame of runs, such as "final_mean", or the value of a column of the frame of steps at
-one step, such as "disagreement@4".
+one step, such as "disagreement@4". All responses follow the rule of `accord.analysis.statistics.endings`.
 """
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, Any, NamedTuple, Self
 
 import numpy as np
@@ -15,10 +15,10 @@ from numpy.typing import ArrayLike
 from ...agents.errors import InputError, UnknownNameError, quoted
 from ...experiments.designs.conditions import evaluated
 from ...experiments.frames.columns import schema
-from ...experiments.frames.outcomes import NO_OUTCOMES, has_status, outcome_values
+from ...experiments.frames.outcomes import NO_OUTCOMES, is_cut, is_ok, is_unfinished, marks, outcome_values
 from ...models.mesa_model import MesaModel
-from ...models.verdict import Status
 from ..runs.quantities import quantities
+from ..statistics.endings import Outcome, at_steps, held, outcome_of
 from ..statistics.intervals import mean_interval, share_interval
 
 if TYPE_CHECKING:
@@ -29,10 +29,13 @@ __all__ = [
     "Response",
     "check_response",
     "check_statistic",
+    "is_condition",
     "needed_record",
     "outcomes_of",
+    "statistic_outcome",
     "statistic_values",
     "step_outcomes_of",
+    "success_of",
     "successes",
     "with_steps",
 ]
@@ -40,6 +43,8 @@ __all__ = [
 _AT_STEP = re.compile(r"(.+)@(\d+)")
 # Texts in quotes are matched only to skip them. Names with a dot, a dash or a blank need backquotes.
 _IN_CONDITION = re.compile(r"""'[^']*'|"[^"]*"|`([^`]*)`|(\w+@[\w.-]*)""")
+_NUMBER = re.compile(r"(?<![\w.@])\d+\.?\d*(?:e[-+]?\d+)?")
+_NEVER = 1e18  # longer than any run
 
 
 class Response(NamedTuple):
@@ -49,7 +54,7 @@ class Response(NamedTuple):
     ----------
     name
         A column of the frame of runs: a number, a boolean or a property. The value of a property is 1 if the run
-        violated it, and otherwise 0.
+        violated it, and 0 if it held. A run that did not decide the property has no value.
     unit
         The unit of the column.
     is_share
@@ -89,12 +94,16 @@ class Response(NamedTuple):
             raise UnknownNameError("response", name, known)
         return known[name]
 
+    def outcome(self, runs: pd.DataFrame) -> Outcome:
+        """Return the value of each run, and the reasons why some runs have none."""
+        if not self.is_property:
+            return outcome_of(runs, self.name)
+        found = held(runs, self.name)
+        return found._replace(values=1 - found.values)
+
     def values(self, runs: pd.DataFrame) -> "pd.Series[float]":
-        """Return the value of each run. It is NaN if the run failed, or if its column is empty."""
-        column = runs[self.name]
-        if self.is_property:
-            column = has_status(column, Status.VIOLATED)
-        return pd.Series(column.to_numpy(dtype=float, na_value=np.nan), index=runs.index)
+        """Return the value of each run. It is NaN if the run failed or did not decide it, or if its column is empty."""
+        return self.outcome(runs).values
 
     def interval(self, values: ArrayLike) -> tuple[float, float]:
         """Return the 95 % confidence interval of the mean of independent values.
@@ -156,8 +165,8 @@ def needed_record(names: Iterable[str]) -> tuple[str, ...]:
 def statistic_values(result: "Result", names: Iterable[str]) -> pd.DataFrame:
     """Return the value of each statistic in each run, with the numbers of the runs as the index.
 
-    A property is 1 if it held, and otherwise 0. After the end of a run, a column of the steps keeps its last value.
-    Failed runs and missing values are NaN.
+    A property is 1 if it held, and 0 if it was violated. A run that ended keeps its last value at later steps. NaN
+    stands for failed runs, for undecided properties, for steps after a run was cut, and for missing values.
 
     Raises
     ------
@@ -171,23 +180,33 @@ def statistic_values(result: "Result", names: Iterable[str]) -> pd.DataFrame:
     >>> statistic_values(result, ["range@0", "mean@1000000", "agreement"]).round(6).to_dict("records")
     [{'range@0': 6.0, 'mean@1000000': 3.0, 'agreement': 1.0}]
     """
-    runs = result.runs.set_index("run")
-    finished = runs["status"] == "ok"
-    values = pd.DataFrame(np.nan, index=runs.index, columns=list(names))
-    if not finished.any():  # the frames of a Mesa model have no outcomes then
-        return values
-    for name in values.columns:
-        if at := _AT_STEP.fullmatch(name):
-            steps = result.steps
-            if at[1] not in steps or not pd.api.types.is_numeric_dtype(steps[at[1]]):
-                known = steps.select_dtypes(["number", "bool"]).columns.drop(["run", "step"], errors="ignore")
-                raise UnknownNameError("column of the steps", at[1], known)
-            last = steps[steps["step"] <= int(at[2])].drop_duplicates("run", keep="last")
-            column = last.set_index("run")[at[1]].reindex(runs.index)
-        else:
-            column = outcome_values(runs, name)
-        values[name] = column.to_numpy(dtype=float, na_value=np.nan)
-    return values.where(finished, axis=0)
+    values = {name: statistic_outcome(result, name).values.to_numpy() for name in names}
+    return pd.DataFrame(values, index=pd.Index(result.runs["run"]))
+
+
+def statistic_outcome(result: "Result", name: str) -> Outcome:
+    """Return the value of a statistic in each run, and the reasons why some runs have none. See `statistic_values`."""
+    runs = result.runs
+    if not is_ok(runs).any():  # the frames of a Mesa model have no outcomes then
+        return Outcome(pd.Series(np.nan, index=runs.index))
+    if at := _AT_STEP.fullmatch(name):
+        steps = result.steps
+        if at[1] not in steps or not pd.api.types.is_numeric_dtype(steps[at[1]]):
+            known = steps.select_dtypes(["number", "bool"]).columns.drop(["run", "step"], errors="ignore")
+            raise UnknownNameError("column of the steps", at[1], known)
+        values = at_steps(steps, runs, at[1], [int(at[2])]).iloc[:, 0]
+        return Outcome(values, gaps={"missing": values.isna() & is_ok(runs)})
+    outcome_values(runs, name)  # this refuses unknown names and texts
+    return outcome_of(runs, name)
+
+
+def is_condition(response: str) -> bool:
+    """Return whether a response has the form of a comparison.
+
+    >>> is_condition("agreement == 'held'"), is_condition("range@4")
+    (True, False)
+    """
+    return any(sign in response for sign in ("<", ">", "==", "!="))
 
 
 def with_steps(result: "Result", response: str) -> pd.DataFrame:
@@ -207,7 +226,22 @@ def _at_steps(condition: str) -> list[str]:
 
 
 def successes(runs: pd.DataFrame, response: str) -> "pd.Series[Any]":
-    """Return whether each run had the response: true, false, or missing if the run has no such result.
+    """Return whether each run had the response: true, false, or missing if the run did not decide it.
+
+    See `success_of` for the arguments.
+
+    >>> runs = pd.DataFrame({"agreement": ["held", "violated"], "agreement_step": [3, 2], "steps": [3, 9]})
+    >>> successes(runs, "agreement").tolist(), successes(runs, "steps < 5").tolist()
+    ([True, False], [True, False])
+    """
+    return success_of(runs, response).values.astype("boolean")
+
+
+def success_of(runs: pd.DataFrame, response: str) -> Outcome:
+    """Return whether each run had the response, and the reasons why some runs did not decide it.
+
+    A condition reads the texts of verdicts as they are. It is inconclusive if its truth depends on what would have
+    happened after the run was cut.
 
     Parameters
     ----------
@@ -223,26 +257,49 @@ def successes(runs: pd.DataFrame, response: str) -> "pd.Series[Any]":
     ------
     InputError
         If the response names no column, or is neither true nor false.
-
-    Examples
-    --------
-    >>> runs = pd.DataFrame({"agreement": ["held", "violated"], "agreement_step": [3, 2], "steps": [3, 9]})
-    >>> successes(runs, "agreement").tolist(), successes(runs, "steps < 5").tolist()
-    ([True, False], [True, False])
     """
-    quantity = quantities.get(response)
-    if quantity is not None and quantity.is_share and set(quantity.needs) <= set(runs.columns):
-        missing = runs[list(quantity.needs)].isna().any(axis=1)
-        return quantity.of(runs).astype("boolean").mask(missing)
-    if response in runs.columns:
-        column = runs[response]
-        if f"{response}_step" in runs.columns:
-            return has_status(column, Status.HELD)
-        if not pd.api.types.is_bool_dtype(column):
-            raise InputError(
-                f"the response {quoted(response)} is not true or false; write a comparison, such as '{response} > ...'"
-            )
-        return column.astype("boolean")
+    if _is_named(runs, response):
+        return outcome_of(runs, response)
+    found, ok = _evaluated(runs, response), is_ok(runs)
+    is_open = pd.Series(False, index=runs.index)
+    for later in _continued(runs, response):
+        is_open |= marks(_evaluated(later, response) != found)
+    if _at_steps(response):
+        is_open |= found.isna() & is_cut(runs)
+    values = found.astype(float).where(ok & ~is_open)
+    return Outcome(
+        values, True, {"inconclusive": ok & is_open, "missing": ok & ~is_open & found.isna()}, (0, 1)
+    )
+
+
+def _is_named(runs: pd.DataFrame, response: str) -> bool:
+    """Return whether a response is a column or a quantity, and no condition. Raise InputError if it is no share."""
+    if response not in runs.columns:
+        quantity = quantities.get(response)
+        return quantity is not None and quantity.is_share and set(quantity.needs) <= set(runs.columns)
+    if f"{response}_step" not in runs.columns and not pd.api.types.is_bool_dtype(runs[response]):
+        raise InputError(
+            f"the response {quoted(response)} is not true or false; write a comparison, such as '{response} > ...'"
+        )
+    return True
+
+
+def _continued(runs: pd.DataFrame, condition: str) -> Iterator[pd.DataFrame]:
+    """Yield copies of the runs in which an unfinished duration of a condition ends later.
+
+    A comparison with a number changes its truth only at this number, so a few later ends stand for all.
+    """
+    numbers = [float(each) for each in _NUMBER.findall(condition)]
+    for name in set(re.findall(r"\w+", condition)).intersection(runs.columns):
+        unfinished = is_unfinished(runs, name)
+        if unfinished is not None and unfinished.any():
+            so_far = runs[name].astype("Float64")
+            for end in (*numbers, *(each + 1 for each in numbers), _NEVER):
+                yield runs.assign(**{name: so_far.mask(unfinished & marks(so_far < end), end)})
+
+
+def _evaluated(runs: pd.DataFrame, response: str) -> "pd.Series[Any]":
+    """Return whether a condition is true in each run."""
     levels = {str(name): runs[name].reset_index(drop=True) for name in runs.columns}
     condition = _IN_CONDITION.sub(lambda each: f"`{each[2]}`" if each[2] else each[0], response)
     try:
@@ -266,10 +323,12 @@ def check_response(plan: "Plan", response: str) -> None:
 
     The columns of Mesa models are known only after the first run, so this function accepts every response of them.
     """
-    at_steps = _at_steps(response)
-    for name in at_steps:
+    named = _at_steps(response)
+    for name in named:
         check_statistic(plan.model, name)
     if not issubclass(plan.model, MesaModel):
         dtypes = {name: each.dtype for name, each in schema(plan.model, plan.design.levels)["runs"].items()}
-        dtypes |= dict.fromkeys(at_steps, "Float64")
-        successes(pd.DataFrame({name: pd.Series(dtype=each) for name, each in dtypes.items()}), response)
+        dtypes |= dict.fromkeys(named, "Float64")
+        runs = pd.DataFrame({name: pd.Series(dtype=each) for name, each in dtypes.items()})
+        if not _is_named(runs, response):
+            _evaluated(runs, response)

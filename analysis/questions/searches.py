@@ -5,8 +5,9 @@ one point for each search, and has its own seed. Within a search, all runs are t
 requires. In an ordinary sweep, they are not, because replicate k uses the same random numbers at every level.
 """
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
@@ -22,7 +23,8 @@ from ...experiments.result import Result
 from ...experiments.sweeps import sweep
 from .crossing import Crossing
 from .repeated_sweeps import round_seed
-from .response import needed_record, successes, with_steps
+from .response import needed_record, success_of, with_steps
+from .tally import marks_of, tally_of, undecided
 
 __all__ = ["Search", "are_numbers", "run_searches", "searches_of"]
 
@@ -33,13 +35,15 @@ _GROWTH = 10  # a round has a tenth of all runs so far, so that a long search ne
 class Search:
     """The search for one combination of the other factors.
 
-    `points` has the numbers of the design's points, in ascending order of the factor's `levels`.
+    `points` has the numbers of the design's points, in ascending order of the factor's `levels`. `tally` counts
+    the runs that did not end normally. `failed` is the number of runs that failed or lack a value.
     """
 
     points: NDArray[np.intp]
     levels: NDArray[np.float64]
     crossing: Crossing
     failed: int = 0
+    tally: Counter[str] = field(default_factory=Counter)
 
 
 def searches_of(plan: Plan, factor: str, target: float, confidence: float) -> list[Search]:
@@ -99,12 +103,14 @@ def run_searches(
         together = min(max(done // (_GROWTH * len(searches)), 1), (budget - done) // len(active))
         chosen = [each.crossing.choose() for each in active]
         points = [plan.design.point(each.points[level]) for each, level in zip(active, chosen, strict=True)]
+        # earlier versions chose other levels after a run without a result, and their rounds stay in the folder
+        name = f"{number:03}" + "-decided" * any(each.crossing.skipped.any() for each in searches)
         result = sweep(
             plan.model,
-            paired({name: [point[name] for point in points] for name in plan.design.levels}),
+            paired({factor: [point[factor] for point in points] for factor in plan.design.levels}),
             replicates=together,
             seed=round_seed(plan.seed, number),
-            out=None if folder is None else folder / "rounds" / f"{number:03}",
+            out=None if folder is None else folder / "rounds" / name,
             record=needed_record([response]),
             progress=False,
             **options,
@@ -119,16 +125,23 @@ def _learn(
     result: Result, response: str, searches: Sequence[Search], chosen: Sequence[int], together: int
 ) -> None:
     """Add the outcomes of a round to the searches."""
-    outcomes = successes(with_steps(result, response), response).mask(result.runs["status"] != "ok")
-    if outcomes.isna().all() and not any(each.crossing.runs.any() for each in searches):
+    outcome = success_of(with_steps(result, response), response)
+    marks = marks_of(result.runs, outcome)
+    is_first = not any(each.tally for each in searches)
+    # other levels can decide a response that these runs left open
+    if is_first and outcome.values.isna().all() and not undecided(tally_of(marks)):
         errors = result.failed["error"]
         reason = f"all runs failed: {errors.iloc[0]}" if len(errors) else "no run has this result"
         raise InputError(
             f"the response {quoted(response)} is missing, because {reason}; choose another response or other settings"
         )
     for place, (search, level) in enumerate(zip(searches, chosen, strict=True)):
-        for outcome in outcomes.iloc[place * together : (place + 1) * together]:
-            if outcome is pd.NA:
-                search.failed += 1
+        own = slice(place * together, (place + 1) * together)
+        tally = tally_of(marks.iloc[own])
+        search.tally += tally
+        search.failed += tally["failed"] + tally["missing"]
+        for value in outcome.values.iloc[own]:
+            if np.isnan(value):
+                search.crossing.skip(level)
             else:
-                search.crossing.add(level, bool(outcome))
+                search.crossing.add(level, bool(value))

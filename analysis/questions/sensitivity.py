@@ -4,6 +4,7 @@ The analysis samples the ranges of all parameters, runs the model at the sampled
 Sobol, Morris or PAWN. `accord.analysis.questions.indices` explains the methods.
 """
 
+from collections import Counter
 from collections.abc import Iterable, Mapping
 from importlib import import_module
 from pathlib import Path
@@ -28,8 +29,18 @@ from ...models.agreement import AgreementModel
 from ...models.mesa_model import MesaModel
 from .indices import METHODS, Method, Morris, estimated, noise
 from .ranges import Range, ranges_of
-from .response import check_statistic, needed_record, statistic_values
+from .response import (
+    check_response,
+    check_statistic,
+    is_condition,
+    needed_record,
+    statistic_outcome,
+    statistic_values,
+    success_of,
+    with_steps,
+)
 from .sensitivity_report import Sensitivity
+from .tally import marks_of, remark_on, tally_of, undecided
 
 __all__ = ["ResponseError", "sensitivity"]
 
@@ -69,8 +80,9 @@ def sensitivity(
         single value has this value in all runs.
     response
         A numeric or boolean column of the frame of runs, the name of a property, or the value of a column of the steps
-        at one step, such as "disagreement@4". With several replicates, the indices are those of the mean: for a
-        property, the share of runs in which it held.
+        at one step, such as "disagreement@4". It can also be a condition, such as "steps < 100". With several
+        replicates, the indices are those of the mean: for a property, the share of runs in which it held, among those
+        that decided it.
     method
         "sobol", "morris" or "pawn".
     samples
@@ -95,7 +107,8 @@ def sensitivity(
     InputError
         If an argument is invalid. No run has started then.
     ResponseError
-        If the response is the same in all runs, or missing in some. The folder keeps the runs.
+        If the response is the same in all runs, or missing in some, or if no run at a point decided it. The folder
+        keeps the runs.
     """
     with optional("salib", "sensitivity needs SALib", "sensitivity"):
         import_module("SALib")
@@ -115,7 +128,10 @@ def sensitivity(
     drawn = {factor: each.numbers for factor, each in ranges.items()}
     # this checks the other arguments before the ranges are sampled
     plan = Plan.of(kind, rounded(kind, first, drawn), replicates, seed, ())
-    _check_response(kind, plan.design, response)
+    if is_condition(response):
+        check_response(plan, response)
+    else:
+        _check_response(kind, plan.design, response)
 
     rng = np.random.default_rng(plan.seed)
     points = chosen.points(len(varying), int(samples), rng)
@@ -132,13 +148,14 @@ def sensitivity(
         record=record,
         time_limit=time_limit,
     )
-    responses = _responses(result, response)[numbers]
+    of_points, tally = _responses(result, response)
+    responses = of_points[numbers]
     if chosen.needs_values:
         points = np.column_stack(
             [each.nearest(points[:, place]) for place, each in enumerate(varying.values())]
         )
     found = estimated(chosen, points, responses, rng)
-    answer = Sensitivity(response, method, int(samples), ranges, found, noise(responses), result)
+    answer = Sensitivity(response, method, int(samples), ranges, found, noise(responses), result, tally)
     answer.write()
     return answer
 
@@ -194,12 +211,22 @@ def _first_run(model: type[AgreementModel], design: Design, response: str) -> Re
     return result
 
 
-def _responses(result: Result, response: str) -> NDArray[np.float64]:
-    """Return the response of each run, (points, replicates)."""
+def _responses(result: Result, response: str) -> tuple[NDArray[np.float64], Counter[str]]:
+    """Return the response of each run, (points, replicates), and the tally of the runs.
+
+    A run that did not decide the response gets the mean of its point, which therefore stays as it is.
+    """
     runs = result.runs
-    values = statistic_values(result, [response])[response].to_numpy()
-    missing = np.flatnonzero(~np.isfinite(values))
-    kept = f"the runs are kept in {result.folder}"
+    if is_condition(response) and response not in runs.columns:
+        outcome = success_of(with_steps(result, response), response)
+    else:
+        outcome = statistic_outcome(result, response)
+    values, marks = outcome.values.to_numpy(), marks_of(runs, outcome)
+    tally = tally_of(marks)
+    missing = np.flatnonzero(~np.isfinite(values) & ~(marks["untested"] | marks["inconclusive"]))
+    kept = f"the runs are kept in {result.folder}" + f". {remark_on(tally)}" * bool(
+        tally["too_short"] or undecided(tally)
+    )
     if len(missing):
         row = runs.iloc[missing[0]]
         reason = "" if row["status"] == "ok" else f" ({row['status']}: {row['error']})"
@@ -208,10 +235,16 @@ def _responses(result: Result, response: str) -> NDArray[np.float64]:
             f"another response, or ranges without such runs; {kept}"
         )
     responses = values.reshape(-1, result.replicates)
-    means = responses.mean(axis=1)
+    if empty := int(np.isnan(responses).all(axis=1).sum()):
+        literal = f"; to count inconclusive runs as failures, use the response \"{response} == 'held'\""
+        raise ResponseError(
+            f"no run decided {response} at {empty} of {len(responses)} points; use more replicates, or ranges without "
+            f"such runs{literal * bool(tally['inconclusive'] and response in runs.columns)}; {kept}"
+        )
+    means = np.nanmean(responses, axis=1)
     if np.ptp(means) <= _ROUNDING * np.abs(means).max():
         raise ResponseError(
             f"{response} is {means[0]:.6g} at all {len(means)} points, so no parameter matters for it; choose another "
             f"response or wider ranges; {kept}"
         )
-    return responses
+    return np.where(np.isnan(responses), means[:, None], responses), tally

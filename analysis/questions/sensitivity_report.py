@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Hashable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -19,12 +19,14 @@ from ..reports.references import cited
 from .indices import METHODS, Index, Method, Noise
 from .ranges import Range
 from .report_parts import figure_lines, range_lines, reproduction_lines, table_lines, write_lines
+from .tally import remark_on, undecided
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 __all__ = ["Sensitivity"]
 
+_SIGNS = str.maketrans({"<": " below ", ">": " above ", "!": " not ", "=": " is "})  # for the names of files
 _NOISY = 0.05  # a greater share of noise in the means visibly increases the indices
 
 
@@ -48,6 +50,8 @@ class Sensitivity:
         How much of the variance random numbers cause.
     result
         All runs.
+    tally
+        The numbers of runs that did not end normally, as in `accord.analysis.questions.tally`.
     """
 
     response: str
@@ -57,6 +61,7 @@ class Sensitivity:
     indices: Mapping[str, Index]
     noise: Noise
     result: Result
+    tally: Mapping[str, int] = field(default_factory=dict)
 
     @cached_property
     def table(self) -> pd.DataFrame:
@@ -79,7 +84,10 @@ class Sensitivity:
     @property
     def report(self) -> Path:
         """The path of the report. The table and the figure are in the folders `tables` and `figures` next to it."""
-        return self.result.folder / f"sensitivity-{re.sub(r'[^-.a-zA-Z0-9_]+', '-', self.response)}.md"
+        return (
+            self.result.folder
+            / f"sensitivity-{re.sub(r'[^-.a-zA-Z0-9_]+', '-', self.response.translate(_SIGNS))}.md"
+        )
 
     @property
     def _method(self) -> type[Method]:
@@ -87,7 +95,10 @@ class Sensitivity:
 
     @property
     def answer(self) -> str:
-        """The answer in words."""
+        """The answer in words. It says how many runs did not end normally."""
+        return f"{self._ranking()} {remark_on(self.tally)}".rstrip()
+
+    def _ranking(self) -> str:
         main, rows = self._method.main, self.table.to_dict("records")
         hidden = [each for each in rows if each[f"{main}_low"] <= each.get("dummy_high", 0)]
         seen = [each for each in rows if each not in hidden]
@@ -115,6 +126,8 @@ class Sensitivity:
             f"{share(self.noise.of_means)} of the variance of the means over {replicates} replicates. The indices are "
             "those of the means."
         )
+        if undecided(self.tally):
+            text += " The true noise is greater, and the intervals are too narrow, because some runs have no result."
         return text + " This noise increases them, so use more replicates." * (self.noise.of_means > _NOISY)
 
     def plot(self, *, ax: "Axes | None" = None) -> "Axes":
@@ -139,7 +152,7 @@ class Sensitivity:
             ax.set_yticks(rows + 0.12 * (len(self._method.names) - 1), map(heading, self.table["parameter"]))
             ax.tick_params(axis="y", length=0)
             ax.set_ylim(len(rows) - 0.5, -0.25)
-            ax.set_xlabel(f"{self._method.quantity} of {heading(self.response).lower()}")
+            ax.set_xlabel(f"{self._method.quantity} of {heading(self.response).lower()}{self._caveat}")
             ax.legend(loc="lower center", bbox_to_anchor=(0.5, 1), ncols=2)
         return ax
 
@@ -186,6 +199,15 @@ class Sensitivity:
             *(f"- {each}" for each in cited(doc)),
         ]
         write_lines(lines, self.report)
+
+    @property
+    def _caveat(self) -> str:
+        """A line for the figure about runs without a clear result; usually empty."""
+        if count := self.tally.get("unfinished"):
+            return f"\n(lower bounds in {count:,} of {len(self.result.runs):,} runs)"
+        if count := undecided(self.tally):
+            return f"\n({count:,} of {len(self.result.runs):,} runs did not decide it)"
+        return ""
 
     @property
     def _height(self) -> float:

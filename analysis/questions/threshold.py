@@ -4,6 +4,7 @@ A search needs few runs, because the results so far decide which level runs next
 explains the method and its interval.
 """
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from math import ceil, floor, inf, isnan, log, nan
 from pathlib import Path
@@ -23,6 +24,7 @@ from ..predictions.responses import expected_share
 from .repeated_sweeps import claim, notes_once, resumable
 from .response import check_response
 from .searches import Search, are_numbers, run_searches, searches_of
+from .tally import undecided
 from .threshold_answer import Threshold
 from .threshold_report import write_report
 
@@ -65,7 +67,8 @@ def threshold(
         A share between 0 and 1.
     response
         What a run must have: a property that held ("agreement"), "solved", or a condition on the columns of the results
-        ("steps < 100"), which can also use values at a step ("disagreement@4 < 0.1").
+        ("steps < 100"), which can also use values at a step ("disagreement@4 < 0.1"). The share is that among the
+        runs that decided the response.
     by
         Another factor with numbers, for the horizontal axis of the figure. The default is the first such factor.
     factors
@@ -88,7 +91,7 @@ def threshold(
     ------
     InputError
         If an argument is invalid; no run has started then. Also if the share reaches the target at no level, or at all
-        levels. The results in the folder then remain.
+        levels, or if no run decided the response. The results in the folder then remain.
 
     Examples
     --------
@@ -130,14 +133,21 @@ def threshold(
         confidence,
         grid,
         folder,
+        sum((each.tally for each in searches), Counter[str]()),
     )
     if folder is not None:
         write_report(found, folder, by)
-    if found.table["trend"].isin(["above", "below"]).all():
+    kept = f" (the runs are in {folder})" if folder else ""
+    if not found.table["runs"].any():
+        raise InputError(
+            f"no run decided {quoted(response)}; choose other settings or another response{kept}. {found.remark}"
+        )
+    # runs that did not decide the response can hide a crossing, so the remark of the answer explains this case
+    if found.table["trend"].isin(["above", "below"]).all() and not undecided(found.tally):
         sides = " and ".join(found.table["trend"].unique())
         raise InputError(
             f"the share of runs with {quoted(response)} stays {sides} the target {target:g} at all levels of {factor}; "
-            "choose other levels, or another target" + (f" (the runs are in {folder})" if folder else "")
+            f"choose other levels, or another target{kept}"
         )
     return found
 
@@ -204,12 +214,13 @@ def _shares(plan: Plan, searches: Sequence[Search], factor: str) -> pd.DataFrame
             factor: level,
             "runs": int(search.crossing.runs[place]),
             "successes": int(search.crossing.successes[place]),
+            "undecided": int(search.crossing.skipped[place]),
         }
         for search in searches
         for place, level in enumerate(search.levels)
-        if search.crossing.runs[place]
+        if search.crossing.runs[place] or search.crossing.skipped[place]
     ]
-    return pd.DataFrame(rows)
+    return _without_zeros(pd.DataFrame(rows), "undecided")
 
 
 def _table(plan: Plan, searches: Sequence[Search], factor: str, response: str, target: float) -> pd.DataFrame:
@@ -219,12 +230,18 @@ def _table(plan: Plan, searches: Sequence[Search], factor: str, response: str, t
             **_others(plan, search, factor),
             "runs": int(search.crossing.runs.sum()),
             "failed": search.failed,
+            **{gap: search.tally[gap] for gap in ("untested", "inconclusive")},
             **_answer(search, is_whole),
             "theory": _in_theory(plan, search, response, target, is_whole),
         }
         for search in searches
     ]
-    return pd.DataFrame(rows)
+    return _without_zeros(pd.DataFrame(rows), "untested", "inconclusive")
+
+
+def _without_zeros(table: pd.DataFrame, *counts: str) -> pd.DataFrame:
+    """Return a table without those of some columns that are 0 in all rows."""
+    return table.drop(columns=[each for each in counts if not table[each].any()])
 
 
 def _is_whole(plan: Plan, factor: str) -> bool:
@@ -248,7 +265,22 @@ def _answer(search: Search, is_whole: bool) -> dict[str, Any]:
     value = _level(search, crossing.estimate(), is_whole)
     low += is_whole
     trend = {True: "falls", False: "rises", None: "unclear"}[crossing.falls]
+    if _is_undecided(search):
+        value, trend = nan, "undecided"
     return {"threshold": value, "threshold_low": low, "threshold_high": high, "trend": trend}
+
+
+def _is_undecided(search: Search) -> bool:
+    """Return whether some levels have no result, and the share may be on one side of the target at all others."""
+    crossing = search.crossing
+    if not crossing.skipped[crossing.runs == 0].any():
+        return False
+    places, decided = crossing.places(), np.flatnonzero(crossing.runs)
+    if not len(decided):
+        return True
+    shares = crossing.successes[decided] / crossing.runs[decided]
+    is_one_sided = bool((shares > crossing.target).all() or (shares < crossing.target).all())
+    return is_one_sided and bool(places[0] == 0 or places[-1] == len(search.levels))
 
 
 def _level(search: Search, position: float, is_whole: bool) -> float:

@@ -1,9 +1,13 @@
 """The answer to the question at which level a share crosses a target."""
 
-from dataclasses import dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 from pathlib import Path
 
 import pandas as pd
+
+from ..runs.quantities import quantities
+from .tally import remark_on, undecided
 
 __all__ = ["Threshold"]
 
@@ -15,19 +19,24 @@ class Threshold:
     Parameters
     ----------
     table
-        One row for each combination of the other factors that vary. `runs` is the number of finished runs, and `failed`
-        the number of all others. `threshold` is the level at which the share crosses the target, with its interval. For
-        whole numbers, it is the first number beyond the crossing. `trend` says how the share depends on the factor:
-        "falls", "rises", "above" or "below" (it does not reach the target), "unclear", or "several crossings". `theory`
-        is the threshold for the share that theory guarantees or predicts; it is missing if accord knows none.
+        One row for each combination of the other factors that vary. `runs` is the number of runs that decided the
+        response, and `failed` the number of those that failed or lack a value. `untested` and `inconclusive` count
+        the others; these columns exist only if they are not all 0. `threshold` is the level at which the share crosses
+        the target, with its interval. For whole numbers, it is the first number beyond the crossing. `trend` says how
+        the share depends on the factor: "falls", "rises", "above" or "below" (it does not reach the target), "unclear",
+        "several crossings", or "undecided" (it can only cross at levels at which no run decided the response).
+        `theory` is the threshold for the share that theory guarantees or predicts; it is missing if accord knows none.
     shares
-        The runs at each level: `runs`, and the number of `successes`.
+        The runs at each level: `runs`, which decided the response, and the number of `successes`. `undecided` counts
+        all other runs, if there are any.
     factor, response, target, confidence
         The question.
     grid
         Number of runs of the full grid.
     folder
         The folder with the results; None if they were not kept.
+    tally
+        The numbers of runs that did not end normally, as in `accord.analysis.questions.tally`.
     """
 
     table: pd.DataFrame
@@ -38,8 +47,28 @@ class Threshold:
     confidence: float
     grid: int
     folder: Path | None = None
+    tally: Mapping[str, int] = field(default_factory=dict)
 
     @property
     def runs(self) -> int:
         """Number of runs of the search."""
-        return int(self.table["runs"].sum() + self.table["failed"].sum())
+        return int(self.table["runs"].sum() + self.table["failed"].sum()) + undecided(self.tally)
+
+    @property
+    def remark(self) -> str:
+        """How many runs did not end normally, and what to do about them; empty if all did."""
+        sentences = [remark_on(self.tally)]
+        if undecided(self.tally):
+            if empty := sorted(set(self.shares.loc[self.shares["runs"] == 0, self.factor])):
+                start = "In some settings, no" if len(self.table) > 1 else "No"
+                levels = ", ".join(f"{each:g}" for each in empty)
+                sentences.append(f"{start} run decided it at {self.factor} = {levels}.")
+            if (
+                self.tally.get("inconclusive")
+                and self.response.isidentifier()
+                and self.response not in quantities
+            ):
+                sentences.append(
+                    f"To count inconclusive runs as failures, use the response \"{self.response} == 'held'\"."
+                )
+        return " ".join(sentences)

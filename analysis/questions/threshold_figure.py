@@ -61,19 +61,27 @@ def draw(found: "Threshold", by: str | None = None, ax: Axes | None = None) -> A
             _curve(found, by, ax)
         else:
             _list(found, ax)
+        if left_out := found.runs - int(table["runs"].sum()):
+            ax.set_xlabel(f"{ax.get_xlabel()} ({left_out:,} of {found.runs:,} runs have no result)")
     return ax
 
 
 def _shares(found: "Threshold", ax: Axes) -> None:
-    row, shares = found.table.iloc[0], found.shares
+    row, shares = found.table.iloc[0], found.shares[found.shares["runs"] > 0]
     levels = shares[found.factor]
     low, high = share_interval(shares["successes"], shares["runs"])
     ends = _ends(found, found.table)[0]
     if not np.isnan(ends).any():
-        ax.axvspan(*_widened(ends, levels), color="#e4e4e4", linewidth=0, label="Interval")
+        ax.axvspan(
+            *_widened(ends, found.shares[found.factor]), color="#e4e4e4", linewidth=0, label="Interval"
+        )
     ax.axhline(found.target, color=GREY, linewidth=0.8)
     ax.vlines(levels, low, high, color=BLUE, linewidth=1)
     ax.plot(levels, shares["successes"] / shares["runs"], "o", color=BLUE, markersize=3.5, label="Runs")
+    if len(empty := found.shares.loc[found.shares["runs"] == 0, found.factor]):
+        # the marks are on the axis, because these levels have no share
+        on_axis: dict[str, Any] = {"transform": ax.get_xaxis_transform(), "clip_on": False}
+        ax.plot(empty, np.zeros(len(empty)), "x", color="black", markersize=4, label="No result", **on_axis)
     if row["theory"] == row["theory"]:
         ax.axvline(row["theory"], color=GREY, linestyle="--", linewidth=1, label="Theory")
     ax.set_ylim(-0.03, 1.03)

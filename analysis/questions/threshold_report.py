@@ -38,6 +38,10 @@ def _value(found: "Threshold", row: dict[Any, Any]) -> str:
     """Return a threshold with its interval, or the reason why there is none."""
     if row["trend"] in _NONE:
         return _NONE[row["trend"]].format(target=f"{100 * found.target:g} %", factor=found.factor)
+    if row["trend"] == "undecided":
+        return f"unknown, because too few runs decided it at some levels of {found.factor}" + _bound(
+            found, row
+        )
     low, high = (number(row[f"threshold_{end}"]) for end in ("low", "high"))
     if isinf(row["threshold_low"]) and isinf(row["threshold_high"]):
         interval = "unknown, because there are too few runs"
@@ -52,6 +56,15 @@ def _value(found: "Threshold", row: dict[Any, Any]) -> str:
         f"{found.factor} = {number(row['threshold']) or 'unknown'} ({100 * found.confidence:g} % interval: {interval}"
         + (f"; theory: {theory})" if theory else ")")
     )
+
+
+def _bound(found: "Threshold", row: dict[Any, Any]) -> str:
+    """Return what the other levels say about a threshold that is unknown."""
+    low, high = row["threshold_low"], row["threshold_high"]
+    if isinf(low) and isinf(high):
+        return ""
+    bound = f"at most {number(high)}" if isinf(low) else f"at least {number(low)}"
+    return f"; if there is a threshold, it is {bound} ({100 * found.confidence:g} % confidence)"
 
 
 def write_report(found: "Threshold", folder: Path, by: str | None = None) -> Path:
@@ -69,6 +82,7 @@ def write_report(found: "Threshold", folder: Path, by: str | None = None) -> Pat
         "",
         escaped(sentences[0]) if len(sentences) == 1 else f"The table has {len(sentences)} thresholds.",
         "",
+        *([escaped(found.remark), ""] if found.remark else []),
         *table_lines(found.table, caption, folder, "threshold"),
         *figure_lines(draw(found, by), "Threshold", folder, "threshold"),
         "## What was run",

@@ -1,5 +1,6 @@
 """Diagnosis: the comparison of a fitted setting with the data, and the warnings that follow from it."""
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
@@ -8,6 +9,7 @@ import pandas as pd
 from scipy.special import chdtrc
 
 from ..ranges import Range
+from ..tally import has_gaps, remark_on
 from .settings import Setting
 from .surface import Floats
 from .waves import Condition, Explored
@@ -100,8 +102,20 @@ def warnings_of(
         *([] if fits.any() else _wrong_units(rows)),  # a setting that fits shows that the units are right
         *(_parameters(found, table, draws) if fits[found.setting.name] else _no_fit(found, rows)),
         *_excess(found, rows, draws),
+        *_gaps(found),
         *filter(None, [failed]),
     )
+
+
+def _gaps(found: Explored) -> Iterator[str]:
+    """Yield how many runs lack each statistic, or have only a lower bound. Equal counts share a text."""
+    names: dict[str, list[str]] = {}
+    for name in found.waves[0].tallies:
+        tally = sum((wave.tallies[name] for wave in found.waves), Counter[str]())
+        if has_gaps(tally):
+            names.setdefault(remark_on(tally), []).append(name)
+    for remark, each in names.items():
+        yield f"Some runs have no clear result for {', '.join(each)}. {remark}"
 
 
 def _named(row: Mapping[str, Any]) -> str:

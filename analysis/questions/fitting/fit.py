@@ -10,6 +10,7 @@ The method is Bayesian, with a synthetic likelihood. All values of a range are e
 4. Two more waves repeat this where the posterior is high.
 """
 
+from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
@@ -26,7 +27,8 @@ from ....experiments.executors.progress import bar
 from ....experiments.result import Result
 from ....experiments.user_code.loading import load_model
 from ..repeated_sweeps import claim, notes_once, resumable
-from ..response import needed_record, statistic_values
+from ..response import needed_record, statistic_outcome, statistic_values
+from ..tally import marks_of, tally_of
 from .diagnosis import FITS, check_of, p_value, table_of, warnings_of
 from .fit_answer import Fit
 from .observed import Observed, read_observed
@@ -115,10 +117,13 @@ def fit(
         values = statistic_values(result, built_in)
         return pd.concat([values, own.values(result)], axis=1) if own else values
 
+    def count(result: Result) -> dict[str, Counter[str]]:
+        return {name: tally_of(marks_of(result.runs, statistic_outcome(result, name))) for name in built_in}
+
     record = tuple(dict.fromkeys([*needed_record(built_in), *(own.record if own else ())]))
     folder = None if out is None else Path(out)
     waves = Waves(
-        kind, conditions, observed.statistics, record, measure, runs, seed, folder, workers, time_limit
+        kind, conditions, observed.statistics, record, measure, runs, seed, folder, workers, time_limit, count
     )
     for setting in settings:
         waves.check(setting)
@@ -132,8 +137,8 @@ def fit(
         bar(f"fit {name_of(kind)}", each_setting * len(settings), 0, progress) as show,
     ):
 
-        def finished(count: int) -> None:
-            done.append(count)
+        def finished(number: int) -> None:
+            done.append(number)
             show({"ok": sum(done)})
 
         explored = [waves.explore(setting, finished) for setting in settings]

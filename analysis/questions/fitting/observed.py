@@ -4,7 +4,8 @@ The name of a column decides what it is:
 
 * `group` has the names of the groups.
 * A column of the model's runs, such as `final_mean`, is a statistic. So is `disagreement@4`, the value of a column of
-  the steps at step 4. Truth values and verdicts are 1 (true, yes, held) or 0 (false, no, violated, inconclusive).
+  the steps at step 4. Truth values and verdicts are 1 (true, yes, held) or 0 (false, no, violated). The
+  verdicts "inconclusive" and "not tested" count as empty cells.
 * A parameter of the model, such as `network.n`, is a condition under which the group was observed. If an outcome has
   the same name, the column is the condition.
 * `step` makes the table a long one, with a row for each group and step.
@@ -35,7 +36,8 @@ __all__ = ["Observed", "read_observed"]
 
 _LIMITS = dict.fromkeys(SUFFIXES, (50_000_000, "one row for each group"))
 _EMPTY = ("", "na", "n/a", "#n/a", "nan", "<na>", "null", ".")  # as R, pandas, Excel, SQL and Stata write it
-_WORDS = {"true": 1.0, "yes": 1.0, "held": 1.0, "false": 0.0, "no": 0.0, "violated": 0.0, "inconclusive": 0.0}
+_WORDS = {"true": 1.0, "yes": 1.0, "held": 1.0, "false": 0.0, "no": 0.0, "violated": 0.0}
+_UNDECIDED = ("inconclusive", "not tested")
 
 _Fault = Callable[[int, str], InputError]
 
@@ -221,7 +223,7 @@ def _how_to_ignore(name: str) -> str:
 
 def _number(column: str, text: str) -> float:
     """Return the value of a statistic; NaN for an empty cell."""
-    if text.lower() in _EMPTY:
+    if text.lower() in (*_EMPTY, *_UNDECIDED):
         return math.nan
     if text.lower() in _WORDS:
         return _WORDS[text.lower()]

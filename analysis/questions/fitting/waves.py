@@ -6,6 +6,7 @@ checksum of its points. The first wave does not depend on the observed values, s
 
 import hashlib
 import json
+from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -22,6 +23,7 @@ from ....experiments.executors.running import run_plan
 from ....experiments.result import Result
 from ....models.agreement import AgreementModel
 from ..repeated_sweeps import round_seed
+from ..tally import has_gaps, remark_on
 from .likelihood import Likelihood
 from .posterior import Posterior
 from .settings import Setting
@@ -71,12 +73,15 @@ class Wave(NamedTuple):
         The error of each failed run.
     folder
         None if the runs were not kept.
+    tallies
+        For each statistic of the model, the numbers of runs that did not end normally.
     """
 
     places: Floats
     values: Floats
     errors: list[str]
     folder: Path | None
+    tallies: Mapping[str, Counter[str]] = {}
 
 
 class Explored(NamedTuple):
@@ -102,6 +107,8 @@ class Waves:
         The statistics, and the details of the runs that they need.
     measure
         A function that returns the statistics of each run.
+    count
+        A function that returns the tally of the runs for each statistic of the model.
     """
 
     model: type[AgreementModel]
@@ -114,6 +121,7 @@ class Waves:
     folder: Path | None = None
     workers: int = 1
     time_limit: float | None = None
+    count: Callable[[Result], Mapping[str, Counter[str]]] | None = None
 
     @property
     def replicates(self) -> int:
@@ -170,7 +178,8 @@ class Waves:
         values = self.measure(result)[list(self.names)].to_numpy(dtype=float)
         values = np.where(np.isfinite(values), values, np.nan)
         shape = len(self.conditions), len(places), self.replicates, len(self.names)
-        return Wave(places, values.reshape(shape), [str(each) for each in result.failed["error"]], folder)
+        errors = [str(each) for each in result.failed["error"]]
+        return Wave(places, values.reshape(shape), errors, folder, self.count(result) if self.count else {})
 
     def _learn(self, setting: Setting, waves: list[Wave], enough: int, rng: np.random.Generator) -> Explored:
         """Return what the waves so far say about the parameters."""
@@ -181,9 +190,11 @@ class Waves:
             for place in np.flatnonzero(condition.known & np.isnan(values).all(axis=(0, 1))):
                 errors = waves[0].errors
                 reason = f"{len(errors)} runs failed ({errors[0]})" if errors else "the model leaves it empty"
+                name = self.names[int(place)]
+                tally = waves[0].tallies.get(name, Counter())
                 raise InputError(
-                    f"no run with {setting.name} has {self.names[int(place)]}, because {reason}; choose other "
-                    "parameters, or ignore this column"
+                    f"no run with {setting.name} has {name}, because {reason}; choose other parameters, or ignore this "
+                    "column" + f". {remark_on(tally)}" * has_gaps(tally)
                 )
             known = condition.known
             likelihoods.append(Likelihood(places, values[..., known], condition.groups[:, known]))

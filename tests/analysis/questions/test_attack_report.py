@@ -4,7 +4,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import numpy as np
-from accord.analysis.questions.attack import Attack
+from accord.analysis.questions.attack import Attack, attack
 from accord.analysis.questions.attack_report import answer, progress, theory, write_attack
 from accord.experiments import Result
 
@@ -28,7 +28,8 @@ def test_the_line_never_goes_back(found: Attack) -> None:
 
 
 def test_answers_in_words(found: Attack) -> None:
-    first, second = answer(found)
+    first, second, third = answer(found)
+    assert third == "Final check: Of 9 runs, 9 were cut by a limit."
     assert first.startswith("With the worst of 24 strategies, `conduct='stubborn(value=")
     assert second.startswith("With the worst conduct of the catalogue and its default parameters, `stubborn`")
     # traitors that want small values gain nothing from this strategy
@@ -41,3 +42,25 @@ def test_theory_in_words(found: Attack) -> None:
     assert "cannot violate `validity`. No run did." in theory(replace(found, proven=("validity",)))
     assert "cannot violate `a`, `b` or `c`." in theory(replace(found, proven=("a", "b", "c")))
     assert "This is a bug in accord" in theory(replace(found, broken=("validity in run 3 of catalogue",)))
+
+
+SHORT = {"network": "path(n=5)", "traitors": 1, "conduct": "stubborn(value=0..9)", "max_steps": 2}
+SMALL = {"budget": 3, "replicates": 1, "checks": 2}
+
+
+def test_cut_runs_do_not_show_that_agreement_is_safe(tmp_path: Path) -> None:
+    found = attack("averaging", SHORT, "agreement", **SMALL, out=tmp_path)
+    assert found.strategies["value_inconclusive"].tolist() == [1] * 4
+    first, *others, last = answer(found)
+    assert first == "No run decided `agreement`, so the worst of 4 strategies is unknown."
+    assert "2 were inconclusive" in others[0]
+    assert last.startswith("Use a greater max_steps")
+    assert first in write_attack(found, tmp_path)[0].read_text()
+
+
+def test_a_delay_beyond_the_limit_is_a_lower_bound() -> None:
+    # a traitor that says something new in each step keeps the others moving; honest parties agree in a few steps
+    point = {"network": "complete(n=4)", "traitors": 1, "conduct": ["random", "silent"], "max_steps": 60}
+    first, second, *_ = answer(attack("averaging", point, "steps", **SMALL))
+    assert "`steps` is at least 60" in first
+    assert "it is at least" not in second

@@ -86,3 +86,19 @@ def test_a_higher_confidence_needs_more_runs(confidence: float, least: int) -> N
         found.add(0, True)
         found.add(1, True)
     assert least <= found.runs[0] <= least + 2
+
+
+@pytest.mark.parametrize(("empty", "places"), [({0, 1, 19}, [6]), ({5, 6}, [5, 6, 7])])
+def test_levels_without_results_are_given_up(empty: set[int], places: list[int]) -> None:
+    search = Crossing(20, target=0.5)
+    for _ in range(100):
+        if search.is_settled:
+            break
+        level = search.choose()
+        if level in empty:
+            search.skip(level)
+        else:
+            search.add(level, level <= 5)
+    assert search.is_settled
+    assert search.places().tolist() == places
+    assert search.skipped.max() <= 5

@@ -10,6 +10,7 @@ from accord.analysis.questions.response import (
     check_response,
     needed_record,
     statistic_values,
+    success_of,
     successes,
     with_steps,
 )
@@ -61,11 +62,11 @@ NUMBERS = pd.DataFrame(
 
 
 @pytest.mark.parametrize(
-    ("name", "values"), [("agreement", [1, 0, 0]), ("covered", [1, 0, 1]), ("steps", [3, 5, 7])]
+    ("name", "values"), [("agreement", [1, 0, np.nan]), ("covered", [1, 0, 1]), ("steps", [3, 5, 7])]
 )
 def test_failed_runs_have_no_value(name: str, values: list[float]) -> None:
     found = Response.of(Generals, name).values(NUMBERS)
-    assert found.tolist()[:3] == values
+    assert found.tolist()[:3] == pytest.approx(values, nan_ok=True)
     assert np.isnan(found[3])
 
 
@@ -88,15 +89,15 @@ def test_invalid_names(name: str | None, message: str) -> None:
         Response.of(Averaging, name)
 
 
-def test_a_value_at_a_step_stays_after_the_end_of_a_run() -> None:
+def test_a_cut_run_has_no_value_at_later_steps() -> None:
     factors = {"network": "path(n=3)", "initial": "given(values=[0, 3, 6])", "max_steps": [1, 3]}
     result = sweep("averaging", factors, record=["steps"])
     short, long = (each["range"].tolist() for _, each in result.steps.groupby("run"))
     assert short[1] > long[2] > long[3]
     found = statistic_values(result, ["range@0", "range@2", "steps", "validity"])
-    assert found.to_numpy().tolist() == [[6, short[1], 1, 1], [6, long[2], 3, 1]]
+    np.testing.assert_array_equal(found, [[6, np.nan, 1, 1], [6, long[2], 3, 1]])
     condition = f"range@2 < {short[1]} and `range@0` == 6"
-    assert successes(with_steps(result, condition), condition).tolist() == [False, True]
+    assert successes(with_steps(result, condition), condition).tolist() == [pd.NA, True]
     with pytest.raises(InputError, match="column of the steps 'rnge'"):
         statistic_values(result, ["rnge@1"])
     result.runs.loc[0, "status"] = "timeout"
@@ -115,3 +116,38 @@ def test_steps_are_recorded_only_if_they_are_needed() -> None:
 def test_values_at_a_step_are_checked_before_the_runs(response: str, message: str) -> None:
     with pytest.raises(InputError, match=message):
         check_response(Plan.of("averaging", {}, 1, 0, ()), response)
+
+
+def test_a_run_that_ended_keeps_its_last_value() -> None:
+    result = sweep(
+        "averaging", {"network": "complete(n=3)", "initial": "given(values=[0, 3, 6])"}, record=["steps"]
+    )
+    assert result.runs["steps"][0] < 999
+    assert statistic_values(result, ["mean@999"])["mean@999"].tolist() == pytest.approx([3])
+
+
+ENDINGS = pd.DataFrame(
+    {
+        "agreement": ["held", "held", "inconclusive", "violated"],
+        "agreement_step": [0, 20, None, 9],
+        "termination": ["held", "held", "inconclusive", "held"],
+        "vacuous": ["agreement", "", "", ""],
+        "steps": [0, 20, 50, 9],
+    }
+)
+
+
+@pytest.mark.parametrize(
+    ("response", "expected"),
+    [
+        ("agreement", [pd.NA, True, pd.NA, False]),
+        ("agreement == 'held'", [True, True, False, False]),
+        ("steps < 50", [True, True, False, True]),
+        ("steps <= 50", [True, True, pd.NA, True]),
+        ("steps > 10", [False, True, True, False]),
+        ("steps > 60 and steps < 70", [False, False, pd.NA, False]),
+    ],
+)
+def test_only_runs_that_decided_a_response_count(response: str, expected: list[object]) -> None:
+    assert successes(ENDINGS, response).tolist() == expected
+    assert sum(success_of(ENDINGS, response).gaps.values()).tolist() == [each is pd.NA for each in expected]

@@ -50,11 +50,14 @@ def test_equal_points_run_once(tmp_path: Path, ishigami: Any) -> None:
 
 
 @pytest.mark.usefixtures("blank_figures")
-def test_the_response_of_a_property_is_the_share_of_runs_in_which_it_held(tmp_path: Path) -> None:
+def test_only_a_condition_counts_inconclusive_runs_as_failures(tmp_path: Path) -> None:
     factors = {**SMALL, "rule": ["linear", "max"]}
-    found = sensitivity(
-        "averaging", factors, "termination", method="morris", replicates=2, out=tmp_path / "a"
-    )
+    options: dict[str, Any] = {"method": "morris", "replicates": 2, "out": tmp_path / "a"}
+    with pytest.raises(
+        ResponseError, match=r"no run decided termination at 1 of 2 points.*greater max_steps"
+    ):
+        sensitivity("averaging", factors, "termination", **options)
+    found = sensitivity("averaging", factors, "termination == 'held'", **options)
     assert found.result.runs["termination"].tolist() in (
         ["held"] * 2 + ["inconclusive"] * 2,
         ["inconclusive"] * 2 + ["held"] * 2,
@@ -145,3 +148,21 @@ def test_the_response_can_be_a_value_at_a_step(tmp_path: Path, monkeypatch: pyte
     assert found.table["mu_star"].gt(0).tolist() == [True, False]  # later steps cannot change step 2
     assert found.table["parameter"][0] == "network"
     assert found.result.folder.name == "averaging-morris-steps"
+
+
+def test_the_response_of_a_property_is_its_share_among_the_runs_that_decided_it(tmp_path: Path) -> None:
+    # two parties that start with 0 or 1 have nothing to agree on in about half of the runs
+    factors = {"network": "path(n=2)", "initial": "bits", "rule": "deffuant", "rule.epsilon": [0.5, 2.0]}
+    found = sensitivity("averaging", factors, "agreement", method="morris", replicates=12, out=tmp_path)
+    untested = int(found.result.runs["vacuous"].str.contains("agreement").sum())
+    assert 0 < untested < 24
+    assert found.table["mu_star"].tolist() == pytest.approx([1])  # the shares are 0 and 1
+    assert f"{untested} did not test this" in found.answer
+
+
+def test_cut_durations_are_lower_bounds(tmp_path: Path) -> None:
+    found = sensitivity(
+        "averaging", {"network": "path(n=4)", "max_steps": [2, 500]}, "steps", method="morris", out=tmp_path
+    )
+    assert "Means with unfinished durations (1 run) are lower bounds." in found.answer
+    assert "lower bounds in 1 of 2 runs" in found.plot().get_xlabel()

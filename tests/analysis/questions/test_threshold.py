@@ -8,6 +8,7 @@ import numpy as np
 import pytest
 from accord.agents.errors import InputError
 from accord.analysis.questions.threshold import Threshold, threshold
+from accord.analysis.questions.threshold_report import answer
 from accord.experiments import Result
 from accord.experiments.studies import studies
 
@@ -110,7 +111,32 @@ def test_an_invalid_question_starts_no_run(changes: dict[str, Any], message: str
 
 
 def test_the_response_can_use_a_value_at_a_step() -> None:
-    # the range falls in each step, and keeps its last value after the end of a run
+    # the range is below 0.9 at step 3
     factors = {"network": "path(n=5)", "initial": "given(values=[0, 0, 0, 0, 1])", "max_steps": range(1, 7)}
-    late = threshold("averaging", "max_steps", response="range@6 < range@2", factors=factors, runs=40)
-    assert late.table[["threshold", "trend"]].to_numpy().tolist() == [[3, "rises"]]
+    late = threshold(
+        "averaging", "max_steps", response="range@3 < 0.9 and max_steps > 4", factors=factors, runs=60
+    )
+    assert late.table[["threshold", "trend"]].to_numpy().tolist() == [[5, "rises"]]
+
+
+PATH = {"network": "path(n=5)", "initial": "given(values=[0, 0, 0, 0, 1])", "max_steps": range(1, 7)}
+
+
+def test_cut_runs_make_no_threshold(tmp_path: Path) -> None:
+    # the range falls in each step, but only the longest runs reach step 6
+    question: dict[str, Any] = {"response": "range@6 < range@2", "factors": PATH, "runs": 60}
+    found = threshold("averaging", "max_steps", **question, out=tmp_path)
+    row = found.table.iloc[0]
+    assert (row["trend"], np.isnan(row["threshold"])) == ("undecided", True)
+    assert found.shares.query("runs > 0")["max_steps"].tolist() == [6]
+    assert row["inconclusive"] == found.shares["undecided"].sum() == found.runs - row["runs"] > 0
+    assert answer(found)[0].startswith("unknown, because too few runs decided it")
+    assert "Use a greater max_steps" in (tmp_path / "report.md").read_text()
+    assert threshold("averaging", "max_steps", **question, out=tmp_path).table.equals(found.table)
+
+
+def test_a_response_that_no_run_decides_has_advice() -> None:
+    with pytest.raises(
+        InputError, match=r"no run decided 'agreement'.*greater max_steps.*agreement == 'held'"
+    ):
+        threshold("averaging", "max_steps", factors=PATH, runs=40)

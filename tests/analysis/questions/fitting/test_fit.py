@@ -65,3 +65,14 @@ def test_mistakes_leave_no_folder(line: Any, options: dict[str, Any], message: s
     with pytest.raises(InputError, match=message):
         fit(line, RANGES, DATA, out=tmp_path / "fit", **options)
     assert not (tmp_path / "fit").exists()
+
+
+def test_a_cut_run_has_no_value_at_an_observed_step() -> None:
+    parameters = {"network": "ring(n=10)", "rule": "deffuant", "rule.epsilon": 1, "rule.mu": "0.05..0.5"}
+    data = pd.DataFrame({"range@4": [0.4, 0.5]})
+    with pytest.raises(InputError, match=r"no run with .* has range@4.*greater max_steps"):
+        fit("averaging", {**parameters, "max_steps": 3}, data, runs=100)
+    found = fit("averaging", {**parameters, "max_steps": "2..6"}, data, runs=100)
+    assert any(
+        each.startswith("Some runs have no clear result for range@4. Of 100") for each in found.warnings
+    )

@@ -109,3 +109,8 @@ def test_wrong_arguments_are_refused(tmp_path: Path) -> None:
         read_observed(tmp_path / "missing.csv", Averaging)
     with pytest.raises(InputError, match="must be a DataFrame"):
         read_observed([1, 2], Averaging)  # type: ignore[arg-type]
+
+
+def test_an_undecided_verdict_is_no_failure() -> None:
+    data = pd.DataFrame({"agreement": ["held", "inconclusive", "not tested", "violated"], "steps": 3})
+    np.testing.assert_array_equal(read_observed(data, Averaging).frame["agreement"], [1, np.nan, np.nan, 0])
