@@ -279,7 +279,7 @@ class _Runs:
             raise InputError(f"all {len(runs)} runs failed; the first error is: {runs['error'].iloc[0]}")
         self._compare(runs[runs["status"] == "ok"], name)
         outcome = self.response.outcome(runs)
-        values, marks = outcome.values.to_numpy(dtype=np.float64), marks_of(runs, outcome)
+        values, marks = np.asarray(outcome.values, dtype=np.float64), marks_of(runs, outcome)
         places = (slice(first, first + replicates) for first in range(0, len(runs), replicates))
         return [
             _Tried(strategy, values[own], tally_of(marks.iloc[own]))

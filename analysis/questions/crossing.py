@@ -222,7 +222,7 @@ class Crossing:
 
     @property
     def _given_up(self) -> NDArray[np.bool_]:
-        return (self.runs == 0) & (self.skipped >= _PATIENCE)
+        return np.asarray((self.runs == 0) & (self.skipped >= _PATIENCE))
 
     @property
     def _belief(self) -> NDArray[np.float64]:

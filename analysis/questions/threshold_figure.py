@@ -79,9 +79,8 @@ def _shares(found: "Threshold", ax: Axes) -> None:
     ax.vlines(levels, low, high, color=BLUE, linewidth=1)
     ax.plot(levels, shares["successes"] / shares["runs"], "o", color=BLUE, markersize=3.5, label="Runs")
     if len(empty := found.shares.loc[found.shares["runs"] == 0, found.factor]):
-        # the marks are on the axis, because these levels have no share
-        on_axis: dict[str, Any] = {"transform": ax.get_xaxis_transform(), "clip_on": False}
-        ax.plot(empty, np.zeros(len(empty)), "x", color="black", markersize=4, label="No result", **on_axis)
+        # a mark at any height would look like a share
+        ax.vlines(empty, 0, 1, color="black", linestyle=":", linewidth=0.6, label="No result")
     if row["theory"] == row["theory"]:
         ax.axvline(row["theory"], color=GREY, linestyle="--", linewidth=1, label="Theory")
     ax.set_ylim(-0.03, 1.03)

@@ -6,8 +6,6 @@
 from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
-import numpy as np
-
 from ...agents.errors import InputError, UnknownNameError
 from ...models.scenario import Scenario
 from ..user_code.loading import known_model
@@ -129,11 +127,8 @@ def decided(
     A run fails if it violated one of them, or if `fails` marks it. Otherwise, it is inconclusive if one of them is, and
     untested if it did not test the first one.
     """
-    import pandas as pd
-
     failed, is_open = (
-        pd.Series(np.any([marks(runs[each] == status) for each in properties], axis=0), index=runs.index)
-        for status in ("violated", "inconclusive")
+        marks(runs[list(properties)].isin([status]).any(axis=1)) for status in ("violated", "inconclusive")
     )
     if fails is not None:
         failed |= marks(fails)
