@@ -23,7 +23,7 @@ import pandas as pd
 from numpy.typing import ArrayLike
 
 from ...agents.errors import InputError, UnknownNameError
-from ...experiments.frames.outcomes import decided, is_cut, is_ok, is_unfinished, marks
+from ...experiments.frames.outcomes import decided, is_cut, is_ok, is_stopped, is_unfinished, marks
 from ..drawing.labels import heading, plural
 from ..runs.frames import require
 from ..runs.quantities import Quantity, quantities
@@ -143,7 +143,7 @@ def at_steps(steps: pd.DataFrame, runs: pd.DataFrame, column: str, wanted: Array
     owners, times = steps["run"].to_numpy(), steps["step"].to_numpy()
     values = steps[column].to_numpy(dtype=float, na_value=np.nan)
     starts, ends = (np.searchsorted(owners, numbers, side=side) for side in ("left", "right"))
-    is_shown, cut = is_ok(runs).to_numpy() & (ends > starts), is_cut(runs).to_numpy()
+    is_shown, cut = is_ok(runs).to_numpy() & (ends > starts), is_stopped(runs).to_numpy()
     for row in np.flatnonzero(is_shown).tolist():
         own = times[starts[row] : ends[row]]
         latest = own.searchsorted(asked, side="right") - 1
@@ -194,7 +194,7 @@ def _of_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome:
     """Return a quantity that combines several columns."""
     require(runs, quantity.needs, name)
     if quantity.properties:
-        return held(runs, *quantity.properties, fails=quantity.fails and quantity.fails(runs))
+        return held(runs, *quantity.properties, fails=quantity.fails(runs) if quantity.fails else None)
     ok = is_ok(runs)
     given = quantity.of(runs[ok]).reindex(runs.index) if ok.any() else pd.Series(np.nan, index=runs.index)
     values = pd.Series(given.to_numpy(dtype=float, na_value=np.nan), index=runs.index)

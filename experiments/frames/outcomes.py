@@ -22,6 +22,7 @@ __all__ = [
     "has_status",
     "is_cut",
     "is_ok",
+    "is_stopped",
     "is_unfinished",
     "marks",
     "outcome_values",
@@ -104,9 +105,7 @@ def is_cut(runs: "pd.DataFrame") -> "Marks":
     """
     import pandas as pd
 
-    limit = _limit(runs)
-    known = limit is not None and "steps" in runs.columns
-    at_limit = marks(runs["steps"] >= limit) if known else pd.Series(False, index=runs.index)
+    limit, at_limit = _limit(runs), _is_at_limit(runs)
     if "termination" not in runs.columns:
         return at_limit & bool((~at_limit & is_ok(runs)).any())
     is_open = marks(runs["termination"] == "inconclusive")
@@ -116,7 +115,22 @@ def is_cut(runs: "pd.DataFrame") -> "Marks":
         return is_open & marks(runs["ended"].astype(str).str.contains(_LIMITS))
     if isinstance(limit, pd.Series):
         at_limit |= limit.isna()  # the model chooses its limit
-    return is_open & at_limit if known else is_open
+    return is_open if limit is None or "steps" not in runs.columns else is_open & at_limit
+
+
+def is_stopped(runs: "pd.DataFrame") -> "Marks":
+    """Mark the runs that could have gone on: those that were cut, and all if the model never ends earlier."""
+    at_limit = _is_at_limit(runs)
+    return is_cut(runs) | (at_limit & bool((at_limit | ~is_ok(runs)).all()))
+
+
+def _is_at_limit(runs: "pd.DataFrame") -> "Marks":
+    import pandas as pd
+
+    limit = _limit(runs)
+    if limit is None or "steps" not in runs.columns:
+        return pd.Series(False, index=runs.index)
+    return marks(runs["steps"] >= limit)
 
 
 def decided(

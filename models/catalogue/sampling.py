@@ -111,7 +111,7 @@ class Sampling(AgreementModel):
     """
 
     Scenario: ClassVar[type[AnyScenario]] = SamplingScenario
-    headlines = ("agreement", "decided", "decision_time")
+    headlines = ("decided", "agreement", "decision_time")
     has: ClassVar[tuple[str, ...]] = (Feature.OPINIONS,)
     theory: ClassVar[tuple[str, ...]] = (Theory.SAMPLING,)
     properties: ClassVar[tuple[Property, ...]] = (

@@ -9,6 +9,7 @@ import pytest
 from accord.agents import InputError
 from accord.analysis.statistics.endings import at_steps, is_cut, outcome_of
 from accord.analysis.statistics.summary import summarise
+from mesa.examples import BoltzmannWealth
 
 VOTERS = {"network": "complete(n=10)", "rule": "voter", "initial": "halves"}
 
@@ -92,6 +93,14 @@ def test_a_run_that_ended_keeps_its_value_and_a_cut_run_has_none() -> None:
     table = at_steps(result.steps, result.runs, "range", [3, 6, 7])
     assert np.array_equal(table[[3, 6]], filled[[3, 6]])
     assert np.array_equal(table[7], np.where(cut, np.nan, 0), equal_nan=True)
+
+
+@pytest.mark.parametrize(("model", "column"), [(BoltzmannWealth, "Gini"), ("locks", "turns")])
+def test_a_model_that_runs_to_its_limit_has_no_later_values(model: Any, column: str) -> None:
+    result = accord.sweep(model, {"max_steps": 200})
+    assert at_steps(result.steps, result.runs, column, [200, 201]).isna().to_numpy().tolist() == [
+        [False, True]
+    ]
 
 
 def test_texts_and_unknown_names_are_refused() -> None:
