@@ -1,18 +1,18 @@
 """The lines for the methods section of a paper: which runs were made, and with which command and versions."""
 
+import math
 import shlex
 from collections.abc import Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
 from ...experiments.designs.levels import label
 from ...experiments.folders.manifest import files_of
-from ...experiments.user_code.loading import known_model
-from ...experiments.user_code.provenance import DECISIVE, told_apart
+from ...experiments.user_code.provenance import DECISIVE, LEVEL, is_launcher, told_apart
 from ..drawing.labels import number, plural, range_of
-from ..runs.scenarios import spelled_out
+from ..pictures.factor_labels import factor_labels
 from ..statistics import by_factor
 from .plain_text import code, code_block
 from .tables import markdown
@@ -83,7 +83,6 @@ def _is_listed(result: "Result") -> bool:
 
 def table_of_factors(result: "Result") -> pd.DataFrame:
     """Return a table of the factors, with a text that lists all levels. Many numbers of a sample become a range."""
-    kind = known_model(result.model)
     rows = {}
     files = files_of(result.folder, result.manifest)
     listed = files.shown(dict(result.design.repeated().levels)) if _is_listed(result) else result.factors
@@ -91,15 +90,18 @@ def table_of_factors(result: "Result") -> pd.DataFrame:
         if result.design.side_by_side and by_factor.are_many_numbers(each):
             rows[factor] = range_of(each)
         else:
-            texts = spelled_out(kind, factor, map(str, each))
-            rows[factor] = ", ".join(code(number(texts[str(level)])) for level in each)
+            texts = {str(level): text for level, text in factor_labels(result, factor).items()}
+            rows[factor] = ", ".join(code(texts.get(str(level)) or number(str(level))) for level in each)
     return pd.DataFrame({"factor": list(rows), "levels": list(rows.values())})
 
 
 def provenance(result: "Result", session: int = 0) -> Iterator[str]:
     """Yield the lines that say which command and which versions made the runs. The command is that of a session."""
     program, *arguments = shlex.split(result.sessions[session]["command"])
-    yield code_block(shlex.join([Path(program).name, *arguments]))
+    if is_launcher(Path(program).name):
+        yield from _repetition(result)
+    else:
+        yield code_block(shlex.join([Path(program).name, *arguments]))
     yield ""
     sessions = [each for each in result.sessions if each["runs"]] or result.sessions
     counts: dict[str, int] = {}
@@ -115,3 +117,52 @@ def provenance(result: "Result", session: int = 0) -> Iterator[str]:
             yield f"accord was at commit `{commit['commit']}`{dirty}."
         yield f"Versions: {', '.join(f'{name} {versions[name]}' for name in DECISIVE)}."
     yield "The same versions give the same numbers, even with another number of workers or after an interruption."
+
+
+def _repetition(result: "Result") -> Iterator[str]:
+    """Yield lines that repeat a sweep which a notebook or a console has started, and which has therefore no command."""
+    manifest = result.manifest
+    plan, until = manifest["plan"], manifest.get("until")
+    uses_own = ":" in plan["model"] or any(manifest.get(each) for each in ("files", "parts", "answers"))
+    has_objects = any(key.startswith(LEVEL) for key in manifest["identity"]["code"]) or plan.get("networks")
+    if uses_own or has_objects or plan.get("side_by_side"):
+        yield (
+            "A Python session made these runs. To repeat them, copy this folder without its `.parquet` files to a new "
+            "folder `again`, and run:"
+        )
+        yield ""
+        yield code_block("accord resume again")
+        if plan["model"].startswith("__main__:"):
+            yield ""
+            yield (
+                f"The session also defined the model {code(plan['model_name'])}. Put its code in a file, and add "
+                f"{code('--model FILE.py:' + plan['model'].partition(':')[2])}."
+            )
+        return
+    factors = plan["factors"]
+    options = {
+        "where": plan.get("where"),
+        "control": {name: factors[name][-1] for name in plan.get("control", ())},
+        "replicates": until["first"] if until else plan["replicates"],
+        "seed": plan["seed"],
+        "until": until and until["widths"],
+        "most": until and until["most"],
+    }
+    given = [f"{name}={_literal(value)}" for name, value in options.items() if value or name == "seed"]
+    if plan["record"] != ["steps"]:
+        given.append(f"record={_literal(plan['record'])}")
+    arguments = "".join(f"    {each},\n" for each in (repr(plan["model"]), _literal(factors), *given))
+    yield code_block(f"import accord\n\nresult = accord.sweep(\n{arguments})")
+
+
+def _literal(value: Any) -> str:
+    """Return a value of a manifest as Python code.
+
+    >>> _literal({"deadline": [3, math.inf]})
+    "{'deadline': [3, float('inf')]}"
+    """
+    if isinstance(value, dict):
+        return "{" + ", ".join(f"{name!r}: {_literal(each)}" for name, each in value.items()) + "}"
+    if isinstance(value, list):
+        return f"[{', '.join(map(_literal, value))}]"
+    return f"float('{value}')" if isinstance(value, float) and not math.isfinite(value) else repr(value)

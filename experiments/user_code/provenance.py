@@ -2,6 +2,7 @@
 
 import ast
 import inspect
+import json
 import platform
 import re
 import shlex
@@ -12,7 +13,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cache
 from hashlib import sha256
-from importlib.metadata import PackageNotFoundError, version
+from importlib.metadata import PackageNotFoundError, distribution, version
 from importlib.util import resolve_name
 from pathlib import Path
 from pickle import dumps
@@ -35,6 +36,7 @@ __all__ = [
     "command",
     "git",
     "imported_names",
+    "is_launcher",
     "is_users_file",
     "loaded_source",
     "model_sources",
@@ -56,6 +58,10 @@ _ROOT = Path(__file__).resolve().parents[2]
 _STDLIB = sysconfig.get_path("stdlib")
 _FOLDERS = re.compile(r"""(?:^|(?<=[='"(,\[]))(?:[A-Za-z]:)?[/\\](?:[^/\\'"=(),]+[/\\])*(?=[^/\\])""")
 """The folders of an absolute path, at the beginning of a word or of a value."""
+_LAUNCHER = re.compile(
+    r"python|(__main__|.*kernel_launcher|pydev.*|python_server|i?python\w*|idle)\.(py|pyw|exe)"
+)
+"""The programs that start notebooks, consoles and debuggers."""
 _PLAIN = (bool, int, float, complex, str, bytes, type(None))
 
 
@@ -67,9 +73,12 @@ def versions() -> dict[str, str]:
 
 @cache  # git needs more time than a small sweep, and this process keeps the code that it has loaded
 def git() -> dict[str, Any] | None:
-    """Return the commit of accord's git checkout, and whether files have changed since; None without a checkout."""
+    """Return the commit of accord's git checkout, and whether files have changed since.
+
+    After ``pip install git+...``, this is the commit that pip has installed. Otherwise, it is None without a checkout.
+    """
     if not (_ROOT / ".git").exists():
-        return None
+        return _installed_commit()
     try:
         found = subprocess.run(
             # without this option, git would leave a lock in the repository if it is killed at the time limit
@@ -88,11 +97,32 @@ def git() -> dict[str, Any] | None:
     }
 
 
+def _installed_commit() -> dict[str, Any] | None:
+    """Return the commit in pip's `direct_url.json`. Its address is left out, because it can contain a password."""
+    try:
+        installed = distribution("accord")
+        if Path(str(installed.locate_file("accord"))).resolve() != _ROOT:
+            return None  # this process uses another copy of accord
+        commit = json.loads(installed.read_text("direct_url.json") or "")["vcs_info"]["commit_id"]
+    except (PackageNotFoundError, OSError, ValueError, LookupError, TypeError):
+        return None
+    return {"commit": str(commit), "dirty": False}
+
+
+def is_launcher(program: str) -> bool:
+    """Return whether a program only starts Python, a notebook or a console. Its name does not say what ran.
+
+    >>> is_launcher("ipykernel_launcher.py"), is_launcher("my_sweep.py")
+    (True, False)
+    """
+    return _LAUNCHER.fullmatch(program) is not None
+
+
 def command() -> dict[str, str]:
     """Return the command and the platform of this process, without details of the user's machine.
 
     The command has all arguments if it is a command of accord, but files have no absolute paths. Of other programs, it
-    has only the name.
+    has only the name. For notebooks and consoles, it is "python".
     """
     program = Path(sys.argv[0])
     if program.stem == "accord":
@@ -100,7 +130,7 @@ def command() -> dict[str, str]:
     elif program.parts[-2:] == ("accord", "__main__.py"):
         words = ["python", "-m", "accord", *sys.argv[1:]]
     else:
-        words = [program.name if program.suffix else "python"]
+        words = [program.name if program.suffix and not is_launcher(program.name) else "python"]
     details = platform.system(), platform.machine(), "".join(platform.libc_ver())
     return {
         "command": shlex.join(_FOLDERS.sub("", word) for word in words),

@@ -1,7 +1,13 @@
 """The methods section names the runs, their settings and their versions."""
 
+from pathlib import Path
+from shutil import copytree, ignore_patterns
+from typing import Any
+
+import pytest
 from accord import sweep
 from accord.analysis.reports.methods import design, number_of_replicates, provenance, table_of_factors
+from accord.experiments import resume
 
 QUICK = {"network": "petersen", "traitors": [0, 1], "max_steps": 3}
 
@@ -19,3 +25,32 @@ def test_points_can_have_different_numbers_of_replicates() -> None:
     result = sweep("averaging", QUICK, replicates=4)
     result.manifest["needed"] = [2, 4]
     assert number_of_replicates(result) == "2 to 4 replicates"
+
+
+@pytest.mark.parametrize(
+    "options",
+    [
+        {"replicates": 2, "seed": 7, "where": "traitors < 2", "record": []},
+        {"control": {"traitors": 0}},
+        {"replicates": 3, "until": {"final_mean": 0.01}, "most": 6},
+    ],
+)
+def test_a_sweep_from_a_notebook_has_a_call_that_repeats_it(options: dict[str, Any]) -> None:
+    result = sweep("averaging", {**QUICK, "traitors": [0, 1, 2]}, **options)
+    result.sessions[0]["command"] = (
+        "/lib/ipykernel_launcher.py -f kernel.json"  # as earlier versions wrote it
+    )
+    names: dict[str, Any] = {}
+    exec(next(provenance(result)).strip("`"), names)
+    assert names["result"].runs.drop(columns="seconds").equals(result.runs.drop(columns="seconds"))
+    assert names["result"].manifest["plan"] == result.manifest["plan"]
+
+
+def test_a_sample_from_a_notebook_has_a_command_that_repeats_it(tmp_path: Path) -> None:
+    factors = {**QUICK, "tolerance": "0.1..0.5"}
+    result = sweep("averaging", factors, design="random", points=3, out=tmp_path / "first")
+    result.sessions[0]["command"] = "python"
+    assert "```\naccord resume again\n```" in provenance(result)
+    copytree(result.folder, tmp_path / "again", ignore=ignore_patterns("*.parquet"))
+    again = resume(tmp_path / "again")
+    assert again.runs.drop(columns="seconds").equals(result.runs.drop(columns="seconds"))

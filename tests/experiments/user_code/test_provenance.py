@@ -222,3 +222,24 @@ def test_an_edited_file_is_read_again(tmp_path: Path, walks_file: Path) -> None:
     mine.write_text(walks_file.read_text() + "\nX = 2\n")
     new = load_model(f"{mine}:Walk")
     assert sys.modules[new.__module__].X == 2
+
+
+@pytest.mark.parametrize("program", ["ipykernel_launcher.py", "colab_kernel_launcher.py", "pydevconsole.py"])
+def test_a_launcher_is_not_recorded(monkeypatch: Any, program: str) -> None:
+    monkeypatch.setattr("sys.argv", [f"/lib/{program}", "-f", "kernel.json"])
+    assert command()["command"] == "python"
+
+
+def test_the_commit_that_pip_has_installed_is_recorded(monkeypatch: Any, tmp_path: Path) -> None:
+    info = tmp_path / "accord-1.dist-info"
+    info.mkdir()
+    (info / "METADATA").write_text("Name: accord\nVersion: 1\n")
+    (info / "direct_url.json").write_text('{"url": "x", "vcs_info": {"vcs": "git", "commit_id": "ab12"}}')
+    monkeypatch.syspath_prepend(tmp_path)
+    monkeypatch.setattr("accord.experiments.user_code.provenance._ROOT", tmp_path / "another")
+    assert git.__wrapped__() is None
+    monkeypatch.setattr("accord.experiments.user_code.provenance._ROOT", tmp_path / "accord")
+    assert git.__wrapped__() == {"commit": "ab12", "dirty": False}
+    for text in ('{"url": "x", "dir_info": {}}', "[]", "{"):
+        (info / "direct_url.json").write_text(text)
+        assert git.__wrapped__() is None

@@ -1,0 +1,59 @@
+"""The labels of a factor's levels. They show what differs between the levels, in the same form for all of them."""
+
+from typing import Any
+
+from ...agents.errors import InputError, UnknownNameError
+from ...agents.fields import entries
+from ...agents.parameters import Parameters, changed, name_of, spelled
+from ...experiments.designs.factors import part_of
+from ...experiments.result import Result
+from ...experiments.user_code.loading import known_model
+from ..drawing.labels import number
+
+__all__ = ["factor_labels"]
+
+
+def factor_labels(result: Result, factor: str) -> dict[Any, str]:
+    """Return a label for each level of a factor. The keys are the levels as the frame of runs has them.
+
+    The text of a level omits parameters that have their default. Its label has each parameter that the text of any
+    level has. Different levels have different labels.
+
+    >>> from accord import sweep
+    >>> result = sweep("averaging", {"network": ["complete(n=10)", "ring(n=10)", "petersen"]})
+    >>> factor_labels(result, "network")
+    {'complete': 'complete(n=10)', 'ring(n=10)': 'ring(n=10)', 'petersen': 'petersen'}
+
+    Raises
+    ------
+    InputError
+        If the sweep has no such factor.
+    """
+    if factor not in result.factors:
+        raise UnknownNameError("factor", factor, list(result.factors))
+    levels, objects = result.factors[factor], _objects(result, factor)
+    parts = [part for each in objects.values() for part in each.joined]
+    shown = {name for part in parts for name in changed(part) if f"{factor}.{name}" not in result.factors}
+    also = {name_of(type(part)): shown for part in parts}
+    texts = {level: spelled(objects[level], also) if level in objects else level for level in levels}
+    short = {level: "none" if text is None else number(text) for level, text in texts.items()}
+    return short if len({*short.values()}) == len(short) else {level: str(level) for level in levels}
+
+
+def _objects(result: Result, factor: str) -> dict[Any, Parameters]:
+    """Return the objects that the levels describe. Levels with files or code of the user remain texts."""
+    kind = known_model(result.model)
+    info = None if kind is None else kind.Scenario.model_fields.get(factor)
+    if info is None or not entries(info):
+        return {}
+    objects = {}
+    for level in result.factors[factor]:
+        if not isinstance(level, str) or ":" in level or "path=" in level:
+            continue
+        try:
+            part = part_of(info, level)
+        except InputError:  # a later version can have other parameters
+            continue
+        if isinstance(part, Parameters):
+            objects[level] = part
+    return objects
