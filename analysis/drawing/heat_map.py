@@ -4,7 +4,7 @@ import numpy as np
 from matplotlib.axes import Axes
 from numpy.typing import NDArray
 
-from .style import ink
+from .style import colour_map, font_size, ink
 
 __all__ = ["heat_map"]
 
@@ -18,9 +18,9 @@ def heat_map(
     vmin: float | None = None,
     vmax: float | None = None,
 ) -> None:
-    """Draw a heat map in the colours of cividis, and write numbers in its cells. The first row is at the top.
+    """Draw a heat map, and write numbers in its cells. The first row is at the top.
 
-    The cell in row i and column j has its centre at (j + 0.5, i + 0.5).
+    The cell in row i and column j has its centre at (j + 0.5, i + 0.5). The default colour map is cividis.
 
     Parameters
     ----------
@@ -38,7 +38,7 @@ def heat_map(
     known = ~np.isnan(values)
     mesh = ax.pcolormesh(
         np.ma.masked_array(values, ~known),
-        cmap="cividis",
+        cmap=colour_map("cividis"),
         vmin=vmin,
         vmax=vmax,
         linewidths=0.5,
@@ -56,7 +56,7 @@ def heat_map(
             row + 0.5,
             format(numbers[row, column], form),
             color=ink(tuple(colours[row, column])),
-            fontsize=6.5,
+            fontsize=font_size(6.5),
             ha="center",
             va="center",
         )

@@ -14,6 +14,7 @@ from ...agents.errors import InputError
 from ...models.networks.network import Network
 from ..runs.rebuilding import rebuild
 from .stress_layout import stress_layout
+from .style import font_size
 
 __all__ = ["draw_links", "ends_of_run", "layout", "name_nodes", "node_size"]
 
@@ -100,8 +101,8 @@ def name_nodes(network: Network, where: NDArray[np.float64], ax: Axes, above: fl
         return
     for (x, y), name in zip(where, network.node_labels, strict=True):
         ax.annotate(
-            name, (x, y), (0, above), textcoords="offset points", ha="center", fontsize=5.5, zorder=4,
-            path_effects=[withStroke(linewidth=1.5, foreground="white")], parse_math=False,
+            name, (x, y), (0, above), textcoords="offset points", ha="center", fontsize=font_size(5.5),
+            zorder=4, path_effects=[withStroke(linewidth=1.5, foreground="white")], parse_math=False,
         )  # fmt: skip
 
 

@@ -1,12 +1,13 @@
 """The style of figures: widths for the columns of a journal, and colours that colour-blind people can distinguish.
 
 This module changes neither matplotlib's global settings nor its backend. Figures are drawn inside `style()`, which
-applies the settings only temporarily. The colours are those of Okabe and Ito. The colour maps are viridis and cividis.
-In both, the order of the values is also visible when a page is printed in grey.
+applies the settings only temporarily, and only those that the user has not set. The colours are those of Okabe
+and Ito. The colour maps are viridis and cividis. In both, the order of the values is also visible when a page is
+printed in grey.
 """
 
 import os
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 from io import BytesIO
 from pathlib import Path
@@ -14,9 +15,14 @@ from typing import Any, cast
 
 import matplotlib as mpl
 import numpy as np
+from matplotlib.artist import Artist
 from matplotlib.axes import Axes
-from matplotlib.colors import to_rgb
+from matplotlib.collections import Collection as Shapes
+from matplotlib.colors import to_hex, to_rgb, to_rgba_array
 from matplotlib.figure import Figure
+from matplotlib.lines import Line2D
+from matplotlib.patches import Patch
+from matplotlib.text import Text
 from matplotlib.typing import ColorType
 
 __all__ = [
@@ -32,9 +38,13 @@ __all__ = [
     "VERMILION",
     "Page",
     "axes",
+    "colour_map",
     "colour_of",
+    "font_size",
     "ink",
     "marker_of",
+    "palette",
+    "recolour",
     "save",
     "style",
 ]
@@ -50,15 +60,19 @@ _LEVELS = tuple(zip((BLUE, VERMILION, GREEN, ORANGE, PURPLE, BLACK, GREY), "osD^
 VALUES = "viridis"
 """Colour map of opinions."""
 
-_SETTINGS: dict[str, Any] = {
-    "font.family": "sans-serif",
-    "font.sans-serif": ["DejaVu Sans"],  # part of matplotlib, so figures are the same on all machines
-    "font.size": 8,
+_FONT_SIZE = 8.0
+_SIZES = {
     "axes.titlesize": 8,
     "axes.labelsize": 8,
     "xtick.labelsize": 7,
     "ytick.labelsize": 7,
     "legend.fontsize": 7,
+}
+"""Sizes of texts in points. They grow with the user's font size."""
+_SETTINGS: dict[str, Any] = {
+    "font.family": "sans-serif",
+    "font.sans-serif": ["DejaVu Sans"],  # part of matplotlib, so figures are the same on all machines
+    "font.size": _FONT_SIZE,
     "legend.frameon": False,
     "legend.handlelength": 1.8,
     "axes.spines.top": False,
@@ -75,7 +89,12 @@ _SETTINGS: dict[str, Any] = {
     "figure.dpi": 100,
     "savefig.dpi": 200,
     "pdf.fonttype": 42,  # store letters as text, not as outlines
-    "image.cmap": VALUES,
+}
+_COLOURED = {
+    Line2D: ("color", "markerfacecolor", "markeredgecolor"),
+    Shapes: ("facecolor", "edgecolor"),
+    Patch: ("facecolor", "edgecolor"),
+    Text: ("color",),
 }
 
 
@@ -105,12 +124,58 @@ class Page(Figure):
 
 @contextmanager
 def style() -> Iterator[None]:
-    """Apply the style to everything drawn inside the block, and restore the old settings after it."""
-    with mpl.rc_context(cast(Any, _SETTINGS)):
+    """Apply the style to everything drawn inside the block, and restore the old settings after it.
+
+    Settings that the user has made in matplotlib or seaborn stay as they are.
+    """
+    own = _SETTINGS | {name: font_size(points) for name, points in _SIZES.items()}
+    with mpl.rc_context(cast(Any, {name: value for name, value in own.items() if not _is_set(name)})):
         yield
         is_interactive = mpl.is_interactive()
     # A notebook turns this setting on when pyplot makes its first figure. Without it, later figures do not appear.
     mpl.interactive(is_interactive)
+
+
+def _is_set(name: Any) -> bool:
+    """Return whether the user has made a setting of matplotlib."""
+    value, default = mpl.rcParams[name], mpl.rcParamsDefault[name]
+    # Papers often need 10 points, which is also matplotlib's default. A number that the user gave is another object.
+    return value is not default if isinstance(default, float) else bool(value != default)
+
+
+def font_size(points: float) -> float:
+    """Return the size for a text that has this size in accord's style. It grows with the user's font size."""
+    return points * float(mpl.rcParams["font.size"]) / _FONT_SIZE if _is_set("font.size") else points
+
+
+def colour_map(default: str = VALUES) -> Any:
+    """Return the colour map that the user has set, or else the default."""
+    return mpl.rcParams["image.cmap"] if _is_set("image.cmap") else default
+
+
+def palette() -> list[Any]:
+    """Return the colours for the levels of a factor: those that the user has set, or else accord's."""
+    own = mpl.rcParams["axes.prop_cycle"].by_key().get("color") if _is_set("axes.prop_cycle") else None
+    return list(own or (colour for colour, _ in _LEVELS))
+
+
+def recolour(drawn: Artist, but: Collection[Artist] = ()) -> None:
+    """Replace accord's five colours in a finished drawing by the first colours of the user's palette, if there is one.
+
+    Black and grey stay, because they mark theory and background. The artists in `but` also stay as they are.
+    """
+    pairs = zip((BLUE, VERMILION, GREEN, ORANGE, PURPLE), palette(), strict=False)
+    others = {old.lower(): to_rgb(new) for old, new in pairs if old != new}
+    if not others:
+        return
+    for artist in set(drawn.findobj()).difference(but):
+        names = next((each for kind, each in _COLOURED.items() if isinstance(artist, kind)), ())
+        # read all colours first, because one can follow another, as a marker follows its line
+        colours = {name: to_rgba_array(getattr(artist, f"get_{name}")()).copy() for name in names}
+        for name, rows in colours.items():
+            replaced = [(*others.get(to_hex(row[:3]), row[:3]), row[3]) for row in rows]
+            if not np.array_equal(np.reshape(replaced, rows.shape), rows):
+                artist.set(**{name: replaced if isinstance(artist, Shapes) else replaced[0]})
 
 
 def axes(width: float = COLUMN, aspect: float = 0.75) -> Axes:
@@ -171,7 +236,8 @@ def save(drawn: Figure | Axes, path: str | os.PathLike[str]) -> tuple[Path, Path
     with style():
         # place the panels once for both files, because `savefig` would draw the whole figure to place them
         if engine is not None and figure.axes:
-            figure.set_dpi(_SETTINGS["savefig.dpi"])
+            saved = mpl.rcParams["savefig.dpi"]
+            figure.set_dpi(dpi if saved == "figure" else saved)
             engine.execute(figure)
             figure.set_dpi(dpi)
         figure.set_layout_engine(None)

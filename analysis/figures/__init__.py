@@ -13,13 +13,14 @@ If a setting varies that the drawing does not separate, the figure shows only ru
 The names of the figures are the names of the files, so listing them does not import matplotlib or pandas.
 """
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import update_wrapper
 from inspect import signature
 from textwrap import fill
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from ...agents.catalogue import Catalogue
+from ...agents.errors import InputError
 from ...models.declarations import Feature, Theory, members
 
 if TYPE_CHECKING:
@@ -30,6 +31,7 @@ if TYPE_CHECKING:
     from pandas import DataFrame
 
     from ...experiments.result import Result
+    from ...models.agreement import AgreementModel
 
 __all__ = ["Figure", "Overview", "figure", "figures"]
 
@@ -138,22 +140,53 @@ class Figure:
 
         return caption(self.__doc__)
 
-    def __call__(self, frame: "DataFrame", *, ax: "Axes | None" = None, **options: Any) -> "Axes | Page":
+    def __call__(
+        self,
+        frame: "DataFrame | Result | AgreementModel",
+        *,
+        ax: "Axes | None" = None,
+        width: float | None = None,
+        **options: Any,
+    ) -> "Axes | Page":
         """Draw a frame on the given Axes, or on the Axes of a new figure. Return the Axes.
 
         If the frame has more settings than one panel can separate, the title names the runs that are shown. For a
-        result or a model instead of a frame, return a `page`.
+        result or a model instead of a frame, return a `page`, or draw its only panel on `ax`. A new figure with a
+        `width` in inches has exactly this width, and its legend is below the panels.
 
         Raises
         ------
         InputError
-            If the frame has no rows, or lacks a column that the figure reads.
+            If the frame has no rows, or lacks a column that the figure reads. Also if `ax` is given for a result that
+            needs several panels.
         """
+        from ..drawing.fitting import check_place
         from ..runs.single import result_of
 
+        check_place(ax, width)
         result = result_of(frame)
-        if result is not None:
-            return self.page(result, **options)
+        if result is None:
+            return self._of_frame(cast("DataFrame", frame), ax, width, options)
+        if ax is None:
+            return self.page(result, width=width, **options)
+        chosen, choice = self._chosen(result)
+        panels = _panels(chosen, self.rows, self.columns)
+        if len(panels) > 1:
+            name = next(each for each in (self.rows, self.columns) if each and len(_split(chosen, each)) > 1)
+            part = f"the rows of figures[{self._name!r}].cases(result) that have one level of {name}"
+            if name in result.factors:
+                part = f"one level, as in result.select({name}={result.runs[name].tolist()[0]!r})"
+            raise InputError(
+                f"ax is one panel, but figure {self._name} needs {len(panels)}, because {name} varies; leave out "
+                f"ax, or draw {part}"
+            )
+        self._panel(chosen, ax, choice, options)
+        return ax
+
+    def _of_frame(
+        self, frame: "DataFrame", ax: "Axes | None", width: float | None, options: Mapping[str, Any]
+    ) -> "Axes":
+        from ..drawing.fitting import fit
         from ..drawing.style import COLUMN, PAGE, axes, style
         from ..runs.frames import require
         from ..runs.scenarios import complete, legible, merged
@@ -161,17 +194,36 @@ class Figure:
 
         require(frame, self.needs, f"figure {self._name}")
         if ax is None:
-            ax = axes(PAGE if self._wide else COLUMN, self.aspect)
-        frame = frame.reset_index(drop=True)
+            ax = axes(width or (PAGE if self._wide else COLUMN), self.aspect)
+        # `cases` returns settings as categories, which have no smallest value
+        plain = {
+            name: each.cat.categories.dtype
+            for name, each in frame.select_dtypes("category").items()
+            if not each.cat.ordered and each.notna().all()
+        }
+        frame = frame.reset_index(drop=True).astype(plain)
         with style(), complete(frame, f"figure {self._name}"):
             runs = legible(merged(frame))
             runs, thinned = unmixed(runs, self._places(runs), self.combines)
-            self._paint(runs, ax=ax, **options)
-            choice = described_choice(frame, frame.loc[runs.index], self.combines, thinned)
-            if choice:
-                ax.set_title(_wrapped(choice, 0.7 * COLUMN), loc="left", fontsize=_SMALL)
-            self._key(ax.get_figure(), [ax])  # type: ignore[arg-type]
+            self._panel(
+                runs, ax, described_choice(frame, frame.loc[runs.index], self.combines, thinned), options
+            )
+            if width is not None:
+                fit(cast("Page", ax.figure), [ax], self.aspect)
         return ax
+
+    def _panel(self, frame: "DataFrame", ax: "Axes", choice: str, options: Mapping[str, Any]) -> None:
+        """Draw a single panel with its key. `choice` names the runs that are shown."""
+        from ..drawing.style import COLUMN, font_size, recolour, style
+
+        page = cast("Page", ax.figure)
+        earlier = page.findobj()
+        with style():
+            self._paint(frame, ax=ax, **options)
+            if choice:
+                ax.set_title(_wrapped(choice, 0.7 * COLUMN), loc="left", fontsize=font_size(_SMALL))
+            self._key(page, [ax])
+            recolour(page, but=earlier)
 
     def cases(self, result: "Result") -> "DataFrame":
         """Return the frame that a page shows for a result.
@@ -223,25 +275,29 @@ class Figure:
             names = [*settings(recorded_model(frame), self.needs), "nodes"]
         return frame[[each for each in names if each in frame.columns]]
 
-    def page(self, result: "Result", **options: Any) -> "Page":
+    def page(self, result: "Result", *, width: float | None = None, **options: Any) -> "Page":
         """Draw a result, with a panel for each combination of the levels of `rows` and `columns`.
 
         If the result has more settings than the page can separate, the text above the panels names the runs that are
         shown. To show others, select them first, as in ``figure.page(result.select(weights="uniform"))``.
+
+        With a `width` in inches, the page has exactly this width, and its legend is below the panels.
 
         Raises
         ------
         InputError
             If the result has no finished runs that the figure applies to, or lacks a column.
         """
-        from ..drawing.style import COLUMN, PAGE, Page, style
+        from ..drawing.fitting import check_place, fit
+        from ..drawing.style import COLUMN, PAGE, Page, font_size, recolour, style
 
+        check_place(None, width)
         frame, choice = self._chosen(result)
-        panels = _panels(frame, self.rows, self.columns)
+        panels = _panels(frame, self.rows, self.columns, width)
         down, across = (1 + max(place) for place in zip(*(each.place for each in panels), strict=True))
-        width = COLUMN if across == 1 and not self._wide else PAGE
+        inches = width or (COLUMN if across == 1 and not self._wide else PAGE)
         with style():
-            page = Page(figsize=(width, self.aspect * width / across * down + 0.4), layout="constrained")
+            page = Page(figsize=(inches, self.aspect * inches / across * down + 0.4), layout="constrained")
             grid = page.subplots(
                 down, across, squeeze=False, sharex="x" in self._shared, sharey="y" in self._shared
             )
@@ -259,12 +315,15 @@ class Figure:
                         xycoords="axes fraction",
                         rotation=270,
                         va="center",
-                        fontsize=8,
+                        fontsize=font_size(8),
                     )
             _tidy(grid, drawn, self._shared)
             self._key(page, drawn)
             if choice:
-                page.suptitle(_wrapped(choice, width), fontsize=_SMALL)
+                page.suptitle(_wrapped(choice, inches), fontsize=font_size(_SMALL))
+            recolour(page)
+            if width is not None:
+                fit(page, list(grid.flat), self.aspect)
         return page
 
     @property
@@ -321,17 +380,25 @@ class _Panel(NamedTuple):
     margin: str = ""
 
 
-def _panels(frame: "DataFrame", rows: str | None, columns: str | None) -> list[_Panel]:
+def _panels(
+    frame: "DataFrame", rows: str | None, columns: str | None, width: float | None = None
+) -> list[_Panel]:
     """Return the panels of a page: a grid with titles at its margins.
 
-    If the panels differ in only one column of the frame, they fill the page row by row.
+    If the panels differ in only one column of the frame, they fill the page row by row. They also do so if a grid
+    would be too narrow at the given width.
     """
+    from ..drawing.fitting import NARROWEST, panels_across
     from ..runs.frames import marked_rows
 
     down, across = _split(frame, rows), _split(frame, columns)
+    if width is not None and len(down) > 1 and width / len(across) < NARROWEST:
+        across = [(f"{title}\n{margin}", strip & part) for margin, strip in down for title, part in across]
+        down = down[:1]
     if len(down) == 1 or len(across) == 1:
         sequence = across if len(down) == 1 else down
         wrap = 2 if len(sequence) in (2, 4) else _WRAP
+        wrap = wrap if width is None else panels_across(len(sequence), width)
         return [
             _Panel(divmod(i, wrap), marked_rows(frame, part), title)
             for i, (title, part) in enumerate(sequence)
@@ -364,7 +431,9 @@ def _split(frame: "DataFrame", column: str | None) -> "list[tuple[str, NDArray[n
 
 def _wrapped(text: str, width: float) -> str:
     """Break a small text into lines for a drawing with the given width in inches."""
-    return fill(text, int(20 * width), break_long_words=False, break_on_hyphens=False)
+    from ..drawing.style import font_size
+
+    return fill(text, int(20 * width / font_size(1)), break_long_words=False, break_on_hyphens=False)
 
 
 def _tidy(grid: Any, drawn: "Sequence[Axes]", shared: str) -> None:

@@ -153,7 +153,7 @@ def draw(table: pd.DataFrame, control: Mapping[str, Any] = MappingProxyType({}))
     """Draw the first quantity of a summary against each factor: a dot for each point, and the means of `by_factor`."""
     from matplotlib.figure import Figure as Page
 
-    from ..drawing.style import BLUE, GREY, PAGE, style
+    from ..drawing.style import BLUE, GREY, PAGE, recolour, style
 
     quantity = _quantities(table)[0]
     factors = [*_factors(table, control)]
@@ -196,4 +196,5 @@ def draw(table: pd.DataFrame, control: Mapping[str, Any] = MappingProxyType({}))
             ax.set_visible(False)
         for ax in grid[::across]:
             ax.set_ylabel(heading(quantity))
+        recolour(page)
     return page

@@ -33,6 +33,50 @@ def contrast() -> Callable[[Any, Any], float]:
 
 
 @pytest.fixture(scope="session")
+def flaws() -> Callable[[Any], list[str]]:
+    """A function that returns the labels of a figure that overprint or leave it, and the legends that cover a panel."""
+    from itertools import combinations
+
+    from matplotlib.backends.backend_agg import FigureCanvasAgg
+
+    def found(page: Any) -> list[str]:
+        FigureCanvasAgg(page).draw()
+        panels = [ax for ax in page.axes if ax.get_visible()]
+        legends = [*page.legends, *filter(None, (ax.get_legend() for ax in panels))]
+        texts = [*page.texts, *(ax.title for ax in panels)]
+        for ax in (each for each in panels if each.axison):
+            low, high = sorted(ax.get_xlim())
+            ticks = [
+                each for each in ax.get_xticklabels(which="both") if low <= each.get_position()[0] <= high
+            ]
+            texts += [ax.xaxis.label, ax.yaxis.label, *ticks]
+        boxes = [(each.get_text(), each.get_window_extent()) for each in texts if each.get_visible()]
+        boxes = [(name, box) for name, box in boxes if name]
+        keys = [("legend", each.get_window_extent()) for each in legends]
+        whole = page.bbox.padded(1)
+        return [
+            *(
+                f"{a!r} and {b!r}"
+                for (a, one), (b, two) in combinations([*boxes, *keys], 2)
+                if one.padded(-1).overlaps(two)
+            ),
+            *(
+                f"{name!r} is outside"
+                for name, box in (*boxes, *keys)
+                if whole.count_contains(box.corners()) < 4
+            ),
+            *(
+                "a legend covers a panel"
+                for _, box in keys
+                for ax in panels
+                if box.padded(-1).overlaps(ax.bbox)
+            ),
+        ]
+
+    return found
+
+
+@pytest.fixture(scope="session")
 def result(tmp_path_factory: pytest.TempPathFactory) -> Result:
     folder: Path = tmp_path_factory.mktemp("sweep") / "results"
     return sweep(

@@ -6,7 +6,8 @@ from typing import Any
 
 import matplotlib as mpl
 import numpy as np
-from accord.analysis.drawing.style import VALUES, axes, ink, save, style
+from accord.analysis.drawing.style import BLUE, VALUES, VERMILION, axes, ink, recolour, save, style
+from matplotlib.colors import to_hex
 from matplotlib.figure import Figure
 
 
@@ -51,3 +52,24 @@ def test_the_style_keeps_the_interactive_mode_that_a_notebook_turns_on() -> None
         with style():
             mpl.interactive(True)
         assert mpl.is_interactive()
+
+
+def test_the_settings_of_the_user_win() -> None:
+    own = {"font.family": "serif", "font.size": 10, "ytick.labelsize": 5}
+    with mpl.rc_context(own), style(), style():  # 10 is also the default of matplotlib
+        assert (mpl.rcParams["font.family"], mpl.rcParams["font.size"]) == (["serif"], 10)
+        assert [mpl.rcParams[f"{each}.labelsize"] for each in ("axes", "xtick", "ytick")] == [10, 8.75, 5]
+    with style():
+        assert (mpl.rcParams["font.size"], mpl.rcParams["xtick.labelsize"]) == (8, 7)
+
+
+def test_the_palette_of_the_user_replaces_each_colour_once() -> None:
+    ax = Figure().add_subplot()
+    (earlier,) = ax.plot([], color=BLUE)
+    (line,) = ax.plot([], "o", color=BLUE)
+    band = ax.fill_between([0, 1], 0, 1, color=VERMILION, alpha=0.5)
+    with mpl.rc_context({"axes.prop_cycle": mpl.cycler(color=[VERMILION, "red"])}):
+        recolour(ax, but=[earlier])
+    assert earlier.get_color() == BLUE
+    assert {to_hex(line.get_color()), to_hex(line.get_markerfacecolor())} == {VERMILION.lower()}
+    assert np.asarray(band.get_facecolor()).tolist() == [[1, 0, 0, 0.5]]

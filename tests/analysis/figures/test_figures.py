@@ -201,3 +201,45 @@ def test_names_the_column_that_is_missing(figure: Figure, own: Result, ax: Axes)
 def test_has_a_caption(figure: Figure) -> None:
     assert figure.caption.endswith(".")
     assert "\n" not in figure.caption
+
+
+@pytest.mark.parametrize(  # one for each kind of key and of axis
+    "figure",
+    ["tolerance-map", "tournament", "message-cost", "wealth-distribution", "offers", "coordinated-attack"],
+    indirect=True,
+)
+def test_fits_the_width_of_a_column(figure: Figure, own: Result, flaws: Callable[[Any], list[str]]) -> None:
+    with mpl.rc_context({"font.family": "serif"}):
+        page = figure.page(own, width=3.4)
+    assert page.get_figwidth() == 3.4
+    assert flaws(page) == []
+
+
+def test_a_result_with_one_panel_is_drawn_on_given_axes(result: Result, ax: Axes) -> None:
+    figure = figures["tolerance-map"]
+    with pytest.raises(
+        InputError, match=r"ax is one panel, but figure tolerance-map needs \d, because placement varies"
+    ):
+        figure(result, ax=ax)
+    assert not ax.has_data()
+    one = result.select(rule="linear", placement="random")
+    assert figure(one, ax=ax) is ax
+    assert (
+        [each.get_text() for each in ax.texts]
+        == [each.get_text() for each in figure(one).axes[0].texts]
+        != []
+    )
+
+
+def test_a_frame_is_drawn_with_a_width_and_the_users_colours(
+    result: Result, flaws: Callable[[Any], list[str]]
+) -> None:
+    from matplotlib import pyplot as plt
+
+    figure = figures["disagreement"]
+    with mpl.rc_context({"axes.prop_cycle": mpl.cycler(color=["red", "lime"])}):
+        ax = figure(figure.cases(result), width=3.4)
+    assert ax.figure.get_figwidth() == 3.4
+    assert flaws(ax.figure) == []
+    assert "#ff0000" in {mpl.colors.to_hex(line.get_color()) for line in ax.lines}
+    plt.close(ax.figure)
