@@ -12,6 +12,7 @@ if TYPE_CHECKING:
     from pathlib import Path
 
     import pandas as pd
+    from matplotlib.axes import Axes
 
 __all__ = ["Displayed", "Summarised"]
 
@@ -23,9 +24,40 @@ def _analysis(module: str) -> Any:
 class Displayed:
     """Gives a class the method `plot`, and a display in notebooks."""
 
-    def plot(self, *columns: Any, **options: Any) -> Any:
-        """Draw this object. See `accord.plot`."""
-        return _analysis("pictures").plot(self, *columns, **options)
+    def plot(
+        self,
+        *columns: Any,
+        ax: "Axes | None" = None,
+        width: float | None = None,
+        panel: int | None = None,
+        **options: Any,
+    ) -> Any:
+        """Draw this run at its present step. Fonts, sizes and colours that you have set in matplotlib are used.
+
+        A run with messages has a sequence chart. Other runs have up to two panels: the parties, and values over time.
+
+        Parameters
+        ----------
+        ax
+            Your own Axes. If the picture has two panels, choose one with `panel`.
+        width
+            Exact width of the figure in inches, such as 3.4. Legends are then below the panels.
+        panel
+            The number of the only panel to draw: 0 for the first one, 1 or -1 for the second one.
+        *columns, **options
+            Only the result of a sweep has columns and further options. A run refuses them.
+
+        Returns
+        -------
+        matplotlib.figure.Figure or matplotlib.axes.Axes
+            A new figure, or `ax` if it is given.
+
+        Raises
+        ------
+        InputError
+            If the picture does not fit on `ax`. The message says what to do.
+        """
+        return _analysis("pictures").plot(self, *columns, ax=ax, width=width, panel=panel, **options)
 
     def _repr_html_(self) -> str:
         """Return the display in a notebook."""
@@ -35,6 +67,59 @@ class Displayed:
 
 class Summarised(Displayed):
     """Gives the result of a sweep its tables and its report."""
+
+    def plot(
+        self,
+        y: str = "",
+        *more: str,
+        x: str = "",
+        by: str = "",
+        figure: str = "",
+        ax: "Axes | None" = None,
+        width: float | None = None,
+        **options: Any,
+    ) -> Any:
+        """Draw the means of a result with their 95 % intervals against the factors. The numbers are those of `summary`.
+
+        A note above the panels counts the runs that did not end normally. Fonts, sizes and colours that you have set in
+        matplotlib or seaborn are used.
+
+        Parameters
+        ----------
+        y
+            A column of the frame `runs` or `steps`, a property such as "agreement", or a quantity such as "tolerated".
+            The default is the first headline result of the model. A picture shows one result, so `more` is refused.
+        x
+            The factor on the horizontal axis, or "step" for values over time. The default is the first factor whose
+            levels are numbers, or else the first one that varies.
+        by
+            The factor that colours show. Up to two further factors have panels. If even more factors vary, their levels
+            are combined, and the note names them.
+        figure
+            The name of a figure in the catalogue, such as "tolerance-map", which then draws the result.
+        ax
+            Your own Axes, for a picture with one panel.
+        width
+            Exact width of the figure in inches, such as 3.4.
+        **options
+            Options of `seaborn.relplot` or `seaborn.catplot`, such as `aspect`, `palette`, `order` or `col_wrap`. With
+            options that change the marks, such as ``kind="box"``, seaborn draws the values of the replicates.
+
+        Returns
+        -------
+        seaborn.FacetGrid, matplotlib.figure.Figure or matplotlib.axes.Axes
+            The grid with all panels; a figure if `figure` is given; and `ax` if it is given.
+
+        Raises
+        ------
+        InputError
+            If there is no such column, factor or figure, if no run has a value, or if `ax` is given for a picture with
+            several panels.
+        """
+        columns = (y, *more) if y or more else ()
+        return _analysis("pictures").plot(
+            self, *columns, x=x, by=by, figure=figure, ax=ax, width=width, **options
+        )
 
     def summary(self, *columns: str, against: Mapping[str, Any] | None = None) -> "pd.DataFrame":
         """Return the means of some results with their 95 % intervals, in one row for each setting.

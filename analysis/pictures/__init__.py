@@ -17,28 +17,36 @@ from ...experiments.result import Result
 from ...models.agreement import AgreementModel
 
 if TYPE_CHECKING:
-    from matplotlib.figure import Figure
+    from matplotlib.axes import Axes
 
 __all__ = ["html", "plot"]
 
 
-def plot(drawn: Any, *columns: str, **options: Any) -> "Figure | Any":
-    """Draw a run or the result of a sweep.
+def plot(
+    drawn: Any, *columns: str, ax: "Axes | None" = None, width: float | None = None, **options: Any
+) -> Any:
+    """Draw a run or the result of a sweep. Fonts, sizes and colours that you have set in matplotlib are used.
 
     Parameters
     ----------
     drawn
         A model of accord or of Mesa, before, during or after its run. Or the result of a sweep.
     *columns
-        For a result: the column to draw, such as "steps" or the name of a reporter.
+        For a result: the column to draw, such as "steps" or the name of a reporter. By default, this is the first
+        headline result of the model.
+    ax
+        Your own Axes, for a picture with one panel.
+    width
+        Exact width of the figure in inches, such as 3.4.
     **options
-        For a result: the options of `accord.analysis.pictures.many_runs.draw`, such as ``x="traitors"``, ``by="rule"``
-        or ``figure="tolerance-map"``.
+        For a result: the options of `Result.plot`, such as ``x="traitors"``, ``by="rule"`` or
+        ``figure="tolerance-map"``. For a model: ``panel=0`` or ``panel=1``.
 
     Returns
     -------
-    matplotlib.figure.Figure or seaborn.FacetGrid
-        A figure for a run, and for a figure of the catalogue. For a column of a result, seaborn's grid.
+    matplotlib.figure.Figure, seaborn.FacetGrid or matplotlib.axes.Axes
+        A figure for a run, and for a figure of the catalogue. For a column of a result, seaborn's grid. With `ax`,
+        these Axes.
 
     Raises
     ------
@@ -52,14 +60,17 @@ def plot(drawn: Any, *columns: str, **options: Any) -> "Figure | Any":
             raise InputError(
                 'a picture shows one column; name factors as in plot("steps", x="traitors", by="rule")'
             )
-        return draw(drawn, *columns, **options)
+        return draw(drawn, *columns, ax=ax, width=width, **options)
     if isinstance(drawn, mesa.Model):
+        panel = options.pop("panel", None)
         if columns or options:
             given = ", ".join([*map(quoted, columns), *options])
             raise InputError(f"{given}: a single run has no columns to choose; call plot() without arguments")
-        from .one_run import picture
+        from ..drawing.fitting import check_place
+        from .one_run import picture, picture_on
 
-        return picture(drawn)
+        check_place(ax, width)
+        return picture(drawn, width=width, panel=panel) if ax is None else picture_on(ax, drawn, panel)
     if isinstance(drawn, type) and issubclass(drawn, mesa.Model):
         raise InputError(
             f"{drawn.__name__} is a class; plot a model of it, as in accord.plot({drawn.__name__}())"

@@ -1,216 +1,292 @@
-"""Many runs: any column of a sweep against its factors, as seaborn's FacetGrid."""
+"""Many runs: any result of a sweep against its factors, as seaborn's FacetGrid or on the user's Axes."""
 
-from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
-import pandas as pd
 
-from ...agents.errors import InputError, UnknownNameError
-from ...experiments.frames.columns import factor_dtype
+from ...agents.errors import InputError, UnknownNameError, quoted
 from ...experiments.result import Result
+from ..drawing.fitting import check_place, fit_axes
 from ..drawing.labels import heading
-from ..drawing.style import colour_of, style
+from ..drawing.style import font_size, style
 from ..figures import figures
 from ..runs.frames import finished, require
+from ..runs.headlines import headlines
 from ..runs.outcomes import numbers, properties
+from ..runs.quantities import quantities
 from ..statistics.by_factor import are_many_numbers
-from ..statistics.intervals import mean_interval, share_interval
-from ..statistics.summary import summarise
+from ..statistics.of_result import varied
+from . import marks
+from .estimates import STEP, Estimates, by_setting, over_time
+from .panels import GRID_OPTIONS, Factor, Panels, colours, escaped
+from .seaborn_marks import KINDS, observations, seaborn_marks
 
 if TYPE_CHECKING:
+    from matplotlib.axes import Axes
     from matplotlib.figure import Figure
     from seaborn import FacetGrid
 
 __all__ = ["draw"]
 
-_COLOURS = 7  # largest number of levels that colours can show
-_STEP = "step"
+_COLOURS = 7  # largest number of levels that different colours can show
+_LEVELS = 24  # largest number of levels that have a panel each, or an entry in the legend
+_BARS = 30  # largest number of levels whose intervals are bars
+
+
+class _Roles(NamedTuple):
+    """The factors on the horizontal axis, in colours and in panels, and those whose levels are combined."""
+
+    x: str
+    by: str
+    panels: list[str]
+    combined: list[str]
+    is_sample: bool
 
 
 def draw(
-    result: Result, y: str = "", *, x: str = "", by: str = "", figure: str = "", **options: Any
-) -> "FacetGrid | Figure":
-    """Draw a column of a result against its factors.
-
-    Parameters
-    ----------
-    result
-        The result of a sweep of any model.
-    y
-        A column of the frame `runs`, or of the frame `steps`. The default is the first property of the model, or the
-        first reporter of a Mesa model. A property is drawn as the share of runs in which it held.
-    x
-        The factor on the horizontal axis, or "step" for values over time. The default is the first factor with several
-        levels that are numbers, or else the first one. Without such a factor, it is "step". The mean at a step
-        includes only the runs that have reached this step.
-    by
-        The factor that colours show. Up to two further factors have panels. If even more factors vary, their levels are
-        combined, and the title names them.
-    figure
-        The name of a figure in the catalogue, such as "tolerance-map", which then draws the result.
-    **options
-        Further options of `seaborn.relplot` or `seaborn.catplot`.
-
-    Returns
-    -------
-    seaborn.FacetGrid or matplotlib.figure.Figure
-        The grid with all panels. Lines are means, with accord's 95 % intervals.
-
-    Raises
-    ------
-    InputError
-        If there is no such column, factor or figure, or if no run has finished.
-    """
+    result: Result,
+    y: str = "",
+    *,
+    x: str = "",
+    by: str = "",
+    figure: str = "",
+    ax: "Axes | None" = None,
+    width: float | None = None,
+    **options: Any,
+) -> "FacetGrid | Figure | Axes":
+    """Draw a result of a sweep against its factors. `accord.Result.plot` explains the parameters."""
+    check_place(ax, width)
     if figure:
         if y or x or by or options:
             raise InputError(
                 f"figure {figure} chooses its own columns; give either figure or the other arguments"
             )
-        return figures[figure].page(result)
+        return figures[figure](result, ax=ax, width=width)
     for name in sorted({"hue", "col", "row"} & {*options}):
         raise InputError(
             f'{name} cannot be given; by="FACTOR" chooses the colours, and further factors have panels'
         )
-    if by and by in (x, _STEP):
+    if by and by in (x, STEP):
         raise InputError(f"{by} belongs on the horizontal axis; choose another factor for by")
-    varied = [factor for factor, levels in result.factors.items() if len(levels) > 1]
     for factor in filter(None, (x, by)):
-        if factor not in (*varied, _STEP):
-            raise UnknownNameError("factor with several levels", factor, [*varied, _STEP])
-    frame, y = _frame(result, y, x == _STEP or not varied)
-    over_time = _STEP in frame.columns
-    if not (varied or over_time):
-        recorded = ", ".join(_recorded(result)) or "none"
+        if factor not in (*varied(result), STEP):
+            raise UnknownNameError("factor with several levels", factor, [*varied(result), STEP])
+    result = result.without_absolute_paths()
+    require(finished(result.runs), (), "plot")
+    # a selection of runs can have fewer levels than its sweep
+    factors = [
+        each for each in varied(result) if each in (x, by) or result.runs[each].nunique(dropna=False) > 1
+    ]
+    y, remark = (y, "") if y else _default(result, x)
+    x = STEP if _is_over_time(result, y, x, by, factors) else x
+    roles = _roles(result, x, by, factors, has_one_panel=ax is not None)
+    if ax is not None and roles.panels:
+        name = roles.panels[0]
+        level = result.runs[name].tolist()[0]
+        chosen = f"{name}={level!r}" if name.isidentifier() else f"**{ ({name: level})!r}"
         raise InputError(
-            f"{y} is one number for each run, and no factor has several levels; draw a column over time "
-            f"({recorded}), or give a factor several levels"
+            f"ax is one panel, but each level of {name} needs its own; leave out ax, or choose one level first, as in "
+            f"result.select({chosen})"
         )
-    if x == _STEP and not over_time:
-        recorded = ", ".join(_recorded(result)) or "none"
-        raise InputError(
-            f"{y} is one number for each run; draw it against a factor, or a column over time ({recorded})"
-        )
-    if over_time and x not in ("", _STEP):
-        raise InputError(f'{y} is recorded only over time; use x="step" and by="{x}"')
-    others = [each for each in varied if each != by]
-    if not (over_time or others):
-        raise InputError(f'{by} is the only factor with several levels; use x="{by}"')
-    x = x or (_STEP if over_time else _first_numeric(result, others))
-    free = [each for each in varied if each not in (x, by)]
-    if not by:
-        by = next((each for each in free if len(result.factors[each]) <= _COLOURS), "")
-        free = [each for each in free if each != by]
-    panels, combined = free[:2], free[2:]
-    places = [each for each in (x, by, *panels) if each]
-    is_sample = any(are_many_numbers(result.factors[each]) for each in varied)
-    runs = frame
-    if not is_sample:  # runs of the same replicate are one observation
-        cells = frame.groupby([*places, "replicate"], sort=False, observed=True, dropna=False)
-        frame = cells[y].mean().reset_index()
-    is_share = set(frame[y].dropna().unique()) <= {0.0, 1.0} and not over_time and y != "steps"
-    if (
-        is_share
-        and not is_sample
-        and summarise(runs, places, shares={"it": runs[y] == 1})["it_low"].isna().all()
-    ):
-        options = {"errorbar": None, **options}  # as in the tables: a single observation has no interval
-    return _drawn(
-        frame,
-        {"x": x, "y": y, "hue": by or None} | dict(zip(("col", "row"), panels, strict=False)),
-        _share if is_share else _mean,
-        combined,
-        is_sample=is_sample,
-        **options,
-    )
-
-
-def _drawn(
-    frame: pd.DataFrame,
-    roles: dict[str, Any],
-    interval: Any,
-    combined: Sequence[str],
-    *,
-    is_sample: bool,
-    **options: Any,
-) -> "FacetGrid":
-    import seaborn as sns
-
-    count = 1 if roles["hue"] is None else frame[roles["hue"]].nunique()
-    look: dict[str, Any] = {"height": 2.6, "aspect": 1.25}
-    if roles["hue"]:
-        look["palette"] = [colour_of(place) for place in range(count)]
+    places = [each for each in (roles.x, roles.by, *roles.panels) if each not in ("", STEP)]
+    if x == STEP:
+        estimates = over_time(result, y, places or ["model"])
     else:
-        look["color"] = colour_of(0)
+        estimates = by_setting(result.runs, y, factors if roles.is_sample else places)
     with style():
-        if is_sample:
-            grid = sns.relplot(frame, **roles, **{**look, "kind": "scatter", "s": 12, **options})
-        elif pd.api.types.is_numeric_dtype(frame[roles["x"]]):
-            few = frame[roles["x"]].nunique() <= 30 and roles["x"] != _STEP
-            lines: dict[str, Any] = {"kind": "line", "errorbar": interval}
-            lines |= {"marker": "o", "err_style": "bars"} if few else {}
-            grid = sns.relplot(frame, **roles, **{**look, **lines, **options})
-            if few:
-                grid.set(xticks=sorted(frame[roles["x"]].unique()))
-        else:
-            points = {
-                "kind": "point",
-                "errorbar": interval,
-                "linestyle": "none",
-                "dodge": 0.3 if count > 1 else False,
-            }
-            grid = sns.catplot(frame, **roles, **{**look, **points, **options})
-        if grid.legend is not None and roles["hue"]:
-            grid.legend.set_title(heading(roles["hue"]))
-        grid.set_xlabels(heading(roles["x"]))
-        grid.set_ylabels(_label(roles["y"], interval))
-        if combined:
-            grid.figure.suptitle(f"Means over all levels of {', '.join(combined)}", y=1.02)
-    return grid
+        return _drawn(result, y, roles, estimates, remark, ax=ax, width=width, options=options)
 
 
-def _frame(result: Result, y: str, over_time: bool) -> tuple[pd.DataFrame, str]:
-    """Return the frame with a column of numbers for `y`, and the name of this column."""
-    runs = finished(result.runs)
-    require(runs, (), "plot")
-    judged, numeric = properties(result), [*properties(result), *numbers(result)]
-    recorded = _recorded(result)
-    if not y:
-        y = next(iter([*(recorded if over_time else ()), *numeric]))
-    if y in numeric and not (over_time and y in recorded):
-        values = (runs[y] == "held").astype(float) if y in judged else runs[y].astype(float)
-        return runs.assign(**{y: values}), y
-    if y in recorded:
-        steps = result.steps[["run", _STEP, y]]
-        factors = [each for each in (*result.factors, "replicate") if each not in steps.columns]
-        return steps.merge(runs[["run", *factors]], on="run").astype({y: float}), y
-    if y in runs.columns:
-        raise InputError(f"{y} contains texts, which have no mean; draw one of {', '.join(numeric)}")
-    raise UnknownNameError("column of this result", y, [*numeric, *recorded])
+def _default(result: Result, x: str) -> tuple[str, str]:
+    """Return the first headline result that suits the horizontal axis, and the remark about missing ones."""
+    names, remark = headlines(result)
+    if x == STEP:
+        recorded = _recorded(result)
+        names = (*(each for each in names if each in recorded), *recorded, *names)
+    return names[0], remark.replace("`", "")
+
+
+def _is_over_time(result: Result, y: str, x: str, by: str, factors: Sequence[str]) -> bool:
+    """Return whether the horizontal axis has the steps. Raise InputError if the result cannot be drawn like this."""
+    recorded, columns = _recorded(result), result.runs.columns
+    is_final = y in columns or (y in quantities and y not in recorded)
+    if not is_final and y not in recorded:
+        combined = [name for name, each in quantities.items() if set(each.needs) <= set(columns)]
+        known = [*properties(result), *numbers(result), *combined, *recorded]
+        raise UnknownNameError("column of this result", y, known)
+    if x == STEP and y not in recorded:
+        raise InputError(
+            f"{y} is one number for each run; draw it against a factor, or a column over time "
+            f"({', '.join(recorded) or 'none'})"
+        )
+    if not is_final and x not in ("", STEP):
+        raise InputError(f'{y} is recorded only over time; use x="step" and by="{x}"')
+    if is_final and not x and list(factors) == [by]:
+        raise InputError(f'{by} is the only factor with several levels; use x="{by}"')
+    has_steps = "steps" in result.manifest["plan"]["record"]
+    return x == STEP or not is_final or (not factors and y in recorded and has_steps)
 
 
 def _recorded(result: Result) -> list[str]:
     """Return the columns of the frame of steps that can be drawn over time."""
-    return [name for name in result.columns.get("steps", ()) if name not in ("run", _STEP)]
+    return [name for name in result.columns.get("steps", ()) if name not in ("run", STEP)]
 
 
-def _first_numeric(result: Result, varied: Sequence[str]) -> str:
-    numeric = [each for each in varied if factor_dtype(result.factors[each]) in ("int64", "float64")]
-    return next(iter([*numeric, *varied]))
+def _roles(result: Result, x: str, by: str, factors: Sequence[str], *, has_one_panel: bool) -> _Roles:
+    runs, design = result.runs, result.design
+    counts = {each: runs[each].nunique(dropna=False) for each in factors}
+    numeric = [each for each in factors if runs[each].dtype.kind in "iuf"]
+    many = sum(are_many_numbers(result.factors[each]) for each in factors)
+    is_sample = bool(factors) and (design.own_seeds or (design.side_by_side and many > 1))
+    if is_sample:
+        numeric.sort(key=lambda each: counts[each] <= _COLOURS)
+    x = x or next((each for each in (*numeric, *factors) if each != by), "model")
+    others = [each for each in factors if each not in (x, by)]
+    # in a sample, a level of a group must be shared by several points
+    free = [
+        each for each in others if counts[each] <= (min(_COLOURS, len(design) // 2) if is_sample else _LEVELS)
+    ]
+    if not by:
+        few = [each for each in free if counts[each] <= _COLOURS]
+        shades = [] if is_sample else [each for each in others if each in numeric]
+        by = next(iter([*few, *shades, *(free if has_one_panel else ())]), "")
+    panels = [each for each in free if each != by][:2]
+    return _Roles(
+        x, by, panels, [each for each in others if each not in (by, *panels)], is_sample and x != STEP
+    )
 
 
-def _label(y: str, interval: Any) -> str:
-    return f"Share of runs: {heading(y).lower()}" if interval is _share else heading(y)
+def _drawn(
+    result: Result,
+    y: str,
+    roles: _Roles,
+    estimates: Estimates,
+    remark: str,
+    *,
+    ax: "Axes | None",
+    width: float | None,
+    options: Mapping[str, Any],
+) -> "FacetGrid | Axes":
+    along = None if roles.x == STEP else Factor.of(result, roles.x, options.get("order"))
+    hue = Factor.of(result, roles.by, options.get("hue_order")) if roles.by else None
+    shades = colours(hue, options)
+    own = {name: value for name, value in options.items() if name not in GRID_OPTIONS}
+    if "errorbar" in own and own["errorbar"] is None and len(own) == 1:
+        estimates, own = estimates._replace(numbers=estimates.numbers.assign(low=np.nan, high=np.nan)), {}
+    if own.get("kind", "line") not in KINDS:
+        raise InputError(f"kind={quoted(own['kind'])} is unknown; use one of {', '.join(KINDS)}")
+    frame = observations(result.runs, y, estimates) if own else estimates.levels
+    grid = None
+    if ax is None:
+        orders = (options.get("col_order"), options.get("row_order"))
+        panels = [Factor.of(result, *each) for each in zip(roles.panels, orders, strict=False)]
+        grid = Panels(
+            frame if own else frame.assign(**{y: estimates.numbers["mean"]}),
+            panels,
+            width,
+            options,
+            0 if along is None else along.needed,
+        )
+    key: dict[str, Any] = {}
+    for panel, rows in [(ax, np.ones(len(frame), dtype=bool))] if grid is None else grid.parts(frame):
+        assert panel is not None
+        if own:
+            key |= seaborn_marks(panel, frame[rows], y, along, hue, shades, estimates.is_share, own)
+        else:
+            key |= _by_accord(panel, estimates, rows, along, hue, shades, is_sample=roles.is_sample)
+    if hue is not None:
+        some = hue.labels[:: -(-len(hue.labels) // _LEVELS)]
+        key = {
+            each: key[each]
+            for each in (*some, *key)
+            if each in key and (each in some or each not in hue.labels)
+        }
+    key = key if options.get("legend", True) else {}
+    note = escaped(" ".join(filter(None, [remark, estimates.note, *_explained(roles, estimates, bool(own))])))
+    labels = escaped(heading(roles.x)), escaped(estimates.label)
+    if grid is not None:
+        grid.finish(*labels, note, key, roles.by)
+        return grid
+    assert ax is not None
+    ax.set(xlabel=labels[0], ylabel=labels[1])
+    if note:
+        ax.set_title(note, loc="left", fontsize=font_size(6.5))
+    if key:
+        ax.legend(key.values(), key.keys(), title=escaped(heading(roles.by)))
+    fit_axes(ax)
+    return ax
 
 
-def _mean(values: Any) -> tuple[float, float]:
-    """Return accord's interval for a mean. It has no length if there is none, for example with a single value."""
-    low, high = mean_interval(np.asarray(values, dtype=float))
-    middle = float(np.mean(values))
-    return (low, high) if np.isfinite(low) else (middle, middle)
+def _explained(roles: _Roles, estimates: Estimates, by_seaborn: bool) -> list[str]:
+    """Return sentences that explain unusual marks, and name the factors that the picture does not separate."""
+    means, sentences = estimates.numbers["mean"], []
+    if not by_seaborn and roles.x != STEP:
+        if (estimates.numbers["is_bound"] & means.notna()).any():
+            sentences.append("They have open marks.")
+        if means.isna().any():
+            sentences.append("A cross on the axis marks a setting without a value.")
+        if _shows_runs(roles.x, estimates):
+            sentences.append("Grey dots are single runs, in ascending order.")
+    if roles.combined and roles.is_sample:
+        sentences.append(
+            f"Each dot is a point of the sample. The points also differ in {', '.join(roles.combined)}."
+        )
+    elif roles.combined:
+        sentences.append(f"Means over all levels of {', '.join(roles.combined)}.")
+    return sentences
 
 
-def _share(values: Any) -> tuple[float, float]:
-    """Return accord's interval for a share of runs."""
-    low, high = share_interval(float(np.sum(values)), len(values))
-    return float(low), float(high)
+def _shows_runs(x: str, estimates: Estimates) -> bool:
+    """Return whether the picture has only one mean, and room for the runs behind it."""
+    return x == "model" and not estimates.is_share and estimates.values.iloc[:, 0].count() > 1
+
+
+def _by_accord(
+    ax: "Axes",
+    estimates: Estimates,
+    rows: Any,
+    along: Factor | None,
+    hue: Factor | None,
+    shades: Sequence[Any],
+    *,
+    is_sample: bool,
+) -> dict[str, Any]:
+    """Draw some rows of the estimates, and return the mark of each group by its label."""
+    levels, key = estimates.levels, {}
+    if along is None or along.is_numeric:
+        x = levels[STEP if along is None else along.name].to_numpy(dtype=float)
+    else:
+        x = along.places(levels)
+        rows = rows & (x >= 0)
+    groups = np.zeros(len(levels)) if hue is None else hue.places(levels)
+    for place, colour in enumerate(shades):
+        own = np.flatnonzero(rows & (groups == place))
+        if not len(own):
+            continue
+        own = own[np.argsort(x[own], kind="stable")]
+        shown = (ax, x[own], estimates.numbers.iloc[own], marks.Group(colour, place, len(shades)))
+        if is_sample:
+            mark = marks.dots(*shown)
+        elif along is None or (along.is_numeric and len(along.levels) > _BARS and _is_plain(estimates)):
+            mark = marks.curve(*shown)
+        else:
+            mark = marks.points(*shown, joined=along.is_numeric)
+        if hue is not None:
+            key[hue.labels[place]] = mark
+    if along is None:
+        ax.locator_params(axis="x", integer=True, steps=[1, 2, 5, 10])
+    else:
+        along.label_axis(ax)
+        if _shows_runs(along.name, estimates):
+            marks.single_runs(ax, estimates.values.iloc[:, 0])
+    if estimates.is_share:
+        ax.update_datalim([(1, 0), (1, 1)], updatex=False)
+        ax.set_yticks([0, 0.25, 0.5, 0.75, 1])
+    ax.autoscale_view()
+    return key
+
+
+def _is_plain(estimates: Estimates) -> bool:
+    """Return whether no point needs a mark of its own."""
+    return bool(estimates.numbers["mean"].notna().all() and not estimates.numbers["is_bound"].any())

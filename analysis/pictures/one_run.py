@@ -8,48 +8,121 @@ from typing import Any
 
 import numpy as np
 import pandas as pd
+from matplotlib import rc_context
 from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator
 
+from ...agents.errors import InputError, quoted
 from ...agents.parameters import name_of
 from ...experiments.designs.levels import label
 from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, features
 from ...models.networks.network import Network
 from ..browser.held_values import Trail, held, quantity
-from ..drawing.labels import axis_label, heading
+from ..drawing.fitting import fit, keep_width
+from ..drawing.labels import axis_label, heading, plural
 from ..drawing.node_link import draw_links, name_nodes, node_size
-from ..drawing.style import BLUE, GREY, PAGE, VALUES, VERMILION, Page, colour_of, style
+from ..drawing.style import BLUE, GREY, PAGE, VERMILION, Page, colour_map, colour_of, recolour, style
 from ..figures import figures
 from ..sequences.chart import SequenceChart
+from ..sequences.sheet import Sheet
 from ..subjects.deal_prices import DealPrices
 from ..subjects.mesa_space import agents_in, scaled, space_of, traits
 from ..subjects.opinions import traitors_of
 
-__all__ = ["picture"]
+__all__ = ["picture", "picture_on"]
 
 Paint = Callable[[Axes, Any], None]
 
 _NODES = 500  # largest network that is drawn
+_SIDE_BY_SIDE = 5  # smallest width in inches at which two panels stand side by side
 _KINDS = 7  # number of different colours
 _ROWS = 40  # largest number of parties that have a row each
 
 
-def picture(model: Any) -> Page:
-    """Return a picture of a run at its present step.
+def picture(model: Any, *, width: float | None = None, panel: int | None = None) -> Page:
+    """Return a picture of a run at its present step. `accord.models.AgreementModel.plot` explains the parameters.
 
     Runs with messages have a sequence chart. All other runs have up to two panels: where the parties are or what they
     offer, and what they held over time. The model itself is not changed; for values over time, the run is repeated.
     """
-    run = getattr(model, "mesa_model", model)
-    if isinstance(model, AgreementModel) and Feature.MESSAGES in features(model) and model.clock:
-        return SequenceChart.of(model).cut().figure()
-    panels = [*_mesa_panels(run)] if not isinstance(run, AgreementModel) else [*_panels(run)]
+    run, panels = getattr(model, "mesa_model", model), _chosen(model, panel)
     with style():
-        page = Page(figsize=(PAGE if len(panels) > 1 else 0.65 * PAGE, 0.42 * PAGE), layout="constrained")
+        if _has_chart(model):
+            page = SequenceChart.of(model).cut().figure(width)
+            recolour(page)
+            if width is not None:
+                keep_width(page)
+            return page
+        inches = width or (PAGE if len(panels) > 1 else 0.65 * PAGE)
+        page = Page(figsize=(inches, 0.42 * PAGE), layout="constrained")
+        across = len(panels) if inches >= _SIDE_BY_SIDE else 1
+        grid = []
         for place, paint in enumerate(panels, start=1):
-            paint(page.add_subplot(1, len(panels), place), run)
+            grid.append(page.add_subplot(len(panels) // across, across, place))
+            paint(grid[-1], run)
+        recolour(page)
+        if width is not None:
+            fit(page, grid, 0.75)
     return page
+
+
+def picture_on(ax: Axes, model: Any, panel: int | None = None) -> Axes:
+    """Draw the only panel of a run's picture, or the one with the number `panel`, on the given Axes.
+
+    Raises
+    ------
+    InputError
+        If the picture has two panels and none is chosen, or if the Axes are too low for a sequence chart.
+    """
+    panels = _chosen(model, panel)
+    if len(panels) > 1:
+        raise InputError(
+            "ax is one panel, but the picture of this run has two; add panel=0 for the parties, or panel=1 for the "
+            "values over time"
+        )
+    earlier = ax.figure.findobj()
+    with style():
+        panels[0](ax, model if _has_chart(model) else getattr(model, "mesa_model", model))
+        recolour(ax.figure, but=earlier)
+    return ax
+
+
+def _has_chart(model: Any) -> bool:
+    return isinstance(model, AgreementModel) and Feature.MESSAGES in features(model) and model.clock > 0
+
+
+def _chosen(model: Any, panel: int | None) -> list[Paint]:
+    """Return all panels of a run's picture, or the one with the given number."""
+    run = getattr(model, "mesa_model", model)
+    if _has_chart(model):
+        panels: list[Paint] = [_chart]
+    else:
+        panels = _panels(run) if isinstance(run, AgreementModel) else _mesa_panels(run)
+    if panel is None:
+        return panels
+    if not isinstance(panel, int) or not -len(panels) <= panel < len(panels):
+        raise InputError(
+            f"panel={quoted(panel)}: the picture of this run has {plural(len(panels), 'panel')}; use "
+            f"{' or '.join(f'panel={each}' for each in range(len(panels)))}"
+        )
+    return [panels[panel]]
+
+
+def _chart(ax: Axes, model: Any) -> None:
+    """Draw the sequence chart of a run. Its texts need a fixed height."""
+    box = ax.get_window_extent()
+    width, height = box.width / ax.figure.dpi, box.height / ax.figure.dpi
+    sheet = Sheet(SequenceChart.of(model).cut(), width)
+    if height < 0.9 * sheet.height:
+        raise InputError(
+            f"ax is {height:.1f} inches high, but the sequence chart of this run needs {sheet.height:.1f}; make it "
+            "higher, or give width in place of ax"
+        )
+    ax.set(xlim=(0, sheet.width), ylim=(-max(sheet.height, height), 0))
+    ax.set_axis_off()
+    with rc_context({"text.parse_math": False}):  # a name can contain dollar signs
+        sheet.paint(ax)
 
 
 def _panels(model: AgreementModel) -> list[Paint]:
@@ -98,7 +171,7 @@ def _network(trail: Trail | None, ax: Axes, model: Any) -> None:
             where[known][:, 1],
             s=size,
             c=values[: len(where)][known],
-            cmap=VALUES,
+            cmap=colour_map(),
             zorder=2,
         )
         drawn.set_clim(trail.hull)  # of the whole run, so that equal opinions have equal colours
@@ -158,7 +231,7 @@ def _space(ax: Axes, model: Any) -> None:
     are_numbers = all(isinstance(each, Real) and not isinstance(each, bool | Enum) for each in values)
     if are_numbers and not {*values} <= {0, 1}:
         drawn = ax.scatter(
-            spots[:, 0], spots[:, 1], s=size, c=np.array(values, dtype=float), cmap=VALUES, zorder=2
+            spots[:, 0], spots[:, 1], s=size, c=np.array(values, dtype=float), cmap=colour_map(), zorder=2
         )
         ax.figure.colorbar(drawn, ax=ax, shrink=0.6)
     else:

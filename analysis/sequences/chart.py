@@ -183,15 +183,15 @@ class SequenceChart(Content):
 
     # In print -----------------------------------------------------------------------------------
 
-    def figure(self) -> "Page":
-        """Return the chart as a figure, at least as wide as a journal's column and at most as wide as a page."""
+    def figure(self, width: float | None = None) -> "Page":
+        """Return the chart as a figure. Its default width in inches is between a journal's column and its page."""
         from matplotlib import rc_context
 
         from ..drawing.style import Page, style
         from .sheet import Sheet
 
         with style(), rc_context({"text.parse_math": False}):  # a name can contain dollar signs
-            sheet = Sheet(self)
+            sheet = Sheet(self, width)
             figure = Page(figsize=(sheet.width, sheet.height))
             figure.is_drawing = True
             ax = figure.add_axes((0, 0, 1, 1))

@@ -25,13 +25,13 @@ _DASHES: Any = (0, (3, 2))
 class Sheet:
     """The layout of a chart, in inches from its upper left corner. The text of a message is above its arrow."""
 
-    def __init__(self, chart: Content) -> None:
+    def __init__(self, chart: Content, width: float | None = None) -> None:
         from ..drawing.style import COLUMN, PAGE
 
         self.chart = chart
         count = max(len(chart.parties), 1)
         longest = max((_width(line.text) for line in chart.lines if line.kind != "gap"), default=0.0)
-        self.width = min(max(_LEFT + 0.08 + count * max(0.55, longest + 0.2), COLUMN), PAGE)
+        self.width = width or min(max(_LEFT + 0.08 + count * max(0.55, longest + 0.2), COLUMN), PAGE)
         self.step = (self.width - _LEFT - 0.08) / count
         self.place = {party: _LEFT + self.step * (at + 0.5) for at, party in enumerate(chart.parties)}
         self.title = wrap(chart.title, int(self.width / 0.06))
@@ -129,7 +129,12 @@ class Sheet:
             text = line.brief
         while len(text) > 1 and _width(text) + 0.15 > self.step:
             text = shortened(text, len(text) - 1)
+        last = max(at)
+        # the text at the right margin stands to the left of its mark, where it replaces the neighbour's equal text
+        is_crowded = last + 0.08 + _width(text) >= self.width and 2 * _width(text) + 0.12 > self.step
         for x in at:
+            if is_crowded and 0 < last - x < 1.5 * self.step:
+                continue
             offset = (0.06, "left") if x + 0.08 + _width(text) < self.width else (-0.06, "right")
             colour = _mark(line.kind)["mec"]
             ax.text(x + offset[0], y, text, ha=offset[1], va="center", size=_SIZE, color=colour)

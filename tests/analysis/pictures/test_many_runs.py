@@ -1,11 +1,15 @@
 """Any column of a result is drawn against its factors, with accord's intervals."""
 
+from collections.abc import Callable
+from typing import Any
+
 import accord
 import pytest
 from accord.agents.errors import InputError
 from accord.analysis.pictures.many_runs import draw
 from accord.analysis.statistics.intervals import mean_interval, share_interval
 from accord.experiments.result import Result
+from matplotlib import pyplot as plt
 from mesa.examples import BoltzmannWealth
 
 
@@ -103,3 +107,79 @@ def test_equal_replicates_have_no_interval_and_a_remark(result: Result) -> None:
     assert not draw(equal, "agreement").ax.collections
     assert equal._repr_html_().count("one replicate is enough") == 1
     assert "one replicate is enough" not in result._repr_html_()
+
+
+def _note(grid: Any) -> str:
+    return str(grid.figure.get_suptitle()).replace("\n", " ")
+
+
+def test_the_default_is_the_first_headline_with_the_numbers_of_the_summary() -> None:
+    market = accord.sweep("market", {"conduct": "breach", "traitors": [8, 0], "periods": 1}, replicates=4)
+    ax, table = market.plot().ax, market.summary().sort_values("traitors")
+    assert ax.get_ylabel() == "Efficiency"
+    assert ax.lines[0].get_xydata().tolist() == table[["traitors", "efficiency"]].to_numpy().tolist()
+    bars = [segment[:, 1].tolist() for segment in ax.collections[0].get_segments()]
+    assert bars == table[["efficiency_low", "efficiency_high"]].to_numpy().tolist()
+
+
+def test_cut_runs_are_counted_and_marked() -> None:
+    cut = accord.sweep("averaging", {"network": "petersen", "max_steps": [2, 500]}, replicates=3)
+    grid = cut.plot("steps")
+    assert _note(grid).startswith("Of 6 runs, 3 were cut by a limit.")
+    assert _note(grid).endswith("are lower bounds. They have open marks.")
+    assert grid.ax.lines[1].get_xydata().tolist() == [[2, 2]]
+    grid = cut.plot()
+    assert "3 were inconclusive" in _note(grid)
+    assert "A cross on the axis" in _note(grid)
+    assert [list(line.get_xdata()) for line in grid.ax.lines if line.get_marker() == "x"] == [[2]]
+
+
+def test_a_missing_headline_is_named(result: Result, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(accord.models.Averaging, "headlines", ("later", "steps"))
+    assert _note(result.select(rule="linear", network="karate").plot()).startswith(
+        "These runs lack the result later,"
+    )
+
+
+def test_without_a_factor_the_runs_stand_behind_their_mean() -> None:
+    voters = accord.sweep("averaging", {"network": "complete(n=6)", "rule": "voter"}, replicates=9)
+    ax = voters.plot("steps").ax
+    assert ax.lines[0].get_ydata() == pytest.approx([voters.runs["steps"].mean()])
+    assert ax.collections[-1].get_offsets()[:, 1].tolist() == sorted(voters.runs["steps"])
+    assert voters.plot().ax.get_ylabel() == "Share of runs: agreed and stayed valid"
+
+
+def test_only_samples_are_scattered() -> None:
+    fixed = {"network": "petersen", "rule": "deffuant", "max_steps": 5}
+    grid = accord.sweep("averaging", {**fixed, "rule.epsilon": [k / 20 for k in range(1, 14)]}, replicates=2)
+    assert len(grid.plot("final_mean").ax.lines[0].get_xdata()) == 13
+    ranges = {"rule.epsilon": "0.1..0.9", "rule.mu": "0.1..0.5"}
+    drawn = accord.sweep("averaging", {**fixed, **ranges}, design="random", points=14).plot("final_mean")
+    assert (len(drawn.ax.lines), len(drawn.ax.collections[0].get_offsets())) == (0, 14)
+    assert "also differ in rule.mu" in _note(drawn)
+
+
+def test_one_panel_is_drawn_on_given_axes(result: Result) -> None:
+    ax = plt.subplots()[1]
+    with pytest.raises(
+        InputError, match=r"each level of network needs its own.*select\(network='petersen'\)"
+    ):
+        result.plot(ax=ax)
+    assert result.select(network="petersen").plot("steps", ax=ax) is ax
+    assert len(plt.get_fignums()) == 1
+    ax.figure.canvas.draw()
+    highest = ax.transData.transform((0, 60))[1]
+    assert ax.get_legend().get_window_extent().y0 > highest
+
+
+def test_four_factors_with_long_labels_fit_a_column(flaws: Callable[[Any], list[str]]) -> None:
+    factors = {
+        "network": ["complete(n=10)", "watts-strogatz(n=10, p=0.25)", "barabasi-albert(n=10)"],
+        "rule": ["friedkin-johnsen", "hegselmann-krause"],
+        "traitors": [1, 2],
+        "conduct": ["extreme", "silent"],
+    }
+    result = accord.sweep("averaging", {**factors, "max_steps": 3})
+    with plt.rc_context({"font.family": "serif"}):
+        assert flaws(result.plot("steps", x="network", width=3.4).figure) == []
+        assert flaws(result.plot("steps", by="network", width=3.4).figure) == []

@@ -1,5 +1,6 @@
 """One call draws any run or result, and objects display themselves in notebooks."""
 
+from inspect import signature
 from typing import Any
 
 import accord
@@ -38,3 +39,32 @@ def test_other_objects_and_options_are_refused(call: Any, told: str) -> None:
     with pytest.raises(InputError) as error:
         call()
     assert told in str(error.value)
+
+
+def test_a_run_is_drawn_on_given_axes() -> None:
+    model, ax = Averaging(network="petersen", rng=1).run(), Figure().add_subplot()
+    with pytest.raises(InputError, match="has two; add panel=0"):
+        model.plot(ax=ax)
+    with pytest.raises(InputError, match="use panel=0 or panel=1"):
+        model.plot(ax=ax, panel=2)
+    assert accord.plot(model, ax=ax, panel=1) is ax
+    assert len(ax.lines) == 10
+
+
+def test_a_sequence_chart_needs_high_axes() -> None:
+    model = accord.models.Generals(rng=1).run()
+    with pytest.raises(InputError, match="make it higher"):
+        model.plot(ax=Figure(figsize=(4, 1)).add_subplot())
+    assert model.plot(ax=Figure(figsize=(4, 8)).add_subplot()).has_data()
+    assert model.plot(width=3.4).get_figwidth() == 3.4
+
+
+def test_a_run_fits_a_column(flaws: Any) -> None:
+    page = Averaging(network="petersen", traitors=1, max_steps=5, rng=1).run().plot(width=3.4)
+    assert page.get_figwidth() == 3.4
+    assert flaws(page) == []
+
+
+def test_help_shows_the_parameters() -> None:
+    assert {"y", "x", "by", "figure", "ax", "width"} <= {*signature(accord.Result.plot).parameters}
+    assert {"ax", "width", "panel"} <= {*signature(Averaging.plot).parameters}

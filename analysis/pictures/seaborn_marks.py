@@ -1,0 +1,74 @@
+"""Marks that seaborn draws, if the picture of a sweep gets options such as ``kind="box"`` or ``marker="s"``."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+import numpy as np
+import pandas as pd
+import seaborn as sns
+from matplotlib.axes import Axes
+
+from ..statistics.intervals import mean_interval, share_interval
+from .estimates import STEP, Estimates
+from .panels import Factor
+
+__all__ = ["KINDS", "observations", "seaborn_marks"]
+
+KINDS = ("line", "scatter", "point", "bar", "box", "boxen", "violin", "strip", "swarm")
+"""The values of the option `kind`."""
+
+
+def observations(runs: pd.DataFrame, y: str, estimates: Estimates) -> pd.DataFrame:
+    """Return the mean of each replicate at each point. Runs of one replicate are one observation."""
+    keys = [
+        runs[each] for each in (*estimates.levels.columns.drop(STEP, errors="ignore"), "seed", "replicate")
+    ]
+    means = estimates.values.groupby(keys, sort=False, dropna=False).mean()
+    if STEP in estimates.levels.columns:
+        return means.melt(var_name=STEP, value_name=y, ignore_index=False).reset_index().astype({STEP: float})
+    return means.set_axis([y], axis=1).reset_index()
+
+
+def seaborn_marks(
+    ax: Axes,
+    frame: pd.DataFrame,
+    y: str,
+    along: Factor | None,
+    hue: Factor | None,
+    shades: Sequence[Any],
+    is_share: bool,
+    options: Mapping[str, Any],
+) -> dict[str, Any]:
+    """Draw observations with a function of seaborn, and return the mark of each group by its label."""
+
+    def interval(values: Any) -> tuple[float, float]:
+        low, high = share_interval(np.sum(values), len(values)) if is_share else mean_interval(values)
+        return (float(low), float(high)) if np.isfinite(low) else (float(np.mean(values)),) * 2
+
+    given = dict(options)
+    kind = given.pop("kind", "line" if along is None or along.is_numeric else "point")
+    look: dict[str, Any] = {"x": STEP if along is None else along.name, "y": y}
+    if kind in ("line", "point", "bar"):
+        look["errorbar"] = interval
+    if kind == "line" and along is not None:
+        look |= {"marker": "o", "err_style": "bars"}
+    if kind == "point":
+        look |= {"linestyle": "none", "dodge": 0.3 if len(shades) > 1 else False}
+    if hue is not None:
+        look |= {"hue": hue.name, "hue_order": hue.labels, "palette": list(shades)}
+    else:
+        look["color"] = shades[0]
+    has_names = along is not None and not (along.is_numeric and kind in ("line", "scatter"))
+    for factor in filter(None, (hue, along if has_names else None)):
+        frame = frame.assign(
+            **{factor.name: pd.Categorical.from_codes(factor.places(frame), pd.Index(factor.labels))}
+        )
+    if frame.empty:
+        return {}
+    getattr(sns, f"{kind}plot")(frame, ax=ax, **(look | given))
+    if (legend := ax.get_legend()) is None:
+        return {}
+    legend.remove()
+    return {
+        text.get_text(): mark for text, mark in zip(legend.get_texts(), legend.legend_handles, strict=True)
+    }

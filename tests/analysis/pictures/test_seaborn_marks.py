@@ -1,0 +1,33 @@
+"""Options that change the marks are passed to seaborn."""
+
+import accord
+import pytest
+from accord.agents.errors import InputError
+
+
+@pytest.fixture(scope="module")
+def result() -> accord.Result:
+    factors = {"network": ["petersen", "complete(n=5)"], "traitors": [0, 1], "max_steps": 4}
+    return accord.sweep("averaging", factors, replicates=3)
+
+
+def test_bars_have_the_means_of_the_summary(result: accord.Result) -> None:
+    grid = result.plot("final_mean", x="network", kind="bar")
+    means = result.summary("final_mean").sort_values("traitors", kind="stable")["final_mean"]
+    assert [bar.get_height() for bars in grid.ax.containers for bar in bars] == pytest.approx(means.tolist())
+    assert [each.get_text() for each in grid.legend.get_texts()] == ["0", "1"]
+
+
+def test_options_of_lines_also_apply_over_time(result: accord.Result) -> None:
+    line = result.select(traitors=0).plot("range", linewidth=3).ax.lines[0]
+    assert line.get_linewidth() == 3
+    assert line.get_ydata() == pytest.approx(result.select(traitors=0).plot("range").ax.lines[0].get_ydata())
+
+
+def test_intervals_can_be_left_out(result: accord.Result) -> None:
+    assert not result.plot("final_mean", errorbar=None).ax.collections
+
+
+def test_an_unknown_kind_is_refused(result: accord.Result) -> None:
+    with pytest.raises(InputError, match="use one of line, scatter"):
+        result.plot(kind="pie")
