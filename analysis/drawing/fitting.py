@@ -125,7 +125,11 @@ def fit(page: Figure, panels: Sequence[Axes], aspect: float) -> None:
             _move_below(ax, legend, room)
         else:
             legend.remove()
-    for _ in range(2):  # the gaps between panels depend on the height
+    for _ in range(
+        2
+    ):  # the gaps between panels depend on the height, and the outer labels can narrow a panel
+        for ax in panels:
+            _separate_ticks(ax)
         engine.execute(page)
         page.set_figheight(page.get_figheight() + down * (height - _box(panels[0]).height) / page.dpi)
     keep_width(page)
@@ -231,10 +235,12 @@ def _separate_ticks(ax: Axes) -> None:
     if minor and _overprint([*labels, *minor]):  # a short logarithmic axis also names its minor ticks
         names = {each.get_position()[0]: each.get_text() for each in _apart(labels, minor)}
         ax.xaxis.set_minor_formatter(lambda place, _: names.get(place, ""))
-    if not _overprint(labels):
+    locator = ax.xaxis.get_major_locator()
+    # a name that reaches far beyond its panel would make the panel narrower
+    reach = max((each.get_window_extent().x1 - ax.bbox.x1 for each in labels), default=0) / ax.figure.dpi
+    if not _overprint(labels) and not (reach > 0.15 and isinstance(locator, FixedLocator)):
         return
     places, words = [each.get_position()[0] for each in labels], [each.get_text() for each in labels]
-    locator = ax.xaxis.get_major_locator()
     if isinstance(locator, MaxNLocator):
         for bins in range(len(labels) - 2, 0, -1):
             locator.set_params(nbins=bins)

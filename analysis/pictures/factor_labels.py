@@ -6,6 +6,7 @@ from ...agents.errors import InputError, UnknownNameError
 from ...agents.fields import entries
 from ...agents.parameters import Parameters, changed, name_of, spelled
 from ...experiments.designs.factors import part_of
+from ...experiments.frames.columns import factor_dtype
 from ...experiments.result import Result
 from ...experiments.user_code.loading import known_model
 from ..drawing.labels import number
@@ -37,7 +38,9 @@ def factor_labels(result: Result, factor: str) -> dict[Any, str]:
     also = {name_of(type(part)): shown for part in parts}
     texts = {level: spelled(objects[level], also) if level in objects else level for level in levels}
     short = {level: "none" if text is None else number(text) for level, text in texts.items()}
-    return short if len({*short.values()}) == len(short) else {level: str(level) for level in levels}
+    labels = short if len({*short.values()}) == len(short) else {level: str(level) for level in levels}
+    # the frame has only texts if the levels have different types
+    return {str(level): label for level, label in labels.items()} if factor_dtype(levels) == "str" else labels
 
 
 def _objects(result: Result, factor: str) -> dict[Any, Parameters]:

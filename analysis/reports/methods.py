@@ -126,18 +126,18 @@ def _repetition(result: "Result") -> Iterator[str]:
     uses_own = ":" in plan["model"] or any(manifest.get(each) for each in ("files", "parts", "answers"))
     has_objects = any(key.startswith(LEVEL) for key in manifest["identity"]["code"]) or plan.get("networks")
     if uses_own or has_objects or plan.get("side_by_side"):
-        yield (
+        copied = (
             "A Python session made these runs. To repeat them, copy this folder without its `.parquet` files to a new "
-            "folder `again`, and run:"
+            "folder `again`."
         )
-        yield ""
-        yield code_block("accord resume again")
-        if plan["model"].startswith("__main__:"):
-            yield ""
-            yield (
-                f"The session also defined the model {code(plan['model_name'])}. Put its code in a file, and add "
-                f"{code('--model FILE.py:' + plan['model'].partition(':')[2])}."
+        module, _, name = plan["model"].partition(":")
+        if module == "__main__":
+            yield from (f"{copied} Define the model {code(name)} as in this session, and call:", "")
+            yield code_block(
+                f"from accord.experiments import resume\n\nresult = resume('again', model={name})"
             )
+        else:
+            yield from (f"{copied} Then run:", "", code_block("accord resume again"))
         return
     factors = plan["factors"]
     options = {
