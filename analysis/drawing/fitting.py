@@ -113,9 +113,12 @@ def fit(page: Figure, panels: Sequence[Axes], aspect: float) -> None:
     engine.execute(page)
     for axis in hidden:
         axis.set_visible(True)
-    room = _box(panels[0]).width
     for ax in panels:
         _separate_ticks(ax)
+    engine.execute(page)  # the outer labels can narrow a panel
+    for ax in panels:
+        _separate_ticks(ax)
+    room = _box(panels[0]).width
     for text, words in texts.items():
         _wrap(text, words, room)
     # panels with equal legends need only the last one
@@ -125,11 +128,7 @@ def fit(page: Figure, panels: Sequence[Axes], aspect: float) -> None:
             _move_below(ax, legend, room)
         else:
             legend.remove()
-    for _ in range(
-        2
-    ):  # the gaps between panels depend on the height, and the outer labels can narrow a panel
-        for ax in panels:
-            _separate_ticks(ax)
+    for _ in range(2):  # the gaps between panels depend on the height
         engine.execute(page)
         page.set_figheight(page.get_figheight() + down * (height - _box(panels[0]).height) / page.dpi)
     keep_width(page)
