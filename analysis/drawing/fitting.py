@@ -102,15 +102,16 @@ def fit(page: Figure, panels: Sequence[Axes], aspect: float) -> None:
     hidden = [ax.xaxis for ax in panels if ax.xaxis.get_visible()]
     for axis in hidden:
         axis.set_visible(False)
-    engine.execute(page)
-    height = max(aspect * _box(panels[0]).width, page.dpi)
-    length = height + (0.25 * page.dpi if down == 1 else 0)
-    for ax in panels:
-        for text in (ax.yaxis.label, *(each for each in ax.texts if each.get_rotation() == 270)):
-            _wrap(text, text.get_text(), length)
-    for bar in (each for each in page.axes if each not in panels):
-        _wrap(bar.yaxis.label, bar.get_ylabel(), down * length)
-    engine.execute(page)
+    margins = [text for ax in panels for text in ax.texts if text.get_rotation() == 270]
+    upright = {text: text.get_text() for text in (*(ax.yaxis.label for ax in page.axes), *margins)}
+    bars = [ax.yaxis.label for ax in page.axes if ax not in panels]  # a colour bar stands beside all rows
+    for _ in range(2):  # further lines of these labels make the panels smaller
+        engine.execute(page)
+        height = max(aspect * _box(panels[0]).width, page.dpi)
+        for text, words in upright.items():
+            _wrap(
+                text, words, (height + (0.25 * page.dpi if down == 1 else 0)) * (down if text in bars else 1)
+            )
     for axis in hidden:
         axis.set_visible(True)
     for ax in panels:
