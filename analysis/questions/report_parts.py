@@ -13,7 +13,7 @@ from matplotlib.figure import Figure
 
 from ...experiments.folders.manifest import files_of
 from ...experiments.result import Result
-from ..drawing.style import save
+from ..drawing.style import recolour, save
 from ..reports.methods import provenance
 from ..reports.plain_text import code
 from ..reports.tables import ROWS, markdown, write_csv, write_latex
@@ -37,6 +37,7 @@ def table_lines(table: pd.DataFrame, caption: str, folder: Path, name: str) -> l
 
 def figure_lines(drawn: Figure | Axes, title: str, folder: Path, name: str, caption: str = "") -> list[str]:
     """Write a figure as PNG and PDF to the folder `figures`. Return the figure and its caption, with a link."""
+    recolour(drawn)
     png, pdf = save(drawn, folder / "figures" / name)
     text = f"*{caption}* " if caption else ""
     return [f"![{title}](figures/{png.name})", "", f"{text}([PDF](figures/{pdf.name}))", ""]

@@ -13,13 +13,14 @@ from ..drawing.labels import number, plural, share
 from ..runs.frames import finished, group_numbers
 from ..runs.headlines import Headlines
 from ..runs.outcomes import equal_replicates, properties
-from ..runs.scenarios import legible, recorded_model
+from ..runs.scenarios import recorded_model
 from ..statistics.contrasts import Contrast, contrast
 from ..statistics.effects import grouped
 from ..statistics.endings import Outcome, counts_in_words, outcome_of, title_of
 from ..statistics.of_result import varied
 from ..statistics.summary import summarise
 from .plain_text import code, escaped
+from .short_summary import labelled
 
 __all__ = ["answer"]
 
@@ -51,7 +52,7 @@ class _Sweep:
     def __init__(self, result: Result) -> None:
         self.runs = runs = result.runs
         self.factors = [each for each in varied(result) if runs[each].nunique(dropna=False) > 1]
-        levels = legible(runs[["model", *self.factors]]) if "model" not in self.factors else runs
+        levels = labelled(result, runs[self.factors])
         kind = recorded_model(runs)
         self.has_tolerance = (
             kind is not None and is_of_accord(kind) and "tolerance" in kind.Scenario.model_fields

@@ -6,28 +6,35 @@ import pandas as pd
 
 from ...experiments.result import Result
 from ..drawing.labels import heading
+from ..pictures.factor_labels import factor_labels
 from ..runs.headlines import headlines
-from ..runs.scenarios import legible
 from ..statistics.endings import GAPS, title_of
 from ..statistics.of_result import summary_of
 from ..statistics.summary import keys
 from .tables import cells
 
-__all__ = ["for_readers", "short_summary"]
+__all__ = ["for_readers", "labelled", "short_summary"]
 
 _ROWS = 12
 _RESULTS = 4
 
 
+def labelled(result: Result, table: pd.DataFrame) -> pd.DataFrame:
+    """Return a table in which the levels that are texts have the same labels as in figures."""
+    texts = [
+        each
+        for each in result.factors
+        if each in table.columns and not pd.api.types.is_numeric_dtype(table[each])
+    ]
+    return table.assign(
+        **{each: table[each].map(factor_labels(result, each)).fillna(table[each]) for each in texts}
+    )
+
+
 def for_readers(result: Result, table: pd.DataFrame, names: Sequence[str]) -> pd.DataFrame:
     """Return a summary with titles and complete levels, and without counts that are all 0."""
     factors = [each for each in keys(table) if each in result.factors]
-    levels = (
-        legible(table[factors].assign(model=result.runs["model"].iloc[0]))
-        if "model" not in factors
-        else table
-    )
-    table = table.assign(**{each: levels[each] for each in factors})
+    table = labelled(result, table)
     needless = [each for each in keys(table) if each not in factors] + (
         [] if table["failed"].any() else ["failed"]
     )

@@ -23,7 +23,15 @@ import pandas as pd
 from numpy.typing import ArrayLike
 
 from ...agents.errors import InputError, UnknownNameError
-from ...experiments.frames.outcomes import decided, is_cut, is_ok, is_stopped, is_unfinished, marks
+from ...experiments.frames.outcomes import (
+    NO_OUTCOMES,
+    decided,
+    is_cut,
+    is_ok,
+    is_stopped,
+    is_unfinished,
+    marks,
+)
 from ..drawing.labels import heading, plural
 from ..runs.frames import require
 from ..runs.quantities import Quantity, quantities
@@ -236,7 +244,11 @@ def _results(runs: pd.DataFrame) -> list[str]:
             str(each)
             for each in later
             if f"{each}_step" in runs.columns
-            or (pd.api.types.is_numeric_dtype(runs[each]) and not str(each).endswith("_step"))
+            or (
+                each not in ("seconds", *NO_OUTCOMES)
+                and pd.api.types.is_numeric_dtype(runs[each])
+                and not str(each).endswith("_step")
+            )
         ),
         *(name for name, each in quantities.items() if set(each.needs) <= set(runs.columns)),
     ]

@@ -244,6 +244,7 @@ def ratifications() -> Result:
             "placement": ["first", "first(after=1)"],
             "draft": "selfish",
         },
+        where="conduct == 'silent' or placement == 'first' or traitors == 0",  # only the proposer can collude
         replicates=3,
         seed=2,
         record=("steps", "parties"),
