@@ -10,7 +10,16 @@ from ...agents.errors import InputError
 from ...experiments.result import Result
 from ..drawing.labels import heading
 from ..runs.frames import group_numbers
-from ..statistics.endings import Outcome, at_steps, counts_in_words, is_cut, outcome_of, title_of
+from ..statistics.endings import (
+    CONVERGED,
+    Outcome,
+    at_steps,
+    counts_in_words,
+    has_converged,
+    is_cut,
+    outcome_of,
+    title_of,
+)
 from ..statistics.summary import summarise
 
 __all__ = ["STEP", "Estimates", "by_setting", "over_time"]
@@ -40,6 +49,8 @@ class Estimates(NamedTuple):
         Sentences about the runs that did not end normally; empty if all did.
     is_share
         Whether the means are shares of runs.
+    span
+        Values that the vertical axis must include, so that small differences do not look large.
     """
 
     levels: pd.DataFrame
@@ -48,6 +59,7 @@ class Estimates(NamedTuple):
     label: str
     note: str
     is_share: bool = False
+    span: tuple[float, ...] = ()
 
 
 def by_setting(runs: pd.DataFrame, name: str, factors: Sequence[str]) -> Estimates:
@@ -73,7 +85,15 @@ def by_setting(runs: pd.DataFrame, name: str, factors: Sequence[str]) -> Estimat
         label = f"Share of runs: {label[:1].lower()}{label[1:]}"
     levels = runs.loc[~groups.duplicated(), list(factors)].reset_index(drop=True)
     note = counts_in_words(table, _NAME)
-    return Estimates(levels, numbers, outcome.values.to_frame(), label, note, outcome.is_share)
+    span: tuple[float, ...] = ()
+    if has_converged(runs, outcome):
+        span, note = (
+            (0, CONVERGED),
+            f"All values are 0, apart from errors below {CONVERGED:g}. {note}".strip(),
+        )
+    elif outcome.bounds == (0, 1):
+        span = (0,) if (outcome.values > 0).any() and not outcome.is_share else (0, 1)
+    return Estimates(levels, numbers, outcome.values.to_frame(), label, note, outcome.is_share, span)
 
 
 def over_time(result: Result, name: str, factors: Sequence[str]) -> Estimates:

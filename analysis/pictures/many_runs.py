@@ -280,6 +280,7 @@ def _by_accord(
         along.label_axis(ax)
         if _shows_runs(along.name, estimates):
             marks.single_runs(ax, estimates.values.iloc[:, 0])
+    ax.update_datalim([(1, each) for each in estimates.span], updatex=False)
     if estimates.is_share:
         ax.update_datalim([(1, 0), (1, 1)], updatex=False)
         ax.set_yticks([0, 0.25, 0.5, 0.75, 1])

@@ -7,7 +7,6 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from ...agents.parameters import is_of_accord
 from ...experiments.result import Result
 from ..drawing.labels import number, plural, share
 from ..runs.frames import finished, group_numbers
@@ -16,7 +15,7 @@ from ..runs.outcomes import equal_replicates, properties
 from ..runs.scenarios import recorded_model
 from ..statistics.contrasts import Contrast, contrast
 from ..statistics.effects import grouped
-from ..statistics.endings import Outcome, counts_in_words, outcome_of, title_of
+from ..statistics.endings import CONVERGED, Outcome, counts_in_words, has_converged, outcome_of, title_of
 from ..statistics.of_result import varied
 from ..statistics.summary import summarise
 from .plain_text import code, escaped
@@ -26,7 +25,6 @@ __all__ = ["answer"]
 
 _ERROR = 0.05  # largest probability that the sentences about a result name an effect that is only chance
 _NOTICEABLE = 0.1  # smallest interaction that a sentence names, as a share of the spread of its means
-_CONVERGED = 1e-6  # in a model with a tolerance, smaller values only show where its runs stopped
 _MOST = 8  # largest number of results with a paragraph
 _PAIRS = 2  # largest number of interactions in a paragraph
 _CELLS = 1_000_000  # largest number of means that a test of an interaction needs
@@ -53,10 +51,6 @@ class _Sweep:
         self.runs = runs = result.runs
         self.factors = [each for each in varied(result) if runs[each].nunique(dropna=False) > 1]
         levels = labelled(result, runs[self.factors])
-        kind = recorded_model(runs)
-        self.has_tolerance = (
-            kind is not None and is_of_accord(kind) and "tolerance" in kind.Scenario.model_fields
-        )
         self.is_paired = not result.design.own_seeds
         is_sample = result.design.side_by_side and not self.is_paired
         self.levels = {each: grouped(levels[each]) if is_sample else levels[each] for each in self.factors}
@@ -107,8 +101,8 @@ class _Effects:
         sweep = self.sweep
         if not np.isfinite(self.outcome.values).any():
             return ["is unknown, because no run has a value."]
-        if sweep.has_tolerance and 0 < self.outcome.values.abs().max() < _CONVERGED:
-            return [f"is 0 in every setting, apart from errors below {_CONVERGED:g}."]
+        if has_converged(sweep.runs, self.outcome):
+            return [f"is 0 in every setting, apart from errors below {CONVERGED:g}."]
         whole = self._contrast(sweep.settings) if sweep.is_paired else None
         if not sweep.factors or (whole is not None and not whole.spread):
             return [self._constant()]

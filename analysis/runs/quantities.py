@@ -77,7 +77,9 @@ def _is_blocked(runs: DataFrame) -> "Series[bool]":
 quantities: dict[str, Quantity] = {
     "tolerated": _together("Agreed and stayed valid", "agreement", "validity"),
     "solved": Quantity("Solved", JUDGED, is_solved, properties=JUDGED, fails=_is_blocked),
-    "consistent": _together("Consistent ledger and answers", "agreement", "linearizability"),
+    "consistent": _together(
+        "Correct ledger and answers", "agreement", "validity", "integrity", "linearizability", "durability"
+    ),
     "exclusive": _together("Mutual exclusion", "agreement"),
     "settled": Quantity(
         "Deal in every session",

@@ -23,6 +23,7 @@ import pandas as pd
 from numpy.typing import ArrayLike
 
 from ...agents.errors import InputError, UnknownNameError
+from ...agents.parameters import is_of_accord
 from ...experiments.frames.outcomes import (
     NO_OUTCOMES,
     decided,
@@ -37,9 +38,23 @@ from ..runs.frames import require
 from ..runs.quantities import Quantity, quantities
 from ..runs.scenarios import recorded_model
 
-__all__ = ["GAPS", "Outcome", "at_steps", "counts_in_words", "held", "is_cut", "outcome_of", "title_of"]
+__all__ = [
+    "CONVERGED",
+    "GAPS",
+    "Outcome",
+    "at_steps",
+    "counts_in_words",
+    "has_converged",
+    "held",
+    "is_cut",
+    "outcome_of",
+    "title_of",
+]
 
 Marks = pd.Series
+
+CONVERGED = 1e-6
+"""The greatest error of a run that has converged, in a model with a tolerance."""
 
 GAPS = ("untested", "inconclusive", "unfinished", "missing")
 """The ways in which a finished run can lack a result. A summary counts them in columns such as `agreement_untested`."""
@@ -112,6 +127,13 @@ def outcome_of(runs: pd.DataFrame, name: str) -> Outcome:
     is_share = pd.api.types.is_bool_dtype(column) or _has_zeros_and_ones(values)
     is_bounded = is_share or (_is_fraction(runs, name) and not ((values < 0) | (values > 1)).any())
     return Outcome(values, is_share, {"missing": missing}, (0, 1) if is_bounded else (None, None))
+
+
+def has_converged(runs: pd.DataFrame, outcome: Outcome) -> bool:
+    """Return whether a result is 0 in all runs, apart from errors that only show where the runs stopped."""
+    kind = recorded_model(runs.iloc[:1])
+    has_tolerance = kind is not None and is_of_accord(kind) and "tolerance" in kind.Scenario.model_fields
+    return has_tolerance and bool(0 < outcome.values.abs().max() < CONVERGED)
 
 
 def title_of(name: str, columns: Sequence[str] = ()) -> str:

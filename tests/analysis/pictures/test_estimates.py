@@ -44,3 +44,10 @@ def test_long_runs_are_thinned_out() -> None:
     assert 500 <= len(found.levels) <= 1000
     assert found.levels["step"].iloc[[0, 1, -1]].tolist() == [0, 1, 1500]
     assert "of 1,501 steps" in found.note
+
+
+def test_the_axis_does_not_magnify_errors_of_convergence_or_small_changes_of_a_fraction() -> None:
+    grid = sweep("biased-averaging", {"bias": [0, 0.2]}, replicates=3, record=()).plot()
+    assert grid.ax.get_ylim()[1] >= 1e-6
+    assert "apart from errors" in " ".join(grid.figure.get_suptitle().split())
+    assert sweep("negotiation", {"deadline": [9, 10]}, replicates=3, record=()).plot().ax.get_ylim()[0] <= 0
