@@ -192,6 +192,9 @@ def counts_in_words(table: pd.DataFrame, name: str = "") -> str:
     'Of 60 runs, 1 failed, and 22 were cut by a limit. Means with unfinished durations (22 runs) are lower bounds.'
     """
     total = int(table["runs"].sum() + (table["failed"].sum() if "failed" in table.columns else 0))
+    table = table.loc[:, "runs":].rename(
+        columns={"cut_runs": "cut"}
+    )  # a setting can also have the name `cut`
     counts = {
         each: int(table[column].sum())
         for each, column in {
