@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 from accord import Result, sweep
+from accord.agents.errors import NoEffectWarning
 from accord.agents.language.scripted import scripted_server
 from accord.experiments.studies import studies
 from accord.models import Generals
@@ -234,21 +235,21 @@ def split() -> Any:
 
 @pytest.fixture(scope="session")
 def ratifications() -> Result:
-    return sweep(
-        "treaty",
-        {
-            "domain": "random(parties=4, issues=1)",
-            "protocol": ["ratification", "ratification(quorum=2)"],
-            "traitors": [0, 1],
-            "conduct": ["silent", "colluding"],
-            "placement": ["first", "first(after=1)"],
-            "draft": "selfish",
-        },
-        where="conduct == 'silent' or placement == 'first' or traitors == 0",  # only the proposer can collude
-        replicates=3,
-        seed=2,
-        record=("steps", "parties"),
-    )
+    with pytest.warns(NoEffectWarning, match="colluding"):
+        return sweep(
+            "treaty",
+            {
+                "domain": "random(parties=4, issues=1)",
+                "protocol": ["ratification", "ratification(quorum=2)"],
+                "traitors": [0, 1],
+                "conduct": ["silent", "colluding"],
+                "placement": ["first", "first(after=1)"],
+                "draft": "selfish",
+            },
+            replicates=3,
+            seed=2,
+            record=("steps", "parties"),
+        )
 
 
 @pytest.fixture(scope="session")
