@@ -10,7 +10,7 @@ table also has the changes of the gains that the lies cause, with intervals.
 
 from math import inf, nan
 
-from pandas import DataFrame, Series
+from pandas import DataFrame, Series, isna
 
 from ...experiments.frames.controls import differences
 from ..drawing.labels import level_labels, number, plural, share
@@ -80,6 +80,10 @@ def _signed(change: float) -> str:
 def _digest(table: DataFrame) -> DataFrame:
     """Return the rows with the most liars, without the intervals of the less important columns."""
     table = table[table["traitors"] == table["traitors"].max()]
+    sure = table.filter(like="_sure")  # the tables of a report take None for missing truth values
+    table = table.assign(
+        **{each: [None if isna(flag) else flag for flag in sure[each]] for each in map(str, sure)}
+    )
     return without_intervals(table, *_GAINS, "breached", "caught")
 
 
@@ -97,7 +101,7 @@ def liars(runs: DataFrame) -> DataFrame:
     the same parties: their gains minus their gains in the control run. They are missing if the sweep has no control
     runs. `surplus` is the gain of all parties as a share of their benchmark. It exceeds 1 if others pay for the gain,
     such as the buyers of power in dispatch. `honest_change_sure` and `traitor_change_sure` are true if the change is
-    significant (5 % level, with Holm's correction for the number of rows).
+    significant (5 % level, with Holm's correction for the number of rows), and missing if the change is unknown.
 
     Returns
     -------
@@ -106,8 +110,8 @@ def liars(runs: DataFrame) -> DataFrame:
         the number of finished runs, and `failed` the number of all others. `honest_gain`, `honest_due`, `traitor_gain`,
         `traitor_due`, `honest_change`, `traitor_change`, `surplus`, `breached` (number of breached deals) and `caught`
         (share of traitors that were caught) are means with intervals. `caught_by` lists the ways in which traitors were
-        caught. `honest_change_sure` and `traitor_change_sure` are true or false. Treaties lack `breached` and
-        `caught_by`, because their liars are caught only if they vote twice.
+        caught. `honest_change_sure` and `traitor_change_sure` are true, false or missing. Treaties lack
+        `breached` and `caught_by`, because their liars are caught only if they vote twice.
     """
     runs = _with_changes(described(runs))
     by = factors(runs, "conduct", "traitors")
@@ -125,9 +129,10 @@ def liars(runs: DataFrame) -> DataFrame:
     )
     rounding = 1e-6 * table[["honest_gain", "traitor_gain"]].abs().max().max()
     for change in changes:
-        table[f"{change}_sure"] = significant(
+        is_sure = significant(
             lambda level: summarise(runs, by, means=changes, confidence=level), change, -rounding, rounding
         )
+        table[f"{change}_sure"] = Series(is_sure, dtype="boolean").mask(table[change].isna())
     if "caught_by" not in runs.columns:
         return table
     ways = finished(runs).groupby(by, sort=False, dropna=False)["caught_by"].agg(_distinct)

@@ -15,6 +15,7 @@ from math import inf
 
 from pandas import DataFrame
 
+from ...models.market.institutions import WithReserve, institutions
 from ..drawing.labels import number, plural, share
 from ..predictions.market import auction_revenue, forecast
 from ..runs.scenarios import described
@@ -59,16 +60,24 @@ def _answer(table: DataFrame) -> str:
 def _digest(table: DataFrame) -> DataFrame:
     """Return the table without settings that do not vary, and with intervals of efficiency only.
 
-    The losses are shown only if interventions have an effect. The revenue is shown, with its interval, only if theory
-    predicts it for at least one row.
+    The losses are shown only if interventions have an effect. The revenue is shown, with its interval, only for
+    auctions.
     """
     fixed = [each for each in _POINT if table[each].nunique() == 1 and len(table) > 1]
     losses = [each for each in _LOSSES if each in table.columns]
     is_regulated = losses and table[["tax_revenue", "deadweight_loss"]].any(axis=None)
     plain = without_intervals(table, *(each for each in (*_MEANS, *losses) if each != "efficiency"))
     if "revenue_theory" in table.columns and table["revenue_theory"].isna().all():
-        plain = without_intervals(plain, "revenue").drop(columns=["revenue", "revenue_theory"])
+        plain = plain.drop(columns="revenue_theory")
+        if not any(map(_is_auction, table["institution"].unique())):
+            plain = without_intervals(plain, "revenue").drop(columns="revenue")
     return plain.drop(columns=fixed if is_regulated else [*fixed, *losses])
+
+
+def _is_auction(institution: str) -> bool:
+    """Return whether only buyers bid under an institution. Institutions of the user count as auctions."""
+    name = institution.partition("(")[0]
+    return name not in institutions or issubclass(institutions[name], WithReserve)
 
 
 @measure(

@@ -8,6 +8,7 @@ from accord import sweep
 from accord.agents.errors import InputError
 from accord.analysis.figures.efficiency_liars import efficiency_liars
 from accord.analysis.measures.liars import liars
+from accord.analysis.reports.tables import markdown
 from accord.analysis.statistics.intervals import mean_interval
 
 
@@ -53,6 +54,12 @@ def test_without_control_runs_the_effect_of_lies_is_unknown() -> None:
     table = liars(pd.DataFrame([run(0, 0, 10), run(1, 0, 6, 14)]).assign(model="market"))
     assert table[["honest_change", "traitor_change"]].isna().all(axis=None)
     assert "repeat the sweep with --control conduct=honest" in liars.answer(table)
+
+
+def test_without_control_runs_no_change_is_called_insignificant() -> None:
+    table = liars(sweep("market", {"traitors": 2, "conduct": "breach", "periods": 1}, replicates=2).runs)
+    assert table[["honest_change_sure", "traitor_change_sure"]].isna().all(axis=None)
+    assert "sure" not in markdown(liars.digest(table))[0]
 
 
 def test_ways_of_detection() -> None:

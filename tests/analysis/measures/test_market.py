@@ -57,4 +57,12 @@ def test_the_theoretical_revenue_stands_beside_the_revenue_of_auctions() -> None
     rational, naive = market.digest(market.of(result)).itertuples()
     assert rational.revenue_low < rational.revenue_theory == 60 < rational.revenue_high < naive.revenue
     assert pd.isna(naive.revenue_theory)
-    assert market.digest(market.of(result.select(trader="truthful"))).filter(regex="^revenue").columns.empty
+    without_theory = market.digest(market.of(result.select(trader="truthful")))
+    assert [*without_theory.filter(regex="^revenue")] == ["revenue", "revenue_low", "revenue_high"]
+    assert without_theory["revenue"].item() == naive.revenue
+
+
+def test_the_report_shows_no_revenue_for_double_auctions() -> None:
+    table = market.of(sweep("market", {"periods": 1}, record=("steps",)))
+    assert "revenue" in table.columns
+    assert market.digest(table).filter(regex="^revenue").columns.empty
