@@ -2,9 +2,12 @@
 
 import numpy as np
 from matplotlib.axes import Axes
+from matplotlib.colors import to_rgba
+from matplotlib.patheffects import withStroke
 from numpy.typing import NDArray
 
 from .style import colour_map, font_size, ink
+from .undecided import UNDECIDED_LOOK, cover_cells
 
 __all__ = ["heat_map"]
 
@@ -17,6 +20,7 @@ def heat_map(
     form: str,
     vmin: float | None = None,
     vmax: float | None = None,
+    undecided: NDArray[np.float64] | None = None,
 ) -> None:
     """Draw a heat map, and write numbers in its cells. The first row is at the top.
 
@@ -34,6 +38,8 @@ def heat_map(
         Format of the numbers, such as ".2f".
     vmin, vmax
         The values at the ends of the colour map. By default, these are the smallest and the largest value.
+    undecided
+        The part of each cell's runs that have no value, (rows, columns). It is covered, and the number gets a "?".
     """
     known = ~np.isnan(values)
     mesh = ax.pcolormesh(
@@ -46,16 +52,22 @@ def heat_map(
     )
     ax.spines[:].set_visible(False)
     ax.set(xlim=(0, values.shape[1]), ylim=(values.shape[0], 0))
+    parts = np.zeros(values.shape) if undecided is None else undecided
+    cover_cells(ax, parts)
     if numbers is None:
         return
     mesh.update_scalarmappable()
     colours = np.asarray(mesh.get_facecolor()).reshape(*values.shape, 4)
-    for row, column in np.argwhere(known).tolist():
+    colours = np.where((parts > 0.5)[..., None], to_rgba(UNDECIDED_LOOK["facecolor"]), colours)
+    for row, column in np.argwhere(known | (parts > 0)).tolist():
+        behind, is_doubtful = tuple(colours[row, column]), bool(parts[row, column] > 0)
         ax.text(
             column + 0.5,
             row + 0.5,
-            format(numbers[row, column], form),
-            color=ink(tuple(colours[row, column])),
+            (format(numbers[row, column], form) if known[row, column] else "") + ("?" if is_doubtful else ""),
+            color=ink(behind),
+            # the outline keeps the number legible on both colours of its cell
+            path_effects=[withStroke(linewidth=1.6, foreground=behind)] if is_doubtful else [],
             fontsize=font_size(6.5),
             ha="center",
             va="center",

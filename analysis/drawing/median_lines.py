@@ -3,6 +3,7 @@
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
+from ..statistics.tallies import by_step
 from .labels import level_labels
 from .style import colour_of, marker_of
 
@@ -14,11 +15,12 @@ _SMALLEST = 1e-9  # smaller values are mostly rounding errors
 def median_lines(steps: DataFrame, by: str, shown: str, ax: Axes) -> None:
     """Draw the median of the column `shown` for each level of the column `by`, on logarithmic axes.
 
-    When a run has ended, its last value counts. Values below 1e-9 are not shown.
+    When a run has ended, its last value counts. A run that was cut has no later values. Values below 1e-9 are not
+    shown.
     """
     for place, (name, label) in enumerate(level_labels(steps[by]).items()):
         part = steps[steps[by] == name]
-        medians = part.pivot(index="step", columns="run", values=shown).ffill().median(axis=1)
+        medians = by_step(part, shown).median(axis=1)
         medians = medians[(medians.index > 0) & (medians >= _SMALLEST)]
         ax.plot(
             medians.index,

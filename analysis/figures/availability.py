@@ -5,8 +5,9 @@ from matplotlib.axes import Axes
 from matplotlib.ticker import PercentFormatter
 from pandas import DataFrame, isna
 
-from ..drawing.labels import number
+from ..drawing.labels import number, plural
 from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
+from ..drawing.undecided import note
 from ..measures.availability import availability as measured
 from ..theory.quorums import available
 from . import Overview, figure
@@ -61,3 +62,6 @@ def availability(runs: DataFrame, *, ax: Axes) -> None:
     ax.yaxis.set_major_formatter(PercentFormatter(1.0))
     ax.set_xlabel("Probability that a server is down")
     ax.set_ylabel("Availability")
+    if "cut" in table.columns:
+        counts = table.loc[table["p"] == table["p"].min(), ["cut", "runs"]].sum()
+        note(ax, f"{counts['cut']:,} of {plural(counts['runs'], 'run')} did not answer in time.")

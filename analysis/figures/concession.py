@@ -10,8 +10,10 @@ from pandas import DataFrame, concat
 
 from ...agents.bargaining.tactics.time_dependent import TimeDependent
 from ...experiments.result import Result
-from ..runs.quantities import quantities
+from ..drawing.labels import plural
+from ..drawing.undecided import cover_cells, note
 from ..runs.scenarios import values
+from ..statistics.endings import outcome_of
 from . import Overview, figure
 
 __all__ = ["concession"]
@@ -57,7 +59,8 @@ def concession(runs: DataFrame, *, ax: Axes) -> None:
 
     Beta is a parameter of time-dependent tactics. With beta below 1, a party concedes only shortly before the deadline;
     with beta above 1, it concedes early. The time is a share of the deadline. The first party's share and the time are
-    means over deals. Their cells are grey if there was no deal.
+    means over deals. Their cells are grey if there was no deal. Runs that were cut before a deal are left out, and
+    cover their part of a cell in pink.
 
     Parameters
     ----------
@@ -67,15 +70,18 @@ def concession(runs: DataFrame, *, ax: Axes) -> None:
         "time-of-the-deal".
     """
     quantity = str(runs["quantity"].iloc[0]) if "quantity" in runs.columns else "deals"
+    settled = outcome_of(runs, "settled")
     shown = {
-        "deals": quantities["settled"].of(runs),
+        "deals": settled.values,
         "share-of-the-first": runs["share"],
         "time-of-the-deal": (runs["round"] + 1) / runs["deadline"].astype(float),
     }[quantity].astype(float)
-    table = (
+    is_open = settled.gaps["inconclusive"]
+    table, undecided = (
         _betas(runs)
-        .assign(value=shown)
+        .assign(value=each)
         .pivot_table(index="own", columns="other", values="value", dropna=False)
+        for each in (shown, is_open.astype(float))
     )
     own, other = (np.asarray(each, dtype=float) for each in (table.index, table.columns))
     ax.set_facecolor("#d9d9d9")
@@ -89,6 +95,9 @@ def concession(runs: DataFrame, *, ax: Axes) -> None:
         edgecolors="white",
         linewidth=0.4,
     )
+    cover_cells(ax, undecided.to_numpy(dtype=float), -0.5, -0.5)
+    if is_open.any():
+        note(ax, f"Pink: {is_open.sum():,} of {plural(len(runs), 'run')} cut before a deal")
     for axis, levels in ((ax.xaxis, other), (ax.yaxis, own)):
         axis.set_major_locator(FixedLocator(range(len(levels))))
         axis.set_minor_locator(NullLocator())

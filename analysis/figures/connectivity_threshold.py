@@ -8,11 +8,14 @@ from pandas import DataFrame
 from ...experiments.result import Result
 from ..drawing.labels import level_labels
 from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
+from ..drawing.undecided import mark_undecided, note
 from ..measures.connectivity import connectivity
 from ..runs.frames import finished
 from ..runs.scenarios import described
-from ..runs.verdicts import HARM, JUDGED, is_solved
+from ..runs.verdicts import HARM, JUDGED
+from ..statistics.endings import outcome_of
 from ..statistics.summary import summarise
+from ..statistics.tallies import gap, gaps_in_words
 from . import Overview, figure
 
 __all__ = ["connectivity_threshold"]
@@ -43,7 +46,7 @@ def connectivity_threshold(runs: DataFrame, *, ax: Axes) -> None:
     conduct, placement, inputs, channel and scheduler with the smallest share. The dashed line is the proven bound: in
     the grey area to its right, every run is solved, whatever the traitors do. For f traitors, the bound is a
     connectivity of 2f + 1, or f + 1 if the protocol tolerates only crashes or has signatures. Networks with the same
-    connectivity are counted together.
+    connectivity are counted together. A mark is open if some runs were inconclusive, and "?" means that no run decided.
 
     Parameters
     ----------
@@ -54,8 +57,10 @@ def connectivity_threshold(runs: DataFrame, *, ax: Axes) -> None:
     table = connectivity(runs)
     point = ["protocol", "connectivity"]
     by = [*point, *(each for each in HARM if each in runs.columns)]
-    worst = summarise(runs, by, shares={"solved": is_solved(runs)})
-    worst = worst.loc[worst.groupby(point, sort=False)["solved"].idxmin()]
+    attacks = summarise(runs, by, shares={"solved": outcome_of(runs, "solved")})
+    points = [attacks[each] for each in point]
+    attacks["open"] = gap(attacks, "solved", "inconclusive").groupby(points).transform("sum") > 0
+    worst = attacks.loc[attacks["solved"].fillna(np.inf).groupby(points, sort=False).idxmin()]
     labels = level_labels(table["protocol"])
     for place, (protocol, label) in enumerate(labels.items()):
         colour, marker = _MARKS[place % len(_MARKS)]
@@ -64,6 +69,7 @@ def connectivity_threshold(runs: DataFrame, *, ax: Axes) -> None:
         interval = np.abs(part[["solved_low", "solved_high"]].to_numpy().T - solved)
         x = part["connectivity"].to_numpy(dtype=float) + _APART * (place - (len(labels) - 1) / 2)
         ax.plot(x, solved, marker, color=colour, markersize=3.8, label=label, zorder=3)
+        mark_undecided(ax, x, solved, part["open"], marker, colour)
         ax.errorbar(x, solved, interval, color=colour, elinewidth=0.7, linestyle="none", alpha=0.6, zorder=2)
     left, right = table["connectivity"].min() - 0.5, table["connectivity"].max() + 0.5
     for needed in sorted(set(table["needed"])):
@@ -76,3 +82,4 @@ def connectivity_threshold(runs: DataFrame, *, ax: Axes) -> None:
     ax.yaxis.set_major_formatter(PercentFormatter(1.0))
     ax.set_xlabel("Vertex connectivity")
     ax.set_ylabel("Runs solved, worst conduct and inputs")
+    note(ax, gaps_in_words(attacks, "solved"))

@@ -7,8 +7,10 @@ from matplotlib.ticker import FixedLocator, NullLocator, StrMethodFormatter
 from pandas import DataFrame, to_numeric
 
 from ..drawing.style import BLACK, BLUE, VERMILION
+from ..drawing.undecided import note
 from ..predictions.coordination import attack as predicted
 from ..statistics.summary import summarise
+from ..statistics.tallies import awaited, gaps_in_words
 from . import Overview, figure
 
 __all__ = ["coordinated_attack"]
@@ -40,10 +42,14 @@ def coordinated_attack(runs: DataFrame, *, ax: Axes) -> None:
         `rounds`, `copies` and `attackers` of runs with one `strategy`, one `loss` and one `cut`.
     """
     runs = runs.assign(attackers=to_numeric(runs["attackers"]))
+    note(ax, gaps_in_words(summarise(runs, ["rounds"], outcomes=["both_attack"]), "both_attack"))
     copies = sorted(set(runs["copies"]))
     for place, number in enumerate(copies):
         part = runs[runs["copies"] == number].sort_values("rounds")
-        shares = {"together": part["attackers"] == 2, "alone": part["attackers"] == 1}
+        shares = {
+            "together": awaited(part, part["attackers"] == 2),
+            "alone": awaited(part, part["attackers"] == 1),
+        }
         points = summarise(part, ["rounds"], shares=shares, chance=True)
         expected = predicted.of(part.drop_duplicates("rounds"))
         shade = _SHADES[place % len(_SHADES)]

@@ -8,6 +8,7 @@ from ...agents.errors import InputError
 from ...experiments.result import Result
 from ..drawing.labels import level_labels, plural
 from ..drawing.style import BLACK, GREY, colour_of, marker_of
+from ..drawing.undecided import mark_undecided, note
 from ..predictions.messages import stability
 from ..statistics.summary import summarise
 from ..theory.cost import delays
@@ -22,13 +23,18 @@ def _cases(result: Result) -> DataFrame:
 
     runs = described(finished(result.runs))
     require(runs, ("channel", "termination", "last_decision"), "figure decision-time")
-    return _decided(runs[runs["termination"] == "held"])
+    return _decided(runs)
 
 
 def _decided(runs: DataFrame) -> DataFrame:
-    """Return the runs with a decision on networks that stabilise, with the stabilisation time `stable`."""
+    """Return the runs on networks that stabilise, with the stabilisation time `stable`.
+
+    The column `waits` marks the runs in which some honest party had not decided. They have no `last_decision`.
+    """
     runs = runs.assign(stable=[each.since for each in stability.of(runs)])
-    runs = runs[np.isfinite(runs["stable"]) & runs["last_decision"].notna()]
+    waits = runs["termination"] != "held" if "termination" in runs.columns else runs["last_decision"].isna()
+    runs = runs.assign(waits=waits, last_decision=runs["last_decision"].astype(float).mask(waits))
+    runs = runs[np.isfinite(runs["stable"]) & (runs["last_decision"].notna() | runs["waits"])]
     if runs.empty:
         raise InputError(
             "figure decision-time needs runs in which an honest party decided, on a network that stabilises; "
@@ -57,7 +63,8 @@ def decision_time(runs: DataFrame, *, ax: Axes) -> None:
 
     Each dot is a run, and large marks show means with 95 % intervals. The time is negative if all parties decided
     before the network stabilised. The dashed line is the duration of a run without faults and with equal inputs in
-    which every message has the greatest delay that the network allows after its stabilisation.
+    which every message has the greatest delay that the network allows after its stabilisation. A mark is open if
+    some party had not decided in some runs. Its mean is then a lower bound. "?" means that this happened in all runs.
 
     Parameters
     ----------
@@ -83,6 +90,7 @@ def decision_time(runs: DataFrame, *, ax: Axes) -> None:
             mean = summarise(part.assign(after=after), ["case"], means=["after"]).iloc[0]
             ax.plot([x, x], mean[["after_low", "after_high"]], color=colour, linewidth=1.6, zorder=2)
             ax.plot(x, mean["after"], marker_of(place), color=colour, markersize=3.5, zorder=3)
+            mark_undecided(ax, [x], [mean["after"]], [part["waits"].any()], marker_of(place), colour)
         ax.plot([], [], marker_of(place), color=colour, markersize=3.5, label=case)
     ax.axhline(0, color=GREY, linewidth=0.6, zorder=0)
     expected = _expected(runs)
@@ -95,6 +103,8 @@ def decision_time(runs: DataFrame, *, ax: Axes) -> None:
             zorder=0,
             label="Without faults, at the delay bound",
         )
+    if count := int(runs["waits"].sum()):
+        note(ax, f"Some party had not decided in {count:,} of {plural(len(runs), 'run')}.")
     ax.set_xticks(times)
     ax.set_xlabel("Stabilisation time (rounds)")
     ax.set_ylabel("Last decision after stabilisation (rounds)")

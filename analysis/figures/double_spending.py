@@ -9,8 +9,10 @@ from pandas import DataFrame
 
 from ..drawing.labels import number
 from ..drawing.style import GREY, colour_of, marker_of
+from ..drawing.undecided import note
 from ..predictions.mining import double_spend as predicted
 from ..statistics.summary import summarise
+from ..statistics.tallies import awaited, gaps_in_words
 from . import Overview, figure
 
 __all__ = ["double_spending"]
@@ -34,11 +36,15 @@ def double_spending(runs: DataFrame, *, ax: Axes) -> None:
         `share`, `confirmations` and `double_spent`.
     """
     runs = runs.assign(double_spent=runs["double_spent"].astype(bool))
+    spent = {"spent": awaited(runs, runs["double_spent"])}
+    note(ax, gaps_in_words(summarise(runs, ["share"], shares=spent), "spent"))
     least = 1.0
     for place, level in enumerate(sorted(set(runs["share"]))):
         part = runs[runs["share"] == level].sort_values("confirmations")
         look: dict[str, Any] = {"color": colour_of(place)}
-        points = summarise(part, ["confirmations"], shares={"spent": part["double_spent"]}, chance=True)
+        points = summarise(
+            part, ["confirmations"], shares={"spent": awaited(part, part["double_spent"])}, chance=True
+        )
         points = points[points["spent"] > 0]
         at = points["confirmations"]
         ax.vlines(at, points["spent_low"], points["spent_high"], linewidth=1.4, **look)

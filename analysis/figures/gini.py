@@ -8,6 +8,7 @@ from ...experiments.result import Result
 from ..drawing.style import BLACK, colour_of, marker_of
 from ..predictions.exchange import wealth
 from ..runs.scenarios import beside_runs
+from ..statistics.tallies import by_step
 from ..subjects.wealth import economies, runs_with_wealth
 from . import figure
 
@@ -44,7 +45,7 @@ def gini(steps: DataFrame, *, ax: Axes) -> None:
         the other settings of the runs.
     """
     for place, (label, part) in enumerate(economies(steps)):
-        runs, colour = part.pivot(index="step", columns="run", values="gini").ffill(), colour_of(place)
+        runs, colour = by_step(part, "gini"), colour_of(place)
         ax.plot(
             runs.index,
             runs.mean(axis=1),
@@ -55,7 +56,7 @@ def gini(steps: DataFrame, *, ax: Axes) -> None:
             linewidth=1.2,
             label=label,
         )
-        low, high = np.quantile(runs.to_numpy(dtype=float), [0.1, 0.9], axis=1)
+        low, high = runs.quantile([0.1, 0.9], axis=1).to_numpy()
         ax.fill_between(runs.index, low, high, color=colour, alpha=0.2, linewidth=0)
         theory = float(np.mean([each.gini for each in wealth.of(part.drop_duplicates("run"))]))
         if not np.isnan(theory):

@@ -6,8 +6,9 @@ from matplotlib.ticker import LogLocator, NullFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..drawing.labels import axis_label, level_labels
+from ..drawing.labels import axis_label, level_labels, plural
 from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
+from ..drawing.undecided import note
 from ..runs.verdicts import is_unsafe
 from ..statistics.summary import summarise
 from ..subjects.nemeses import nemeses
@@ -52,7 +53,7 @@ def nemesis(runs: DataFrame, *, ax: Axes) -> None:
 
     A nemesis is a plan of faults. Each dot is a run, and a cross is a run that violated safety. Large marks show the
     means of all runs, with 95 % intervals. A large mark is open if some commands got no answer. Latencies omit these
-    commands.
+    commands, so they are lower bounds.
 
     Parameters
     ----------
@@ -89,7 +90,9 @@ def nemesis(runs: DataFrame, *, ax: Axes) -> None:
                     zorder=3,
                 )
         ax.plot([], [], marker, color=colour, markersize=4, label=label)
-    if (runs["answered"] < runs["asked"]).any():
+    if count := int((runs["answered"] < runs["asked"]).sum()):
+        if quantity == "latency":
+            note(ax, f"Lower bounds: commands got no answer in {count:,} of {plural(len(runs), 'run')}.")
         ax.plot(
             [], [], "o", color=BLACK, markerfacecolor="white", markersize=4, label="Some commands unanswered"
         )
@@ -99,7 +102,7 @@ def nemesis(runs: DataFrame, *, ax: Axes) -> None:
         ax.axhline(row - 0.5, color=GREY, linewidth=0.3, zorder=0)
     ax.set_yticks(range(len(names)), names)
     ax.set_ylim(len(names) - 0.5, -0.5)
-    if quantity != "throughput":
+    if quantity != "throughput" and (runs[quantity] > 0).any():
         ax.set_xscale("log")
         ax.xaxis.set_major_locator(LogLocator(subs=(1, 2, 5)))
         ax.xaxis.set_major_formatter("{x:g}")

@@ -6,8 +6,9 @@ from pandas import DataFrame, concat
 
 from ...agents.errors import InputError
 from ...experiments.result import Result
-from ..drawing.labels import axis_label, level_labels
+from ..drawing.labels import axis_label, level_labels, plural
 from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
+from ..drawing.undecided import note
 from ..statistics.summary import summarise
 from . import Overview, figure
 
@@ -46,7 +47,7 @@ def offered_load(runs: DataFrame, *, ax: Axes) -> None:
 
     Marks show means over runs. Up to the capacity of the store, the throughput is close to the load (grey line). Above
     it, the latency depends on how long the clients send. A mark is open if some commands got no answer. Latencies omit
-    these commands.
+    these commands, so they are lower bounds.
 
     Parameters
     ----------
@@ -85,7 +86,9 @@ def offered_load(runs: DataFrame, *, ax: Axes) -> None:
             markersize=4,
             zorder=3,
         )
-    if (runs["answered"] < runs["asked"]).any():
+    if count := int((runs["answered"] < runs["asked"]).sum()):
+        if quantity == "latency":
+            note(ax, f"Lower bounds: commands got no answer in {count:,} of {plural(len(runs), 'run')}.")
         ax.plot(
             [], [], "o", color=BLACK, markerfacecolor="white", markersize=4, label="Some commands unanswered"
         )

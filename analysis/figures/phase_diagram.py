@@ -15,8 +15,10 @@ from numpy.typing import NDArray
 from pandas import DataFrame
 
 from ..drawing.style import BLACK, GREY, VERMILION
+from ..drawing.undecided import UNDECIDED_LABEL, UNDECIDED_LOOK, cover_cells, note
 from ..predictions.messages import proven_bound
-from ..runs.verdicts import ATTACK, JUDGED, is_solved, is_unsafe
+from ..runs.verdicts import ATTACK, JUDGED, is_unsafe
+from ..statistics.endings import outcome_of
 from . import Overview, figure
 
 __all__ = ["phase_diagram"]
@@ -50,7 +52,11 @@ def _explain(page: Page, drawn: Sequence[Axes]) -> None:
         "Safety violated": Line2D([], [], **_UNSAFE, path_effects=_OUTLINE),
     }
     shown = {each.get_label() for ax in drawn for each in ax.patches}
-    marks |= {label: Patch(**look) for label, look in _EMPTY.items() if label in shown}
+    marks |= {
+        label: Patch(**look)
+        for label, look in {**_EMPTY, UNDECIDED_LABEL: UNDECIDED_LOOK}.items()
+        if label in shown
+    }
     page.legend(marks.values(), marks.keys(), loc="outside lower center", ncols=len(marks))
 
 
@@ -72,27 +78,43 @@ def phase_diagram(runs: DataFrame, *, ax: Axes) -> None:
     safety, that is, one of the first three properties. The line is the proven bound: to its right, the protocol is
     proven to tolerate the traitors, whatever they do. White cells have fewer than two honest parties.
 
+    Shares leave out the runs that were inconclusive, and those without two decisions to compare (untested). Pink covers
+    the part of a cell that depends on inconclusive runs, and a whole cell without any other runs.
+
     Parameters
     ----------
     runs
         `nodes`, `traitors` and the verdict of runs of one `protocol`. If `conduct` and `placement` vary, they are also
         needed.
     """
-    runs = runs.assign(solved=is_solved(runs), unsafe=is_unsafe(runs))
+    outcome = outcome_of(runs, "solved")
+    fails = outcome.values == 0
+    runs = runs.assign(
+        solved=outcome.values,
+        fails=fails,
+        may_fail=fails | outcome.gaps["inconclusive"],
+        unsafe=is_unsafe(runs),
+    )
     ns = np.arange(runs["nodes"].min(), runs["nodes"].max() + 1)
     fs = np.arange(runs["traitors"].min(), runs["traitors"].max() + 1)
     cell = ["traitors", "nodes"]
-    attacks = runs.groupby([*cell, *(each for each in ATTACK if each in runs.columns)])["solved"].mean()
-    solved = attacks.groupby(cell).min().unstack("nodes").reindex(index=fs, columns=ns)
-    unsafe = runs.groupby(cell)["unsafe"].any().unstack("nodes").reindex(index=fs, columns=ns)
+    attacks = runs.groupby([*cell, *(each for each in ATTACK if each in runs.columns)])
+    cells = attacks[["solved", "fails", "may_fail", "unsafe"]].mean().groupby(cell)
+    solved, least, most, unsafe = (
+        each.unstack("nodes").reindex(index=fs, columns=ns)
+        for each in (cells["solved"].min(), *(cells[name].max() for name in ("fails", "may_fail", "unsafe")))
+    )
     ax.pcolormesh(
         ns, fs, np.ma.masked_invalid(solved.to_numpy(dtype=float)), vmin=0, vmax=1, cmap=_COLOURS,
         shading="nearest", edgecolors="white", linewidth=0.5,
     )  # fmt: skip
-    for f, n in np.argwhere(solved.isna().to_numpy()):
+    # inconclusive runs matter only if they could make the worst attack more harmful
+    undecided = (most - least).mask(solved.isna() & most.notna(), 1.0)
+    cover_cells(ax, undecided.to_numpy(dtype=float), ns[0] - 0.5, fs[0] - 0.5)
+    for f, n in np.argwhere(most.isna().to_numpy()):
         reason = "Not run" if fs[f] <= ns[n] - 2 else "Fewer than two honest parties"
         ax.add_patch(Rectangle((ns[n] - 0.5, fs[f] - 0.5), 1, 1, label=reason, **_EMPTY[reason]))
-    f, n = np.nonzero(unsafe.eq(True).to_numpy())
+    f, n = np.nonzero(unsafe.gt(0).to_numpy())
     ax.plot(ns[n], fs[f], **_UNSAFE, path_effects=_OUTLINE)
     _draw_bound(ax, runs.head(1), fs)
     ax.set_xlim(ns[0] - 0.5 - _EDGE, ns[-1] + 0.5 + _EDGE)
@@ -102,6 +124,8 @@ def phase_diagram(runs: DataFrame, *, ax: Axes) -> None:
         axis.set_major_locator(MaxNLocator(integer=True))
     ax.set_xlabel("Parties n")
     ax.set_ylabel("Traitors f")
+    if counts := ", ".join(f"{marks.sum():,} {gap}" for gap, marks in outcome.gaps.items() if marks.any()):
+        note(ax, f"{len(runs):,} runs: {counts}")
 
 
 def _draw_bound(ax: Axes, run: DataFrame, fs: NDArray[np.int64]) -> None:

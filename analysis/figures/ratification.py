@@ -6,14 +6,16 @@ from typing import Any
 from matplotlib import colormaps
 from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator
-from pandas import DataFrame, Series, concat
+from pandas import DataFrame, concat
 
 from ...experiments.result import Result
 from ..drawing.labels import plural, share
 from ..drawing.style import BLACK, VALUES, colour_of, marker_of
+from ..drawing.undecided import mark_undecided, note
 from ..predictions.treaties import approval, ratified
-from ..runs.quantities import quantities
+from ..statistics.endings import Outcome
 from ..statistics.summary import summarise
+from ..statistics.tallies import awaited, gap, gaps_in_words
 from ..theory.ratification import most_safe
 from . import Overview, figure
 
@@ -60,7 +62,7 @@ def ratification(runs: DataFrame, *, ax: Axes) -> None:
     ratified deal if the proposer is honest. Dotted lines show the safety limit: to its left, any two quorums share an
     honest party. The points are not independent. Countries have the same preferences in a replicate for all numbers of
     traitors, so neighbouring points often lie on the same side of theory. Marks without traitors show the same runs in
-    all panels of a row.
+    all panels of a row. A small mark is open if some runs were cut before a deal, and "?" means that all were.
 
     With more than five quorums, the horizontal axis shows the quorum instead, and the colour shows the traitors.
 
@@ -70,6 +72,7 @@ def ratification(runs: DataFrame, *, ax: Axes) -> None:
         `protocol`, `domain`, `draft`, `traitors`, `conduct`, `nodes`, `needed`, `deals` and `traitor_nodes`.
     """
     quorums = sorted({(int(n), int(q)) for n, q in zip(runs["nodes"], runs["needed"], strict=True)})
+    note(ax, gaps_in_words(summarise(runs, ["traitors"], shares={"one_deal": _one_deal(runs)}), "one_deal"))
     if len(quorums) > _FEW:
         _by_quorum(runs, ax)
         return
@@ -77,8 +80,8 @@ def ratification(runs: DataFrame, *, ax: Axes) -> None:
         part = runs[(runs["nodes"] == n) & (runs["needed"] == quorum)].sort_values("traitors")
         colour, marker = colour_of(place), marker_of(place)
         shift = _APART * (place - (len(quorums) - 1) / 2)
-        _mark(ax, part, part["deals"] > 1, shift, color=colour, marker=marker, **_OPEN)
-        one = quantities["one_deal"].of(part)
+        _mark(ax, part, awaited(part, part["deals"] > 1), shift, color=colour, marker=marker, **_OPEN)
+        one = _one_deal(part)
         _mark(ax, part, one, shift, color=colour, marker=marker, markersize=_SIZE, always=True)
         ax.plot([], [], marker, color=colour, markersize=_SIZE, label=f"{quorum} of {n} votes")
         points = part.drop_duplicates("traitors")
@@ -96,6 +99,10 @@ def ratification(runs: DataFrame, *, ax: Axes) -> None:
     ax.set_ylabel("Share of runs")
 
 
+def _one_deal(runs: DataFrame) -> Outcome:
+    return awaited(runs, runs["deals"] == 1)
+
+
 def _by_quorum(runs: DataFrame, ax: Axes) -> None:
     """Draw the shares against the quorum, with one line and a band for each number of traitors."""
     groups = [*runs.groupby(["nodes", "traitors"])]
@@ -106,7 +113,7 @@ def _by_quorum(runs: DataFrame, ax: Axes) -> None:
         colour = colour_of(place) if is_few else colormaps[VALUES](0.9 * place / (len(groups) - 1))
         label = plural(int(part["traitors"].iloc[0]), "traitor")
         label += f" of {part['nodes'].iloc[0]}" * (runs["nodes"].nunique() > 1)
-        shares = {"one": quantities["one_deal"].of(part), "two": part["deals"] > 1}
+        shares = {"one": _one_deal(part), "two": awaited(part, part["deals"] > 1)}
         points = summarise(part, ["needed"], shares=shares).sort_values("needed")
         at, two = points["needed"].astype(int), points["two"] > 0
         ax.fill_between(at, points["one_low"], points["one_high"], color=colour, alpha=0.15, linewidth=0)
@@ -122,7 +129,7 @@ def _by_quorum(runs: DataFrame, ax: Axes) -> None:
 
 
 def _mark(
-    ax: Axes, runs: DataFrame, happened: "Series[bool]", shift: float, *, always: bool = False, **look: Any
+    ax: Axes, runs: DataFrame, happened: Outcome, shift: float, *, always: bool = False, **look: Any
 ) -> None:
     """Draw the share of runs in which an event happened, with its interval. If `always` is false, omit shares of 0."""
     points = summarise(runs, ["traitors"], shares={"share": happened})
@@ -130,3 +137,6 @@ def _mark(
     at = points["traitors"] + shift
     ax.vlines(at, points["share_low"], points["share_high"], color=look["color"], linewidth=1, zorder=2)
     ax.plot(at, points["share"], linestyle="none", **look)
+    if always:
+        is_open = gap(points, "share", "inconclusive") > 0
+        mark_undecided(ax, at, points["share"], is_open, look["marker"], look["color"])

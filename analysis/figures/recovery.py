@@ -7,10 +7,13 @@ from matplotlib.axes import Axes
 from matplotlib.ticker import FixedLocator, NullLocator, StrMethodFormatter
 from pandas import DataFrame
 
-from ..drawing.labels import level_labels
+from ..drawing.labels import level_labels, plural
 from ..drawing.style import colour_of, marker_of
+from ..drawing.undecided import mark_undecided, note
 from ..predictions.deadlock import end as predicted
+from ..statistics.endings import is_cut
 from ..statistics.summary import summarise
+from ..statistics.tallies import gap
 from . import Overview, figure
 
 __all__ = ["recovery"]
@@ -27,7 +30,8 @@ _APART = 1.05
 def recovery(runs: DataFrame, *, ax: Axes) -> None:
     """Mean number of rounds until a deadlock ended, with 95 % intervals, by number of processes.
 
-    Dashed lines show theoretical means. Recoveries that never end the deadlock have no marks.
+    Dashed lines show theoretical means. Recoveries that never end the deadlock have no marks. A mark is open if the
+    deadlock did not end in some runs. Its mean is then a lower bound.
 
     Parameters
     ----------
@@ -42,8 +46,11 @@ def recovery(runs: DataFrame, *, ax: Axes) -> None:
         at = points["processes"].astype(float) * _APART ** (place - (len(levels) - 1) / 2)
         ax.vlines(at, points["recovery_time_low"], points["recovery_time_high"], linewidth=1.4, **look)
         marker = marker_of(place)
-        label = label if points["recovery_time"].notna().any() else f"{label} (never)"
+        if points["recovery_time"].isna().all():
+            label += " (not within the limit)" if is_cut(part).any() else " (never)"
         ax.plot(at, points["recovery_time"], marker, markersize=3.5, label=label, **look)
+        is_open = (gap(points, "recovery_time", "unfinished") > 0) & points["recovery_time"].notna()
+        mark_undecided(ax, at[is_open], points["recovery_time"][is_open], True, marker, look["color"])
         expected = np.array([each.rounds for each in predicted.of(part.drop_duplicates("processes"))])
         ax.plot(at, np.where(np.isfinite(expected), expected, np.nan), "--", linewidth=0.9, zorder=1, **look)
     ax.set_xscale("log")
@@ -53,3 +60,5 @@ def recovery(runs: DataFrame, *, ax: Axes) -> None:
     ax.set_ylim(0, 2 * ax.get_ylim()[1])  # the upper half has room for the legend
     ax.set_xlabel("Processes")
     ax.set_ylabel("Rounds until recovery")
+    if count := int(runs["recovery_time"].isna().sum()):
+        note(ax, f"The deadlock did not end in {count:,} of {plural(len(runs), 'run')}.")

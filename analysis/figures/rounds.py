@@ -9,8 +9,10 @@ from pandas import DataFrame, to_numeric
 from ...experiments.result import Result
 from ..drawing.labels import level_labels
 from ..drawing.style import BLACK, GREY, colour_of, marker_of
+from ..drawing.undecided import mark_undecided, note
 from ..predictions.messages import rounds as predicted
 from ..statistics.summary import summarise
+from ..statistics.tallies import duration, gap, gaps_in_words
 from . import Overview, figure
 
 __all__ = ["rounds"]
@@ -28,7 +30,8 @@ def _cases(result: Result) -> DataFrame:
 
     runs = described(finished(result.runs))
     require(runs, ("undecided", "f", "nodes"), "figure rounds")
-    runs = runs[(runs["traitors"] == 0) & (runs["undecided"] == 0) & runs["rounds"].notna()]
+    runs = runs[(runs["traitors"] == 0) & (runs["rounds"].notna() | (runs["undecided"] > 0))]
+    runs = runs if runs["rounds"].notna().any() else runs[:0]  # the protocol has no rounds
     return runs.assign(nodes=runs["nodes"].astype(int))
 
 
@@ -47,14 +50,17 @@ def rounds(runs: DataFrame, *, ax: Axes) -> None:
     Lines show exact means for Ben-Or's protocol with random bits as inputs. For the dashed line, an adversary chooses
     the messages that each party receives, and does so before the parties toss coins. This line is missing for more than
     50 parties. For the dash-dotted line, each party receives n - f random messages in each phase. For the dotted line,
-    each party receives the messages that end the run soonest.
+    each party receives the messages that end the run soonest. A mark is open if some party had not decided in some
+    runs. Its mean is then a lower bound. "?" means that this happened in all runs.
 
     Parameters
     ----------
     runs
         `f`, `scheduler` and `rounds` of runs with one number of `nodes`. The lines also need `protocol` and `initial`.
     """
-    runs = runs[runs["rounds"].notna()]
+    waits = runs["rounds"].isna() | (runs.get("undecided", 0) > 0)
+    rounds = {"rounds": duration(runs["rounds"].mask(waits), waits)}
+    note(ax, gaps_in_words(summarise(runs, ["scheduler"], means=rounds), "rounds"))
     runs = runs.assign(f=to_numeric(runs["f"], errors="coerce").fillna(runs.get("traitors", 0)).astype(int))
     levels = level_labels(runs["scheduler"])
     for place, (scheduler, label) in enumerate(levels.items()):
@@ -64,10 +70,12 @@ def rounds(runs: DataFrame, *, ax: Axes) -> None:
             "color": colour,
             "markersize": 3.5,
         }
-        means = summarise(runs[runs["scheduler"] == scheduler], ["f"], means=["rounds"])
+        means = summarise(runs[runs["scheduler"] == scheduler], ["f"], means=rounds)
         x = means["f"].astype(float) + 0.1 * (place - (len(levels) - 1) / 2)
         ax.vlines(x, means["rounds_low"], means["rounds_high"], color=colour, linewidth=1.6)
         ax.plot(x, means["rounds"], linestyle="none", label=label, **marker)
+        is_open = gap(means, "rounds", "unfinished") > 0
+        mark_undecided(ax, x, means["rounds"], is_open, marker_of(place), colour)
     fs = sorted(set(runs["f"]))
     first = runs.head(1)
     points = [predicted.of(first.assign(f=f)).iloc[0] for f in fs]

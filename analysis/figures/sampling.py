@@ -6,7 +6,9 @@ import numpy as np
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
+from ..drawing.labels import plural
 from ..drawing.style import colour_of, marker_of
+from ..drawing.undecided import note
 from ..measures.sampling import sampling as measured
 from . import Overview, figure
 
@@ -42,4 +44,7 @@ def sampling(runs: DataFrame, *, ax: Axes) -> None:
         )
     ax.set_ylim(-0.03, 1.03)
     ax.set_xlabel("Liars / √n")
-    ax.set_ylabel("Share of runs with a decision")
+    ax.set_ylabel("Share of runs with a decision in time")
+    if "cut" in table.columns:
+        total = plural(int(table["runs"].sum()), "run")
+        note(ax, f"{table['cut'].sum():,} of {total} were undecided at the step limit.")

@@ -9,7 +9,9 @@ from pandas import DataFrame, concat
 from ...experiments.result import Result
 from ..drawing.labels import heading, level_labels
 from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
+from ..drawing.undecided import note
 from ..measures.scaling import scaling as measured
+from ..statistics.tallies import gaps_in_words
 from . import Overview, figure
 
 __all__ = ["scaling"]
@@ -55,7 +57,7 @@ def scaling(runs: DataFrame, *, ax: Axes) -> None:
 
     A run is safe if liars did not replace final transactions, and live if they cannot stop the ledger. The speed of
     Snowball is that without a conflicting block, and it is live if it also decides with one. The speed of proof of work
-    follows from its interval between blocks, which is an input.
+    follows from its interval between blocks, which is an input. Runs without liars test neither safety nor liveness.
 
     Parameters
     ----------
@@ -77,5 +79,6 @@ def scaling(runs: DataFrame, *, ax: Axes) -> None:
     else:
         ax.set_ylim(-0.05, 1.05)
     ax.set_xlabel("Nodes")
+    note(ax, gaps_in_words(table, column))
     if "quality" not in runs.columns:  # otherwise the panel's title names the quantity
         ax.set_ylabel(heading(shown))

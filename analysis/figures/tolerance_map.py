@@ -5,13 +5,16 @@ from collections.abc import Sequence
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure as Page
+from matplotlib.patches import Patch
 from matplotlib.ticker import PercentFormatter
 from pandas import DataFrame
 
 from ..drawing.heat_map import heat_map
-from ..drawing.labels import level_labels
+from ..drawing.labels import level_labels, plural
 from ..drawing.style import GREY
+from ..drawing.undecided import UNDECIDED_LABEL, UNDECIDED_LOOK, note
 from ..runs.quantities import quantities
+from ..statistics.endings import outcome_of
 from . import Overview, figure
 
 __all__ = ["tolerance_map"]
@@ -27,6 +30,9 @@ def _colour_bar(page: Page, drawn: Sequence[Axes]) -> None:
     bar.set_label(f"{_SHOWN.title} (share of runs)")
     bar.ax.yaxis.set_major_formatter(PercentFormatter(1.0))
     bar.outline.set_visible(False)
+    if any(each.get_label() == UNDECIDED_LABEL for ax in drawn for each in ax.patches):
+        label = f"{UNDECIDED_LABEL} (?): inconclusive or not tested"
+        page.legend([Patch(**UNDECIDED_LOOK)], [label], loc="outside lower center")
 
 
 @figure(
@@ -43,7 +49,9 @@ def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
     """Share of runs in which the honest parties agreed and stayed within the range of their initial opinions.
 
     Each row is a network, and each column is a number of traitors. The numbers in the cells are percentages. A cell
-    shows 100 only if this is true of all its runs, and 0 only if it is true of none. Hatched cells have no runs.
+    shows 100 only if this is true of all its runs, and 0 only if it is true of none. Hatched cells have no runs. The
+    percentages leave out undecided runs, such as those that had not agreed at the step limit. These runs cover their
+    part of a cell in pink, and its number has a question mark.
 
     Parameters
     ----------
@@ -53,8 +61,11 @@ def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
     # the network is missing in markets in which every buyer can deal with every seller
     networks = runs["network"].map(str)
     labels = level_labels(networks)
-    shares = _SHOWN.of(runs).groupby([networks, runs["traitors"]]).mean()
-    share = shares.unstack("traitors").reindex(list(labels))
+    tolerated = outcome_of(runs, "tolerated").values
+    share, undecided = (
+        each.groupby([networks, runs["traitors"]]).mean().unstack("traitors").reindex(list(labels))
+        for each in (tolerated, tolerated.isna())
+    )
     percent = 100 * share.to_numpy(dtype=float)
     percent = np.where((percent > 0) & (percent < 100), percent.clip(1, 99), percent)
     ax.set_facecolor("#f0f0f0")
@@ -65,8 +76,9 @@ def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
         form=".0f",
         vmin=0,
         vmax=1,
+        undecided=undecided.to_numpy(dtype=float),
     )
-    for row, column in np.argwhere(share.isna().to_numpy()):
+    for row, column in np.argwhere(undecided.isna().to_numpy()):
         ax.fill_between(
             [column, column + 1], row, row + 1, hatch="////", facecolor="none", edgecolor=GREY, linewidth=0
         )
@@ -77,3 +89,5 @@ def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
     ax.tick_params(axis="both", length=0)
     ax.set_xlabel("Traitors")
     ax.set_ylabel("")
+    if count := int(tolerated.isna().sum()):
+        note(ax, f"{count:,} of {plural(len(runs), 'run')} undecided")

@@ -9,7 +9,9 @@ from pandas import DataFrame
 
 from ..drawing.labels import level_labels
 from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
+from ..drawing.undecided import note
 from ..measures.wrong_reads import wrong_reads as measured
+from ..statistics.tallies import gaps_in_words
 from . import Overview, figure
 
 __all__ = ["wrong_reads"]
@@ -42,6 +44,7 @@ def wrong_reads(runs: DataFrame, *, ax: Axes) -> None:
         Runs of the model `registers`, all with the same number of servers.
     """
     table = measured(runs)
+    note(ax, gaps_in_words(table, "spoilt"))
     table = table[table["reads"] > 0]
     table = table.loc[table.groupby(["protocol", "traitors"], sort=False)["wrong"].idxmax()]
     labels = level_labels(runs["protocol"])

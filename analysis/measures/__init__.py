@@ -8,6 +8,9 @@ second parameter, it must be `steps` or `parties`, and the function gets the Dat
     def my_measure(runs):
         return ...
 
+Runs that did not end normally follow the rule of `accord.analysis.statistics.endings`. A table has columns such as
+`cut` and `agreed_inconclusive` if it has such runs.
+
 Each measure has the name of its file. The names can therefore be listed without importing the files and pandas.
 """
 
@@ -47,6 +50,8 @@ class Measure:
         Function that describes the table in words for the report. By default, the report has no such text.
     digest
         Function that returns a shorter table for the report. By default, the report shows the whole table.
+    counted
+        Function that returns rows of the table in which each run counts once. By default, these are all rows.
     """
 
     def __init__(
@@ -61,6 +66,7 @@ class Measure:
         cases: "Callable[[DataFrame], DataFrame] | None",
         answer: "Callable[[DataFrame], str] | None",
         digest: "Callable[[DataFrame], DataFrame] | None",
+        counted: "Callable[[DataFrame], DataFrame] | None" = None,
     ) -> None:
         update_wrapper(self, take)
         self._take = take
@@ -69,6 +75,7 @@ class Measure:
         self._cases = cases or (lambda runs: runs)
         self._answer = answer or (lambda table: "")
         self.digest = digest or (lambda table: table)
+        self._counted = counted or (lambda table: table)
         # name of the second frame that the measure reads; empty if it reads only `runs`
         self.beside = "".join([*signature(take).parameters][1:])
 
@@ -141,10 +148,16 @@ class Measure:
             return self._cases(runs)
 
     def answer(self, table: "DataFrame") -> str:
-        """Return a description of the table in words; an empty text if there is no description or no finished run."""
-        if "runs" in table.columns and not table["runs"].any():
-            return ""
-        return self._answer(table)
+        """Return a description of the table in words; an empty text if there is no description or no finished run.
+
+        The last sentence says how many runs failed or were cut, if there are any.
+        """
+        from ..statistics.endings import counts_in_words
+
+        if "runs" not in table.columns:
+            return self._answer(table)
+        text = self._answer(table) if table["runs"].any() else ""
+        return text and f"{text} {counts_in_words(self._counted(table))}".strip()
 
     @property
     def _name(self) -> str:
@@ -164,6 +177,7 @@ def measure(
     cases: "Callable[[DataFrame], DataFrame] | None" = None,
     answer: "Callable[[DataFrame], str] | None" = None,
     digest: "Callable[[DataFrame], DataFrame] | None" = None,
+    counted: "Callable[[DataFrame], DataFrame] | None" = None,
 ) -> "Callable[[Callable[..., DataFrame]], Measure]":
     """Turn the decorated function into a measure. The parameters are those of `Measure`."""
     return lambda take: Measure(
@@ -176,6 +190,7 @@ def measure(
         cases=cases,
         answer=answer,
         digest=digest,
+        counted=counted,
     )
 
 

@@ -15,21 +15,22 @@ from ..runs.frames import finished
 from ..runs.rebuilding import rebuilt
 from ..runs.scenarios import described, values, without_traitors
 from ..runs.verdicts import ATTACK
+from ..statistics.endings import held
 from ..statistics.summary import factors, row_name, summarise
+from ..statistics.tallies import duration, mean_in_words, tally
 from . import measure
 
 __all__ = ["agreement_time"]
 
 
 def _answer(table: DataFrame) -> str:
-    agreed, runs = round((table["agreed"] * table["runs"]).sum()), int(table["runs"].sum())
-    text = f"Without traitors, the parties agreed in {agreed:,} of {runs:,} runs."
+    text = f"Without traitors, the parties agreed in {tally(table, 'agreed')}."
     known = table.dropna(subset="time")
     if known.empty:
         return text
     times = "; ".join(
         (row_name(known, row) or "mean")
-        + f" {number(row['time'])}"
+        + f" {mean_in_words(row, 'time')}"
         + ("" if np.isnan(row["theory"]) else f" (theory: {number(row['theory'])})")
         for row in known.to_dict("records")
     )
@@ -54,28 +55,30 @@ def agreement_time(runs: DataFrame) -> DataFrame:
     DataFrame
         The table has one row for each combination of `network` and the other settings that vary. `runs` is the number
         of finished runs, and `failed` the number of all others. `agreed` is the share of runs that ended in agreement.
-        `time` (steps) and `messages` (for each party) are means over these runs, and therefore lower bounds if other
-        runs did not agree in time. `theory` is a mean over all runs. All
-        four have intervals. `theory` is missing if no result of theory applies.
+        `time` (steps) and `messages` (for each party) are means over these runs and the runs that were cut. They are
+        lower bounds if some runs did not agree. `theory` is a mean over all runs. All four have intervals.
+        `theory` is missing if no result of theory applies.
     """
     runs = without_traitors(described(runs))
     by = factors(runs, "network", pooled=ATTACK)
-    agreed = runs["agreement"] == "held"
+    unfinished = runs["agreement"] != "held"
+    is_timed = runs["agreement"] != "violated"  # other runs never agree
     meetings = Series(
         [getattr(rule, "meetings", None) or np.nan for rule in values(runs, "rule")],
         index=runs.index,
         dtype=float,
     )
     share = (meetings / runs["nodes"].astype(float)).fillna(1.0)
+    messages = runs["messages"].astype(float) / runs["nodes"].astype(float)
     ended = finished(runs)
     theory = Series([*map(predicted, rebuilt(ended))], index=ended.index, dtype=float)
     return summarise(
         runs,
         by,
-        shares={"agreed": agreed},
+        shares={"agreed": held(runs, "agreement")},
         means={
-            "time": (runs["steps"].astype(float) * share).where(agreed),
-            "messages": (runs["messages"].astype(float) / runs["nodes"].astype(float)).where(agreed),
+            "time": duration((runs["steps"].astype(float) * share).where(is_timed), unfinished),
+            "messages": duration(messages.where(is_timed), unfinished),
             "theory": theory.reindex(runs.index),
         },
     )

@@ -1,10 +1,10 @@
 """Availability of a store if each server is down with a given probability, compared with the formula for its quorums.
 
 **Measures.** Each traitor counts as a server that is down. For each number k of servers that are down, the measure
-computes the share of runs in which all commands were answered. If each server is down with probability p, independently
-of the others, k has a binomial distribution. The availability for p is the mean of the shares, weighted by this
-distribution. One sweep therefore gives the availability for every p, even if p is very small. The table also has the
-theoretical probability that enough servers for a quorum are up.
+computes the share of runs in which all commands were answered in time. If each server is down with probability p,
+independently of the others, k has a binomial distribution. The availability for p is the mean of the shares, weighted
+by this distribution. One sweep therefore gives the availability for every p, even if p is very small. The table also
+has the theoretical probability that enough servers for a quorum are up.
 **Input columns.** `protocol`, `nodes`, `f`, `traitors`, `asked`, `answered`.
 """
 
@@ -39,6 +39,8 @@ def _answer(table: DataFrame) -> str:
         f"The availability differs significantly from the formula at {(~known['within']).sum():,} of "
         f"{plural(len(known), 'point')} (5 % level, Holm's correction)."
     )
+    if known.empty:
+        text = "The availability cannot be compared with a formula."
     labels = level_labels(table["protocol"])
     phrases = [
         row_name(
@@ -51,6 +53,8 @@ def _answer(table: DataFrame) -> str:
         text += (
             f" Availability (and formula) if each server is down with p = {_REPORTED}: {'; '.join(phrases)}."
         )
+    if "cut" in table.columns:
+        text += " The store counts as available only if it answered before the limit of the run."
     return text
 
 
@@ -65,10 +69,12 @@ def _digest(table: DataFrame) -> DataFrame:
     needs=("protocol", "nodes", "traitors", "asked", "answered"),
     answer=_answer,
     digest=_digest,
+    counted=lambda table: table[table["p"] == table["p"].min()],
 )
 def availability(runs: DataFrame) -> DataFrame:
     """Probability that all commands are answered if servers are down independently, each with probability p.
 
+    The limit of a run is the deadline for the answers, because servers without a quorum can try again forever.
     The availability is missing if the sweep lacks runs for some number of down servers from 0 to n - 1. Runs with n
     down servers are not necessary, because no command is answered in them. `formula` is the theoretical probability
     that enough servers for a quorum are up. `within` is false if the availability differs significantly from it (5 %
@@ -119,7 +125,7 @@ def availability(runs: DataFrame) -> DataFrame:
 def _counted(strata: DataFrame) -> tuple[dict[str, int], Counts, Counts]:
     """Return the total numbers of runs. For each number of down servers, also count the answered runs and all runs."""
     n, strata = int(strata["nodes"].iloc[0]), strata.set_index("traitors")
-    totals = {"runs": int(strata["runs"].sum()), "failed": int(strata["failed"].sum())}
+    totals = {each: int(strata[each].sum()) for each in ("runs", "failed", "cut") if each in strata.columns}
     trials = strata["runs"].reindex(range(n), fill_value=0).to_numpy()
     answered = (strata["answered"].reindex(range(n)).fillna(0.0) * trials).round().to_numpy()
     return totals, answered, trials

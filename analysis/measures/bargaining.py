@@ -14,9 +14,10 @@ from math import inf
 from pandas import DataFrame
 
 from ..drawing.labels import level_labels, plural, share
-from ..runs.quantities import quantities
 from ..runs.scenarios import described
+from ..statistics.endings import outcome_of
 from ..statistics.summary import factors, row_name, summarise, without_intervals
+from ..statistics.tallies import percentage
 from . import measure
 
 __all__ = ["bargaining"]
@@ -31,9 +32,8 @@ _RANGES = {"efficiency": (-inf, 1.0), **dict.fromkeys(_NOT_NEGATIVE, (0.0, inf))
 
 
 def _answer(table: DataFrame) -> str:
-    runs = table["runs"]
-    agreed = float((table["agreed"] * runs).sum() / runs.sum())
-    text = f"In {share(agreed)} of {plural(int(runs.sum()), 'run')}, every session ended with a deal."
+    agreed = percentage(table, "agreed", of=plural(int(table["runs"].sum()), "run"))
+    text = f"In {agreed}, every session ended with a deal."
     known = table[table["efficiency"].notna()]
     if known.empty:
         return text
@@ -89,9 +89,7 @@ def bargaining(runs: DataFrame) -> DataFrame:
     """
     runs = described(runs)
     by = factors(runs, "tactic", "rivals")
-    table = summarise(
-        runs, by, shares={"agreed": quantities["settled"].of(runs)}, means=_MEANS, ranges=_RANGES
-    )
+    table = summarise(runs, by, shares={"agreed": outcome_of(runs, "settled")}, means=_MEANS, ranges=_RANGES)
     deals = runs.groupby(by, sort=False, dropna=False)["deals"].sum().to_numpy(dtype=int)
     table.insert(len(by) + 2, "deals", deals)
     return table

@@ -20,6 +20,7 @@ from ..drawing.labels import number, plural, share
 from ..runs.frames import finished
 from ..runs.rebuilding import rebuilt
 from ..runs.scenarios import described, values
+from ..statistics.endings import is_cut
 from ..statistics.summary import factors
 from ..theory.dispatch import lie
 from . import measure
@@ -83,10 +84,11 @@ def best_lies(runs: DataFrame) -> DataFrame:
             "sweep traitors=1 with conduct='misreport(factor=...)'"
         )
     by = factors(runs, "payment", "placement", pooled=["conduct"])
-    rows = []
+    rows, cut = [], is_cut(runs)
     for key, part in runs.groupby(by, sort=False, dropna=False):
         done = finished(part)
         row = {**dict(zip(by, key, strict=True)), "runs": len(done), "failed": len(part) - len(done)}
+        row |= {"cut": int(cut[part.index].sum())} if cut.any() else {}
         rows.append({**row, **_best(done)} if len(done) else row)
     return DataFrame(rows)
 

@@ -18,7 +18,7 @@ from ..drawing.labels import level_labels
 from ..runs.frames import finished
 from ..statistics.intervals import mean_interval
 from ..statistics.summary import keys, row_name
-from ..subjects.tactic_payoffs import Payoffs, have_two_roles, payoffs, table_of_games
+from ..subjects.tactic_payoffs import Payoffs, counted_once, have_two_roles, payoffs, table_of_games
 from . import measure
 
 __all__ = ["best_responses"]
@@ -71,6 +71,7 @@ def _digest(table: DataFrame) -> DataFrame:
     features=("deals",),
     needs=("tactic", "rivals", "utility", "rival_utility", "deals", "tables"),
     answer=_answer,
+    counted=counted_once,
     digest=_digest,
 )
 def best_responses(runs: DataFrame) -> DataFrame:
@@ -120,6 +121,7 @@ def _compared(met: DataFrame, game: Payoffs, other: Payoffs) -> DataFrame:
     table = DataFrame(pairs, columns=by).assign(
         runs=done,
         failed=counts - done,
+        cut=met.groupby(by)["cut"].sum().reindex(pairs, fill_value=0).to_numpy(),
         utility=game.mean.ravel(),
         utility_low=intervals[:, 0],
         utility_high=intervals[:, 1],

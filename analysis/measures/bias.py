@@ -14,6 +14,7 @@ from ..predictions.bias import final_disagreement
 from ..runs.frames import finished
 from ..runs.rebuilding import rebuilt
 from ..runs.scenarios import described
+from ..statistics.endings import held
 from ..statistics.summary import factors, row_name, summarise
 from . import measure
 
@@ -71,7 +72,7 @@ def bias(runs: DataFrame) -> DataFrame:
     table = summarise(
         runs,
         by,
-        shares={"agreed": "agreement == 'held'"},
+        shares={"agreed": held(runs, "agreement")},
         means=["final_disagreement", "mean_error", "drift"],
     )
     groups = [runs[each] for each in by]

@@ -16,6 +16,7 @@ from ..runs.frames import finished
 from ..runs.scenarios import described, values
 from ..runs.starts import starts
 from ..statistics.summary import factors, summarise
+from ..statistics.tallies import awaited, hits, tally
 from ..theory.spectral import steps_to
 from . import measure
 
@@ -27,11 +28,12 @@ _ROUNDING = 1e-9
 
 def _answer(table: DataFrame) -> str:
     runs = int(table["runs"].sum())
-    captured = round((table["captured"] * table["runs"]).sum())
+    captured = hits(table, "captured").sum()
     average = (table["way"] * table["runs"]).sum() / max(runs, 1)
     away = (table["from_average"] * table["runs"]).sum() / max(runs, 1)
     text = (
-        f"Under linear averaging, a single stubborn traitor captured the honest parties in {captured} of {runs} runs. "
+        f"Under linear averaging, a single stubborn traitor captured the honest parties in "
+        f"{tally(table, 'captured')}. "
         f"On average, the mean honest opinion moved {share(average)} of the way to the traitor's value and "
         f"ended {away:.3g} away from its initial value."
     )
@@ -94,7 +96,7 @@ def capture(runs: DataFrame) -> DataFrame:
     table = summarise(
         runs,
         by,
-        shares={"captured": to_traitor <= (1 - _CAPTURED) * distance + rounding},
+        shares={"captured": awaited(runs, to_traitor <= (1 - _CAPTURED) * distance + rounding)},
         means={
             "way": way,
             "to_traitor": to_traitor,

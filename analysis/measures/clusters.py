@@ -46,8 +46,9 @@ def clusters(runs: DataFrame, parties: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `rule` and the other settings that vary. `runs` is the number of
-        finished runs, and `failed` the number of all others. `ended` is the share of runs whose opinions came to rest.
-        `clusters` and `large` are the mean numbers of all clusters and of large clusters. All three have intervals.
+        finished runs, and `failed` the number of all others. `ended` is the share of runs whose opinions came to rest
+        before the step limit. `clusters` and `large` are the mean numbers of all clusters and of large clusters. All
+        three have intervals.
         `theory` is the approximate number of clusters in the Hegselmann-Krause model with many parties on a complete
         network. It is missing for other rules.
     """

@@ -12,13 +12,15 @@ one round.
 """
 
 import numpy as np
-from pandas import DataFrame
+from pandas import DataFrame, Series, concat
 
-from ..drawing.labels import level_labels, plural
-from ..runs.frames import require
+from ..drawing.labels import level_labels
+from ..runs.frames import group_numbers, require
 from ..runs.scenarios import described, with_sizes, without_traitors
 from ..runs.verdicts import ATTACK
+from ..statistics.endings import Outcome
 from ..statistics.summary import factors, row_name, summarise
+from ..statistics.tallies import duration, tally
 from ..theory.cost import delays, messages
 from . import measure
 
@@ -30,17 +32,17 @@ _COSTS = {"messages": "messages", "bytes": "bytes", "delays": "waited"}
 def _answer(table: DataFrame) -> str:
     known = table[table["formula"].notna()]
     labels = level_labels(table["protocol"])
-    n = table["nodes"].max()
-    most = table[table["nodes"] == n]
+    measured = table.dropna(subset="messages")
+    n = measured["nodes"].max()
+    most = measured[measured["nodes"] == n]
     phrases = [
         row_name(most, row, labels[row["protocol"]], but=["protocol"])
         + f" {row['messages']:,.0f} messages, {row['delays']:g} message delays"
         for row in most.sort_values("messages").to_dict("records")
     ]
-    exact, runs = round((known["exact"] * known["runs"]).sum()), int(known["runs"].sum())
     return (
-        f"Without traitors, the cost of one more command agreed exactly with the formulas in {exact:,} of "
-        f"{plural(runs, 'run')}. With n={n}: {'; '.join(phrases)}."
+        f"Without traitors, the cost of one more command agreed exactly with the formulas in "
+        f"{tally(known, 'exact')}. With n={n}: {'; '.join(phrases)}."
     )
 
 
@@ -66,14 +68,22 @@ def command_cost(runs: DataFrame) -> DataFrame:
         messages and of delays. They are missing if there is no formula.
     """
     runs = without_traitors(described(runs))
-    runs = runs[(runs["answered"] == runs["asked"]) | runs["answered"].isna()]
-    require(runs, ("f",), "measure command-cost (runs without traitors in which all commands were answered)")
+    waits = (runs["answered"] < runs["asked"]).fillna(False).astype(bool)
+    require(
+        runs[~waits],
+        ("f",),
+        "measure command-cost (runs without traitors in which all commands were answered)",
+    )
     runs = with_sizes(runs).assign(
         f=runs["f"].astype("Int64").fillna(0).astype(int),
         waited=runs["latency"] * runs["answered"],
     )
     by = factors(runs, "protocol", "nodes", "f", pooled=["commands", *ATTACK])
-    marginal = _marginal(runs, [*by, "replicate"])
+    same = [*by, "replicate"]
+    # a replicate has no costs only if each of its runs left a command unanswered
+    left = runs[waits & waits.groupby(group_numbers(runs, same)).transform("all")].drop_duplicates(same)
+    endings = left.filter([*same, "status", "termination", "ended"]).assign(waits=True)
+    marginal = concat([_marginal(runs[~waits], same).assign(waits=False), endings], ignore_index=True)
     family = marginal["protocol"].str.partition("(")[0]
     points = [*zip(family, marginal["nodes"], marginal["f"], strict=True)]
     marginal["formula"] = [_or_nan(messages(*each)) for each in points]
@@ -81,7 +91,15 @@ def command_cost(runs: DataFrame) -> DataFrame:
     exact = np.isclose(marginal["messages"], marginal["formula"]) & np.isclose(
         marginal["waited"], marginal["formula_delays"]
     )
-    table = summarise(marginal.assign(exact=exact), by, shares={"exact": "exact"}, means=_COSTS)
+    waits = marginal["waits"]
+    table = summarise(
+        marginal,
+        by,
+        shares={
+            "exact": Outcome(Series(exact, dtype=float).mask(waits), True, {"inconclusive": waits}, (0, 1))
+        },
+        means={name: duration(marginal[column], waits, least=None) for name, column in _COSTS.items()},
+    )
     return table.merge(marginal[[*by, "formula", "formula_delays"]].drop_duplicates(), on=by)
 
 
@@ -93,8 +111,11 @@ def _marginal(runs: DataFrame, same: list[str]) -> DataFrame:
     counted = ["asked", *_COSTS.values()]
     before = first[counted].astype(float).where(first["commands"] < last["commands"], 0.0)
     marginal = last[counted].astype(float) - before
+    is_ok = (
+        marginal["asked"].notna() & (first.get("status", "ok") == "ok") & (last.get("status", "ok") == "ok")
+    )
     marginal = marginal.div(marginal["asked"], axis="index").reset_index()
-    return marginal.assign(status=np.where(marginal["asked"].notna(), "ok", "failed"))
+    return marginal.assign(status=np.where(is_ok.to_numpy(), "ok", "failed"))
 
 
 def _or_nan(count: int | None) -> float:

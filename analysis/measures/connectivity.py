@@ -15,8 +15,10 @@ from ...agents.errors import InputError
 from ..drawing.labels import level_labels, plural, share
 from ..predictions.messages import needed_connectivity
 from ..runs.scenarios import described
-from ..runs.verdicts import HARM, JUDGED, is_solved
+from ..runs.verdicts import HARM, JUDGED
+from ..statistics.endings import outcome_of
 from ..statistics.summary import factors, keys, spread, summarise, under_worst
+from ..statistics.tallies import decided, gap, hits, undecided_in_words
 from . import measure
 
 __all__ = ["connectivity"]
@@ -25,12 +27,16 @@ __all__ = ["connectivity"]
 def _answer(table: DataFrame) -> str:
     worst = _worst(table)
     counts = " and ".join(f"{count} {where}" for where, count in _counts(worst).items())
-    if worst["runs"].sum() < table["runs"].sum():
-        everything = _counts(table.assign(hits=table["solved"] * table["runs"]))
+    if not counts:
+        text = "No run decided whether the protocols solve their problem."
+    elif worst["runs"].sum() < decided(table, "solved").sum():
+        everything = _counts(table.assign(hits=hits(table, "solved"), runs=decided(table, "solved")))
         text = "Under the most harmful settings (conduct, placement, inputs, channel and scheduler), the protocols "
         text += f"solved {counts}. Over all settings, they solved {' and '.join(everything.values())}."
     else:
         text = f"The protocols solved {counts}."
+    if undecided := undecided_in_words(table, "solved"):
+        text += f" These numbers leave out the runs that did not decide it ({undecided})."
     sufficient = _sufficient(table)
     if sufficient:
         labels = level_labels(sufficient)
@@ -67,7 +73,10 @@ def _sufficient(table: DataFrame) -> dict[Any, list[str]]:
     attacked = table[(table["traitors"] > 0) & (table["runs"] > 0)]
     for key, part in attacked.groupby(["protocol", "traitors"], sort=False):
         protocol, traitors = key
-        unsolved = part.loc[part["solved"] < 1, "connectivity"]
+        is_doubtful = (part["solved"] < 1) | (gap(part, "solved", "inconclusive") > 0)
+        unsolved, part = part.loc[is_doubtful, "connectivity"], part[is_doubtful | part["solved"].notna()]
+        if part.empty:
+            continue
         solved = part.loc[part["connectivity"] > (unsolved.max() if len(unsolved) else -1), "connectivity"]
         least = solved.min() if len(solved) else "none"
         phrases.setdefault(protocol, []).append(
@@ -106,7 +115,7 @@ def connectivity(runs: DataFrame) -> DataFrame:
             "sweep relay=True over networks that are not complete"
         )
     by = factors(runs, "protocol", "network", "traitors")
-    table = summarise(runs, by, shares={"solved": is_solved(runs)})
+    table = summarise(runs, by, shares={"solved": outcome_of(runs, "solved")})
     faulty = to_numeric(runs["f"], errors="coerce").fillna(runs["traitors"]).astype(int)
     needed = needed_connectivity.of(runs.assign(faulty=faulty))
     groups = runs.assign(needed=needed.astype(int)).groupby(by, sort=False, dropna=False, observed=True)

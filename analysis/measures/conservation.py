@@ -14,7 +14,9 @@ from ...agents.errors import InputError
 from ..drawing.labels import number
 from ..runs.scenarios import described, without_traitors
 from ..runs.verdicts import ATTACK
+from ..statistics.endings import held
 from ..statistics.summary import factors, summarise
+from ..statistics.tallies import tally
 from . import measure
 
 __all__ = ["conservation"]
@@ -23,10 +25,9 @@ _LIMIT = 1e-12
 
 
 def _answer(table: DataFrame) -> str:
-    kept, runs = round((table["conserved"] * table["runs"]).sum()), table["runs"].sum()
     return (
-        f"Without traitors, linear averaging conserved the mean opinion in {kept} of {runs} runs. Relative to the "
-        f"scale of the opinions, the mean changed by at most {number(table['greatest_departure'].max())} (limit "
+        f"Without traitors, linear averaging conserved the mean opinion in {tally(table, 'conserved')}. Relative to "
+        f"the scale of the opinions, the mean changed by at most {number(table['greatest_departure'].max())} (limit "
         f"{_LIMIT:g})."
     )
 
@@ -66,6 +67,6 @@ def conservation(runs: DataFrame) -> DataFrame:
     scale = np.maximum(np.maximum(low.abs(), high.abs()), high - low)
     departure: Series[float] = (runs["mean_error"] / scale).fillna(0.0).where(runs["mean_error"].notna())
     by = factors(runs, "network", pooled=ATTACK)
-    table = summarise(runs, by, shares={"conserved": departure <= _LIMIT})
+    table = summarise(runs, by, shares={"conserved": held(runs, "average", fails=departure > _LIMIT)})
     greatest = departure.groupby([runs[each] for each in by], sort=False, dropna=False).max()
     return table.assign(greatest_departure=greatest.to_numpy())

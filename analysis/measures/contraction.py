@@ -40,9 +40,13 @@ def _answer(table: DataFrame) -> str:
     name = row_name(table, slowest, level_labels(table["network"])[slowest["network"]], but=["network"])
     text = (
         f"Without traitors, {met} of {runs} runs needed no more steps than the spectral rate of their own matrix "
-        f"allows. Disagreement shrank most slowly on {name}: in the long run, by the factor "
-        f"{slowest['measured']:.5f} per step; the spectral rate is {slowest['rate']:.5f}."
+        "allows."
     )
+    if not np.isnan(slowest["measured"]):
+        text += (
+            f" Disagreement shrank most slowly on {name}: in the long run, by the factor {slowest['measured']:.5f} per "
+            f"step; the spectral rate is {slowest['rate']:.5f}."
+        )
     if table["mismatch"].notna().any():
         text += (
             " The eigenvectors of the matrix and the initial opinions predict the disagreement at every step, with a "

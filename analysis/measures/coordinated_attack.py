@@ -8,11 +8,12 @@ and 1/k for a random key and k rounds.
 
 from pandas import DataFrame, to_numeric
 
-from ..drawing.labels import plural, share
+from ..drawing.labels import plural
 from ..predictions.coordination import attack as predicted
 from ..runs.scenarios import described
 from ..statistics.comparisons import significant
 from ..statistics.summary import factors, row_name, summarise
+from ..statistics.tallies import awaited, percentage
 from . import measure
 
 __all__ = ["coordinated_attack"]
@@ -27,12 +28,15 @@ def _answer(table: DataFrame) -> str:
         f"The shares differ significantly from theory at {differ} of {plural(len(known), 'point')} (5 % level, Holm's "
         "correction)."
     )
+    if known.empty:
+        text = "Too few runs ended for a comparison with theory."
     most = table[(table["rounds"] == table["rounds"].max()) & (table["runs"] > 0)]
-    for row in most.drop_duplicates("strategy").to_dict("records"):
-        point = row_name(table, row) or row["strategy"]
+    for _, part in most.groupby("strategy", sort=False):
+        own = part.head(1)
+        point = row_name(table, own.iloc[0]) or own["strategy"].item()
         text += (
-            f" {point}: both generals attacked in {share(row['together'])} of runs, and one attacked alone in "
-            f"{share(row['alone'])}."
+            f" {point}: both generals attacked in {percentage(own, 'together')}, and one attacked alone in "
+            f"{percentage(own, 'alone', of='')}."
         )
     return text
 
@@ -59,7 +63,7 @@ def coordinated_attack(runs: DataFrame) -> DataFrame:
     attackers = to_numeric(runs["attackers"])
 
     def summary(confidence: float) -> DataFrame:
-        shares = {"together": attackers == 2, "alone": attackers == 1}
+        shares = {"together": awaited(runs, attackers == 2), "alone": awaited(runs, attackers == 1)}
         return summarise(runs, by, shares=shares, means=["depth"], confidence=confidence, chance=True)
 
     points = runs.drop_duplicates(by)

@@ -8,16 +8,19 @@ start and from stabilisation, with intervals.
 verdict.
 """
 
+import re
+
 import numpy as np
 from pandas import DataFrame
 
 from ..drawing.labels import level_labels, number, plural
 from ..predictions.messages import stability
-from ..runs.frames import finished
 from ..runs.quantities import quantities
 from ..runs.scenarios import described, with_sizes
-from ..runs.verdicts import JUDGED, is_unsafe
+from ..runs.verdicts import JUDGED
 from ..statistics.summary import factors, keys, spread, summarise
+from ..statistics.tallies import duration, gap, safe, tally, terminated
+from ..subjects.guarantees import guarantee_counts, guarantee_in_words
 from . import measure
 
 __all__ = ["decision_time"]
@@ -25,33 +28,34 @@ __all__ = ["decision_time"]
 
 def _answer(table: DataFrame) -> str:
     labels = level_labels(table["protocol"])
-    covered, broken = int(table["covered"].sum()), int(table["broken"].sum())
-    if broken:
-        text = (
-            f"**A guarantee was violated** in {broken} of the {plural(covered, 'run')} within the proven bounds. "
-            "This must not happen, whatever the network does."
-        )
-    elif covered:
-        every = f"all {covered:,} runs" if covered != 1 else "the only run"
-        text = f"Safety held in {every} within the proven bounds."
-    else:
-        text = "No run is within the proven bounds."
-    stable = table[np.isfinite(table["stable_from"]) & table["latest"].notna()]
-    if len(stable):
+    text = guarantee_in_words(table)
+    if table["broken"].any():
+        text += " This must not happen, whatever the network does."
+    stable = table[np.isfinite(table["stable_from"])]
+    if stable["latest"].notna().any():
         phrases = [
-            f"{labels[protocol]} {number(part['latest'].max())}"
-            for protocol, part in stable.groupby("protocol", sort=False)
+            f"{labels[protocol]} {_latest(part)}" for protocol, part in stable.groupby("protocol", sort=False)
         ]
         text += f" Latest decision of any run, in rounds after stabilisation: {'; '.join(phrases)}."
     never = table[~np.isfinite(table["stable_from"])]
     if len(never):
         phrases = [
-            f"{labels[protocol]} in {(part['decided'] * part['runs']).sum():,.0f} of "
-            f"{plural(part['runs'].sum(), 'run')}"
+            f"{labels[protocol]} in {tally(part, 'decided')}"
             for protocol, part in never.groupby("protocol", sort=False)
         ]
         text += f" Decisions by all honest parties on networks that never stabilise: {'; '.join(phrases)}."
     return text
+
+
+def _latest(table: DataFrame) -> str:
+    """Return the time of the latest decision, and the number of runs in which some party had not decided."""
+    waiting = int(gap(table, "after", "unfinished").sum())
+    note = f" (some parties had not decided in {plural(waiting, 'run')})" if waiting else ""
+    return f"{number(table['latest'].max()) or 'none'}{note}"
+
+
+def _column_name(found: re.Match[str]) -> str:
+    return f"mean, stable from {float(found[1]):g}"
 
 
 def _digest(table: DataFrame) -> DataFrame:
@@ -60,10 +64,7 @@ def _digest(table: DataFrame) -> DataFrame:
     if stable.empty:
         return table
     wide = spread(stable, "stable_from", "after")
-    wide.columns = [
-        f"mean, stable from {float(each.removeprefix('stable_from=')):g}" if "=" in each else each
-        for each in wide.columns
-    ]
+    wide.columns = [re.sub(r"^stable_from=([^_]+)", _column_name, each) for each in wide.columns]
     by = [each for each in keys(table) if each != "stable_from"]
     return wide.assign(
         **{"latest of all": stable.groupby(by, sort=False, dropna=False)["latest"].max().to_numpy()}
@@ -97,23 +98,17 @@ def decision_time(runs: DataFrame) -> DataFrame:
     """
     runs = with_sizes(described(runs))
     runs = runs.assign(stable_from=[each.since for each in stability.of(runs)])
-    decided = (runs["termination"] == "held") & runs["last_decision"].notna()
-    runs = runs.assign(last=runs["last_decision"].where(decided), after=quantities["after"].of(runs))
-    ended = finished(runs).index
-    covered = runs["covered"].eq(True) & runs.index.isin(ended)
-    runs = runs.assign(
-        within=covered, broke=covered & (is_unsafe(runs) | (runs["termination"] == "violated"))
-    )
+    waits = runs["termination"] != "held"
+    runs = runs.assign(after=quantities["after"].of(runs))
     by = factors(runs, "protocol", "nodes", "traitors", "conduct", "stable_from", named=["channel"])
     table = summarise(
         runs,
         by,
-        shares={"safe": ~is_unsafe(runs), "decided": decided},
-        means={"last_decision": "last", "after": "after"},
+        shares={"safe": safe(runs), "decided": terminated(runs)},
+        means={
+            "last_decision": duration(runs["last_decision"].mask(waits), waits),
+            "after": duration(runs["after"], waits & np.isfinite(runs["stable_from"]), least=None),
+        },
     )
-    found = runs.groupby(by, sort=False, dropna=False)
-    return table.assign(
-        latest=found["after"].max().to_numpy(),
-        covered=found["within"].sum().to_numpy(),
-        broken=found["broke"].sum().to_numpy(),
-    )
+    latest = runs.groupby(by, sort=False, dropna=False)["after"].max().to_numpy()
+    return table.assign(latest=latest, **guarantee_counts(runs, by))

@@ -16,9 +16,11 @@ from pandas import DataFrame
 from ...agents.errors import InputError
 from ...experiments.frames.controls import honest_gains
 from ...models.networks.topologies import topologies
-from ..drawing.labels import level_labels, plural, share
+from ..drawing.labels import level_labels, share
 from ..runs.scenarios import described
+from ..statistics.endings import held
 from ..statistics.summary import factors, summarise
+from ..statistics.tallies import tally
 from ..theory.robustness import ENUMERABLE, tolerated_traitors
 from . import measure
 
@@ -31,14 +33,10 @@ def _answer(table: DataFrame) -> str:
     phrases = []
     honest = table[(table["traitors"] == 0) & (table["runs"] > 0)]
     if len(honest):
-        optimal = round((honest["optimal"] * honest["runs"]).sum())
-        phrases.append(
-            f"Without traitors, {optimal} of {plural(int(honest['runs'].sum()), 'run')} reached the optimum."
-        )
+        phrases.append(f"Without traitors, {tally(honest, 'optimal')} reached the optimum.")
     lies = _lies(table[(table["conduct"] != _HONEST) & (table["runs"] > 0)])
     conducts, rules = level_labels(lies["conduct"]), level_labels(lies["rule"])
     for (conduct, rule), part in lies.groupby(["conduct", "rule"], sort=False):
-        runs = part["runs"]
         paired = part[part["traitor_truth"].notna()]
         gain = f"{_mean(part if paired.empty else paired, 'traitor_gain'):.3g}"
         if len(paired):
@@ -48,14 +46,9 @@ def _answer(table: DataFrame) -> str:
             f"{share(_mean(part, 'misallocation'))} above the least cost of the same power, gain of a "
             f"traitor {gain}"
         )
-        agreed = (part["agreed"] * runs).groupby(part["bears"] >= part["traitors"]).sum()
-        counts = runs.groupby(part["bears"] >= part["traitors"]).sum()
-        where = {True: "on networks that are robust enough", False: "on other networks"}
-        shares = [
-            f"{round(agreed[each])} of {plural(int(counts[each]), 'run')} {where[each]}"
-            for each in (True, False)
-            if each in counts
-        ]
+        is_robust = part["bears"] >= part["traitors"]
+        sides = {"on networks that are robust enough": part[is_robust], "on other networks": part[~is_robust]}
+        shares = [f"{tally(side, 'agreed')} {where}" for where, side in sides.items() if len(side)]
         phrases.append(f"{text}; agreement in {' and '.join(shares)}.")
     return " ".join(phrases)
 
@@ -114,9 +107,9 @@ def dispatch(runs: DataFrame) -> DataFrame:
         runs,
         [*factors(runs, "network", "rule", "traitors", "conduct", pooled=["placement"]), "bears"],
         shares={
-            "agreed": runs["agreement"] == "held",
-            "balanced": runs["balance"] == "held",
-            "optimal": runs["optimality"] == "held",
+            "agreed": held(runs, "agreement"),
+            "balanced": held(runs, "balance"),
+            "optimal": held(runs, "optimality"),
         },
         means=(
             "mismatch",

@@ -14,6 +14,7 @@ from ..drawing.labels import number, share
 from ..predictions.bargaining import auction_weight
 from ..runs.scenarios import described
 from ..statistics.summary import factors, row_name, summarise
+from ..statistics.tallies import awaited, percentage
 from ..theory import double_auction as theory
 from . import measure
 
@@ -22,10 +23,11 @@ __all__ = ["double_auction"]
 
 def _answer(table: DataFrame) -> str:
     phrases = []
-    for row in table.to_dict("records"):
+    for place, row in enumerate(table.to_dict("records")):
         name = row_name(table, row, f"k = {number(row['k'])}", but=["k"])
+        traded = percentage(table.iloc[[place]], "traded", of="the runs")
         phrases.append(
-            f"with {name}, trades in {share(row['traded'])} of the runs ({share(row['trade_formula'])}) "
+            f"with {name}, trades in {traded} ({share(row['trade_formula'])}) "
             f"and efficiency {share(row['efficiency'])} ({share(row['efficiency_formula'])})"
         )
     return f"Measured values (and those of the equilibrium): {'; '.join(phrases)}."
@@ -60,7 +62,7 @@ def double_auction(runs: DataFrame) -> DataFrame:
     table = summarise(
         runs,
         factors(runs, "k", named=("procedure", "tactic", "rivals")),
-        shares={"traded": runs["deals"] == 1},
+        shares={"traded": awaited(runs, runs["deals"] == 1)},
         means={"welfare": runs["welfare"], "efficiency": runs["reached"]},
     )
     return table.assign(

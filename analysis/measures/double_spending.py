@@ -7,20 +7,21 @@ Nakamoto's approximation.
 
 from pandas import DataFrame
 
-from ..drawing.labels import plural, share
+from ..drawing.labels import plural
 from ..predictions.mining import double_spend as predicted
 from ..runs.scenarios import described
 from ..statistics.comparisons import significant
 from ..statistics.summary import factors, row_name, summarise
+from ..statistics.tallies import awaited, percentage
 from . import measure
 
 __all__ = ["double_spending"]
 
 
 def _answer(table: DataFrame) -> str:
-    worst = table.iloc[table["double_spent"].argmax()]
-    text = f"The attack succeeded in at most {share(worst['double_spent'])} of runs"
-    name = row_name(table, worst)
+    worst = table.sort_values("double_spent", ascending=False, kind="stable").head(1)
+    text = f"The attack succeeded in at most {percentage(worst, 'double_spent')}"
+    name = row_name(table, worst.iloc[0])
     text += f" ({name})." if name else "."
     known = table[table["rosenfeld"].notna() & table["double_spent_low"].notna()]
     if known.empty:
@@ -50,7 +51,7 @@ def double_spending(runs: DataFrame) -> DataFrame:
     by = factors(runs, "share", "confirmations")
 
     def summary(confidence: float) -> DataFrame:
-        shares = {"double_spent": runs["double_spent"].astype("boolean")}
+        shares = {"double_spent": awaited(runs, runs["double_spent"])}
         return summarise(runs, by, shares=shares, confidence=confidence, chance=True)
 
     theory = DataFrame(predicted.of(runs.drop_duplicates(by)).tolist(), columns=["rosenfeld", "nakamoto"])

@@ -20,7 +20,9 @@ __all__ = ["first_share"]
 
 
 def _answer(table: DataFrame) -> str:
-    done = table[table["runs"] > 0]
+    done = table[table["runs"] > table.get("cut", 0)]
+    if done.empty:
+        return "No game ended within its limit."
     within = int(done["within"].sum())
     text = (
         f"In {within:,} of {plural(len(done), 'game')}, the first proposer's share agreed with theory, apart from "
@@ -39,6 +41,7 @@ def _digest(table: DataFrame) -> DataFrame:
     columns = {
         "runs": "sum",
         "failed": "sum",
+        **({"cut": "sum"} if "cut" in table.columns else {}),
         "deals": "sum",
         "least": "min",
         "greatest": "max",

@@ -11,8 +11,9 @@ from math import inf, isclose, nan
 
 from pandas import DataFrame, Series
 
-from ..drawing.labels import plural, share
+from ..drawing.labels import plural
 from ..statistics.summary import factors, summarise, without_intervals
+from ..statistics.tallies import awaited, percentage
 from ..subjects.speakers import SEATS, spoken
 from . import measure
 
@@ -38,10 +39,9 @@ def _answer(table: DataFrame) -> str:
         )
         if not runs:
             continue
-        agreed, below = ((rows[each] * rows["runs"]).sum() / runs for each in ("agreed", "below_reservation"))
+        agreed, below = (percentage(rows, each, of="") for each in ("agreed", "below_reservation"))
         sentences.append(
-            f"Of the finished runs, {share(agreed)} ended with a deal, and {share(below)} with a deal below its "
-            "reservation value."
+            f"Of the finished runs, {agreed} ended with a deal, and {below} with a deal below its reservation value."
         )
         if len(changes := rows["advantage"].dropna()):
             sentences.append(
@@ -85,7 +85,10 @@ def language_models(runs: DataFrame, offers: DataFrame) -> DataFrame:
     table = summarise(
         runs,
         by,
-        shares={"agreed": runs["deals"] > 0, "below_reservation": runs["gain"] < -_ROUNDING},
+        shares={
+            "agreed": awaited(runs, runs["deals"] > 0),
+            "below_reservation": awaited(runs, runs["gain"] < -_ROUNDING),
+        },
         means={
             **{each: runs[each] for each in ("gain", "control_gain")},
             "advantage": runs["gain"] - runs["control_gain"],

@@ -11,7 +11,9 @@ from pandas import DataFrame
 from ..drawing.labels import level_labels, number
 from ..predictions.locks import variance as predicted
 from ..runs.scenarios import described
+from ..statistics.endings import held
 from ..statistics.summary import factors, summarise
+from ..statistics.tallies import undecided_in_words
 from . import measure
 
 __all__ = ["locks"]
@@ -21,6 +23,10 @@ def _answer(table: DataFrame) -> str:
     names = level_labels(table["lock"])
     unsafe = [names[lock] for lock in names if (table.loc[table["lock"] == lock, "safe"] < 1).any()]
     text = f"Not safe: {', '.join(unsafe)}." if unsafe else "All locks were safe in all runs."
+    if undecided := undecided_in_words(table, "safe"):
+        text = (
+            f"{text if unsafe else 'No lock was unsafe.'} Some runs say nothing about safety ({undecided})."
+        )
     most = table[(table["threads"] == table["threads"].max()) & (table["runs"] > 0)].drop_duplicates("lock")
     waits = "; ".join(
         f"{names[row['lock']]} {number(row['variance_wait'])} ({number(row['transfers'])}, {number(row['messages'])})"
@@ -61,6 +67,6 @@ def locks(runs: DataFrame) -> DataFrame:
     turns = runs["turns"].where(runs["turns"] > 0).astype(float)
     means = {each: each for each in ("mean_wait", "variance_wait", "longest_wait", "starved")}
     traffic = {each: runs[each].astype(float) / turns for each in ("transfers", "invalidations", "messages")}
-    table = summarise(runs, by, shares={"safe": runs["agreement"] == "held"}, means={**means, **traffic})
+    table = summarise(runs, by, shares={"safe": held(runs, "agreement")}, means={**means, **traffic})
     theory = predicted.of(runs.drop_duplicates(by)).astype(float)
     return table.assign(variance_theory=theory.to_numpy())

@@ -10,11 +10,13 @@ message takes one round. The table also has the share of runs with exactly this 
 import numpy as np
 from pandas import DataFrame, Series
 
-from ..drawing.labels import level_labels, plural
+from ..drawing.labels import level_labels
 from ..runs.frames import require
 from ..runs.scenarios import described, with_sizes, without_traitors
 from ..runs.verdicts import ATTACK
+from ..statistics.endings import Outcome
 from ..statistics.summary import factors, keys, row_name, summarise
+from ..statistics.tallies import decided, duration, hits, tally
 from ..theory.cost import messages
 from . import measure
 
@@ -26,16 +28,16 @@ _SETTLED = 0.5  # growth counts as polynomial if successive growth exponents dif
 def _answer(table: DataFrame) -> str:
     known = table[table["formula"].notna()]
     labels = level_labels(table["protocol"])
-    n = table["nodes"].max()
-    most = table[table["nodes"] == n].sort_values("messages")
+    measured = table.dropna(subset="messages")
+    n = measured["nodes"].max()
+    most = measured[measured["nodes"] == n].sort_values("messages")
     counts = "; ".join(
         f"{row_name(most, row, labels[row['protocol']], but=['protocol'])} {row['messages']:,.0f}"
         for row in most.to_dict("records")
     )
-    exact, runs = round((known["exact"] * known["runs"]).sum()), int(known["runs"].sum())
     return (
-        f"Without traitors, the number of messages agreed exactly with the formula in {exact:,} of "
-        f"{plural(runs, 'run')}. Messages per decision with n={n}: {counts}."
+        f"Without traitors, the number of messages agreed exactly with the formula in "
+        f"{tally(known, 'exact')}. Messages per decision with n={n}: {counts}."
     )
 
 
@@ -52,7 +54,7 @@ def _digest(table: DataFrame) -> DataFrame:
             {
                 **dict(zip(by, point, strict=True)),
                 "runs": part["runs"].sum(),
-                "exact": (part["exact"] * part["runs"]).sum() / part["runs"].sum(),
+                "exact": hits(part, "exact").sum() / (decided(part, "exact").sum() or np.nan),
                 "smallest_n": first["nodes"],
                 "messages_at_smallest_n": first["messages"],
                 "largest_n": last["nodes"],
@@ -94,17 +96,18 @@ def message_cost(runs: DataFrame) -> DataFrame:
         intervals. `formula` is the theoretical number of messages, or missing if there is no formula.
     """
     runs = without_traitors(described(runs))
-    runs = runs[(runs["undecided"] == 0) | runs["undecided"].isna()]
-    require(runs, ("f",), "measure message-cost (runs without traitors in which all parties decided)")
+    waits = runs["undecided"].fillna(0).astype(int) > 0
+    require(runs[~waits], ("f",), "measure message-cost (runs without traitors in which all parties decided)")
     runs = with_sizes(runs).assign(f=runs["f"].astype("Int64").fillna(0).astype(int))
     formula = runs[["protocol", "nodes", "f"]].apply(lambda row: _formula(*row), axis=1).astype(float)
     runs = runs.assign(formula=formula)
     by = factors(runs, "protocol", "nodes", "f", pooled=ATTACK)
+    exact = runs["messages"] == runs["formula"]
     table = summarise(
         runs,
         by,
-        shares={"exact": runs["messages"] == runs["formula"]},
-        means=("messages", "bytes"),
+        shares={"exact": Outcome(exact.astype(float).mask(waits), True, {"inconclusive": waits}, (0, 1))},
+        means={each: duration(runs[each].mask(waits), waits) for each in ("messages", "bytes")},
     )
     return table.merge(runs[[*by, "formula"]].drop_duplicates(), on=by)
 

@@ -11,11 +11,12 @@ from math import inf
 
 from pandas import DataFrame
 
-from ..drawing.labels import level_labels, number, plural, share
-from ..runs.frames import finished
+from ..drawing.labels import level_labels, plural, share
 from ..runs.scenarios import described
-from ..runs.verdicts import JUDGED, is_unsafe
+from ..runs.verdicts import JUDGED
 from ..statistics.summary import factors, row_name, summarise
+from ..statistics.tallies import decided, hits, mean_in_words, safe, terminated
+from ..subjects.guarantees import guarantee_counts, guarantee_in_words
 from ..subjects.nemeses import nemeses
 from . import measure
 
@@ -27,29 +28,23 @@ _MEANS = ("latency", "latency_max", "unanswered", "throughput", "reigns")
 
 def _answer(table: DataFrame) -> str:
     labels = level_labels(table["protocol"])
-    covered, broken = int(table["covered"].sum()), int(table["broken"].sum())
-    if broken:
-        text = f"**A guarantee was violated** in {broken} of the {plural(covered, 'run')} within the proven bounds."
-    elif covered:
-        every = f"all {covered:,} runs" if covered != 1 else "the only run"
-        text = f"Safety held in {every} within the proven bounds."
-    else:
-        text = "No run is within the proven bounds."
+    text = guarantee_in_words(table)
     beyond = table[(table["covered"] < table["runs"]) & (table["safe"] < 1)]
-    for row in beyond.to_dict("records"):
+    violations = decided(beyond, "safe") - hits(beyond, "safe")
+    for place, row in enumerate(beyond.to_dict("records")):
         name = row_name(table, row, row["nemesis"], but=_NAMED)
         text += (
             f" {name}, outside the bounds of {labels[row['protocol']]}: safety was violated in "
-            f"{round((1 - row['safe']) * row['runs'])} of {plural(row['runs'], 'run')}."
+            f"{violations.iloc[place]} of {plural(row['runs'], 'run')}."
         )
     timed = table[table["latency"].notna()]
     slowest = timed.loc[timed.groupby("protocol", sort=False)["latency"].idxmax()]
     phrases = [
-        f"{row_name(table, row, labels[row['protocol']], but=_NAMED)} {number(round(row['latency'], 1))} "
+        f"{row_name(table, row, labels[row['protocol']], but=_NAMED)} {mean_in_words(row, 'latency', 1)} "
         f"({row['nemesis'].lower()}{_unanswered(row['unanswered'])})"
         for row in slowest.to_dict("records")
     ]
-    return f"{text} Highest mean latency, in rounds: {'; '.join(phrases)}."
+    return f"{text} Highest mean latency, in rounds: {'; '.join(phrases) or 'no command got an answer'}."
 
 
 def _unanswered(part: float) -> str:
@@ -82,18 +77,13 @@ def nemesis(runs: DataFrame) -> DataFrame:
         and `broken` are numbers of runs.
     """
     runs = described(runs)
-    covered = runs["covered"].eq(True) & runs.index.isin(finished(runs).index)
-    broke = covered & (is_unsafe(runs) | (runs["termination"] == "violated"))
-    runs = runs.assign(
-        nemesis=nemeses(runs), covering=covered, broke=broke, unanswered=1 - runs["answered"] / runs["asked"]
-    )
+    runs = runs.assign(nemesis=nemeses(runs), unanswered=1 - runs["answered"] / runs["asked"])
     by = factors(runs, "protocol", "nemesis", named=("network", "traitors", "conduct", "channel"))
     table = summarise(
         runs,
         by,
-        shares={"safe": ~is_unsafe(runs), "answered": runs["termination"] == "held"},
+        shares={"safe": safe(runs), "answered": terminated(runs)},
         means=_MEANS,
         ranges={**dict.fromkeys(_MEANS, (0, inf)), "unanswered": (0, 1)},
     )
-    found = runs.groupby(by, sort=False, dropna=False)
-    return table.assign(covered=found["covering"].sum().to_numpy(), broken=found["broke"].sum().to_numpy())
+    return table.assign(**guarantee_counts(runs, by))

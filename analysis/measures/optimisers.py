@@ -7,9 +7,11 @@ distance of the worst honest estimate from the optimum. It also has the steps an
 
 from pandas import DataFrame
 
-from ..drawing.labels import level_labels, share
+from ..drawing.labels import level_labels
 from ..runs.scenarios import described
+from ..statistics.endings import held
 from ..statistics.summary import factors, row_name, summarise
+from ..statistics.tallies import hits, percentage
 from . import measure
 
 __all__ = ["optimisers"]
@@ -20,20 +22,15 @@ def _answer(table: DataFrame) -> str:
     honest = ended[ended["traitors"] == 0] if "traitors" in ended.columns else ended
     names = level_labels(ended["algorithm"])
     groups = honest.groupby("algorithm", sort=False)
-    exact = [names[name] for name, part in groups if (part["optimal"] == 1).all()]
+    exact = [names[name] for name, part in groups if hits(part, "optimal").equals(part["runs"])]
     by = [each for each in ("traitors", "rule") if each in ended.columns]
-    valid = ended["valid"] * ended["runs"]
-    totals = (
-        ended.assign(valid=valid).groupby(by, sort=False, dropna=False)[["runs", "valid"]].sum()
-        if by
-        else None
-    )
     text = f"Algorithms that always found the optimum without traitors: {', '.join(exact) or 'none'}."
-    if totals is None:
+    if not by:
         return text
-    rows = totals.reset_index()
+    points = ended[[*by, "runs"]]
     shares = [
-        f"{share(row['valid'] / row['runs'])} ({row_name(rows, row)})" for row in rows.to_dict("records")
+        f"{percentage(part, 'valid', of='')} ({row_name(points, part.iloc[0])})"
+        for _, part in ended.groupby(by, sort=False, dropna=False)
     ]
     return f"{text} Runs with a valid result: {', '.join(shares)}."
 
@@ -63,9 +60,9 @@ def optimisers(runs: DataFrame) -> DataFrame:
         runs,
         factors(runs, "algorithm"),
         shares={
-            "valid": "validity == 'held'",
-            "agreed": "agreement == 'held'",
-            "optimal": "optimality == 'held'",
+            "valid": held(runs, "validity"),
+            "agreed": held(runs, "agreement"),
+            "optimal": held(runs, "optimality"),
         },
         means=["distance", "optimal_steps", "messages"],
     )

@@ -13,10 +13,11 @@ from math import nan
 
 from pandas import DataFrame, Series
 
-from ..drawing.labels import level_labels, number, plural
+from ..drawing.labels import level_labels, number
 from ..predictions.bargaining import proposer_share as predicted
 from ..runs.scenarios import described, number_of_parties, with_sizes
 from ..statistics.summary import factors, row_name, summarise
+from ..statistics.tallies import awaited, tally
 from ..subjects.legislature import some_quotas
 from . import measure
 
@@ -27,14 +28,11 @@ _POINT = ("recognition", "quota", "discount")
 
 
 def _answer(table: DataFrame) -> str:
-    runs = table["runs"].sum()
-    passed = round((table["at_once"] * table["runs"]).sum())
-    text = f"The first proposal passed in {passed:,} of {plural(int(runs), 'run')}."
+    text = f"The first proposal passed in {tally(table, 'at_once')}."
     known = table[table["theory"].notna() & (table["runs"] > 0)]
     if known.empty:
         return text
-    exact, comparable = round((known["exact"] * known["runs"]).sum()), int(known["runs"].sum())
-    text += f" The proposer's share agreed exactly with theory in {exact:,} of {plural(comparable, 'run')}."
+    text += f" The proposer's share agreed exactly with theory in {tally(known, 'exact')}."
     most = known[known["nodes"] == known["nodes"].max()]
     patient = some_quotas(most[most["discount"] == most["discount"].max()], 5)
     labels = level_labels(patient["quota"])
@@ -94,7 +92,7 @@ def proposer_share(runs: DataFrame) -> DataFrame:
         by,
         shares={
             "at_once": runs["round"] == 0,
-            "exact": (runs["proposer_share"] - own).abs() < _ROUNDING,
+            "exact": awaited(runs, (runs["proposer_share"] - own).abs() < _ROUNDING),
         },
         means=("proposer_share", "partner_share", "coalition", "welfare"),
     )

@@ -18,12 +18,13 @@ from pandas import DataFrame, Series
 
 from ...agents.conducts import conducts
 from ...agents.messages.base import Faults
-from ..drawing.labels import level_labels, number, plural, share
+from ..drawing.labels import level_labels, number, plural
 from ..predictions.treaties import ratified
-from ..runs.quantities import quantities
 from ..runs.scenarios import with_sizes
 from ..statistics.comparisons import significant
+from ..statistics.endings import outcome_of
 from ..statistics.summary import factors, row_name, summarise
+from ..statistics.tallies import awaited, opposite, percentage, tally
 from ..subjects.treaties import treaties
 from ..theory.ratification import most_borne, most_safe
 from . import measure
@@ -45,17 +46,12 @@ def _answer(table: DataFrame) -> str:
         (lying[lying["traitors"] <= lying["safe"]], "in which any two quorums share an honest party"),
         (lying[lying["traitors"] > lying["safe"]], "in which two quorums may share only traitors"),
     ):
-        runs, split = int(part["runs"].sum()), round((part["conflict"] * part["runs"]).sum())
-        if runs:
-            sentences.append(
-                f"Lying proposers got two deals ratified in {split:,} of {plural(runs, 'run')} {when}."
-            )
+        if len(part):
+            sentences.append(f"Lying proposers got two deals ratified in {tally(part, 'conflict')} {when}.")
     if len(failing):
-        runs, passed = int(failing["runs"].sum()), round((failing["ratified"] * failing["runs"]).sum())
         names = ", ".join(label.lower() for label in level_labels(failing["conduct"]).values())
         sentences.append(
-            f"Proposers that did not lie but failed ({names}) got a deal ratified in {passed:,} of "
-            f"{plural(runs, 'run')}."
+            f"Proposers that did not lie but failed ({names}) got a deal ratified in {tally(failing, 'ratified')}."
         )
     known = table[table["theory"].notna() & table["ratified_low"].notna()]
     if len(known):
@@ -78,8 +74,10 @@ def _worst(table: DataFrame) -> list[str]:
         ("forced", "a deal that too few countries approved was ratified"),
     ):
         if len(honest) and honest[column].max() > 0:
-            row = honest.sort_values([column, "traitors"], ascending=[False, True], kind="stable").iloc[0]
-            sentences.append(f"At worst, {deal} in {share(row[column])} of runs ({_setting(table, row)}).")
+            worst = honest.sort_values([column, "traitors"], ascending=[False, True], kind="stable").head(1)
+            sentences.append(
+                f"At worst, {deal} in {percentage(worst, column)} ({_setting(table, worst.iloc[0])})."
+            )
     return sentences
 
 
@@ -165,15 +163,15 @@ def ratification(runs: DataFrame) -> DataFrame:
     )
     by = factors(runs, *_POINT, named=["placement"])
     enough = runs["approvals"] >= runs["needed"]
-    ratified_share = {"ratified": quantities["one_deal"].of(runs)}
+    ratified_share = {"ratified": outcome_of(runs, "one_deal")}
     table = summarise(
         runs,
         by,
         shares={
             **ratified_share,
-            "conflict": runs["deals"] > 1,
-            "blocked": enough & (runs["deals"] == 0),
-            "forced": ~enough & (runs["deals"] > 0),
+            "conflict": awaited(runs, runs["deals"] > 1),
+            "blocked": opposite(awaited(runs, ~enough | (runs["deals"] > 0))),
+            "forced": awaited(runs, ~enough & (runs["deals"] > 0)),
         },
         means=("honest_gain", "honest_due", "traitor_gain", "traitor_due", "traitor_change"),
     )

@@ -9,11 +9,12 @@ number of restarts.
 import numpy as np
 from pandas import DataFrame
 
-from ..drawing.labels import level_labels, number, plural, share
+from ..drawing.labels import level_labels, plural
 from ..predictions.deadlock import end as predicted
 from ..runs.scenarios import described
 from ..statistics.comparisons import significant
 from ..statistics.summary import factors, summarise
+from ..statistics.tallies import awaited, gap, hits, mean_in_words, percentage
 from . import measure
 
 __all__ = ["recovery"]
@@ -25,9 +26,10 @@ def _answer(table: DataFrame) -> str:
     )
     names = level_labels(fewest["recovery"])
     ends = []
-    for row in fewest.to_dict("records"):
-        time = "never" if row["repeated"] == 1 else f"{number(row['recovery_time']) or 'unknown'}"
-        failed = f" ({share(row['inconsistent'])} of runs failed)" if row["inconsistent"] > 0 else ""
+    for place, row in enumerate(fewest.to_dict("records")):
+        own = fewest.iloc[[place]]
+        time = "never" if hits(own, "repeated").item() == row["runs"] else mean_in_words(row, "recovery_time")
+        failed = f" ({percentage(own, 'inconsistent')} failed)" if row["inconsistent"] > 0 else ""
         ends.append(f"{names[row['recovery']]} {time}{failed}")
     known = table[table["recovery_time_low"].notna()]
     differ = int((~known["within"]).sum())
@@ -61,9 +63,9 @@ def recovery(runs: DataFrame) -> DataFrame:
 
     def summary(confidence: float) -> DataFrame:
         shares = {
-            "recovered": runs["recovery_time"].notna(),
-            "inconsistent": runs["ended"] == "inconsistent",
-            "repeated": runs["ended"] == "repeats",
+            "recovered": awaited(runs, runs["recovery_time"].notna()),
+            "inconsistent": awaited(runs, runs["ended"] == "inconsistent"),
+            "repeated": awaited(runs, runs["ended"] == "repeats"),
         }
         return summarise(runs, by, shares=shares, means=["recovery_time", "restarts"], confidence=confidence)
 
@@ -72,4 +74,7 @@ def recovery(runs: DataFrame) -> DataFrame:
     )
     expected = theory["rounds_theory"].replace(np.inf, np.nan)
     table = summary(0.95).assign(**theory)
-    return table.assign(within=~significant(summary, "recovery_time", expected, expected))
+    least = expected.mask(gap(table, "recovered", "inconclusive") > 0, 0)  # a lower bound can be too small
+    return table.assign(
+        within=~significant(summary, "recovery_time", least.where(expected.notna()), expected)
+    )

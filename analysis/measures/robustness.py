@@ -25,6 +25,7 @@ from ..predictions.robustness import SAME_TO_ALL, tolerated_with
 from ..runs.frames import finished
 from ..runs.rebuilding import rebuild
 from ..runs.scenarios import Row, described, values
+from ..statistics.endings import outcome_of
 from ..statistics.summary import factors, row_name, summarise
 from ..theory.robustness import r_robustness, tolerated_traitors
 from . import measure
@@ -52,7 +53,7 @@ def _answer(table: DataFrame) -> str:
             "neighbours that disagree with them."
         )
     if unfinished:
-        text += f" At the step limit, {plural(unfinished, 'run')} still approached agreement."
+        text += f" At the step limit, {plural(unfinished, 'run')} had neither agreed nor come to rest."
     return text
 
 
@@ -76,10 +77,10 @@ def robustness(runs: DataFrame) -> DataFrame:
 
     `guaranteed` is the number of traitors that W-MSR provably tolerates. `bore` is the largest tested number F such
     that every run with F or fewer traitors ended in agreement and stayed valid. `first_failure` is the smallest number
-    of traitors with which a run did not end in agreement or became invalid. `beyond` is the number of runs with more
+    of traitors with which a run ended in disagreement or became invalid. `beyond` is the number of runs with more
     traitors than `guaranteed`, or of all runs if `guaranteed` is unknown. `split` is the share of these runs that
-    stayed valid but ended in disagreement. `unfinished` is the share of these runs in which opinions still approached
-    each other at the step limit.
+    stayed valid but ended in disagreement. `unfinished` is the share of these runs in which opinions had neither agreed
+    nor come to rest at the step limit.
 
     Returns
     -------
@@ -136,10 +137,10 @@ def _proven(rows: Sequence[Row]) -> tuple[float, float]:
 
 def _observed(runs: DataFrame, r: float, guaranteed: float) -> dict[str, float]:
     ended = finished(runs)
-    tolerated = (ended["agreement"] == "held") & (ended["validity"] == "held")
-    failures = ended.loc[~tolerated, "traitors"]
+    tolerated = outcome_of(runs, "tolerated").values[ended.index]
+    failures, doubts = (ended.loc[marks, "traitors"] for marks in (tolerated == 0, tolerated != 1))
     first_failure = failures.min() if len(failures) else np.nan
-    counts = ended["traitors"][ended["traitors"] < (first_failure if len(failures) else np.inf)]
+    counts = ended["traitors"][ended["traitors"] < (doubts.min() if len(doubts) else np.inf)]
     beyond = ended[ended["traitors"] > (0 if np.isnan(guaranteed) else guaranteed)]
     split = (beyond["validity"] == "held") & (beyond["agreement"] == "violated")
     unfinished = beyond["agreement"] == "inconclusive"

@@ -13,19 +13,30 @@ from ..drawing.labels import level_labels, number, plural
 from ..predictions.messages import rounds as predicted
 from ..runs.frames import require
 from ..runs.scenarios import described, with_sizes, without_traitors
-from ..runs.verdicts import ATTACK, JUDGED, is_unsafe
+from ..runs.verdicts import ATTACK, JUDGED
 from ..statistics.comparisons import significant
 from ..statistics.summary import factors, row_name, summarise
+from ..statistics.tallies import (
+    duration,
+    gap,
+    hits,
+    mean_in_words,
+    opposite,
+    safe,
+    tally,
+    terminated,
+    undecided_in_words,
+)
 from . import measure
 
 __all__ = ["rounds"]
 
 
 def _answer(table: DataFrame) -> str:
-    runs = int(table["runs"].sum())
-    decided, unsafe = (round((table[each] * table["runs"]).sum()) for each in ("decided", "unsafe"))
-    text = f"All parties decided in {decided:,} of {plural(runs, 'run')}"
-    text += f"; **{plural(unsafe, 'run')} violated safety**." if unsafe else ", and no run violated safety."
+    unsafe, undecided = int(hits(table, "unsafe").sum()), undecided_in_words(table, "unsafe")
+    text = f"All parties decided in {tally(table, 'decided')}"
+    text += f"; **{plural(unsafe, 'run')} violated safety**" if unsafe else ", and no run violated safety"
+    text += f" ({undecided})." if undecided else "."
     known = table[table["worst"].notna() & table["rounds"].notna()]
     if known.empty:
         return text
@@ -47,7 +58,8 @@ def _answer(table: DataFrame) -> str:
     same = known[(known["nodes"] == most["nodes"]) & (known["f"] == most["f"])]
     labels = level_labels(same["scheduler"])
     means = "; ".join(
-        row_name(same, row, labels[row["scheduler"]].lower(), but=["scheduler"]) + f" {number(row['rounds'])}"
+        row_name(same, row, labels[row["scheduler"]].lower(), but=["scheduler"])
+        + f" {mean_in_words(row, 'rounds')}"
         for row in same.to_dict("records")
     )
     return (
@@ -83,18 +95,18 @@ def rounds(runs: DataFrame) -> DataFrame:
     runs = with_sizes(runs).assign(f=runs["f"].astype("Int64").fillna(0).astype(int))
     by = factors(runs, "protocol", "nodes", "f", "scheduler", pooled=ATTACK)
     undecided = runs["undecided"].gt(0).fillna(False).astype(bool)
-    means = {"rounds": runs["rounds"].mask(undecided)}
+    means = {"rounds": duration(runs["rounds"].mask(undecided), undecided)}
     table = summarise(
         runs,
         by,
-        shares={"decided": runs["termination"] == "held", "unsafe": is_unsafe(runs)},
+        shares={"decided": terminated(runs), "unsafe": opposite(safe(runs))},
         means=means,
     )
     table = table.assign(**DataFrame(predicted.of(runs.drop_duplicates(by)).tolist()))
     differs = significant(
         lambda level: summarise(runs, by, means=means, confidence=level),
         "rounds",
-        table["best"],
+        table["best"].mask(gap(table, "rounds", "unfinished") > 0, 0),  # a lower bound can be too small
         table["worst_seeing_coins"],
     )
     return table.assign(within=~differs)

@@ -7,11 +7,13 @@ mean time until the last decision, and the number of messages.
 
 from math import inf
 
-from pandas import DataFrame
+from pandas import DataFrame, Series
 
 from ..drawing.labels import number, plural, share
 from ..runs.scenarios import described
+from ..statistics.endings import Outcome, held
 from ..statistics.summary import factors, row_name, summarise
+from ..statistics.tallies import opposite, undecided_in_words
 from . import measure
 
 __all__ = ["sampling"]
@@ -28,10 +30,13 @@ def _answer(table: DataFrame) -> str:
     worst = finished.iloc[finished["decided"].argmin()]
     name = row_name(table, worst)
     if worst["decided"] < 1:
-        text += (
-            f". They decided least often{f' with {name}' if name else ''} ({share(worst['decided'])} of runs)"
-        )
-    return f"{text}. Honest voters disagreed in at most {share(finished['disagreed'].max())} of runs."
+        where = f" with {name}" if name else ""
+        text += f". They decided in time least often{where} ({share(worst['decided'])} of runs)"
+    if finished["disagreed"].isna().all():
+        return f"{text}. No run tested agreement, because fewer than two voters decided."
+    untested = undecided_in_words(finished, "disagreed")
+    note = f" that tested agreement ({untested})" if untested else ""
+    return f"{text}. Honest voters disagreed in at most {share(finished['disagreed'].max())} of runs{note}."
 
 
 @measure(
@@ -52,6 +57,13 @@ def sampling(runs: DataFrame) -> DataFrame:
     """
     runs = described(runs)
     by = factors(runs, "voters", "traitors")
-    shares = {"decided": runs["termination"] == "held", "disagreed": runs["agreement"] == "violated"}
-    means = {"decision_time": runs["decision_time"], "messages": runs["messages"] / runs["voters"]}
+    # voters never give up, so the step limit is their deadline
+    shares: dict[str, Series | Outcome] = {
+        "decided": runs["termination"] == "held",
+        "disagreed": opposite(held(runs, "agreement")),
+    }
+    means: dict[str, Series | str] = {
+        "decision_time": "decision_time",
+        "messages": runs["messages"] / runs["voters"],
+    }
     return summarise(runs, by, shares=shares, means=means, ranges=dict.fromkeys(means, (0, inf)))

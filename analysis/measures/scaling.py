@@ -15,12 +15,14 @@ from pandas import DataFrame
 from ..drawing.labels import level_labels, number
 from ..predictions.scaling import messages as predicted
 from ..runs.scenarios import described, with_sizes
+from ..statistics.endings import Outcome, held
 from ..statistics.summary import factors, summarise
 from . import measure
 
 __all__ = ["scaling"]
 
 _MEANS = ("throughput", "latency", "stale", "messages")
+_JUDGED_AS = {"safe": "agreement", "live": "termination", "untied_live": "termination"}
 
 
 def _answer(table: DataFrame) -> str:
@@ -38,6 +40,8 @@ def _answer(table: DataFrame) -> str:
 def scaling(runs: DataFrame) -> DataFrame:
     """Throughput, latency, cost and safety of ledgers, by their number of nodes.
 
+    A run without liars tests neither safety nor liveness.
+
     Returns
     -------
     DataFrame
@@ -51,10 +55,17 @@ def scaling(runs: DataFrame) -> DataFrame:
     """
     runs = with_sizes(described(runs))
     by = factors(runs, "ledger", "nodes")
-    shares = {
-        each: runs[each].astype("boolean") for each in ("safe", "live", "untied_live") if each in runs.columns
-    }
+    shares = {name: _share(runs, name) for name in _JUDGED_AS if name in runs.columns}
     means = (*_MEANS, *(each for each in ("tied_latency", "attack_success") if each in runs.columns))
     theory = predicted.of(runs.drop_duplicates(by)).astype(float).to_numpy()
     ranges = {each: (0, 1 if each in ("stale", "attack_success") else inf) for each in means}
     return summarise(runs, by, means=means, shares=shares, ranges=ranges).assign(messages_theory=theory)
+
+
+def _share(runs: DataFrame, name: str) -> Outcome:
+    """Return whether the ledgers resisted their liars. A run without liars did not test this."""
+    values = runs[name].astype("boolean").astype(float)
+    if _JUDGED_AS[name] not in runs.columns:
+        return Outcome(values, True, bounds=(0, 1))
+    untested = held(runs, _JUDGED_AS[name]).gaps["untested"] & (values == 1)
+    return Outcome(values.mask(untested), True, {"untested": untested}, (0, 1))

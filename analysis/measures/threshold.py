@@ -17,8 +17,11 @@ from ..drawing.labels import level_labels, plural
 from ..predictions.messages import proven_bound
 from ..runs.frames import finished
 from ..runs.scenarios import described, with_sizes
-from ..runs.verdicts import ATTACK, JUDGED, is_solved, is_unsafe
+from ..runs.verdicts import ATTACK, JUDGED, is_unsafe
+from ..statistics.endings import outcome_of
 from ..statistics.summary import factors, keys, summarise
+from ..statistics.tallies import gap, opposite, safe
+from ..subjects.guarantees import guarantee_counts, guarantee_in_words
 from . import measure
 
 __all__ = ["threshold"]
@@ -37,7 +40,10 @@ def _covered(table: DataFrame, labels: dict[str, str]) -> str:
     broken = table[table["broken"] > 0]
     if not covered:
         return "No run is within the proven bounds."
-    if broken.empty:
+    if broken.empty and any(each.startswith("covered_") for each in table.columns):
+        text = guarantee_in_words(table, "Agreement, validity and integrity")
+        text += " No guaranteed termination was violated."
+    elif broken.empty:
         every = f"all {covered:,} runs" if covered > 1 else "the only run"
         text = (
             f"In {every} within the proven bounds, agreement, validity and integrity held, and no guaranteed "
@@ -70,14 +76,14 @@ def _below(table: DataFrame, labels: dict[str, str]) -> str:
         text += (
             f" {plural(uncovered, 'run')} with enough parties did not meet another condition of the proof."
         )
-    unbroken = below.groupby(["protocol", "nodes", "traitors"], sort=False)["solved"].min().reset_index()
-    unbroken = unbroken[unbroken["solved"] == 1]
+    points = below.assign(unbroken=_is_unbroken(below)).groupby(["protocol", "nodes", "traitors"], sort=False)
+    unbroken = points["unbroken"].all().reset_index().query("unbroken")
     if unbroken.empty:
         return text
     phrases = [
-        f"{labels[str(protocol)]} {', '.join(f'({n}, {traitors})' for n, traitors in points)}"
+        f"{labels[str(protocol)]} {', '.join(f'({n}, {traitors})' for n, traitors in pairs)}"
         for protocol, part in unbroken.groupby("protocol", sort=False)
-        for points in [part[["nodes", "traitors"]].itertuples(index=False)]
+        for pairs in [part[["nodes", "traitors"]].itertuples(index=False)]
     ]
     return f"{text} No conduct did any harm at these points (n, traitors): {'; '.join(phrases)}."
 
@@ -91,10 +97,17 @@ def _unproven(table: DataFrame, labels: dict[str, str]) -> str:
     return f"For protocols without a proven bound ({names}), {_harm(rest)}."
 
 
+def _is_unbroken(table: DataFrame) -> "Series[bool]":
+    """Mark the rows in which some runs were solved, and all others did not test the protocol."""
+    return (table["solved"] == 1) & (gap(table, "solved", "inconclusive") == 0)
+
+
 def _harm(points: DataFrame) -> str:
     """Return a clause with the numbers of points at which a conduct violated safety or prevented decisions."""
     unsafe = int((points["unsafe"] > 0).sum())
-    stuck = int(((points["unsafe"] == 0) & (points["solved"] < 1)).sum())
+    stuck = int((~(points["unsafe"] > 0) & (points["solved"] < 1)).sum())
+    undecided = int((~_is_unbroken(points) & ~(points["solved"] < 1)).sum())
+    rest = f"; {plural(undecided, 'point')} remained undecided" if undecided else ""
     of = f"of {len(points):,} points (protocol, n, traitors)"
     if len(points) == 1:
         at, nowhere = "the only point", "the only point"
@@ -102,10 +115,10 @@ def _harm(points: DataFrame) -> str:
         at, nowhere = f"{unsafe or stuck} {of}", f"any {of}"
     if unsafe:
         more = f", and prevented decisions at {stuck} more" if stuck else ""
-        return f"some conduct led to a violation of safety at {at}{more}"
+        return f"some conduct led to a violation of safety at {at}{more}{rest}"
     if stuck:
-        return f"some conduct prevented decisions at {at}, but none led to a violation of safety"
-    return f"no conduct did any harm at {nowhere}"
+        return f"some conduct prevented decisions at {at}, but none led to a violation of safety{rest}"
+    return f"no run showed any harm{rest}" if undecided else f"no conduct did any harm at {nowhere}"
 
 
 def _digest(table: DataFrame) -> DataFrame:
@@ -115,16 +128,17 @@ def _digest(table: DataFrame) -> DataFrame:
     for point, part in table[table["traitors"] > 0].groupby(by, sort=False, dropna=False):
         part = part.sort_values("nodes")
         below = part[part["nodes"] < part["least"]]
+        tested = part[part["unsafe"].notna()]
         words = [word for text in part["unsafe_by"] for word in text.split(_SEPARATOR) if word]
         rows.append(
             {
                 **dict(zip(by, point, strict=True)),
                 "runs": part["runs"].sum(),
                 "proven_from_n": part["least"].iloc[0],
-                "safe_from_n": _from(part, part["unsafe"] == 0),
-                "solved_from_n": _from(part, part["solved"] == 1),
+                "safe_from_n": _from(tested, tested["unsafe"] == 0),
+                "solved_from_n": _from(part, _is_unbroken(part)),
                 "unsafe_by": _SEPARATOR.join(dict.fromkeys(words)),
-                "unbroken_n": ", ".join(map(str, below.loc[below["solved"] == 1, "nodes"])),
+                "unbroken_n": ", ".join(map(str, below.loc[_is_unbroken(below), "nodes"])),
             }
         )
     return DataFrame(rows)
@@ -167,10 +181,11 @@ def threshold(runs: DataFrame) -> DataFrame:
     """
     runs = with_sizes(described(runs))
     by = factors(runs, "protocol", "traitors", "nodes", pooled=ATTACK)
-    unsafe = is_unsafe(runs)
-    table = summarise(runs, by, shares={"solved": is_solved(runs), "unsafe": unsafe})
-    details = DataFrame([_details(part) for _, part in runs.groupby(by, sort=False, dropna=False)])
-    return table.assign(**details.astype({"first_broken": "Int64"}))
+    solved = outcome_of(runs, "solved")
+    table = summarise(runs, by, shares={"solved": solved, "unsafe": opposite(safe(runs))})
+    points = runs.assign(solved=solved.values).groupby(by, sort=False, dropna=False)
+    details = DataFrame([_details(part) for _, part in points]).astype({"first_broken": "Int64"})
+    return table.assign(**details.loc[:, :"least"], **guarantee_counts(runs, by), **details.loc[:, "open":])
 
 
 def _details(point: DataFrame) -> dict[str, Any]:
@@ -180,13 +195,11 @@ def _details(point: DataFrame) -> dict[str, Any]:
     ended = finished(point)
     covered = ended[ended["covered"].astype(bool)]
     broken = covered[is_unsafe(covered) | (covered["termination"] == "violated")]
-    attacks = is_solved(ended).groupby([ended[each] for each in ATTACK], sort=False).mean()
+    attacks = ended["solved"].groupby([ended[each] for each in ATTACK], sort=False).mean()
     return {
         "worst": attacks.min(),
         "worst_attack": ", ".join(attacks.sort_values(kind="stable").index[0]) if (attacks < 1).any() else "",
         "least": proven_bound.of(first.assign(faulty=faulty)).iloc[0],
-        "covered": len(covered),
-        "broken": len(broken),
         "open": (covered["termination"] == "inconclusive").sum(),
         "first_broken": broken["run"].min() if len(broken) else pd.NA,
         "unsafe_by": _SEPARATOR.join(ended.loc[is_unsafe(ended), "conduct"].value_counts().index),

@@ -7,10 +7,11 @@ initial opinions, with its interval.
 
 from pandas import DataFrame
 
-from ..drawing.labels import level_labels, share
-from ..runs.quantities import quantities
+from ..drawing.labels import level_labels
 from ..runs.scenarios import described
+from ..statistics.endings import outcome_of
 from ..statistics.summary import factors, spread, summarise
+from ..statistics.tallies import tally
 from . import measure
 
 __all__ = ["tolerance"]
@@ -20,15 +21,10 @@ def _answer(table: DataFrame) -> str:
     attacked = table[(table["traitors"] > 0) & (table["runs"] > 0)]
     if attacked.empty:
         return ""
-    totals = (
-        attacked.assign(hits=attacked["tolerated"] * attacked["runs"])
-        .groupby("rule", sort=False)[["hits", "runs"]]
-        .sum()
-    )
-    labels = level_labels(totals.index)
+    labels = level_labels(attacked["rule"])
     phrases = "; ".join(
-        f"{labels[rule]} in {row.hits:.0f} of {row.runs:.0f} runs ({share(row.hits / row.runs)})"
-        for rule, row in totals.iterrows()
+        f"{labels[rule]} in {tally(part, 'tolerated', percent=True)}"
+        for rule, part in attacked.groupby("rule", sort=False)
     )
     return f"With traitors, the honest parties agreed and stayed within the range of their initial opinions: {phrases}."
 
@@ -55,5 +51,5 @@ def tolerance(runs: DataFrame) -> DataFrame:
     return summarise(
         runs,
         factors(runs, "rule", "network", "traitors"),
-        shares={"tolerated": quantities["tolerated"].of(runs)},
+        shares={"tolerated": outcome_of(runs, "tolerated")},
     )

@@ -14,7 +14,7 @@ from ..drawing.labels import level_labels, share
 from ..runs.frames import finished
 from ..statistics.intervals import mean_interval
 from ..statistics.summary import keys, row_name
-from ..subjects.tactic_payoffs import payoffs, table_of_games
+from ..subjects.tactic_payoffs import counted_once, payoffs, table_of_games
 from . import measure
 
 __all__ = ["tournament"]
@@ -48,6 +48,7 @@ def _ranking(table: DataFrame, game: str) -> str:
     features=("deals",),
     needs=("tactic", "rivals", "utility", "rival_utility", "deals", "tables"),
     answer=_answer,
+    counted=counted_once,
 )
 def tournament(runs: DataFrame) -> DataFrame:
     """Mean utility of each tactic against all tactics, over both sides and all domains, in descending order.
@@ -86,6 +87,7 @@ def _ranked(met: DataFrame) -> DataFrame:
             "entry": game.entries,
             "runs": done,
             "failed": counts.reindex(game.entries).to_numpy() - done,
+            "cut": met.groupby("entry")["cut"].sum().reindex(game.entries).to_numpy(),
             "utility": DataFrame(game.mean).mean(axis=1),
             "utility_low": intervals[:, 0],
             "utility_high": intervals[:, 1],

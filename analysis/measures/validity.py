@@ -11,21 +11,18 @@ from ...agents.errors import InputError
 from ..drawing.labels import level_labels
 from ..runs.frames import require
 from ..runs.scenarios import described
+from ..statistics.endings import held
 from ..statistics.summary import factors, spread, summarise
+from ..statistics.tallies import tally
 from . import measure
 
 __all__ = ["validity"]
 
 
 def _answer(table: DataFrame) -> str:
-    totals = (
-        table.assign(stayed=table["valid"] * table["runs"])
-        .groupby("rule", sort=False)[["stayed", "runs"]]
-        .sum()
-    )
-    labels = level_labels(totals.index)
+    labels = level_labels(table["rule"])
     phrases = "; ".join(
-        f"{labels[rule]} in {row.stayed:.0f} of {row.runs:.0f} runs" for rule, row in totals.iterrows()
+        f"{labels[rule]} in {tally(part, 'valid')}" for rule, part in table.groupby("rule", sort=False)
     )
     return f"With traitors, the honest parties stayed within the range of their initial opinions: {phrases}."
 
@@ -38,6 +35,8 @@ def _digest(table: DataFrame) -> DataFrame:
 @measure(features=("opinions",), needs=("validity",), answer=_answer, digest=_digest)
 def validity(runs: DataFrame) -> DataFrame:
     """Share of runs with traitors in which all honest opinions stayed within their initial range.
+
+    A run in which no honest opinion changed did not test this.
 
     Returns
     -------
@@ -54,5 +53,5 @@ def validity(runs: DataFrame) -> DataFrame:
             "measure validity needs runs with traitors, and the frame has none; sweep traitors=1"
         )
     return summarise(
-        runs, factors(runs, "rule", "network", "traitors"), shares={"valid": "validity == 'held'"}
+        runs, factors(runs, "rule", "network", "traitors"), shares={"valid": held(runs, "validity")}
     )

@@ -44,13 +44,14 @@ def _answer(table: DataFrame) -> str:
     needs_parties=("party", "label", "weight", "share", "expected_share"),
     answer=_answer,
     digest=lambda table: some_quotas(table, 3),
+    counted=lambda table: table[table["party"] == table["party"].min()],
 )
 def voting_power(runs: DataFrame, parties: DataFrame) -> DataFrame:
     """Mean share of each member of a legislature, next to its expected share in equilibrium and its power indices.
 
-    `share` is 0 in runs in which no proposal passed. `vote_share` is the member's share of all votes. The
-    Shapley-Shubik index and the normalised Banzhaf index depend only on the weights and the quota. The report shows at
-    most three quotas.
+    `share` is 0 in runs that ended without a deal, and leaves out runs that were cut. `vote_share` is the member's
+    share of all votes. The Shapley-Shubik index and the normalised Banzhaf index depend only on the weights and the
+    quota. The report shows at most three quotas.
 
     Returns
     -------

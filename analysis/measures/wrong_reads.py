@@ -14,10 +14,12 @@ from pandas import DataFrame
 
 from ..drawing.labels import level_labels, plural, share
 from ..runs.frames import finished
-from ..runs.quantities import quantities
 from ..runs.scenarios import described, with_sizes
+from ..statistics.endings import held, outcome_of
 from ..statistics.intervals import share_interval
 from ..statistics.summary import factors, keys, row_name, summarise
+from ..statistics.tallies import decided
+from ..subjects.guarantees import guarantee_counts, guarantee_in_words
 from . import measure
 
 __all__ = ["wrong_reads"]
@@ -25,20 +27,14 @@ __all__ = ["wrong_reads"]
 
 def _answer(table: DataFrame) -> str:
     labels = level_labels(table["protocol"])
-    covered, broken = int(table["covered"].sum()), int(table["broken"].sum())
-    if broken:
-        of = plural(covered, "run")
-        text = f"**A guarantee was violated** in {broken} of the {of} within the proven bounds."
-    elif covered:
-        every = f"all {covered:,} runs" if covered != 1 else "the only run"
-        text = f"Consistency and durability held in {every} within the proven bounds."
-    else:
-        text = "No run is within the proven bounds."
+    text = guarantee_in_words(table, "Consistency and durability")
     phrases = []
     for row in _digest(table).to_dict("records"):
         at = f"{labels[row['protocol']]} with n={row['nodes']}"
         at = row_name(table, row, at, but=("protocol", "nodes", "traitors", "conduct"))
-        if np.isnan(row["wrong_from"]):
+        if not row["reads"]:
+            phrases.append(f"{at} unknown, because no read was answered")
+        elif np.isnan(row["wrong_from"]):
             phrases.append(f"{at} none")
         else:
             phrases.append(
@@ -107,25 +103,19 @@ def wrong_reads(runs: DataFrame) -> DataFrame:
     """
     runs = with_sizes(described(runs))
     ended = runs.index.isin(finished(runs).index)
-    covered = runs["covered"].eq(True) & ended
-    violated = (runs[["consistency", "durability"]] == "violated").any(axis=1)
     runs = runs.assign(
-        within=covered,
-        broke=covered & violated,
         **{
             each: runs[each].where(ended, 0).fillna(0)
             for each in ("answered_reads", "wrong_reads", "blank_reads")
         },
     )
     by = factors(runs, "protocol", "nodes", "traitors", "conduct")
-    table = summarise(runs, by, shares={"spoilt": quantities["any_wrong"].of(runs)})
+    table = summarise(runs, by, shares={"spoilt": outcome_of(runs, "any_wrong")})
     table = table.rename(columns={"reads": "read_share"})  # `reads` is also the number of answered reads
-    sums = runs.groupby(by, sort=False, dropna=False)[
-        ["answered_reads", "wrong_reads", "blank_reads", "within", "broke"]
-    ].sum()
-    reads, wrong, blank, within, broke = (sums[each].to_numpy(dtype=int) for each in sums)
+    sums = runs.groupby(by, sort=False, dropna=False)[["answered_reads", "wrong_reads", "blank_reads"]].sum()
+    reads, wrong, blank = (sums[each].to_numpy(dtype=int) for each in sums)
     some = np.where(reads > 0, reads, np.nan)
-    observed = table["runs"].where((reads > 0) & table["spoilt_low"].notna(), 0)
+    observed = decided(table, "spoilt").where((reads > 0) & table["spoilt_low"].notna(), 0)
     low, high = share_interval(np.nan_to_num(wrong / some) * observed, observed)
     return table.assign(
         reads=reads,
@@ -133,6 +123,5 @@ def wrong_reads(runs: DataFrame) -> DataFrame:
         wrong_low=np.where(observed > 0, low, np.nan),
         wrong_high=np.where(observed > 0, high, np.nan),
         blank=blank / some,
-        covered=within,
-        broken=broke,
+        **guarantee_counts(runs, by, held(runs, "consistency", "durability")),
     )

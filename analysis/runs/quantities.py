@@ -10,7 +10,7 @@ import numpy as np
 from pandas import DataFrame, Series
 
 from ..predictions.messages import stability
-from .verdicts import JUDGED, is_solved
+from .verdicts import JUDGED, is_blocked, is_solved
 
 __all__ = ["Quantity", "quantities"]
 
@@ -69,14 +69,9 @@ def _together(title: str, *properties: str) -> Quantity:
     )
 
 
-def _is_blocked(runs: DataFrame) -> "Series[bool]":
-    """Mark the runs in which honest parties wait forever. The verdict leaves them open if nothing was guaranteed."""
-    return (runs["termination"] != "held") & (runs.get("ended") == "blocked")
-
-
 quantities: dict[str, Quantity] = {
     "tolerated": _together("Agreed and stayed valid", "agreement", "validity"),
-    "solved": Quantity("Solved", JUDGED, is_solved, properties=JUDGED, fails=_is_blocked),
+    "solved": Quantity("Solved", JUDGED, is_solved, properties=JUDGED, fails=is_blocked),
     "consistent": _together(
         "Correct ledger and answers", "agreement", "validity", "integrity", "linearizability", "durability"
     ),

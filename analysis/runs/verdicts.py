@@ -2,7 +2,7 @@
 
 from pandas import DataFrame, Series
 
-__all__ = ["ATTACK", "HARM", "JUDGED", "is_solved", "is_unsafe"]
+__all__ = ["ATTACK", "HARM", "JUDGED", "is_blocked", "is_solved", "is_unsafe", "safety_properties"]
 
 _SAFETY = ("agreement", "validity", "integrity")
 _OF_STORES = ("linearizability", "durability")
@@ -17,6 +17,16 @@ HARM = (*ATTACK, "initial", "channel", "scheduler")
 """The factors that a protocol does not control. The protocol must tolerate their most harmful combination."""
 
 
+def safety_properties(runs: DataFrame) -> list[str]:
+    """Return the safety properties that some runs have, agreement first."""
+    return [*_SAFETY, *(each for each in _OF_STORES if each in runs.columns)]
+
+
+def is_blocked(runs: DataFrame) -> "Series[bool]":
+    """Mark the runs in which honest parties wait forever. The verdict leaves them open if nothing was guaranteed."""
+    return (runs["termination"] != "held") & (runs.get("ended") == "blocked")
+
+
 def is_unsafe(runs: DataFrame) -> "Series[bool]":
     """Mark the runs that violated a safety property.
 
@@ -27,8 +37,7 @@ def is_unsafe(runs: DataFrame) -> "Series[bool]":
     >>> is_unsafe(runs).tolist(), is_solved(runs).tolist()
     ([True, False], [False, True])
     """
-    judged = [*_SAFETY, *(each for each in _OF_STORES if each in runs.columns)]
-    return (runs[judged] == "violated").any(axis=1)
+    return (runs[safety_properties(runs)] == "violated").any(axis=1)
 
 
 def is_solved(runs: DataFrame) -> "Series[bool]":

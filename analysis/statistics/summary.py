@@ -13,6 +13,7 @@ from ..runs.frames import finished, group_numbers, require
 from ..runs.scenarios import Row, recorded_model, settings
 from .endings import GAPS, Outcome, is_cut, outcome_of
 from .intervals import mean_intervals, share_interval
+from .tallies import decided, hits
 
 __all__ = [
     "factors",
@@ -36,8 +37,8 @@ def summarise(
     runs: pd.DataFrame,
     by: Sequence[str],
     *,
-    shares: Mapping[str, Values] | None = None,
-    means: Mapping[str, Values] | Sequence[str] = (),
+    shares: Mapping[str, Values | Outcome] | None = None,
+    means: Mapping[str, Values | Outcome] | Sequence[str] = (),
     outcomes: Mapping[str, Outcome] | Sequence[str] = (),
     ranges: Mapping[str, tuple[float, float]] | None = None,
     confidence: float = 0.95,
@@ -64,7 +65,8 @@ def summarise(
         Names of the means, each with its quantity, which is an expression or a series. To use only columns, give a list
         of their names. Missing values are ignored. The intervals are t intervals.
     outcomes
-        Names of properties, columns or quantities, or names with their `Outcome`. Each gets a share or a mean.
+        Names of properties, columns or quantities, or names with their `Outcome`. Each gets a share or a mean. An
+        `Outcome` can also be a value of `shares` or `means`, which determines the order of the columns.
     ranges
         For names of means, the smallest and the greatest possible value of the quantity. Intervals end there.
     confidence
@@ -79,7 +81,8 @@ def summarise(
         The columns of `by`; `runs`, the number of finished runs, on which shares and means are based; `failed`, the
         number of runs that failed, crashed or timed out; and `name`, `name_low`, `name_high` for each share and mean.
         The ends of an interval are NaN if there is no interval. Further counts have a column only if they are not all
-        0: `cut`, and `name_untested`, `name_inconclusive`, `name_unfinished` and `name_missing`.
+        0: `cut`, and `name_untested`, `name_inconclusive`, `name_unfinished` and `name_missing`. If `by` has
+        a column `cut`, the first count is `cut_runs`.
 
     Raises
     ------
@@ -105,7 +108,7 @@ def summarise(
     ended = finished(runs)
     named = means if isinstance(means, Mapping) else dict(zip(means, means, strict=True))
     results = {
-        **{name: _share(_evaluated(runs, ended, name, given)) for name, given in (shares or {}).items()},
+        **{name: _share(runs, ended, name, given) for name, given in (shares or {}).items()},
         **{name: _mean(runs, ended, name, given) for name, given in named.items()},
         **(
             outcomes if isinstance(outcomes, Mapping) else {name: outcome_of(runs, name) for name in outcomes}
@@ -123,7 +126,7 @@ def summarise(
         if (flags := _of(ended, marks)).any():
             table[column] = np.bincount(places[flags], minlength=len(total))
 
-    count("cut", is_cut(runs))
+    count("cut_runs" if "cut" in by else "cut", is_cut(runs))
     groups, place = _observations(ended, places)
     is_random = np.ones(len(total), dtype=bool)
     if not chance and any(each.is_share for each in results.values()):
@@ -133,6 +136,7 @@ def summarise(
         known = ~np.isnan(values)
         counts = np.bincount(place, weights=known, minlength=len(groups))
         sums = np.bincount(place, weights=np.where(known, values, 0.0), minlength=len(groups))
+        observed: tuple[Places, NDArray[Any], NDArray[Any]]
         observed = groups[counts > 0], sums[counts > 0], counts[counts > 0]
         if outcome.is_share:
             table[name], *ends = _share_intervals(*observed, is_random, confidence)
@@ -145,13 +149,18 @@ def summarise(
     return pd.DataFrame(table)
 
 
-def _share(flags: pd.Series) -> Outcome:
+def _share(runs: pd.DataFrame, ended: pd.DataFrame, name: str, given: Values | Outcome) -> Outcome:
+    if isinstance(given, Outcome):
+        return given
+    flags = _evaluated(runs, ended, name, given)
     values = pd.Series(flags.to_numpy(dtype=float, na_value=np.nan), index=flags.index)
     return Outcome(values, True, {"inconclusive": values.isna()}, (0, 1))
 
 
-def _mean(runs: pd.DataFrame, ended: pd.DataFrame, name: str, given: Values) -> Outcome:
+def _mean(runs: pd.DataFrame, ended: pd.DataFrame, name: str, given: Values | Outcome) -> Outcome:
     """Return the values of a mean. Only a column can be known as a duration."""
+    if isinstance(given, Outcome):
+        return given
     numbers = _evaluated(runs, ended, name, given)
     values = pd.Series(numbers.to_numpy(dtype=float, na_value=np.nan), index=numbers.index)
     gaps = outcome_of(runs, given).gaps if isinstance(given, str) and given in runs.columns else {}
@@ -277,7 +286,7 @@ def row_name(
 
 
 def spread(table: pd.DataFrame, column: str, value: str) -> pd.DataFrame:
-    """Return one value of a summary with a column for each level of a setting.
+    """Return one value of a summary with a column for each level of a setting, and with the gaps of each level.
 
     >>> table = pd.DataFrame({"rule": ["a", "a", "b"], "traitors": [0, 1, 1], "runs": 9, "solved": [1.0, 0.5, 0.2]})
     >>> spread(table, "traitors", "solved")
@@ -288,9 +297,15 @@ def spread(table: pd.DataFrame, column: str, value: str) -> pd.DataFrame:
     by = [each for each in keys(table) if each != column]
     points = table[by].drop_duplicates()
     place = table.groupby(by, sort=False, dropna=False).ngroup() if by else pd.Series(0, index=table.index)
-    wide = table.assign(place=place).pivot(index="place", columns=column, values=value)
-    wide = wide[list(dict.fromkeys(table[column]))].add_prefix(f"{column}=")
-    return points.reset_index(drop=True).join(wide.reset_index(drop=True))
+    gaps = [each for each in (f"{value}_{kind}" for kind in GAPS) if each in table.columns]
+    wide = table.assign(place=place).pivot(index="place", columns=column, values=[value, *gaps])
+    columns = {
+        f"{column}={level}{name.removeprefix(value)}": wide[name][level].to_numpy()
+        for level in dict.fromkeys(table[column])
+        for name in (value, *gaps)
+        if name == value or wide[name][level].any()
+    }
+    return points.reset_index(drop=True).assign(**columns)
 
 
 def without_intervals(table: pd.DataFrame, *names: str) -> pd.DataFrame:
@@ -322,8 +337,9 @@ def under_worst(table: pd.DataFrame, share: str, by: Sequence[str], harm: Sequen
     -------
     DataFrame
         The columns of `by`, and three columns for the worst combination: `hits`, the number of runs in which the
-        condition of the share held; `runs`, the number of finished runs; and the share. Rows are in the order in which
-        points first appear. Points without finished runs are left out.
+        condition of the share held; `runs`, the number of runs that decided it; and the share. The gaps of the share,
+        such as `solved_inconclusive`, count the runs of all combinations, because each of them could be the worst. Rows
+        are in the order in which points first appear. Points without finished runs are left out.
 
     Examples
     --------
@@ -332,11 +348,16 @@ def under_worst(table: pd.DataFrame, share: str, by: Sequence[str], harm: Sequen
     [[4.0, 2.0, 10.0, 0.2], [5.0, 9.0, 10.0, 0.9]]
     """
     harm = [each for each in harm if each in table.columns]
-    counted = table[table["runs"] > 0].assign(hits=(table[share] * table["runs"]).round())
-    sums = counted.groupby([*by, *harm], sort=False, dropna=False)[["hits", "runs"]].sum().reset_index()
-    sums = sums.assign(**{share: sums["hits"] / sums["runs"]})
-    worst = sums.loc[sums.groupby(list(by), sort=False, dropna=False)[share].idxmin()]
-    return worst[[*by, "hits", "runs", share]].reset_index(drop=True)
+    gaps = [each for each in (f"{share}_{kind}" for kind in GAPS) if each in table.columns]
+    counted = table.assign(hits=hits(table, share), runs=decided(table, share))[table["runs"] > 0]
+    sums = (
+        counted.groupby([*by, *harm], sort=False, dropna=False)[["hits", "runs", *gaps]].sum().reset_index()
+    )
+    sums[share] = sums["hits"] / sums["runs"]
+    points = group_numbers(sums, by)
+    sums[gaps] = sums[gaps].groupby(points).transform("sum")
+    worst = sums.loc[sums[share].fillna(np.inf).groupby(points).idxmin()]
+    return worst[[*by, "hits", "runs", share, *gaps]].reset_index(drop=True)
 
 
 def _evaluated(runs: pd.DataFrame, ended: pd.DataFrame, name: str, given: Values) -> pd.Series:

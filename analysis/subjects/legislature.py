@@ -3,6 +3,7 @@
 import numpy as np
 from pandas import DataFrame
 
+from ..statistics.endings import is_cut
 from ..theory.voting_power import banzhaf, shapley_shubik
 
 __all__ = ["INDICES", "final_shares", "some_quotas"]
@@ -13,7 +14,8 @@ INDICES = ("expected_share", "vote_share", "shapley_shubik", "banzhaf")
 def final_shares(runs: DataFrame, parties: DataFrame) -> DataFrame:
     """Return a row for each member of each run, with the run's columns, the member's final share and the `INDICES`.
 
-    The share is 0 if no proposal passed. Failed runs have no rows, nor have runs of versions that recorded no weights.
+    The share is 0 if no proposal passed, and missing if the run was cut. Failed runs have no rows, nor have runs of
+    versions that recorded no weights.
     """
     last = parties[parties["step"] == parties.groupby("run")["step"].transform("max")]
     own = last[["run", "party", "label", "weight", "share", "expected_share"]].dropna()
@@ -28,7 +30,7 @@ def final_shares(runs: DataFrame, parties: DataFrame) -> DataFrame:
             )
         power[places] = known[game]
     return rows.assign(
-        share=rows["share"].where(rows["ended"] == "agreed", 0.0),
+        share=rows["share"].where(rows["ended"] == "agreed", 0.0).mask(is_cut(rows)),
         vote_share=power[:, 0],
         shapley_shubik=power[:, 1],
         banzhaf=power[:, 2],

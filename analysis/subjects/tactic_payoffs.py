@@ -22,9 +22,18 @@ from scipy.special import stdtrit
 from ...agents.errors import InputError
 from ..runs.frames import finished
 from ..runs.scenarios import described
+from ..statistics.endings import is_cut, outcome_of
 from ..statistics.summary import factors
 
-__all__ = ["Payoffs", "encounters", "have_two_roles", "payoffs", "require_two_sides", "table_of_games"]
+__all__ = [
+    "Payoffs",
+    "counted_once",
+    "encounters",
+    "have_two_roles",
+    "payoffs",
+    "require_two_sides",
+    "table_of_games",
+]
 
 Floats = NDArray[np.float64]
 
@@ -57,8 +66,9 @@ def encounters(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         `entry`, the tactic; `opponent`, the tactic of the other side; `side`, which is 0 for the party that speaks
-        first and 1 for its rivals; `utility`; `agreed`, the share of sessions with a deal; `sample`, the replicate or
-        the domain of the run; and `status`, if the runs have this column.
+        first and 1 for its rivals; `utility`; `agreed`, the share of sessions with a deal, which is missing if a cut
+        run left it open; `cut`; `sample`, the replicate or the domain of the run; and `status`, if the runs have
+        this column.
 
     Raises
     ------
@@ -80,7 +90,8 @@ def _encounters(runs: DataFrame) -> DataFrame:
     runs = runs[runs["tactic"].isin(both) & runs["rivals"].isin(both)]
     several = "replicate" in runs.columns and runs["replicate"].nunique() > 1
     kept = runs[[each for each in ("status",) if each in runs.columns]].assign(
-        agreed=runs["deals"].astype(float) / runs["tables"].astype(float),
+        agreed=outcome_of(runs, "deal_share").values,
+        cut=is_cut(runs),
         sample=runs["replicate" if several else "domain"],
     )
     sides = [("tactic", "rivals", "utility"), ("rivals", "tactic", "rival_utility")]
@@ -112,12 +123,22 @@ def table_of_games(runs: DataFrame, table: Callable[[DataFrame], DataFrame]) -> 
     games = [(key, part) for key, part in runs.groupby(by, sort=False, dropna=False)] if by else []
     games = [(key, part) for key, part in games if set(part["tactic"]) & set(part["rivals"])]
     if not games:
-        return table(_encounters(runs))
+        return _without_zeros(table(_encounters(runs)))
     tables = []
     for key, part in games:
         found = table(_encounters(part))
         tables.append(DataFrame([key] * len(found), columns=by).join(found))
-    return concat(tables, ignore_index=True)
+    return _without_zeros(concat(tables, ignore_index=True))
+
+
+def _without_zeros(table: DataFrame) -> DataFrame:
+    """Return a table with the column `cut` only if some run was cut, as in all summaries."""
+    return table.drop(columns="cut") if "cut" in table.columns and not table["cut"].any() else table
+
+
+def counted_once(table: DataFrame) -> DataFrame:
+    """Return the numbers of runs in a table of games, which counts each run for both sides."""
+    return DataFrame([table.filter(["runs", "failed", "cut"]).sum() // 2])
 
 
 class Payoffs(NamedTuple):

@@ -21,7 +21,7 @@ def run(n: int, traitors: int, conduct: str = "silent", **judged: str) -> dict[s
 RUNS = pd.DataFrame(
     [
         *(run(n, 0) for n in (3, 4, 5, 6)),
-        run(3, 1, termination="inconclusive"),
+        run(3, 1, termination="inconclusive", ended="blocked"),
         run(4, 1), run(4, 1), run(4, 1, "forging"),
         run(5, 1), run(5, 1, "forging", agreement="violated"), run(5, 1, "forging"),
         run(4, 2, validity="violated"),

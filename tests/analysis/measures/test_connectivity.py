@@ -28,7 +28,7 @@ FRAME = runs(
     ("bracha", 1, 4, "held"),
     ("ben-or", 1, 1, "violated"),
     ("ben-or", 1, 2, "held"),
-    ("bracha", 2, 4, "inconclusive"),
+    ("bracha", 2, 4, "violated"),
 )
 
 
@@ -47,9 +47,7 @@ def test_shares_and_bounds() -> None:
 
 @pytest.mark.parametrize("judged", ["agreement", "validity", "integrity", "termination"])
 def test_a_solved_run_needs_all_properties(judged: str) -> None:
-    assert (
-        connectivity(runs(("bracha", 1, 3, "held")).assign(**{judged: "inconclusive"}))["solved"].item() == 0
-    )
+    assert connectivity(runs(("bracha", 1, 3, "held")).assign(**{judged: "violated"}))["solved"].item() == 0
 
 
 def test_the_bound_depends_on_f() -> None:
@@ -95,3 +93,14 @@ def test_runs_without_relayed_messages_are_refused() -> None:
         connectivity(FRAME.assign(relay=False))
     with pytest.raises(InputError, match="sweep relay=True"):
         connectivity(FRAME.drop(columns="relay"))
+
+
+def test_an_inconclusive_run_is_no_failure_and_proves_no_connectivity() -> None:
+    table = connectivity(
+        runs(("bracha", 1, 3, "held"), ("bracha", 1, 3, "inconclusive"), ("bracha", 1, 4, "held"))
+    )
+    assert table[["solved", "solved_inconclusive"]].to_numpy().tolist() == [[1, 1], [1, 0]]
+    answer = connectivity.answer(table)
+    assert "solved 2 of 2 runs (100 %)" in answer
+    assert "did not decide it (1 inconclusive)" in answer
+    assert "Bracha 4 (3) for 1 traitor" in answer

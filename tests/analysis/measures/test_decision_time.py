@@ -31,12 +31,20 @@ def test_time_after_stabilisation() -> None:
     assert table["after"].fillna(99).tolist() == [1, 4, 99]
     assert table["latest"].fillna(99).tolist() == [3, 4, 99]
     assert table["last_decision"].tolist() == [11, 24, 50]
-    assert table["decided"].tolist() == [1, 1, 0.5]
+    assert table["decided"].tolist() == [1, 1, 1]
+    assert table[["decided_inconclusive", "last_decision_unfinished"]].to_numpy().tolist() == [
+        [0, 0],
+        [0, 0],
+        [1, 1],
+    ]
     assert table["broken"].tolist() == [0, 0, 0]
     answer = decision_time.answer(table)
     assert answer.startswith("Safety held in all 5 runs within the proven bounds.")
     assert "in rounds after stabilisation: Paxos 4." in answer
-    assert "all honest parties on networks that never stabilise: Paxos in 1 of 2 runs." in answer
+    assert (
+        "all honest parties on networks that never stabilise: Paxos in 1 of 2 runs (1 inconclusive)."
+        in answer
+    )
 
 
 @pytest.mark.parametrize("judged", ["agreement", "termination"])
@@ -58,9 +66,11 @@ def test_runs_outside_the_bounds_violate_no_guarantee() -> None:
 
 def test_a_broadcast_without_delivery_has_no_time() -> None:
     table = decision_time(
-        pd.DataFrame([run(10, 12), {**run(10, 12), "last_decision": np.nan}]).assign(model="generals")
+        pd.DataFrame([run(10, 12), {**run(10, 12), "last_decision": np.nan}]).assign(
+            model="generals", vacuous=["", "agreement termination"]
+        )
     )
-    assert table[["decided", "after"]].to_numpy().tolist() == [[0.5, 2]]
+    assert table[["decided", "decided_untested", "after"]].to_numpy().tolist() == [[1, 1, 2]]
 
 
 def test_digest_has_a_column_for_each_stabilisation_time() -> None:

@@ -24,13 +24,14 @@ RUNS = pd.DataFrame(
 def test_messages_and_formula() -> None:
     table = message_cost(RUNS)
     assert table[["nodes", "runs", "messages", "formula", "exact"]].to_numpy().tolist() == [
-        [4, 2, 28, 27, 0.5],
+        [4, 3, 28, 27, 0.5],
         [8, 1, 119, 119, 1],
         [16, 1, 495, 495, 1],
     ]
+    assert table["messages_unfinished"].tolist() == [1, 0, 0]
     assert table["bytes"].tolist() == [252, 1071, 4455]
     answer = message_cost.answer(table)
-    assert "agreed exactly with the formula in 3 of 4 runs" in answer
+    assert "agreed exactly with the formula in 3 of 5 runs (1 inconclusive)" in answer
     assert "Messages per decision with n=16: Bracha 495." in answer
 
 

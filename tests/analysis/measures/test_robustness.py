@@ -48,7 +48,7 @@ def test_the_tolerated_number_is_below_the_first_failure() -> None:
     assert "Petersen 1 [1-robust, proven 0]" in text
     assert "Of 6 runs" in text
     assert "1 stayed valid and ended in disagreement" in text
-    assert "At the step limit, 1 run still approached agreement" in text
+    assert "At the step limit, 1 run had neither agreed nor come to rest" in text
 
 
 def test_robustness_is_missing_after_a_timeout(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -31,9 +31,11 @@ def test_means_between_the_exact_ones() -> None:
     assert np.allclose(table["worst"], (30 * 17 + 2) / 32)
     assert table["within"].all()
     answer = rounds.answer(table)
-    assert answer.startswith("All parties decided in 3 of 4 runs, and no run violated safety.")
+    assert answer.startswith(
+        "All parties decided in 3 of 4 runs (1 inconclusive), and no run violated safety."
+    )
     assert "best and worst case (for an adversary that sees coins) at all 2 points" in answer
-    assert "with n=5, f=2: random 3; omniscient 7. The exact means are 1 (best case)" in answer
+    assert "with n=5, f=2: random at least 3; omniscient 7. The exact means are 1 (best case)" in answer
 
 
 def test_a_mean_beyond_the_worst_case_is_reported() -> None:
@@ -52,4 +54,7 @@ def test_violated_safety_is_reported() -> None:
 def test_other_protocols_have_no_exact_means() -> None:
     table = rounds(RUNS.assign(protocol="ben-or-byzantine"))
     assert table["worst"].isna().all()
-    assert rounds.answer(table) == "All parties decided in 3 of 4 runs, and no run violated safety."
+    assert rounds.answer(table) == (
+        "All parties decided in 3 of 4 runs (1 inconclusive), and no run violated safety. Of 4 runs, 1 was cut by a "
+        "limit."
+    )

@@ -20,7 +20,7 @@ GOOD = [run(0, 4), run(1, 4, conduct="forging"), run(2, 5)]
 BELOW = [
     run(3, 3, covered=False),
     run(4, 3, covered=False, conduct="crash(at=2.0, reach=0.5)", agreement="violated"),
-    run(5, 3, covered=False, conduct="forging", termination="inconclusive"),
+    run(5, 3, covered=False, conduct="forging", termination="inconclusive", ended="blocked"),
 ]
 
 
@@ -75,16 +75,18 @@ def test_points_without_harm_are_listed() -> None:
 
 def test_missing_decisions_are_no_violations_of_safety() -> None:
     table = threshold(
-        pd.DataFrame([run(0, 3, covered=False, termination="inconclusive")]).assign(model="generals")
+        pd.DataFrame([run(0, 3, covered=False, termination="inconclusive", ended="blocked")]).assign(
+            model="generals"
+        )
     )
     assert threshold.answer(table) == (
         "No run is within the proven bounds. With fewer parties than the bound requires, some conduct prevented "
         "decisions at the only point, but none led to a violation of safety."
     )
     both = threshold(
-        pd.DataFrame([run(0, 3, covered=False, termination="inconclusive"), *BELOW[1:2]]).assign(
-            model="generals"
-        )
+        pd.DataFrame(
+            [run(0, 3, covered=False, termination="inconclusive", ended="blocked"), *BELOW[1:2]]
+        ).assign(model="generals")
     )
     two = pd.concat([table, both.assign(nodes=2)])
     assert (
@@ -139,3 +141,24 @@ def test_failed_runs_are_counted_at_their_point() -> None:
 def test_the_bound_depends_on_f() -> None:
     table = threshold(pd.DataFrame([run(0, 4, f=1), run(1, 4, f=2, covered=False)]).assign(model="generals"))
     assert table[["f", "least"]].to_numpy().tolist() == [[1, 4], [2, 7]]
+
+
+def test_a_cut_run_does_no_harm_and_leaves_its_point_undecided() -> None:
+    table = threshold(pd.DataFrame([BELOW[0], BELOW[2] | {"ended": "step-limit"}]).assign(model="generals"))
+    assert table[["solved", "solved_inconclusive", "cut"]].to_numpy().tolist() == [[1, 1, 1]]
+    assert threshold.answer(table).endswith(
+        "no run showed any harm; 1 point remained undecided. Of 2 runs, 1 was cut by a limit."
+    )
+    assert threshold.digest(table)["unbroken_n"].tolist() == [""]
+
+
+def test_runs_without_decisions_do_not_confirm_a_guarantee() -> None:
+    runs = pd.DataFrame(GOOD).assign(model="generals", vacuous=["agreement validity", "", ""])
+    table = threshold(runs)
+    assert table[["covered", "covered_untested", "solved_untested"]].to_numpy().tolist() == [
+        [2, 1, 1],
+        [1, 0, 0],
+    ]
+    assert "held in 2 of the 3 runs within the proven bounds. The other one did not" in threshold.answer(
+        table
+    )

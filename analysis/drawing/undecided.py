@@ -1,0 +1,68 @@
+"""Undecided runs in figures: a note below a panel, open marks, and the part of a cell that they cover."""
+
+from textwrap import fill
+from typing import Any, Final
+
+import numpy as np
+from matplotlib.axes import Axes
+from matplotlib.patches import Rectangle
+from numpy.typing import ArrayLike, NDArray
+
+__all__ = ["UNDECIDED_LABEL", "UNDECIDED_LOOK", "cover_cells", "mark_undecided", "note"]
+
+UNDECIDED_LABEL: Final = "Undecided runs"
+UNDECIDED_LOOK: Final[dict[str, Any]] = {"facecolor": "#e8c4da", "edgecolor": "white", "linewidth": 0.5}
+"""The look of undecided runs in a map. The colour map cividis has no similar colour."""
+
+_LETTERS = 20  # letters of a note in one inch
+
+
+def note(ax: Axes, *sentences: str) -> None:
+    """Write small sentences below the label of the horizontal axis. Empty sentences are left out."""
+    if text := " ".join(filter(None, sentences)):
+        inches = ax.bbox.width / ax.figure.dpi
+        ax.annotate(
+            fill(text, max(int(_LETTERS * inches), 24)),
+            (0.5, 0),
+            xycoords=ax.xaxis.label,
+            xytext=(0, -3),
+            textcoords="offset points",
+            ha="center",
+            va="top",
+            fontsize=6,
+        )
+
+
+def mark_undecided(
+    ax: Axes, x: ArrayLike, y: ArrayLike, is_open: ArrayLike, marker: str, colour: Any
+) -> None:
+    """Draw open marks over the marks whose values leave out some runs. A missing value gets "?" at half height."""
+    at, values, flags = (
+        np.asarray(x, dtype=float),
+        np.asarray(y, dtype=float),
+        np.asarray(is_open, dtype=bool),
+    )
+    if (shown := flags & ~np.isnan(values)).any():
+        look: dict[str, Any] = {"markerfacecolor": "white", "markersize": 4, "zorder": 3.5}
+        ax.plot(at[shown], values[shown], marker, color=colour, **look)
+    for place in at[np.isnan(values)].tolist():
+        ax.update_datalim([(place, 1)], updatey=False)
+        ax.text(place, 0.5, "?", color=colour, ha="center", va="center", transform=ax.get_xaxis_transform())
+
+
+def cover_cells(ax: Axes, parts: NDArray[np.float64], left: float = 0, lowest: float = 0) -> None:
+    """Cover a part of each cell of a map, from its left edge, with the colour of undecided runs.
+
+    Parameters
+    ----------
+    ax
+        Axes with cells of size 1.
+    parts : (rows, columns)
+        The part of each cell, from 0 to 1. NaN counts as 0.
+    left, lowest
+        The smallest coordinates of the first cell.
+    """
+    for row, column in np.argwhere(parts > 0).tolist():
+        width = max(parts[row, column], 0.15)  # a single run stays visible
+        corner = left + column, lowest + row
+        ax.add_patch(Rectangle(corner, width, 1, label=UNDECIDED_LABEL, **UNDECIDED_LOOK))

@@ -1,0 +1,85 @@
+"""Known answers for tables and figures with runs that were cut or tested nothing."""
+
+import pandas as pd
+import pytest
+from accord import sweep
+from accord.analysis.drawing.undecided import UNDECIDED_LABEL
+from accord.analysis.figures import figures
+from accord.analysis.measures import measures
+from accord.analysis.reports.tables import markdown
+from accord.analysis.runs.verdicts import JUDGED
+from accord.analysis.statistics.endings import counts_in_words, held
+from accord.analysis.statistics.summary import spread, summarise, under_worst
+from matplotlib.axes import Axes
+from matplotlib.figure import Figure as Page
+from matplotlib.patches import Rectangle
+
+RUNS = pd.DataFrame(
+    {
+        "network": "karate",
+        "traitors": [0] * 4 + [1] * 4 + [2] * 4,
+        "agreement": ["held"] * 5 + ["inconclusive"] * 7,
+        "validity": "held",
+    }
+)
+"""With one traitor, one run agreed and three are undecided. With two traitors, all runs are undecided."""
+
+
+def covered_parts(ax: Axes) -> list[float]:
+    covers = [each for each in ax.patches if each.get_label() == UNDECIDED_LABEL]
+    return [each.get_width() for each in covers if isinstance(each, Rectangle)]
+
+
+def test_a_share_among_few_runs_does_not_look_like_a_full_success() -> None:
+    ax = Page().subplots()
+    figures["tolerance-map"](RUNS, ax=ax)
+    assert [each.get_text() for each in ax.texts] == ["100", "100?", "?", "7 of 12 runs undecided"]
+    assert covered_parts(ax) == [0.75, 1]
+
+
+@pytest.mark.parametrize(("other", "parts"), [("held", [0.5]), ("violated", [])])
+def test_a_cut_run_covers_a_cell_only_if_its_attack_could_be_the_worst(
+    other: str, parts: list[float]
+) -> None:
+    runs = pd.DataFrame({"conduct": ["silent", "silent", "forging"], **dict.fromkeys(JUDGED, "held")}).assign(
+        model="generals", protocol="bracha", network="complete(n=4)", nodes=4, traitors=1
+    )
+    ax = Page().subplots()
+    figures["phase-diagram"](runs.assign(termination=["held", "inconclusive", other]), ax=ax)
+    assert covered_parts(ax) == parts
+    assert ax.texts[0].get_text() == "3 runs: 1 inconclusive"
+
+
+def test_a_wide_table_keeps_the_counts() -> None:
+    table = summarise(RUNS, ["network", "traitors"], shares={"agreed": held(RUNS, "agreement")})
+    assert markdown(spread(table, "traitors", "agreed"))[2] == (
+        "| karate | 1 | 1 (3 inconclusive) | (4 inconclusive) |"
+    )
+
+
+def test_the_worst_share_counts_the_undecided_runs_of_all_attacks() -> None:
+    table = summarise(RUNS, ["network", "traitors"], shares={"agreed": held(RUNS, "agreement")})
+    worst = under_worst(table, "agreed", ["network"], ["traitors"])
+    assert worst.to_numpy().tolist() == [["karate", 4, 4, 1, 7]]
+    assert under_worst(table, "agreed", ["traitors"], [])["runs"].tolist() == [4, 1, 0]
+
+
+def test_a_setting_can_have_the_name_cut() -> None:
+    runs = pd.DataFrame({"cut": [5, 7], "termination": ["held", "inconclusive"]})
+    table = summarise(runs, ["cut"])
+    assert table[["cut", "cut_runs"]].to_numpy().tolist() == [[5, 0], [7, 1]]
+    assert counts_in_words(table) == "Of 2 runs, 1 was cut by a limit."
+    assert counts_in_words(summarise(runs[:1], ["cut"])) == ""
+
+
+def test_the_time_of_voters_that_were_cut_is_a_lower_bound() -> None:
+    voters = {"rule": "voter", "network": "complete(n=20)", "initial": "bits", "max_steps": 8}
+    result = sweep("averaging", voters, replicates=10, seed=1)
+    cut, measure = int((result.runs["agreement"] == "inconclusive").sum()), measures["agreement-time"]
+    assert 0 < cut < 10
+    table = measure.of(result)
+    assert table["time"].item() == pytest.approx(result.runs["steps"].mean())
+    assert table["time_unfinished"].item() == cut
+    answer = measure.answer(table)
+    assert f"agreed in {10 - cut} of 10 runs ({cut} inconclusive)" in answer
+    assert "mean at least" in answer
