@@ -19,6 +19,7 @@ from accord.analysis.drawing.labels import number
 from accord.analysis.measures import measures
 from accord.analysis.runs.scenarios import described
 from accord.analysis.runs.verdicts import ATTACK
+from accord.analysis.statistics.endings import GAPS
 from accord.analysis.statistics.summary import keys
 from accord.models import models
 
@@ -351,9 +352,15 @@ def _people(result: Result, folder: Path) -> str:
 def _rows(table: pd.DataFrame) -> Counter[tuple[str, ...]]:
     """Return the results in each row of a table, without the columns that define the row."""
     results = table.loc[:, "runs":].drop(columns=[*_COMPARED], errors="ignore")
+    # a table has these counts only if they are not 0 in all rows
+    optional = [each for each in results.columns if each in ("cut", "cut_runs") or each.endswith(GAPS)]
     return Counter(
-        tuple("" if pd.isna(each) else number(each) for each in row)
-        for row in results.itertuples(index=False)
+        tuple(
+            f"{column}={'' if pd.isna(value) else number(value)}"
+            for column, value in row.items()
+            if column not in optional or value
+        )
+        for row in results.to_dict("records")
     )
 
 
