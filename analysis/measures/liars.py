@@ -10,7 +10,7 @@ table also has the changes of the gains that the lies cause, with intervals.
 
 from math import inf, nan
 
-from pandas import DataFrame, Series, isna
+from pandas import DataFrame, Series
 
 from ...experiments.frames.controls import differences
 from ..drawing.labels import level_labels, number, plural, share
@@ -82,7 +82,7 @@ def _digest(table: DataFrame) -> DataFrame:
     table = table[table["traitors"] == table["traitors"].max()]
     sure = table.filter(like="_sure")  # the tables of a report take None for missing truth values
     table = table.assign(
-        **{each: [None if isna(flag) else flag for flag in sure[each]] for each in map(str, sure)}
+        **{each: sure[each].astype(object).where(sure[each].notna(), None) for each in map(str, sure)}
     )
     return without_intervals(table, *_GAINS, "breached", "caught")
 

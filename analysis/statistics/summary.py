@@ -136,8 +136,7 @@ def summarise(
         known = ~np.isnan(values)
         counts = np.bincount(place, weights=known, minlength=len(groups))
         sums = np.bincount(place, weights=np.where(known, values, 0.0), minlength=len(groups))
-        observed: tuple[Places, NDArray[Any], NDArray[Any]]
-        observed = groups[counts > 0], sums[counts > 0], counts[counts > 0]
+        observed: tuple[Places, Any, Any] = groups[counts > 0], sums[counts > 0], counts[counts > 0]
         if outcome.is_share:
             table[name], *ends = _share_intervals(*observed, is_random, confidence)
         else:
