@@ -185,7 +185,7 @@ def number(value: Any) -> str:
     >>> number(3), number(2.0), number(0.123456), number(1.5e-15), number(math.nan), number("ring(n=5.0)")
     ('3', '2', '0.1235', '1.5e-15', '', 'ring(n=5)')
     """
-    if value is None or value != value or str(value) == "<NA>":
+    if value is None or str(value) == "<NA>" or value != value:
         return ""
     if isinstance(value, str | bool) or not hasattr(value, "__float__"):
         return _POINT_ZERO.sub(r"\1", str(value))

@@ -237,9 +237,12 @@ class Figure:
 
     def _chosen(self, result: "Result") -> "tuple[DataFrame, str]":
         """Return the frame that a page shows, and sentences that name the runs that are shown."""
+        from pandas import DataFrame
+
         from ..runs.frames import finished, require, require_model
         from ..runs.scenarios import beside_runs, complete, described, legible
         from ..runs.separation import described_choice, unmixed
+        from ..statistics.endings import counts_in_words, is_cut
 
         name, every = f"figure {self._name}", finished(result.runs)
         require_model(result, self.features, self.theory, name)
@@ -262,7 +265,16 @@ class Figure:
         require(frame, self.needs, name)
         numbers = [*runs["run"], *(runs["control"] if self._compares and "control" in runs.columns else ())]
         shown = every[every["run"].isin(numbers)]
-        return frame, described_choice(every, shown, self.combines, thinned)
+        counts = {
+            "runs": len(shown),
+            "failed": len(result.runs) - len(every),
+            "cut": is_cut(every)[shown.index].sum(),
+        }
+        sentences = (
+            described_choice(every, shown, self.combines, thinned),
+            counts_in_words(DataFrame([counts])),
+        )
+        return frame, " ".join(filter(None, sentences))
 
     def _places(self, frame: "DataFrame") -> "DataFrame":
         """Return the place of each row in a panel, with a column for each coordinate."""

@@ -9,8 +9,7 @@ from ..drawing.labels import heading
 from ..pictures.factor_labels import factor_labels
 from ..runs.headlines import headlines
 from ..statistics.endings import GAPS, title_of
-from ..statistics.of_result import summary_of
-from ..statistics.summary import keys
+from ..statistics.of_result import summary_of, varied
 from .tables import cells
 
 __all__ = ["for_readers", "labelled", "short_summary"]
@@ -33,11 +32,8 @@ def labelled(result: Result, table: pd.DataFrame) -> pd.DataFrame:
 
 def for_readers(result: Result, table: pd.DataFrame, names: Sequence[str]) -> pd.DataFrame:
     """Return a summary with titles and complete levels, and without counts that are all 0."""
-    factors = [each for each in keys(table) if each in result.factors]
     table = labelled(result, table)
-    needless = [each for each in keys(table) if each not in factors] + (
-        [] if table["failed"].any() else ["failed"]
-    )
+    needless = [*([] if varied(result) else ["model"]), *([] if table["failed"].any() else ["failed"])]
     titles = {name: title_of(name, [*result.runs.columns]) for name in names}
     # two names can have the same title, such as "Gini" and "gini"
     titles = {name: title for name, title in titles.items() if title not in table.columns}

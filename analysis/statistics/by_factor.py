@@ -16,6 +16,7 @@ from ...agents.errors import InputError
 from ...agents.parameters import parse
 from ...experiments.frames.columns import factor_dtype
 from ..drawing.labels import heading, level_labels, number
+from .endings import GAPS
 from .summary import keys
 
 if TYPE_CHECKING:
@@ -80,8 +81,8 @@ def by_factor(table: pd.DataFrame, control: Mapping[str, Any] = MappingProxyType
 
 def _quantities(table: pd.DataFrame) -> list[str]:
     """Return the columns with means and shares."""
-    ends = {f"{each}_{end}" for each in table.columns for end in ("low", "high")}
-    later = table.columns[len(keys(table)) + 1 :].difference([*ends, "failed"], sort=False)
+    ends = {f"{each}_{end}" for each in table.columns for end in ("low", "high", *GAPS)}
+    later = table.columns[len(keys(table)) + 1 :].difference([*ends, "failed", "cut", "cut_runs"], sort=False)
     return [
         each for each in later if pd.api.types.is_numeric_dtype(table[each]) and table[each].notna().any()
     ]

@@ -38,6 +38,13 @@ def summary_of(
         f"{name}_mean" if name in ("runs", "failed", "cut") else name: outcome_of(runs, name)
         for name in names
     }
+    # so can a factor
+    levels = {f"{each}_level": runs[each] for each in by if each in ("runs", "failed")}
+    if levels:
+        runs, by = (
+            runs.assign(**levels),
+            [f"{each}_level" if f"{each}_level" in levels else each for each in by],
+        )
     if against is None:
         table = summarise(runs, by, outcomes=outcomes)
     else:

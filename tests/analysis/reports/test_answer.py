@@ -1,5 +1,6 @@
 """The answer in words, for a model whose effects are known."""
 
+from pathlib import Path
 from typing import Any
 
 import accord
@@ -101,3 +102,25 @@ def test_violations_and_the_default_conduct_are_named() -> None:
 def test_errors_of_convergence_are_no_effect() -> None:
     text = said("biased-averaging", {"bias": [0, 0.2]}, record=())
     assert "**Final disagreement**: the mean is 0 in every setting, apart from errors below 1e-06." in text
+
+
+class Counting(mesa.Model):
+    def __init__(self, runs=1, seed=None):
+        super().__init__(seed=seed)
+        self.failed, self.cut = 2.0 * runs, 3.0 * runs
+        self.datacollector = mesa.DataCollector({"failed": "failed", "cut": "cut"})
+
+    def step(self):
+        self.datacollector.collect(self)
+
+
+@pytest.mark.usefixtures("blank_figures")
+def test_a_model_can_use_the_names_of_the_counts(tmp_path: Path) -> None:
+    result = accord.sweep(Counting, {"runs": [1, 2], "max_steps": 2}, replicates=3)
+    table = result.summary()
+    assert table[["runs_level", "runs", "failed", "failed_mean"]].to_numpy().tolist() == [
+        [1, 3, 0, 2],
+        [2, 3, 0, 4],
+    ]
+    assert "Failed mean" in result._repr_html_()
+    assert "rises from 2 to 4 as `runs` goes from 1 to 2" in result.report(tmp_path).read_text()
