@@ -190,9 +190,9 @@ class _Effects:
         low, high = found.interval(first, last)
         if "at least" in text or not np.isfinite(low):
             return f"{text}."
-        change, low, high = (self._change(each) for each in (means[last] - means[first], low, high))
+        change, least, most = (self._change(each) for each in (means[last] - means[first], low, high))
         unit = " points" if self.outcome.is_share else ""
-        return f"{text}; the difference is {change}{unit} (95 % interval: {low} to {high})."
+        return f"{text}; the difference is {change}{unit} (95 % interval: {least} to {most})."
 
     def _pairs(self) -> list[tuple[tuple[str, str], str]]:
         """Return the strongest interactions of two factors, with their sentences."""
@@ -240,7 +240,7 @@ class _Effects:
         lacking = table.filter(regex="^it_(untested|inconclusive|unfinished)$").sum(axis=1)
         if not sweep.factors or not sweep.is_paired or lacking.max() <= lacking.min():
             return words
-        worst = table.loc[lacking.idxmax()]
+        worst = table.iloc[int(lacking.argmax())]
         if np.isnan(worst["it"]):
             return f"{words} No run with {sweep.name(worst[''])} has a value."
         return (

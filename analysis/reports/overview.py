@@ -118,12 +118,12 @@ def _effects(table: pd.DataFrame, folder: Path) -> list[str]:
 
 def _pictures(result: Result, outcome: str, folder: Path) -> Iterator[str]:
     """Draw an outcome against the factors, and over time if it was recorded in each step."""
-    for kind, options in (("", {}), ("over time", {"x": "step"})):
+    for kind, x in (("", ""), ("over time", "step")):
         if kind and outcome not in result.columns.get("steps", ()):
             continue
         name = f"{outcome}{'-over-time' if kind else ''}".lower().replace(" ", "-").replace("_", "-")
         try:
-            grid: Any = draw(result, outcome, **options)
+            grid: Any = draw(result, outcome, x=x)
         except InputError:  # for example, a column that has only missing values
             continue
         png, pdf = save(grid.figure, folder / "figures" / name)

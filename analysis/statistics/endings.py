@@ -263,7 +263,7 @@ def _is_fraction(runs: pd.DataFrame, name: str) -> bool:
 
 def _results(runs: pd.DataFrame) -> list[str]:
     """Return the names of the results that have a share or a mean."""
-    later = runs.columns[runs.columns.get_loc("status") + 1 :] if "status" in runs.columns else runs.columns
+    later = runs.columns[[*runs.columns].index("status") + 1 :] if "status" in runs.columns else runs.columns
     return [
         *(
             str(each)
