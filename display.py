@@ -131,7 +131,8 @@ class Summarised(Displayed):
             are the headline results of the model.
         against
             The level of a factor, such as ``{"traitors": 0}``. The table then has the paired differences to this level:
-            each run minus the run with this level, the same other settings and the same random numbers.
+            each run minus the run with this level, the same other settings and the same random numbers. With
+            levels of several factors, all runs are compared with this one combination.
 
         Returns
         -------

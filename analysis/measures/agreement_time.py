@@ -44,7 +44,7 @@ def _answer(table: DataFrame) -> str:
     answer=_answer,
 )
 def agreement_time(runs: DataFrame) -> DataFrame:
-    """Time and messages until all honest parties agree, without traitors, compared with theory.
+    """Time, and messages for each party, until all parties agree without traitors, and theory where it is known.
 
     If random parties meet one after another, as many meetings as there are parties count as one step. With linear
     averaging and symmetric weights, `theory` is an upper bound for each run, which follows from the spectral rate of

@@ -41,6 +41,7 @@ class Estimates(NamedTuple):
         One row for each point, with the levels of its factors. Points of a curve also have the column `step`.
     numbers
         For each point: `mean`, `low` and `high`, which are NaN if there is none, and `is_bound` for a lower bound.
+        Shares also have `among`, a text with the number of runs that decided them, if these are not all.
     values
         The value of each run. For curves, there is a column for each step.
     label
@@ -80,6 +81,10 @@ def by_setting(runs: pd.DataFrame, name: str, factors: Sequence[str]) -> Estimat
     if not outcome.is_share:  # equal values have a bar without length
         numbers = numbers.fillna({"low": numbers["mean"], "high": numbers["mean"]})
     numbers["is_bound"] = table.get(f"{_NAME}_unfinished", 0) > 0
+    if outcome.is_share:
+        decided = table["runs"] - table.filter([f"{_NAME}_untested", f"{_NAME}_inconclusive"]).sum(axis=1)
+        counts = zip(decided.astype(int), table["runs"], strict=True)
+        numbers["among"] = [f"{some} of {every} runs" if some < every else "" for some, every in counts]
     label = title_of(name, list(runs.columns))
     if outcome.is_share and not label.startswith("Share"):
         label = f"Share of runs: {label[:1].lower()}{label[1:]}"

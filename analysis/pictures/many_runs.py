@@ -63,6 +63,8 @@ def draw(
                 f"figure {figure} chooses its own columns; give either figure or the other arguments"
             )
         return figures[figure](result, ax=ax, width=width)
+    if "against" in options:
+        raise InputError("plot shows no differences; use summary(against=...), which returns them as a table")
     for name in sorted({"hue", "col", "row"} & {*options}):
         raise InputError(
             f'{name} cannot be given; by="FACTOR" chooses the colours, and further factors have panels'

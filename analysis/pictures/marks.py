@@ -8,7 +8,7 @@ from matplotlib.axes import Axes
 from matplotlib.lines import Line2D
 from matplotlib.transforms import ScaledTranslation
 
-from ..drawing.style import GREY, marker_of
+from ..drawing.style import GREY, font_size, marker_of
 
 __all__ = ["Group", "curve", "dots", "points", "single_runs"]
 
@@ -27,7 +27,8 @@ class Group(NamedTuple):
 def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined: bool) -> Line2D:
     """Draw means with their intervals as bars. Groups stand side by side, so that equal means stay visible.
 
-    A lower bound has an open mark. A setting without a mean has a cross on the horizontal axis.
+    A lower bound has an open mark, and no upper end. A share that only some runs decided has their number next to it.
+    A setting without a mean has a cross on the horizontal axis.
     """
     side = group.place - (group.count - 1) / 2
     # the distance on an axis with numbers is in points, so that the line keeps the true levels
@@ -45,18 +46,38 @@ def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined: boo
         ax.set_xmargin(0.09)
     known, is_bound = ~np.isnan(mean), numbers["is_bound"].to_numpy()
     if numbers["low"].notna().any():
+        high = np.where(is_bound, mean, high)
         bars = ax.vlines(x[known], low[known], high[known], color=group.colour, linewidth=0.8)
         bars.set_transform(look["transform"])
     if (is_bound & known).any():
         ax.plot(
             x[is_bound], mean[is_bound], linestyle="none", markerfacecolor=ax.get_facecolor(), **look, **mark
         )
+    if "among" in numbers and len(x) <= 15:
+        for at, height, text in zip(x[known], mean[known], numbers["among"][known], strict=True):
+            if text:
+                _remark(ax, text, at, height, group, is_last=at == x.max() > x.min())
     if not known.all():
         look["transform"] = ax.get_xaxis_transform() + shift
         ax.plot(x[~known], np.zeros((~known).sum()), "x", markersize=4, clip_on=False, zorder=3, **look)
     ax.update_datalim(np.column_stack([x, mean])[known])
     ax.update_datalim(np.column_stack([x, np.ones(len(x))]), updatey=False)
     return line
+
+
+def _remark(ax: Axes, text: str, x: float, share: float, group: Group, *, is_last: bool) -> None:
+    """Write a text next to a mark, on the side where the panel has room. Each group has its own line."""
+    offset = (-4 if is_last else 4, (1 if share < 0.5 else -1) * 7 * (1 + group.place))
+    ax.annotate(
+        text,
+        (x, share),
+        offset,
+        textcoords="offset points",
+        ha="right" if is_last else "left",
+        va="center",
+        color=group.colour,
+        fontsize=font_size(6),
+    )
 
 
 def curve(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group) -> Line2D:

@@ -142,7 +142,8 @@ class Panels(sns.FacetGrid):
         )
         if is_narrow and len(counts) == 2:  # one sequence of panels, each with both levels in its title
             pairs = [(column, row) for row in factors[1].levels for column in factors[0].levels]
-            data = data.assign(panel=list(zip(data[factors[0].name], data[factors[1].name], strict=True)))
+            both = zip(data[factors[0].name], data[factors[1].name], strict=True)
+            data = data.assign(panel=pd.Series(list(both), index=data.index))
             names, orders = {"col": "panel"}, {"col_order": pairs}
         if is_narrow:
             own.setdefault("col_wrap", panels_across(int(np.prod(counts)), width or PAGE, needed))

@@ -187,6 +187,9 @@ class _Effects:
                 f"is highest with {_level(factor, levels[last])} ({at(last)}), and lowest with "
                 f"{_level(factor, levels[first])} ({at(first)})"
             )
+        if "at least" in at(first if means[first] < means[last] else last):
+            both = (f"{at(each)} with {_level(factor, levels[each])}" for each in (first, last))
+            return f"is {', and '.join(both)}, so the direction of this effect is unknown."
         low, high = found.interval(first, last)
         if "at least" in text or not np.isfinite(low):
             return f"{text}."
@@ -204,8 +207,11 @@ class _Effects:
                 continue
             both = self._contrast(*columns)
             size, rows, places = _greatest_twist(both.means) if self._is_clear(both) else (0.0, (), ())
-            if size > _NOTICEABLE * both.spread:
-                found.append((size, pair, self._joint(pair, both, rows, places)))
+            # a limit that cuts some runs can look like an interaction
+            if size > _NOTICEABLE * both.spread and "at least" not in (
+                text := self._joint(pair, both, rows, places)
+            ):
+                found.append((size, pair, text))
         return [(pair, text) for _, pair, text in sorted(found, reverse=True)[:_PAIRS]]
 
     def _joint(self, pair: tuple[str, str], found: Contrast, rows: Any, places: Any) -> str:

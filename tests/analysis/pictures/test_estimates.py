@@ -51,3 +51,13 @@ def test_the_axis_does_not_magnify_errors_of_convergence_or_small_changes_of_a_f
     assert grid.ax.get_ylim()[1] >= 1e-6
     assert "apart from errors" in " ".join(grid.figure.get_suptitle().split())
     assert sweep("negotiation", {"deadline": [9, 10]}, replicates=3, record=()).plot().ax.get_ylim()[0] <= 0
+
+
+def test_a_share_of_few_runs_has_their_number_and_a_lower_bound_no_upper_end() -> None:
+    factors = {**VOTERS, "network": "complete", "network.n": [10, 80], "max_steps": 30}
+    result = sweep("averaging", factors, replicates=30, record=())
+    assert [each.get_text() for each in result.plot().ax.texts] == ["8 of 30 runs"]
+    bar = result.plot("steps").ax.collections[0].get_segments()[1]
+    assert bar[:, 1].max() == pytest.approx(26.93, abs=0.01)
+    with pytest.raises(InputError, match="use summary"):
+        result.plot(against={"network.n": 10})

@@ -124,3 +124,14 @@ def test_a_model_can_use_the_names_of_the_counts(tmp_path: Path) -> None:
     ]
     assert "Failed mean" in result._repr_html_()
     assert "rises from 2 to 4 as `runs` goes from 1 to 2" in result.report(tmp_path).read_text()
+
+
+def test_two_lower_bounds_show_no_direction() -> None:
+    voters = {
+        "network": "complete",
+        "network.n": [30, 80],
+        "rule": "voter",
+        "initial": "halves",
+        "max_steps": 25,
+    }
+    assert "so the direction of this effect is unknown" in said("averaging", voters, 40, record=())
