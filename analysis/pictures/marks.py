@@ -17,11 +17,11 @@ _RUNS = 500  # largest number of single runs that are drawn
 
 
 class Group(NamedTuple):
-    """The runs that have one colour, and their place among `count` groups."""
+    """The runs that have one colour, and their place among the `places` of all groups."""
 
     colour: Any
     place: int = 0
-    count: int = 1
+    places: int = 1
 
 
 def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined: bool) -> Line2D:
@@ -30,10 +30,10 @@ def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined: boo
     A lower bound has an open mark, and no upper end. A share that only some runs decided has their number next to it.
     A setting without a mean has a cross on the horizontal axis.
     """
-    side = group.place - (group.count - 1) / 2
+    side = group.place - (group.places - 1) / 2
     # the distance on an axis with numbers is in points, so that the line keeps the true levels
-    apart = side * min(2.5, 12 / group.count) / 72 if joined else 0
-    x = np.asarray(x, dtype=float) + (0 if joined else side * min(0.2, 0.7 / group.count))
+    apart = side * min(2.5, 12 / group.places) / 72 if joined else 0
+    x = np.asarray(x, dtype=float) + (0 if joined else side * min(0.2, 0.7 / group.places))
     shift = ScaledTranslation(apart, 0, ax.figure.dpi_scale_trans)
     look: dict[str, Any] = {
         "color": group.colour,
@@ -86,8 +86,8 @@ def curve(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group) -> Line2D:
         "linestyle": _DASHES[group.place % len(_DASHES)],
         "marker": "o" if len(x) == 1 else "",
     }
-    if group.count > 1 and numbers["mean"].count() > 1:
-        look |= {"marker": marker_of(group.place), "markevery": (0.25 * group.place / group.count, 0.25)}
+    if group.places > 1 and numbers["mean"].count() > 1:
+        look |= {"marker": marker_of(group.place), "markevery": (0.25 * group.place / group.places, 0.25)}
     (line,) = ax.plot(x, numbers["mean"], color=group.colour, markersize=3, **look)
     if numbers["low"].notna().any():
         low, high = (numbers[end].fillna(numbers["mean"]) for end in ("low", "high"))
