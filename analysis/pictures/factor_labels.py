@@ -1,5 +1,6 @@
 """The labels of a factor's levels. They show what differs between the levels, in the same form for all of them."""
 
+from collections.abc import Hashable
 from typing import Any
 
 from ...agents.errors import InputError, UnknownNameError
@@ -32,7 +33,8 @@ def factor_labels(result: Result, factor: str) -> dict[Any, str]:
     """
     if factor not in result.factors:
         raise UnknownNameError("factor", factor, list(result.factors))
-    levels, objects = result.factors[factor], _objects(result, factor)
+    levels = [each if isinstance(each, Hashable) else str(each) for each in result.factors[factor]]
+    objects = _objects(result, factor)
     parts = [part for each in objects.values() for part in each.joined]
     shown = {name for part in parts for name in changed(part) if f"{factor}.{name}" not in result.factors}
     also = {name_of(type(part)): shown for part in parts}

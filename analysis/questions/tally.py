@@ -43,7 +43,7 @@ def remark_on(tally: Mapping[str, int], *, advice: bool = True) -> str:
     'Of 10 runs, 2 were cut by a limit, and 2 have no value. Use a greater max_steps, so that more runs end.'
     """
     row = {f"value_{name}" if name in GAPS else name: count for name, count in tally.items()}
-    text = counts_in_words(pd.DataFrame([{**row, "runs": tally.get("ok", 0)}]), "value")
+    text = counts_in_words(pd.DataFrame([{"runs": tally.get("ok", 0), **row}]), "value")
     if advice and tally.get("too_short"):
         return f"{text} Use a greater max_steps, so that more runs end."
     return text

@@ -93,7 +93,7 @@ def contrast(
     >>> found.means.tolist(), round(found.p, 3)
     ([50.0, 52.0], 0.074)
     """
-    numbers: Floats = values.to_numpy(dtype=float)
+    numbers: Floats = np.asarray(values.astype(float), dtype=np.float64)
     known = np.isfinite(numbers)
     coded = [_coded(each) for each in factors]
     shape = tuple(len(levels) for _, levels in coded)

@@ -67,6 +67,7 @@ _LOG = getLogger(__name__)
 NETWORKS = "networks"
 """The folder with the networks that were made in Python, in a folder of results."""
 _FORMAT = 1
+_ARCS_ARE_EDGES = ("undirected", "either")  # how versions without this parameter read the file of a network
 
 
 def write_manifest(folder: Path, manifest: Mapping[str, Any], draft: Path | None = None) -> None:
@@ -401,7 +402,7 @@ def common(level: Any, other: Any) -> Any:
         return {
             name: common(level[name], other.get(name))
             for name in sorted(level)
-            if name in other or is_changed(level, name)
+            if name in other or (is_changed(level, name) and (name, level[name]) != _ARCS_ARE_EDGES)
         }
     if isinstance(level, list) and isinstance(other, list) and len(level) == len(other):
         return [common(*each) for each in zip(level, other, strict=True)]

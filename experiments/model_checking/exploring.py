@@ -13,8 +13,9 @@ from math import inf
 from numbers import Integral
 from time import monotonic
 from typing import Any
+from warnings import catch_warnings, filterwarnings
 
-from ...agents.errors import InputError, UnknownNameError, quoted
+from ...agents.errors import InputError, NoEffectWarning, UnknownNameError, quoted
 from ...agents.locks import Lock, locks
 from ...agents.messages.base import Problem, Protocol, Timing
 from ...agents.messages.lockstep import Lockstep
@@ -178,7 +179,9 @@ def explore(
     # in a broadcast, only the input of party 0 matters
     count = 1 if made.problem is Problem.BROADCAST else n
     vectors = ((*each, *(1,) * (n - count)) for each in product((0, 1), repeat=count))
-    return _with_many_inputs((0, *(1,) * (n - 1)), vectors, explored, budget, whole=bool(named))
+    with catch_warnings():
+        filterwarnings("ignore", "initial=", NoEffectWarning)  # the user did not choose these inputs
+        return _with_many_inputs((0, *(1,) * (n - 1)), vectors, explored, budget, whole=bool(named))
 
 
 def _with_many_inputs(

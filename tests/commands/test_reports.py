@@ -31,7 +31,8 @@ def test_plot_of_a_plain_sweep_lists_possible_measures_and_figures(
     called("sweep", "averaging", "--set", *QUICK, "--out", "first")
     capsys.readouterr()
     assert called("plot", "first") == 0
-    _, measures, figures = capsys.readouterr().out.splitlines()
+    answer, *_, measures, figures = capsys.readouterr().out.splitlines()
+    assert answer.startswith("answer   Agreed and stayed valid: ")
     assert measures.startswith("measures ")
     assert "tolerance" in measures
     assert "threshold" not in measures

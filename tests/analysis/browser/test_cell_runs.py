@@ -155,5 +155,5 @@ def test_the_list_starts_with_the_headlines_and_marks_unclear_results() -> None:
     found = sweep("sampling", {"voters": 100, "traitors": 30, "max_steps": 20})
     (row,) = listed(found, found.runs, 0, models)
     results = list(row.cells.items())[3:6]
-    assert results == [("Agreement", "not tested"), ("Decided", "0"), ("Validity", "not tested")]
+    assert results == [("Decided", "0"), ("Agreement", "not tested"), ("Validity", "not tested")]
     assert row.cells["Steps"] == "≥ 20"

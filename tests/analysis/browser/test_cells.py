@@ -176,12 +176,14 @@ def labels(shown: Cells) -> list[str]:
 def test_runs_without_a_clear_result_are_marked_and_counted() -> None:
     # with 30 liars, no voter decides
     found = sweep("sampling", {"voters": 100, "traitors": [0, 30], "max_steps": 60}, replicates=2)
-    assert labels(cells(found)) == ["100 %", "not tested"]
+    assert labels(cells(found)) == ["1", "0"]  # the share of voters that decided
+    agreed = cells(found, shown="agreement held")
+    assert labels(agreed) == ["100 %", "not tested"]
     assert labels(cells(found, shown="agreement violated")) == ["0 %", "not tested"]
     assert labels(cells(found, shown="termination held")) == ["100 %", "inconclusive"]
     assert labels(cells(found, shown="steps"))[1] == "≥ 60"
-    assert cells(found).endings.startswith("Of 4 runs, 2 were cut by a limit, and 2 did not test this.")
-    assert "no run has a value" in cells(found).option["series"][0]["data"][1]["name"]
+    assert agreed.endings.startswith("Of 4 runs, 2 were cut by a limit, and 2 did not test this.")
+    assert "no run has a value" in agreed.option["series"][0]["data"][1]["name"]
     assert not cells(found, kept={"traitors": ("0",)}).endings
 
 

@@ -34,6 +34,7 @@ PANELS: dict[str | None, set[str]] = {
     "loss": {"p = 0.2", "p = 0.5"},
     "kind": {"Constant", "Sensor"},
     "conduct": set(),
+    "places": set(),
     "shown": {"Variance of waiting time", "Transfers or messages per turn"},
     "against": {"By number of shards", "By risk"},
     "quality": {

@@ -40,7 +40,7 @@ def test_only_runs_with_all_servers_down_may_be_missing() -> None:
     assert at(table, 0.1)["formula"] == pytest.approx(1 - 0.1**3)
     table = availability(runs({0: (1, 1), 2: (1, 1)}))
     assert table["available"].isna().all()
-    assert "at 0 of 0 points" in availability.answer(table)
+    assert availability.answer(table) == "The availability cannot be compared with a formula."
 
 
 def test_protocols_without_a_formula() -> None:

@@ -123,7 +123,7 @@ def test_a_parameter_that_only_one_version_has_is_no_difference(tmp_path: Path) 
     del opening["high"]
     edited(tmp_path, "identity", "factors", "initial", value=[opening])
     edited(tmp_path, "plan", "factors", "initial", value=["uniform"])
-    with pytest.raises(InputError, match=r"factors.initial was \[uniform\] and is now \[uniform\(high=2"):
+    with pytest.raises(InputError, match=r"initial was \[uniform\(low=0.0\)\] and is now \[uniform\(high=2"):
         sweep("averaging", SPREAD, out=tmp_path)
 
 
@@ -171,7 +171,7 @@ def test_columns_that_a_later_version_adds_are_described(walk: Any, folder: Path
     edited(
         folder, "plan", "columns", "runs", value={name: columns[name] for name in columns if name != "turns"}
     )
-    result = sweep(walk, {"drift": [0, 1], "length": 3}, replicates=2, seed=1, out=folder)
+    result = sweep(walk, {"drift": [0, 1], "length": 3}, replicates=3, seed=1, out=folder)
     assert result.columns["runs"]["turns"].meaning == "changes of direction"
     assert list(result.runs)[-3:] == ["seconds", "error", "traceback"]
 

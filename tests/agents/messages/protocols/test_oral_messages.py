@@ -203,6 +203,7 @@ def test_three_generals_cannot_do_with_one_traitor() -> None:
     assert failures("oral-messages", 3) == ([], [(1, (0,), 1), (2, (0,), 1)])
 
 
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_four_generals_can() -> None:
     assert len(cases(4)) == 40
     assert failures("oral-messages", 4) == ([], [])
@@ -214,6 +215,7 @@ def test_three_can_when_they_sign() -> None:
     assert failures("dolev-strong", 3) == ([], [])
 
 
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_four_cannot_without_passing_on() -> None:
     split, disobeyed = failures("oral-messages(m=0)", 4)
     assert disobeyed == []  # a loyal general is heard by all

@@ -77,6 +77,7 @@ def test_a_reserve_price_below_the_ask_changes_nothing(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", AUCTIONS)
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")  # it tries all conducts
 def test_no_traitor_deals_below_the_reserve_price(name: str) -> None:
     lies = [each for each, kind in conducts.items() if kind.works_on("deals")]
     prices = []

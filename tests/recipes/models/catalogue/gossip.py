@@ -21,6 +21,7 @@ from accord.models import (
 )
 from accord.models import Scenario as BaseScenario
 from accord.models.networks import topologies
+from accord.models.networks.built import build
 from accord.models.openings import openings
 from numpy.typing import NDArray
 from pydantic import Field
@@ -83,7 +84,7 @@ class Gossip(AgreementModel):
 
     def setup(self) -> None:
         """Build the network and draw the initial opinions."""
-        self.network = self.scenario.network.build(self.seed.stream(Purpose.NETWORK))
+        self.network = build(self.scenario.network, self.seed.stream(Purpose.NETWORK))
         self.opinions = self.scenario.initial.opinions(self.network, self.seed.stream(Purpose.INITIAL))
         self.pairs = np.stack(self.network.edge_list[:2], axis=1)
         self.chance = self.seed.stream(Purpose.SCHEDULE)
