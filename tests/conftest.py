@@ -27,6 +27,9 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
         file = item.nodeid.partition("::")[0]
         group = next((folder for folder in SHARED if file.startswith(f"{folder}/")), file)
         item.add_marker(pytest.mark.xdist_group(group))
+    for item in items:  # generated settings have no effect now and then
+        if hasattr(getattr(item, "obj", None), "hypothesis"):
+            item.add_marker(pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning"))
 
 
 def pytest_collection_finish() -> None:

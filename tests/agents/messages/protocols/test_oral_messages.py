@@ -280,7 +280,6 @@ def obeyed(n: int, m: int, order: int, traitors: tuple[int, ...], seed: int) -> 
     seed=st.integers(0, 10**6),
     where=st.data(),
 )
-@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_it_does_as_the_recursion_does(
     size: tuple[int, int], order: int, seed: int, where: st.DataObject
 ) -> None:
