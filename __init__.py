@@ -1,17 +1,23 @@
-"""accord: agent-based models of agreement, built on Mesa.
+"""accord: agent-based models of negotiation and trade in which some parties lie, built on Mesa.
 
-Parties on networks try to agree on an opinion, price, deal, ledger or decision. Some parties can be traitors, which
-lie, fail or break their deals. Each run ends with a verdict, which says whether properties such as agreement and
-validity held.
+Parties on a network try to agree on a deal, a price, an opinion, a ledger or a decision. Some of them are traitors,
+which lie, fail or break their deals. Each run ends with a verdict, which says whether properties such as agreement
+held. A sweep repeats the runs for many settings, and returns tables and figures.
 
 >>> import accord
->>> model = accord.models.Averaging(network="karate", rule="linear", weights="metropolis", rng=1)
->>> model.run().verdict.agreement
-<Status.HELD: 'held'>
+>>> model = accord.models.Market(valuation="smith", institution="call-auction", trader="truthful", rng=1)
+>>> model.run().outcome()["efficiency"]
+1.0
+
+- `catalogue` lists what you can choose by name, and `show` explains one entry. `accord.models` has the models.
+- `sweep` computes runs, and `resume` continues them. `Result.open` opens stored results, and `plot` draws.
+- `sensitivity`, `threshold`, `attack` and `fit` answer questions that need many runs.
+- Derive your own agents from `Negotiator`, `Traitor`, `Server`, `Client` or `General`, or train them in an
+  `environment`.
 
 The package has four layers: `accord.agents` (the parties and their behaviour), `accord.models` (networks, institutions
 and models), `accord.experiments` (sweeps and studies) and `accord.analysis` (measures, figures and theory). Each layer
-is loaded when you first use it.
+is loaded when you first use it. The page docs/api.md lists all public names.
 """
 
 from typing import TYPE_CHECKING
@@ -27,12 +33,17 @@ if TYPE_CHECKING:
     from . import models as models
     from .agents import Client as Client
     from .agents import General as General
+    from .agents import InputError as InputError
     from .agents import Ledger as Ledger
     from .agents import Negotiator as Negotiator
     from .agents import Server as Server
     from .agents import Traitor as Traitor
     from .agents import Votes as Votes
     from .analysis.pictures import plot as plot
+    from .analysis.questions.attack import attack as attack
+    from .analysis.questions.fitting.fit import fit as fit
+    from .analysis.questions.sensitivity import sensitivity as sensitivity
+    from .analysis.questions.threshold import threshold as threshold
     from .analysis.reports.explaining import catalogue as catalogue
     from .analysis.reports.explaining import show as show
     from .experiments import Result as Result
@@ -40,9 +51,42 @@ if TYPE_CHECKING:
     from .experiments import environment as environment
     from .experiments import explore as explore
     from .experiments import read_study as read_study
+    from .experiments import resume as resume
     from .experiments import sweep as sweep
 
-__version__ = "0.1.0"
+__all__ = [
+    "Client",
+    "General",
+    "InputError",
+    "Ledger",
+    "Negotiator",
+    "Result",
+    "Server",
+    "Study",
+    "Traitor",
+    "Votes",
+    "agents",
+    "analysis",
+    "attack",
+    "environment",
+    "experiments",
+    "explore",
+    "fit",
+    "models",
+    "plot",
+    "read_study",
+    "resume",
+    "sensitivity",
+    "show",
+    "sweep",
+    "threshold",
+]
 
-__getattr__, __dir__ = attach(__name__)
+__version__ = "0.2.0"
+
+__getattr__, __dir__ = attach(
+    __name__,
+    layers=("models", "agents", "experiments", "analysis"),
+    advice=dict.fromkeys(("load", "open", "read"), "accord.Result.open(folder) for stored results"),
+)
 _escape_unknown_letters()  # for commands, for workers, and for `print` of results in scripts

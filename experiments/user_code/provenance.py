@@ -22,6 +22,7 @@ from typing import Any
 
 import numpy as np
 
+from ... import __version__
 from ...agents.errors import InputError
 from .level_contents import checksum
 
@@ -69,8 +70,12 @@ _PLAIN = (bool, int, float, complex, str, bytes, type(None))
 
 def versions() -> dict[str, str]:
     """Return the versions of Python, accord and the packages that compute, validate or store the results."""
-    packages = ("accord", "mesa", "numpy", "scipy", "networkx", "pydantic", "pandas", "pyarrow")
-    return {"python": ".".join(map(str, sys.version_info[:3])), **{name: _version(name) for name in packages}}
+    packages = ("mesa", "numpy", "scipy", "networkx", "pydantic", "pandas", "pyarrow")
+    return {
+        "python": ".".join(map(str, sys.version_info[:3])),
+        "accord": __version__,  # after `git pull`, pip's record of an editable installation is out of date
+        **{name: _version(name) for name in packages},
+    }
 
 
 @cache  # git needs more time than a small sweep, and this process keeps the code that it has loaded

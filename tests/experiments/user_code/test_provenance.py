@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from accord import __version__
 from accord.experiments.user_code.loading import load_model
 from accord.experiments.user_code.provenance import (
     accord_code,
@@ -132,6 +133,7 @@ def test_provenance_includes_versions_and_the_command() -> None:
     assert accord_code() == accord_code()
     assert len(accord_code()) == 16
     assert {"accord", "python", "mesa", "numpy", "scipy", "networkx", "pandas", "pydantic"} <= set(versions())
+    assert versions()["accord"] == __version__  # and not the version that pip once installed
     assert "command" in command()
 
 
