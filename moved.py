@@ -84,10 +84,25 @@ MOVED = {
     "analysis.browser.trail": "analysis.browser.held_values",
     "analysis.browser.trouble": "analysis.browser.error_messages",
     "analysis.entries": "analysis.reports.catalogue_entries",
+    "analysis.predictions": "analysis.subjects",
     "analysis.sequence_chart": "analysis.sequences.chart",
     "analysis.sequence_lines": "analysis.sequences.lines",
     "analysis.sequence_sheet": "analysis.sequences.sheet",
     "analysis.sequence_text": "analysis.sequences.text",
+    "analysis.subjects.bias": "analysis.subjects.regulation",
+    "analysis.subjects.coordination": "analysis.subjects.two_generals",
+    "analysis.subjects.deal_prices": "analysis.subjects.market",
+    "analysis.subjects.defences": "analysis.subjects.settlement",
+    "analysis.subjects.mesa_space": "analysis.subjects.mesa_model",
+    "analysis.subjects.mining": "analysis.subjects.chains",
+    "analysis.subjects.negotiation_traces": "analysis.subjects.negotiation",
+    "analysis.subjects.nemeses": "analysis.subjects.stores",
+    "analysis.subjects.opinion_clusters": "analysis.subjects.opinions",
+    "analysis.subjects.responses": "analysis.subjects.guarantees",
+    "analysis.subjects.scaling": "analysis.subjects.ledgers",
+    "analysis.subjects.speakers": "analysis.subjects.language",
+    "analysis.subjects.tactic_payoffs": "analysis.subjects.tournaments",
+    "analysis.subjects.wealth": "analysis.subjects.exchange",
     "commands.entries": "commands.listing",
     "models.signatures": "models.declarations",
     "experiments.folder_files": "experiments.folders.file_names",
@@ -121,7 +136,7 @@ MOVED = {
     "models.store_model": "models.stores.base",
     "models.table": "models.bargaining.session",
 }
-"""The current path of each moved module, by its old path. Both paths omit the leading ``accord``."""
+"""The next path of each moved module, by its old path. Both paths omit the leading ``accord``."""
 
 
 def current_name(module: str) -> str:
@@ -136,7 +151,7 @@ def current_name(module: str) -> str:
     above, below = path, ""
     while above:
         if above in MOVED:
-            return f"{package}.{MOVED[above]}{below}"
+            return current_name(f"{package}.{MOVED[above]}{below}")
         above, _, last = above.rpartition(".")
         below = f".{last}{below}"
     return module

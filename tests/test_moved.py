@@ -22,11 +22,12 @@ def forgotten() -> object:
 
 @pytest.mark.parametrize(("old", "new"), MOVED.items())
 def test_an_old_path_leads_to_the_current_module(old: str, new: str, forgotten: object) -> None:
+    new = current_name(f"accord.{new}")  # a module can move more than once
     with pytest.warns(DeprecationWarning, match="import it from there") as told:
         found = import_module(f"accord.{old}")
-    assert str(told[-1].message) == f"accord.{old} is now accord.{new}; import it from there"
-    assert found is sys.modules[f"accord.{new}"]
-    assert found.__name__ == found.__spec__.name == f"accord.{new}"
+    assert str(told[-1].message) == f"accord.{old} is now {new}; import it from there"
+    assert found is sys.modules[new]
+    assert found.__name__ == found.__spec__.name == new
 
 
 def test_a_moved_package_is_not_loaded_twice(forgotten: object) -> None:

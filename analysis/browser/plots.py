@@ -6,7 +6,7 @@ from typing import Any
 
 import numpy as np
 
-from ..subjects.plots import Axis, Mark, Plot
+from ..diagrams.plots import Axis, Mark, Plot
 from .curves import TOOLTIP, rounded, upto
 
 __all__ = ["STAR", "plotted"]

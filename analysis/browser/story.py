@@ -10,7 +10,7 @@ from ...models.agreement import AgreementModel
 from ...models.catalogue.exchange import Exchange
 from ...models.catalogue.market import Market
 from ...models.verdict import Judgement, Kind, Status, Verdict
-from ..subjects.accusations import Accusations, has_accusations
+from ..diagrams.accusations import Accusations, has_accusations
 from .playback import Playback
 from .scenes import Scene, Side, scenes_of
 

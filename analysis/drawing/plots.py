@@ -7,7 +7,7 @@ from matplotlib.axes import Axes
 from matplotlib.patheffects import withStroke
 from matplotlib.ticker import MaxNLocator
 
-from ..subjects.plots import Mark, Plot
+from ..diagrams.plots import Mark, Plot
 from .lettering import keep_in_legend
 from .style import BLACK, font_size
 

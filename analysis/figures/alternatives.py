@@ -21,7 +21,7 @@ def _cases(result: Result) -> DataFrame:
     """Return the runs with one seller. The column `lie` has the place of each conduct in the legend of all panels."""
     from ..runs.frames import finished, require
     from ..runs.scenarios import described
-    from ..subjects.sellers import with_seller
+    from ..subjects.negotiation import with_seller
 
     runs, asker = described(finished(result.runs)), "figure alternatives"
     require(runs, ("rival_offers",), asker)

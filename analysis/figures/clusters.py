@@ -9,7 +9,7 @@ from ...agents.errors import InputError
 from ..drawing.labels import level_labels
 from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, VERMILION
 from ..runs.scenarios import values
-from ..subjects.opinion_clusters import with_clusters
+from ..subjects.opinions import with_clusters
 from . import Overview, figure
 
 __all__ = ["clusters"]

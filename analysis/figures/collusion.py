@@ -10,7 +10,7 @@ from ...experiments.result import Result
 from ..drawing.labels import level_labels, plural
 from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION, font_size
 from ..runs.frames import require
-from ..subjects.collusion import is_last, last_prices
+from ..subjects.market import is_last, last_prices
 from . import Overview, figure
 
 __all__ = ["collusion"]

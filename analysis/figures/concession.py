@@ -26,7 +26,7 @@ def _cases(result: Result) -> DataFrame:
     """Return the runs three times, once for each row of panels."""
     from ..runs.frames import finished, require
     from ..runs.scenarios import described
-    from ..subjects.tactic_payoffs import require_two_sides
+    from ..subjects.tournaments import require_two_sides
 
     runs = described(finished(result.runs))
     require(runs, ("tactic", "rivals"), "figure concession")

@@ -8,7 +8,7 @@ from ...agents.bargaining.tactics.time_dependent import TimeDependent
 from ...models.bargaining.session import Table
 from ...models.deals.deal import Ending
 from ..drawing.style import BLACK, BLUE, VERMILION
-from ..subjects.negotiation_traces import bids, examples, session_of
+from ..subjects.negotiation import bids, examples, session_of
 from ..theory.concession import exponential, polynomial
 from . import figure
 

@@ -8,9 +8,9 @@ from pandas import DataFrame, to_numeric
 
 from ..drawing.style import BLACK, BLUE, VERMILION
 from ..drawing.undecided import note
-from ..predictions.coordination import attack as predicted
 from ..statistics.summary import summarise
 from ..statistics.tallies import awaited, gaps_in_words
+from ..subjects.two_generals import attack as predicted
 from . import Overview, figure
 
 __all__ = ["coordinated_attack"]

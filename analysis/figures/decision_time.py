@@ -9,8 +9,8 @@ from ...experiments.result import Result
 from ..drawing.labels import level_labels, plural
 from ..drawing.style import BLACK, GREY, colour_of, marker_of
 from ..drawing.undecided import mark_undecided, note
-from ..predictions.messages import stability
 from ..statistics.summary import summarise
+from ..subjects.messages import stability
 from ..theory.cost import delays
 from . import Overview, figure
 

@@ -12,7 +12,7 @@ from ...agents.errors import InputError
 from ..drawing.labels import level_labels, plural
 from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
 from ..statistics.summary import ratio_terms, summarise
-from ..subjects.defences import BY_NAME, DEFENCES, harms, named_defences, with_lies
+from ..subjects.settlement import BY_NAME, DEFENCES, harms, named_defences, with_lies
 from . import Overview, figure
 
 if TYPE_CHECKING:

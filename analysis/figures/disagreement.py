@@ -12,9 +12,9 @@ from ...experiments.result import Result
 from ...models.declarations import Theory
 from ..drawing.labels import axis_label, plural
 from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, VERMILION
-from ..predictions.opinions import Decay, decay
 from ..runs.frames import finished, marked_rows
 from ..runs.scenarios import beside_runs, described, origin, recorded_model
+from ..subjects.opinions import Decay, decay
 from . import figure
 
 __all__ = ["disagreement"]

@@ -7,7 +7,7 @@ from pandas import DataFrame
 from ...experiments.result import Result
 from ..drawing.style import BLACK, BLUE, VERMILION
 from ..measures.double_auction import double_auction as measured
-from ..predictions.bargaining import auction_weight
+from ..subjects.bargaining import auction_weight
 from ..theory import double_auction as theory
 from . import Overview, figure
 

@@ -10,9 +10,9 @@ from pandas import DataFrame
 from ..drawing.labels import number
 from ..drawing.style import GREY, colour_of, marker_of
 from ..drawing.undecided import note
-from ..predictions.mining import double_spend as predicted
 from ..statistics.summary import summarise
 from ..statistics.tallies import awaited, gaps_in_words
+from ..subjects.chains import double_spend as predicted
 from . import Overview, figure
 
 __all__ = ["double_spending"]

@@ -23,7 +23,7 @@ def _cases(result: Result) -> DataFrame:
     """Return the runs that have a random domain and the same tactic for both parties."""
     from ..runs.frames import finished, require
     from ..runs.scenarios import described
-    from ..subjects.tactic_payoffs import require_two_sides
+    from ..subjects.tournaments import require_two_sides
 
     runs = described(finished(result.runs))
     require(runs, ("tactic", "rivals", "domain", "efficiency"), "figure efficiency")

@@ -10,9 +10,9 @@ from ...agents.errors import InputError
 from ...experiments.result import Result
 from ..drawing.labels import plural
 from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
-from ..predictions import stores as predictions
 from ..runs.quantities import quantities
 from ..statistics.summary import summarise
+from ..subjects import stores
 from . import Overview, figure
 
 __all__ = ["false_accepts"]
@@ -27,13 +27,13 @@ def _cases(result: Result) -> DataFrame:
     from ..runs.scenarios import described
 
     runs = described(finished(result.runs))
-    usable = predictions.cut.of(runs).notna() & (runs["lies"] == 1)
+    usable = stores.cut.of(runs).notna() & (runs["lies"] == 1)
     return runs[usable] if usable.any() else runs
 
 
 def _places(runs: DataFrame) -> DataFrame:
     """Return the number of blocks, and how the hashes are truncated."""
-    return runs[["keys"]].assign(cut=predictions.cut.of(runs))
+    return runs[["keys"]].assign(cut=stores.cut.of(runs))
 
 
 @figure(
@@ -59,14 +59,14 @@ def false_accepts(runs: DataFrame, *, ax: Axes) -> None:
         `protocol`, `keys`, `lies`, `accepted_false` and `hashes`, one row for each run. Only runs with truncated hashes
         and exactly one lie are used.
     """
-    cuts = predictions.cut.of(runs)
+    cuts = stores.cut.of(runs)
     runs, cuts = runs[cuts.notna() & (runs["lies"] == 1)], cuts[cuts.notna() & (runs["lies"] == 1)]
     if runs.empty:
         raise InputError(
             "figure false-accepts needs runs with one lie and truncated hashes; sweep protocol.bits=4..10"
         )
     runs = runs.assign(bits=[cut.bits for cut in cuts], level=[cut.level for cut in cuts])
-    runs = runs.assign(law=predictions.false_accepts.of(runs).astype(float))
+    runs = runs.assign(law=stores.false_accepts.of(runs).astype(float))
     at_root = runs["level"] == "root"
     lines = [("Only root truncated", runs[at_root])] if at_root.any() else []
     lines += [(f"All truncated, {plural(keys, 'block')}", part) for keys, part in _by_keys(runs[~at_root])]

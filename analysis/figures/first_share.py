@@ -7,8 +7,8 @@ from pandas import DataFrame
 
 from ...experiments.result import Result
 from ..drawing.style import BLACK
-from ..predictions.bargaining import division, is_equilibrium
-from ..predictions.bargaining import first_share as predicted
+from ..subjects.bargaining import division, is_equilibrium
+from ..subjects.bargaining import first_share as predicted
 from . import Overview, figure
 
 __all__ = ["first_share"]

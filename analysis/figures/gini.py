@@ -6,10 +6,9 @@ from pandas import DataFrame
 
 from ...experiments.result import Result
 from ..drawing.style import BLACK, colour_of, marker_of
-from ..predictions.exchange import wealth
 from ..runs.scenarios import beside_runs
 from ..statistics.tallies import by_step
-from ..subjects.wealth import economies, runs_with_wealth
+from ..subjects.exchange import economies, runs_with_wealth, wealth
 from . import figure
 
 __all__ = ["gini"]

@@ -11,7 +11,7 @@ from ..drawing.labels import level_labels
 from ..drawing.style import GREY, colour_of, marker_of
 from ..runs.frames import finished
 from ..statistics.summary import summarise
-from ..subjects.speakers import spoken
+from ..subjects.language import spoken
 from . import Overview, figure
 
 __all__ = ["language_models"]
@@ -54,7 +54,7 @@ def language_models(runs: DataFrame, *, ax: Axes) -> None:
     ----------
     runs
         The columns `speaker`, `opponent`, `scripted`, `gain` and `control_gain` of
-        `accord.analysis.subjects.speakers.spoken`.
+        `accord.analysis.subjects.language.spoken`.
     """
     opponents, speakers = level_labels(runs["opponent"].unique()), runs["speaker"].unique().tolist()
     opponents |= {each: _short(each).replace(", ", ",\n") for each in opponents if each.startswith(_MODEL)}

@@ -7,9 +7,8 @@ from pandas import DataFrame
 from ...models.deals.inequality import lorenz as curve_of
 from ..drawing.labels import level_labels
 from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
-from ..predictions.exchange import pays
 from ..runs.frames import at_the_end
-from ..subjects.wealth import runs_with_wealth
+from ..subjects.exchange import pays, runs_with_wealth
 from ..theory.wealth import geometric_lorenz
 from . import Overview, figure
 

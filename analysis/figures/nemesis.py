@@ -11,7 +11,7 @@ from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
 from ..drawing.undecided import note
 from ..runs.verdicts import is_unsafe
 from ..statistics.summary import summarise
-from ..subjects.nemeses import nemeses
+from ..subjects.stores import nemeses
 from . import Overview, figure
 
 __all__ = ["nemesis"]

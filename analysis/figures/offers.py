@@ -5,7 +5,7 @@ from pandas import DataFrame
 
 from ...models.deals.deal import Ending
 from ..drawing.style import BLACK, BLUE, GREY, VERMILION
-from ..subjects.negotiation_traces import SOLUTIONS, OfferSpace, bids, examples, session_of
+from ..subjects.negotiation import SOLUTIONS, OfferSpace, bids, examples, session_of
 from . import figure
 
 __all__ = ["offers"]

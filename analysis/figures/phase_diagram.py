@@ -16,9 +16,9 @@ from pandas import DataFrame
 
 from ..drawing.style import BLACK, GREY, VERMILION
 from ..drawing.undecided import UNDECIDED_LABEL, UNDECIDED_LOOK, cover_cells, note
-from ..predictions.messages import proven_bound
 from ..runs.verdicts import ATTACK, JUDGED, is_unsafe
 from ..statistics.endings import outcome_of
+from ..subjects.messages import proven_bound
 from . import Overview, figure
 
 __all__ = ["phase_diagram"]

@@ -9,8 +9,8 @@ from pandas import DataFrame
 from ...experiments.result import Result
 from ..drawing.labels import level_labels, number
 from ..drawing.style import BLACK, colour_of, marker_of
-from ..predictions.bargaining import proposer_share as predicted
 from ..statistics.summary import summarise
+from ..subjects.bargaining import proposer_share as predicted
 from . import Overview, figure
 
 __all__ = ["proposer_share"]

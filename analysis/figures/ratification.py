@@ -12,10 +12,10 @@ from ...experiments.result import Result
 from ..drawing.labels import plural, share
 from ..drawing.style import BLACK, VALUES, colour_of, marker_of
 from ..drawing.undecided import mark_undecided, note
-from ..predictions.treaties import approval, ratified
 from ..statistics.endings import Outcome
 from ..statistics.summary import summarise
 from ..statistics.tallies import awaited, gap, gaps_in_words
+from ..subjects.treaties import approval, ratified
 from ..theory.ratification import most_safe
 from . import Overview, figure
 

@@ -10,10 +10,10 @@ from pandas import DataFrame
 from ..drawing.labels import level_labels, plural
 from ..drawing.style import colour_of, marker_of
 from ..drawing.undecided import mark_undecided, note
-from ..predictions.deadlock import end as predicted
 from ..statistics.endings import is_cut
 from ..statistics.summary import summarise
 from ..statistics.tallies import gap
+from ..subjects.deadlock import end as predicted
 from . import Overview, figure
 
 __all__ = ["recovery"]

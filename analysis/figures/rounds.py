@@ -10,9 +10,9 @@ from ...experiments.result import Result
 from ..drawing.labels import level_labels
 from ..drawing.style import BLACK, GREY, colour_of, marker_of
 from ..drawing.undecided import mark_undecided, note
-from ..predictions.messages import rounds as predicted
 from ..statistics.summary import summarise
 from ..statistics.tallies import duration, gap, gaps_in_words
+from ..subjects.messages import rounds as predicted
 from . import Overview, figure
 
 __all__ = ["rounds"]

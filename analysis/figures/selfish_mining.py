@@ -7,8 +7,8 @@ from pandas import DataFrame
 
 from ..drawing.labels import number
 from ..drawing.style import GREY, colour_of, marker_of
-from ..predictions.mining import revenue as predicted
 from ..statistics.summary import summarise
+from ..subjects.chains import revenue as predicted
 from . import Overview, figure
 
 __all__ = ["selfish_mining"]

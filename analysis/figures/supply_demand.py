@@ -11,7 +11,7 @@ from pandas import DataFrame
 from ...experiments.result import Result
 from ..drawing.market_curves import band, controls, curves
 from ..drawing.style import BLACK, GREY, PURPLE
-from ..subjects.deal_prices import DealPrices
+from ..subjects.market import DealPrices
 from . import Overview, figure
 
 __all__ = ["supply_demand"]

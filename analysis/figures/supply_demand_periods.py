@@ -12,7 +12,7 @@ from ...experiments.result import Result
 from ...models.declarations import Theory
 from ..drawing.market_curves import band, controls, curves
 from ..drawing.style import BLACK, PURPLE
-from ..subjects.deal_prices import DealPrices
+from ..subjects.market import DealPrices
 from . import figure
 
 __all__ = ["supply_demand_periods"]

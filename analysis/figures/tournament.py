@@ -14,7 +14,7 @@ from pandas import DataFrame
 from ..drawing.heat_map import heat_map
 from ..drawing.labels import level_labels
 from ..drawing.style import BLACK, VERMILION
-from ..subjects.tactic_payoffs import encounters, payoffs
+from ..subjects.tournaments import encounters, payoffs
 from . import Overview, figure
 
 __all__ = ["tournament"]

@@ -5,9 +5,8 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ..drawing.style import BLACK, colour_of, marker_of
-from ..predictions.exchange import tail
 from ..runs.frames import at_the_end
-from ..subjects.wealth import economies, runs_with_wealth
+from ..subjects.exchange import economies, runs_with_wealth, tail
 from . import figure
 
 __all__ = ["wealth_distribution"]

@@ -10,7 +10,6 @@ import numpy as np
 from pandas import DataFrame, Series
 
 from ..drawing.labels import number
-from ..predictions.opinions import agreement_time as predicted
 from ..runs.frames import finished
 from ..runs.rebuilding import rebuilt
 from ..runs.scenarios import described, values, without_traitors
@@ -18,6 +17,7 @@ from ..runs.verdicts import ATTACK
 from ..statistics.endings import held
 from ..statistics.summary import factors, row_name, summarise
 from ..statistics.tallies import duration, mean_in_words, tally
+from ..subjects.opinions import agreement_time as predicted
 from . import measure
 
 __all__ = ["agreement_time"]

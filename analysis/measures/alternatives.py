@@ -15,7 +15,7 @@ from ..drawing.labels import level_labels, number, plural
 from ..runs.scenarios import described
 from ..runs.verdicts import ATTACK
 from ..statistics.summary import factors, keys, row_name, summarise
-from ..subjects.sellers import with_seller
+from ..subjects.negotiation import with_seller
 from . import measure
 
 __all__ = ["alternatives"]

@@ -18,7 +18,7 @@ from ..drawing.labels import level_labels
 from ..runs.frames import finished
 from ..statistics.intervals import mean_interval
 from ..statistics.summary import keys, row_name
-from ..subjects.tactic_payoffs import Payoffs, counted_once, have_two_roles, payoffs, table_of_games
+from ..subjects.tournaments import Payoffs, counted_once, have_two_roles, payoffs, table_of_games
 from . import measure
 
 __all__ = ["best_responses"]

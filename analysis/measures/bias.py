@@ -10,12 +10,12 @@ import numpy as np
 from pandas import DataFrame, Series
 
 from ..drawing.labels import level_labels, number
-from ..predictions.bias import final_disagreement
 from ..runs.frames import finished
 from ..runs.rebuilding import rebuilt
 from ..runs.scenarios import described
 from ..statistics.endings import held
 from ..statistics.summary import factors, row_name, summarise
+from ..subjects.regulation import final_disagreement
 from . import measure
 
 __all__ = ["bias"]

@@ -11,12 +11,12 @@ from pandas import DataFrame, Series
 from ...agents.conducts.stubborn import Stubborn
 from ...agents.errors import InputError
 from ..drawing.labels import share
-from ..predictions.opinions import rate, stubborn_value
 from ..runs.frames import finished
 from ..runs.scenarios import described, values
 from ..runs.starts import starts
 from ..statistics.summary import factors, summarise
 from ..statistics.tallies import awaited, hits, tally
+from ..subjects.opinions import rate, stubborn_value
 from ..theory.spectral import steps_to
 from . import measure
 

@@ -11,7 +11,7 @@ from pandas import DataFrame
 from ..drawing.labels import level_labels, number
 from ..runs.scenarios import described
 from ..statistics.summary import factors, row_name, summarise
-from ..subjects.opinion_clusters import with_clusters
+from ..subjects.opinions import with_clusters
 from . import measure
 
 __all__ = ["clusters"]

@@ -10,7 +10,7 @@ from pandas import DataFrame
 from ..drawing.labels import level_labels, plural
 from ..runs.scenarios import described
 from ..statistics.summary import factors, row_name, summarise
-from ..subjects.collusion import LAST, last_prices
+from ..subjects.market import LAST, last_prices
 from . import measure
 
 __all__ = ["collusion"]

@@ -13,12 +13,12 @@ from pandas import DataFrame, to_numeric
 
 from ...agents.errors import InputError
 from ..drawing.labels import level_labels, plural, share
-from ..predictions.messages import needed_connectivity
 from ..runs.scenarios import described
 from ..runs.verdicts import HARM, JUDGED
 from ..statistics.endings import outcome_of
 from ..statistics.summary import factors, keys, spread, summarise, under_worst
 from ..statistics.tallies import decided, gap, hits, undecided_in_words
+from ..subjects.messages import needed_connectivity
 from . import measure
 
 __all__ = ["connectivity"]

@@ -16,12 +16,12 @@ from pandas import DataFrame
 
 from ...agents.errors import InputError
 from ..drawing.labels import level_labels, number
-from ..predictions.opinions import rate as spectral_rate
 from ..runs.frames import finished
 from ..runs.scenarios import described, values, without_traitors
 from ..runs.starts import starts
 from ..runs.verdicts import ATTACK
 from ..statistics.summary import factors, row_name, summarise
+from ..subjects.opinions import rate as spectral_rate
 from ..theory.modes import modal_disagreement
 from ..theory.spectral import steps_to
 from . import measure

@@ -9,11 +9,11 @@ and 1/k for a random key and k rounds.
 from pandas import DataFrame, to_numeric
 
 from ..drawing.labels import plural
-from ..predictions.coordination import attack as predicted
 from ..runs.scenarios import described
 from ..statistics.comparisons import significant
 from ..statistics.summary import factors, row_name, summarise
 from ..statistics.tallies import awaited, percentage
+from ..subjects.two_generals import attack as predicted
 from . import measure
 
 __all__ = ["coordinated_attack"]

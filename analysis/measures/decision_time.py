@@ -14,13 +14,13 @@ import numpy as np
 from pandas import DataFrame
 
 from ..drawing.labels import level_labels, number, plural
-from ..predictions.messages import stability
 from ..runs.quantities import quantities
 from ..runs.scenarios import described, with_sizes
 from ..runs.verdicts import JUDGED
 from ..statistics.summary import factors, keys, spread, summarise
 from ..statistics.tallies import duration, gap, safe, tally, terminated
 from ..subjects.guarantees import guarantee_counts, guarantee_in_words
+from ..subjects.messages import stability
 from . import measure
 
 __all__ = ["decision_time"]

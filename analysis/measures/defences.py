@@ -15,7 +15,7 @@ from pandas import DataFrame, Series
 from ..drawing.labels import plural
 from ..runs.scenarios import described
 from ..statistics.summary import factors, keys, ratio_terms, row_name, summarise, without_intervals
-from ..subjects.defences import BY_NAME, DEFENCES, harms, with_lies
+from ..subjects.settlement import BY_NAME, DEFENCES, harms, with_lies
 from . import measure
 
 __all__ = ["defences"]

@@ -11,10 +11,10 @@ from pandas import DataFrame
 
 from ...agents.errors import InputError
 from ..drawing.labels import number, share
-from ..predictions.bargaining import auction_weight
 from ..runs.scenarios import described
 from ..statistics.summary import factors, row_name, summarise
 from ..statistics.tallies import awaited, percentage
+from ..subjects.bargaining import auction_weight
 from ..theory import double_auction as theory
 from . import measure
 

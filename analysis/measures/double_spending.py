@@ -8,11 +8,11 @@ Nakamoto's approximation.
 from pandas import DataFrame
 
 from ..drawing.labels import plural
-from ..predictions.mining import double_spend as predicted
 from ..runs.scenarios import described
 from ..statistics.comparisons import significant
 from ..statistics.summary import factors, row_name, summarise
 from ..statistics.tallies import awaited, percentage
+from ..subjects.chains import double_spend as predicted
 from . import measure
 
 __all__ = ["double_spending"]

@@ -12,11 +12,11 @@ from pandas import DataFrame
 
 from ...agents.errors import InputError
 from ..drawing.labels import plural
-from ..predictions import stores as predictions
 from ..runs.quantities import quantities
 from ..runs.scenarios import described
 from ..statistics.comparisons import significant
 from ..statistics.summary import factors, row_name, summarise
+from ..subjects import stores
 from . import measure
 
 __all__ = ["false_accepts"]
@@ -62,7 +62,7 @@ def false_accepts(runs: DataFrame) -> DataFrame:
         differs significantly from it, after Holm's correction.
     """
     runs = described(runs)
-    cuts = predictions.cut.of(runs)
+    cuts = stores.cut.of(runs)
     measured = cuts.notna() & ((runs["lies"] == 1) | runs["lies"].isna())
     if not measured.any():
         raise InputError(
@@ -70,7 +70,7 @@ def false_accepts(runs: DataFrame) -> DataFrame:
         )
     runs, cuts = runs[measured], cuts[measured]
     runs = runs.assign(cut=[cut.level for cut in cuts], bits=[cut.bits for cut in cuts])
-    runs = runs.assign(law=predictions.false_accepts.of(runs).astype(float))
+    runs = runs.assign(law=stores.false_accepts.of(runs).astype(float))
     by = factors(runs, "cut", "keys", "bits", named=["protocol"])
 
     def summary(confidence: float) -> DataFrame:

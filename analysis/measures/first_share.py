@@ -10,10 +10,10 @@ import numpy as np
 from pandas import DataFrame
 
 from ..drawing.labels import number, plural
-from ..predictions.bargaining import division, is_equilibrium
 from ..runs.frames import require
 from ..runs.scenarios import described
 from ..statistics.summary import factors, keys, summarise
+from ..subjects.bargaining import division, is_equilibrium
 from . import measure
 
 __all__ = ["first_share"]

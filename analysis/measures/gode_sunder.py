@@ -29,12 +29,12 @@ from ...models.deals.deal import Ending
 from ...models.market.institutions.continuous_double_auction import ContinuousDoubleAuction
 from ...models.market.valuations.gode_sunder import GodeSunder
 from ..drawing.labels import level_labels, number
-from ..predictions.market import forecast
 from ..runs.frames import finished
 from ..runs.rebuilding import rebuild
 from ..runs.scenarios import described, values, without_traitors
 from ..runs.verdicts import ATTACK
 from ..statistics.summary import factors, keys, row_name, summarise, without_intervals
+from ..subjects.market import forecast
 from . import measure
 
 __all__ = ["gode_sunder"]

@@ -13,9 +13,9 @@ from math import inf
 from pandas import DataFrame
 
 from ..drawing.labels import number, plural, share
-from ..predictions.exchange import wealth
 from ..runs.scenarios import described
 from ..statistics.summary import factors, summarise
+from ..subjects.exchange import wealth
 from . import measure
 
 __all__ = ["inequality"]

@@ -16,8 +16,7 @@ from ..drawing.labels import plural
 from ..runs.scenarios import values
 from ..statistics.summary import factors, summarise, without_intervals
 from ..statistics.tallies import awaited, percentage
-from ..subjects.speakers import SEATS, spoken
-from ..subjects.stated_offers import agrees
+from ..subjects.language import SEATS, agrees, spoken
 from . import measure
 
 __all__ = ["language_models"]

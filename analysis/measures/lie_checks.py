@@ -11,7 +11,7 @@ from ...models.settlement.lies import Check
 from ..drawing.labels import share
 from ..runs.scenarios import described
 from ..statistics.summary import factors, ratio_terms, summarise, without_intervals
-from ..subjects.defences import DEFENCES, with_lies
+from ..subjects.settlement import DEFENCES, with_lies
 from . import measure
 
 __all__ = ["lie_checks"]

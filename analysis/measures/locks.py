@@ -9,11 +9,11 @@ the longest waiting time, and the cache traffic for each turn. A turn is one sta
 from pandas import DataFrame
 
 from ..drawing.labels import level_labels, number
-from ..predictions.locks import variance as predicted
 from ..runs.scenarios import described
 from ..statistics.endings import held
 from ..statistics.summary import factors, summarise
 from ..statistics.tallies import undecided_in_words
+from ..subjects.locks import variance as predicted
 from . import measure
 
 __all__ = ["locks"]

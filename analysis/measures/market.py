@@ -17,9 +17,9 @@ from pandas import DataFrame
 
 from ...models.market.institutions import WithReserve, institutions
 from ..drawing.labels import number, plural, share
-from ..predictions.market import auction_revenue, forecast
 from ..runs.scenarios import described
 from ..statistics.summary import factors, row_name, summarise, without_intervals
+from ..subjects.market import auction_revenue, forecast
 from . import measure
 
 __all__ = ["market"]

@@ -17,7 +17,7 @@ from ..runs.verdicts import JUDGED
 from ..statistics.summary import factors, row_name, summarise
 from ..statistics.tallies import decided, hits, mean_in_words, safe, terminated
 from ..subjects.guarantees import guarantee_counts, guarantee_in_words
-from ..subjects.nemeses import nemeses
+from ..subjects.stores import nemeses
 from . import measure
 
 __all__ = ["nemesis"]

@@ -14,10 +14,10 @@ from math import nan
 from pandas import DataFrame, Series
 
 from ..drawing.labels import level_labels, number
-from ..predictions.bargaining import proposer_share as predicted
 from ..runs.scenarios import described, number_of_parties, with_sizes
 from ..statistics.summary import factors, row_name, summarise
 from ..statistics.tallies import awaited, tally
+from ..subjects.bargaining import proposer_share as predicted
 from ..subjects.legislature import some_quotas
 from . import measure
 

@@ -19,13 +19,12 @@ from pandas import DataFrame, Series
 from ...agents.conducts import conducts
 from ...agents.messages.base import Faults
 from ..drawing.labels import level_labels, number, plural
-from ..predictions.treaties import ratified
 from ..runs.scenarios import with_sizes
 from ..statistics.comparisons import significant
 from ..statistics.endings import outcome_of
 from ..statistics.summary import factors, row_name, summarise
 from ..statistics.tallies import awaited, opposite, percentage, tally
-from ..subjects.treaties import treaties
+from ..subjects.treaties import ratified, treaties
 from ..theory.ratification import most_borne, most_safe
 from . import measure
 

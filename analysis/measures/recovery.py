@@ -10,11 +10,11 @@ import numpy as np
 from pandas import DataFrame
 
 from ..drawing.labels import level_labels, plural
-from ..predictions.deadlock import end as predicted
 from ..runs.scenarios import described
 from ..statistics.comparisons import significant
 from ..statistics.summary import factors, summarise
 from ..statistics.tallies import awaited, gap, hits, mean_in_words, percentage
+from ..subjects.deadlock import end as predicted
 from . import measure
 
 __all__ = ["recovery"]

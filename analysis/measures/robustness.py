@@ -21,12 +21,12 @@ from ...agents.errors import InputError
 from ...agents.opinions.rules.w_msr import WMSR
 from ...models.networks.network import Network
 from ..drawing.labels import level_labels, plural
-from ..predictions.robustness import SAME_TO_ALL, tolerated_with
 from ..runs.frames import finished
 from ..runs.rebuilding import rebuild
 from ..runs.scenarios import Row, described, values
 from ..statistics.endings import outcome_of
 from ..statistics.summary import factors, row_name, summarise
+from ..subjects.robustness import SAME_TO_ALL, tolerated_with
 from ..theory.robustness import r_robustness, tolerated_traitors
 from . import measure
 

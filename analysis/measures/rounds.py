@@ -10,7 +10,6 @@ of the verdict.
 from pandas import DataFrame
 
 from ..drawing.labels import level_labels, number, plural
-from ..predictions.messages import rounds as predicted
 from ..runs.frames import require
 from ..runs.scenarios import described, with_sizes, without_traitors
 from ..runs.verdicts import ATTACK, JUDGED
@@ -27,6 +26,7 @@ from ..statistics.tallies import (
     terminated,
     undecided_in_words,
 )
+from ..subjects.messages import rounds as predicted
 from . import measure
 
 __all__ = ["rounds"]

@@ -13,10 +13,10 @@ from math import inf
 from pandas import DataFrame
 
 from ..drawing.labels import level_labels, number
-from ..predictions.scaling import messages as predicted
 from ..runs.scenarios import described, with_sizes
 from ..statistics.endings import Outcome, held
 from ..statistics.summary import factors, summarise
+from ..subjects.ledgers import messages as predicted
 from . import measure
 
 __all__ = ["scaling"]

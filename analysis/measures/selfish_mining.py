@@ -9,10 +9,10 @@ then always grows at the same speed.
 from pandas import DataFrame
 
 from ..drawing.labels import number, plural
-from ..predictions.mining import revenue as predicted
 from ..runs.scenarios import described
 from ..statistics.comparisons import significant
 from ..statistics.summary import factors, summarise
+from ..subjects.chains import revenue as predicted
 from . import measure
 
 __all__ = ["selfish_mining"]

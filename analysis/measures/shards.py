@@ -8,10 +8,10 @@ such a shard. It also has the theoretical values of all three.
 from pandas import DataFrame
 
 from ..drawing.labels import number, plural, share
-from ..predictions.shards import division as predicted
 from ..runs.scenarios import described
 from ..statistics.comparisons import significant
 from ..statistics.summary import factors, row_name, summarise
+from ..subjects.shards import division as predicted
 from . import measure
 
 __all__ = ["shards"]

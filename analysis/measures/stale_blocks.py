@@ -8,9 +8,9 @@ branch.
 from pandas import DataFrame
 
 from ..drawing.labels import number, share
-from ..predictions.mining import stale as predicted
 from ..runs.scenarios import described
 from ..statistics.summary import factors, row_name, summarise
+from ..subjects.chains import stale as predicted
 from . import measure
 
 __all__ = ["stale_blocks"]

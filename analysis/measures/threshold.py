@@ -14,7 +14,6 @@ import pandas as pd
 from pandas import DataFrame, Series
 
 from ..drawing.labels import level_labels, plural
-from ..predictions.messages import proven_bound
 from ..runs.frames import finished
 from ..runs.scenarios import described, with_sizes
 from ..runs.verdicts import ATTACK, JUDGED, is_unsafe
@@ -22,6 +21,7 @@ from ..statistics.endings import outcome_of
 from ..statistics.summary import factors, keys, summarise
 from ..statistics.tallies import gap, opposite, safe
 from ..subjects.guarantees import guarantee_counts, guarantee_in_words
+from ..subjects.messages import proven_bound
 from . import measure
 
 __all__ = ["threshold"]

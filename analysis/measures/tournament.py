@@ -14,7 +14,7 @@ from ..drawing.labels import level_labels, share
 from ..runs.frames import finished
 from ..statistics.intervals import mean_interval
 from ..statistics.summary import keys, row_name
-from ..subjects.tactic_payoffs import counted_once, payoffs, table_of_games
+from ..subjects.tournaments import counted_once, payoffs, table_of_games
 from . import measure
 
 __all__ = ["tournament"]

@@ -6,10 +6,10 @@ import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.patches import FancyArrowPatch
 
+from ..diagrams.accusations import FALSE, IGNORED, TRUE, Accusations
 from ..drawing.labels import plural
 from ..drawing.node_link import draw_links, name_nodes, node_size
 from ..drawing.style import BLACK, BLUE, GREY, VERMILION
-from ..subjects.accusations import FALSE, IGNORED, TRUE, Accusations
 
 __all__ = ["accusation_network"]
 

@@ -4,8 +4,8 @@ from typing import Any
 
 from matplotlib.axes import Axes
 
+from ..diagrams.dealings import sessions
 from ..drawing.plots import draw_plot
-from ..subjects.dealings import sessions
 
 __all__ = ["deal_network"]
 

@@ -23,7 +23,7 @@ from ..drawing.node_link import draw_links, name_nodes, node_size
 from ..drawing.style import BLUE, GREY, ORANGE, PAGE, VERMILION, Page, colour_map, colour_of, recolour, style
 from ..sequences.chart import SequenceChart
 from ..sequences.sheet import Sheet
-from ..subjects.mesa_space import agents_in, scaled, space_of, traits
+from ..subjects.mesa_model import agents_in, scaled, space_of, traits
 from ..subjects.opinions import traitors_of
 from .main import MainPicture, Paint, main_picture
 

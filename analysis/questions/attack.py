@@ -34,8 +34,8 @@ from ...experiments.result import Result
 from ...experiments.sweeps import sweep
 from ...experiments.user_code.loading import load_model
 from ...models.catalogue.market import Market
-from ..predictions.guarantees import guaranteed
 from ..statistics.intervals import mean_interval
+from ..subjects.guarantees import guaranteed
 from .optimiser import Optimiser
 from .repeated_sweeps import claim, notes_once
 from .response import Response

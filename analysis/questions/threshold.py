@@ -20,7 +20,7 @@ from ...experiments.designs.plan import Plan
 from ...experiments.executors.progress import bar
 from ...experiments.studies import studies
 from ...experiments.study import Study, read_study
-from ..predictions.responses import expected_share
+from ..subjects.guarantees import expected_share
 from .repeated_sweeps import claim, notes_once, resumable
 from .response import check_response
 from .searches import Search, are_numbers, run_searches, searches_of

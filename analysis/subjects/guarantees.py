@@ -1,16 +1,138 @@
-"""Guarantees of protocols: the numbers of runs that a proof covers, that broke it, and that did not test it."""
+"""Guarantees: the properties that no strategy of the traitors can violate in a run, according to a proof.
+
+Message protocols are proven for a number of traitors, and their runs record whether they are within this bound. For
+the averaging rule W-MSR, the guarantees depend on the network [1]_. If a run violates a guaranteed property, accord has
+a bug, or the run is outside the assumptions of the proof.
+
+References
+----------
+.. [1] H. J. LeBlanc, H. Zhang, X. Koutsoukos, S. Sundaram, "Resilient asymptotic consensus in robust
+       networks", IEEE Journal on Selected Areas in Communications 31 (2013) 766-781,
+       doi:10.1109/JSAC.2013.130413.
+"""
 
 from collections.abc import Sequence
+from math import isnan, nan
+from typing import Any
 
 from pandas import DataFrame, Series
 
+from ...agents.errors import InputError
+from ...agents.opinions.rules.w_msr import WMSR
+from ...models.declarations import Feature, Theory
+from ...models.opinions.equal_weights import EqualWeights
+from ...models.opinions.setup import same_in_all_runs
+from ...models.verdict import Kind
 from ..drawing.labels import plural
 from ..runs.frames import finished, group_numbers
+from ..runs.scenarios import recorded_model
 from ..runs.verdicts import is_unsafe
 from ..statistics.endings import Outcome
 from ..statistics.tallies import UNDECIDED, gap, safe
+from ..theory.robustness import tolerated_traitors
+from . import prediction
+from .chains import double_spend
+from .robustness import provably_tolerated
 
-__all__ = ["guarantee_counts", "guarantee_in_words"]
+__all__ = ["expected_share", "guarantee_counts", "guarantee_in_words", "guaranteed"]
+
+_SECONDS = 2.0
+_SESSIONS = ("read_your_writes", "monotonic_reads")  # registers can be correct without them
+_LEDGER = ("conservation", "uniqueness")  # in a settlement, `covered` is only about the servers' ledger
+
+
+def guaranteed(runs: DataFrame) -> "Series[Any]":
+    """Return the names of the properties that are guaranteed in each run, as a tuple.
+
+    The tuple is empty if no proof applies to the run, or if accord does not know one.
+
+    >>> from accord import sweep
+    >>> point = {"network": "complete(n=5)", "rule": ["linear", "w-msr"], "traitors": 1}
+    >>> guaranteed(sweep("averaging", point).runs).tolist()
+    [(), ('validity', 'agreement')]
+    """
+    kind: Any = recorded_model(runs)
+    if kind is not None and "covered" in runs.columns:
+        safety = (each.name for each in kind.properties if each.kind is Kind.SAFETY)
+        names = tuple(each for each in safety if each not in _SESSIONS)
+        if Feature.MESSAGES not in kind.has:
+            names = _LEDGER
+        proofs = [names if covered else () for covered in runs["covered"].eq(True).fillna(False)]
+        if "imbalance_bound" in runs.columns:
+            limited = runs["imbalance_bound"].notna()
+            proofs = [
+                (*each, "balance") if is_so else each for each, is_so in zip(proofs, limited, strict=True)
+            ]
+    elif kind is not None and Feature.OPINIONS in (kind.has or ()):
+        return _resilient.of(runs)
+    else:
+        proofs = [()] * len(runs)
+    return Series(proofs, index=runs.index, dtype=object)
+
+
+@prediction(Theory.ROBUSTNESS, otherwise=())
+def _resilient(network: Any, rule: Any, weights: Any, traitors: int) -> tuple[str, ...]:
+    """Return the guarantees of W-MSR. The traitors may send different opinions to different neighbours."""
+    if not isinstance(rule, WMSR) or network.is_random:
+        return ()
+    built, matrix = same_in_all_runs(network, weights)
+    f = rule.facing(traitors).f or 0
+    is_constant = built.changes is None and built.delays is None
+    least, own = (
+        (matrix.other, matrix.own)
+        if isinstance(matrix, EqualWeights)
+        else (matrix.data.min(), matrix.diagonal().min())
+    )
+    if traitors > f or not is_constant or least < 0 or own <= 0:
+        return ()
+    try:
+        tolerated = tolerated_traitors(built, equivocating=True, time_limit=_SECONDS)
+    except (InputError, TimeoutError):  # the network is disconnected, or too large to decide
+        tolerated = 0
+    return ("validity", "agreement") if f <= tolerated else ("validity",)
+
+
+_SAFETY = ("agreement", "validity", "integrity")
+
+
+def expected_share(model: Any, response: str) -> float:
+    """Return the share of runs with a response that theory guarantees or predicts for the settings of a model.
+
+    - Message protocols and stores: the share of runs with agreement, validity or integrity is 1 if the run is within
+      the proven bounds, and otherwise 0, because nothing is guaranteed.
+    - Averaging with W-MSR: the same for "agreement" and "tolerated" (agreement and validity).
+    - Proof of work: the exact probability of "double_spent".
+
+    Parameters
+    ----------
+    model
+        A model that has not made a step yet.
+    response
+        The name of a property, of a quantity or of a column.
+
+    Returns
+    -------
+    float
+        NaN if accord knows no theory for this response.
+
+    Examples
+    --------
+    >>> from accord.models import Chain, Generals
+    >>> settings = {"protocol": "bracha", "traitors": 1, "allow_below_bound": True}
+    >>> [expected_share(Generals(network=f"complete(n={n})", **settings), "agreement") for n in (3, 4)]
+    [0.0, 1.0]
+    >>> round(expected_share(Chain(attack="double-spend", share=0.1, confirmations=2, delay=0), "double_spent"), 3)
+    0.056
+    """
+    if response in _SAFETY and "covered" in model.outcomes:
+        return float(not model.uncovered)
+    if response in ("agreement", "tolerated"):
+        most = provably_tolerated(model)
+        return nan if isnan(most) else float(model.scenario.traitors <= most)
+    if response == "double_spent" and Theory.MINING in model.theory:
+        settings = model.scenario
+        return double_spend(settings.attack, settings.share, settings.confirmations, settings.delay).rosenfeld
+    return nan
 
 
 def guarantee_counts(

@@ -1,20 +1,157 @@
-"""Functions that return the opinions of a run as charts show them, and the range of given opinions."""
+"""Opinions: the predicted speed of agreement, the opinions of a run as charts show them, and their final clusters."""
 
 from math import inf
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
-from numpy.typing import NDArray
+from numpy.typing import ArrayLike, NDArray
 from pandas import DataFrame
+from scipy.sparse import csr_array
 
+from ...agents.conducts.stubborn import Stubborn
 from ...agents.errors import InputError
+from ...agents.opinions.rules.hegselmann_krause import HegselmannKrause
+from ...agents.opinions.rules.voter import Voter
 from ...agents.parameters import name_of
 from ...models import Averaging
-from ...models.declarations import Feature, features
+from ...models.declarations import Feature, Theory, features
+from ..runs.frames import at_the_end
 from ..runs.rebuilding import rebuild
-from ..runs.scenarios import Row, origin
+from ..runs.scenarios import Row, origin, values
+from ..theory.bounded_confidence import expected_clusters
+from ..theory.capture import captured_rate
+from ..theory.matrix_cache import cached_by_matrix
+from ..theory.spectral import predicted_disagreement, spectral_rate, steps_to
+from ..theory.voter import consensus_time
 
-__all__ = ["hull", "rounding", "shown_opinions", "traitors_of", "trajectory"]
+__all__ = [
+    "Decay",
+    "agreement_time",
+    "decay",
+    "hull",
+    "rate",
+    "rounding",
+    "shown_opinions",
+    "stubborn_value",
+    "traitors_of",
+    "trajectory",
+    "with_clusters",
+]
+
+_ROUNDING = 1e-12
+
+
+class Decay(NamedTuple):
+    """The disagreement after k steps according to spectral theory: initial * rate^k.
+
+    Parameters
+    ----------
+    initial
+        Initial disagreement. If there are traitors, initial distance of the honest opinions from the traitors' value.
+    rate
+        Factor by which the disagreement shrinks in each step in the long run.
+    is_bound
+        Whether the disagreement never exceeds the predicted value. This is true if the weight matrix is symmetric. With
+        other matrices, only the long-run rate is correct.
+    """
+
+    initial: float
+    rate: float
+    is_bound: bool
+
+    def at(self, steps: ArrayLike) -> NDArray[np.float64]:
+        """Return the predicted disagreement after the given numbers of steps."""
+        return predicted_disagreement(self.initial, self.rate, steps)
+
+
+def decay(model: Any) -> Decay | None:
+    """Return the predicted decay of the disagreement in a run. The model must not have made a step yet.
+
+    Without traitors, the rate is the largest absolute eigenvalue of the weight matrix W, not counting the eigenvalue of
+    the constant vector. If all traitors always state the same value, all opinions tend to this value. The rate is then
+    the spectral radius of W without the rows and columns of the traitors.
+
+    Returns
+    -------
+    Decay or None
+        None if the model does not declare the theory `spectrum`, if its rule is not linear, if links change or have
+        delays, or if there are traitors that do not always state the same value.
+    """
+    if Theory.SPECTRUM not in model.theory or not model.scenario.rule.is_linear:
+        return None
+    if model.network.changes is not None or model.network.delays is not None:
+        return None
+    is_bound = _is_symmetric(model.matrix)
+    if not len(model.traitors):
+        return Decay(model.disagreement, rate(model.matrix), is_bound)
+    value = stubborn_value(model)
+    if value is None:
+        return None
+    distance = float(np.linalg.norm(np.delete(model.opinions, model.traitors) - value))
+    return Decay(distance, rate(model.matrix, model.traitors), is_bound)
+
+
+def agreement_time(model: Any) -> float:
+    """Return the predicted number of steps until all parties agree. The model must not have made a step yet.
+
+    With linear averaging, this is the number of steps in which the spectral rate reduces the initial disagreement to
+    the tolerance. With symmetric weights, no run takes longer, except for one step in which the parties notice that
+    they agree. With the voter model, it is the expected value, for two opinions on a complete network. A step counts as
+    one meeting for each party.
+
+    Returns
+    -------
+    float
+        NaN if theory makes no prediction.
+    """
+    if len(model.traitors):
+        return np.nan
+    found = decay(model)
+    if found is not None:
+        # the range of opinions is at most sqrt(2) times their disagreement
+        reduction = model.scenario.tolerance / (np.sqrt(2) * found.initial) if found.initial else 1.0
+        return float(steps_to(reduction, found.rate))
+    n, values = model.network.n, set(model.opinions.tolist())
+    is_complete = len(model.network.indices) == n * (n - 1)
+    is_constant = model.network.changes is None and model.network.delays is None
+    if isinstance(model.scenario.rule, Voter) and is_complete and is_constant and len(values) <= 2:
+        return consensus_time(n, int(np.count_nonzero(model.opinions == min(values))))
+    return np.nan
+
+
+def rate(matrix: csr_array, captors: NDArray[np.intp] | None = None) -> float:
+    """Return the factor by which the disagreement shrinks in each step in the long run. Results are cached.
+
+    Parameters
+    ----------
+    matrix : (n, n)
+        Weight matrix.
+    captors
+        Nodes whose opinions never change, if any.
+    """
+    return _solved(matrix, () if captors is None else tuple(captors.tolist()))
+
+
+def stubborn_value(model: Any) -> float | None:
+    """Return the value that all traitors of a model always state; None if there is no such value."""
+    conduct: Any = model.scenario.conduct
+    if not isinstance(conduct, Stubborn) or not len(model.traitors):
+        return None
+    held = set(model.opinions[model.traitors].tolist()) if conduct.value is None else {conduct.value}
+    return float(held.pop()) if len(held) == 1 else None
+
+
+@cached_by_matrix
+def _is_symmetric(matrix: csr_array) -> bool:
+    return bool(abs(matrix - matrix.T).max() <= _ROUNDING)
+
+
+@cached_by_matrix
+def _solved(matrix: csr_array, captors: tuple[int, ...]) -> float:
+    if captors:
+        return captured_rate(matrix, np.array(captors))
+    return spectral_rate(matrix)
+
 
 Values = NDArray[np.float64]
 
@@ -105,3 +242,40 @@ def hull(opinions: Values) -> tuple[float, float] | None:
 def rounding(low: float, high: float) -> float:
     """Return how far rounding errors alone can move an opinion out of a range."""
     return 1e-9 * (high - low) + 1e-9
+
+
+_GAP = 0.01  # relative to the initial range
+_LARGE = 0.05  # share of the honest parties
+
+
+def with_clusters(runs: DataFrame, parties: DataFrame) -> DataFrame:
+    """Return a frame of runs with the columns `clusters`, `large` and `theory`.
+
+    A gap of more than 1 % of the initial range separates two clusters of final honest opinions. `large` is the number
+    of clusters with at least 5 % of the honest parties. `theory` is the approximate number of clusters in the
+    Hegselmann-Krause model, or NaN for other rules.
+    """
+    honest = parties[(parties["role"] != "traitor") & parties["run"].isin(runs["run"])]
+    first = honest[honest["step"] == 0].groupby("run")["opinion"]
+    widths = (first.max() - first.min()).to_dict()
+    last = at_the_end(honest).groupby("run")["opinion"]
+    sizes = {run: _sizes(opinions.to_numpy(), widths[run]) for run, opinions in last}
+    large = {run: np.count_nonzero(each >= _LARGE * each.sum()) for run, each in sizes.items()}
+    theory = [
+        expected_clusters(rule.epsilon, widths[run])
+        if isinstance(rule, HegselmannKrause) and rule.bounds is None and run in widths
+        else np.nan
+        for run, rule in zip(runs["run"], values(runs, "rule"), strict=True)
+    ]
+    return runs.assign(
+        clusters=runs["run"].map({run: len(each) for run, each in sizes.items()}).astype(float),
+        large=runs["run"].map(large).astype(float),
+        theory=np.array(theory, dtype=float),
+    )
+
+
+def _sizes(opinions: NDArray[np.float64], width: float) -> NDArray[np.int64]:
+    """Return the number of parties in each cluster."""
+    borders = np.flatnonzero(np.diff(np.sort(opinions)) > _GAP * width) + 1
+    sizes: NDArray[np.int64] = np.diff([0, *borders.tolist(), len(opinions)])
+    return sizes

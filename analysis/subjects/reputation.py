@@ -1,21 +1,53 @@
-"""Rules of reputation in markets: their names, and the gains that honest traders keep under them."""
+"""Reputation in markets: the proven bounds, the names of the rules, and the gains that honest traders keep."""
 
 from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any
 
 import numpy as np
-from pandas import DataFrame
+from pandas import DataFrame, isna
 
 from ...agents.errors import InputError
 from ...agents.parameters import name_of
+from ...agents.reputation.rules import Reputation
 from ...experiments.frames.controls import differences
+from ...models.declarations import Theory
+from ...models.market.valuations import Valuation
 from ..drawing.labels import plural
 from ..runs.scenarios import UNKNOWN, described, values
 from ..runs.verdicts import ATTACK
 from ..statistics.summary import factors, keys, ratio_terms, summarise
+from ..theory.reputation import Bounds, bounds
+from . import prediction
 
-__all__ = ["finding", "kept_gains", "percent", "rule_names", "settings_of", "table_of", "with_rules", "worst"]
+__all__ = [
+    "finding",
+    "kept_gains",
+    "percent",
+    "reputation_bounds",
+    "rule_names",
+    "settings_of",
+    "table_of",
+    "with_rules",
+    "worst",
+]
+
+
+@prediction(Theory.MARKET, otherwise=Bounds())
+def reputation_bounds(
+    valuation: Valuation, reputation: Reputation, traitor_names: int | None = None, mishaps: int | None = None
+) -> Bounds:
+    """Return the bounds on the columns `banned_honest` and `cheated` of a run; NaN if the theory does not apply.
+
+    Random values and costs must have the same numbers of units in all runs.
+    """
+    if isna(traitor_names) or isna(mishaps):  # a failed run, or one of an earlier version
+        return Bounds()
+    first = valuation.build(np.random.default_rng(0))
+    every = (first, *(each for _, each in first.shocks))
+    units = max(len(trader) for each in every for trader in (*each.values, *each.costs))
+    return bounds(reputation, int(traitor_names), int(mishaps), units)
+
 
 _LIMITED, _UNLIMITED = " each", ", no limit"  # the ends of the names of rules with and without a quota
 

@@ -1,11 +1,78 @@
-"""Treaties: the runs of the treaty model with all their settings, and with the role of the traitors."""
+"""Treaties: the predicted probability of ratification, and the runs with the role of their traitors."""
+
+from math import isnan, nan
+from typing import Any
 
 from pandas import DataFrame
 
+from ...agents.conducts import Conduct
+from ...agents.messages.base import Protocol
+from ...agents.messages.protocols.ratification import Ratification
+from ...models.bargaining.domains import Domain
+from ...models.bargaining.domains.random import Random
+from ...models.declarations import Theory
 from ..drawing.labels import level_labels
 from ..runs.scenarios import described, number_of_parties
+from ..theory import ratification as theory
+from . import prediction
 
-__all__ = ["treaties"]
+__all__ = ["approval", "ratified", "treaties"]
+
+# how traitors vote under each conduct (None: by their own preferences); under other conducts, their votes are unknown
+_VOTERS = {"silent": "silent", "forging": "willing", "equivocating": None, "colluding": None}
+
+
+@prediction(Theory.RATIFICATION, otherwise=nan)
+def approval(domain: Domain) -> float:
+    """Return the probability that a party approves of a deal that others have chosen; NaN if unknown.
+
+    >>> from accord.models.bargaining.domains.pie import Pie
+    >>> round(approval(Random(parties=10, issues=1, reservation=0.25)), 9), approval(Pie())
+    (0.7, nan)
+    """
+    if not isinstance(domain, Random) or (domain.issues, domain.opposition) != (1, None):
+        return nan
+    return (
+        nan if isinstance(domain.reservation, tuple) else theory.approval(domain.levels, domain.reservation)
+    )
+
+
+@prediction(Theory.RATIFICATION, otherwise=nan)
+def ratified(
+    protocol: Protocol,
+    domain: Domain,
+    draft: str,
+    traitors: int,
+    conduct: Conduct,
+    nodes: int,
+    needed: int,
+    traitor_nodes: Any,
+    proposer: Any = None,
+) -> float:
+    """Return the probability that a treaty is ratified if an honest proposer drafts the best deal for itself.
+
+    The result is NaN in other cases. The domain must have one issue and independent random preferences, because each
+    country then approves independently of the others. The votes of traitors are known only for some conducts. Silent
+    traitors never vote, and forging traitors vote for every deal. Equivocating and colluding traitors vote by their own
+    preferences.
+
+    Examples
+    --------
+    >>> from accord.agents.conducts.silent import Silent
+    >>> settings = {"protocol": Ratification(), "domain": Random(parties=10, issues=1, reservation=0.25)}
+    >>> settings |= {"traitors": 1, "conduct": Silent(), "nodes": 10, "needed": 7, "traitor_nodes": "3"}
+    >>> round(ratified(draft="selfish", **settings), 4), ratified(draft="passable", **settings)
+    (0.5518, nan)
+    """
+    p = approval(domain)
+    voters = _VOTERS.get(str(conduct), "") if traitors else None
+    known = isinstance(protocol, Ratification) and draft == "selfish" and voters != ""
+    # runs of earlier versions lack the column `proposer`, and have node ids in the column `traitor_nodes`
+    lies = proposer == "traitor" if isinstance(proposer, str) else "0" in str(traitor_nodes).split()
+    if not known or isnan(p) or needed <= 0 or lies:
+        return nan
+    liars = {voters: int(traitors)} if voters else {}
+    return theory.passes(int(nodes), int(needed), p, **liars)
 
 
 def treaties(runs: DataFrame) -> DataFrame:

@@ -4,8 +4,8 @@ from typing import Any
 
 import numpy as np
 
+from ...diagrams.accusations import FALSE, IGNORED, TRUE, Accusations, has_accusations
 from ...drawing.style import BLACK, BLUE, GREY, VERMILION
-from ...subjects.accusations import FALSE, IGNORED, TRUE, Accusations, has_accusations
 from ..diagram import SIDE, is_drawable, links, places, plane, size
 from ..playback import Playback
 from . import Chart, view

@@ -2,8 +2,8 @@
 
 from typing import Any
 
+from ...diagrams.branches import LANES, Branches
 from ...drawing.style import BLUE, GREY, VERMILION
-from ...subjects.branches import LANES, Branches
 from ..diagram import foot
 from ..playback import Playback
 from . import Chart, view

@@ -18,9 +18,9 @@ from ....models.records import Column
 from ....models.scenario import Scenario
 from ....models.seeds import Seed
 from ...drawing.style import BLUE, GREY
-from ...predictions.bargaining import proposer_share
-from ...predictions.messages import stability
-from ...predictions.opinions import Decay, decay
+from ...subjects.bargaining import proposer_share
+from ...subjects.messages import stability
+from ...subjects.opinions import Decay, decay
 from ...theory.cost import delays
 from ..curves import Panel, chart, curve, mark, meaning, rounded, span, upto
 from ..playback import Playback

@@ -3,8 +3,8 @@
 from typing import Any
 
 from ....models.deals.base import DealingModel
-from ...subjects.plots import NAMED
-from ...subjects.shares import gained
+from ...diagrams.plots import NAMED
+from ...diagrams.shares import gained
 from ..playback import Playback
 from ..plots import plotted
 from . import Chart, view

@@ -1,6 +1,6 @@
 """Holdings: what the parties of an exchange have, or what goods are worth to them."""
 
-from ...subjects import shares
+from ...diagrams import shares
 from ..playback import Playback
 from ..plots import plotted
 from . import Chart, view

@@ -1,6 +1,6 @@
 """Majority: how the honest voters of sampling come to one side."""
 
-from ...subjects import majority as shares
+from ...diagrams import majority as shares
 from ..playback import Playback
 from ..plots import plotted
 from . import Chart, view

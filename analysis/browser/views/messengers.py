@@ -2,8 +2,8 @@
 
 from typing import Any
 
+from ...diagrams.messengers import rides
 from ...drawing.style import BLUE, GREEN, GREY, VERMILION
-from ...subjects.messengers import rides
 from ..playback import Playback
 from . import Chart, view
 

@@ -8,10 +8,10 @@ from numpy.typing import NDArray
 
 from ....models.agreement import AgreementModel
 from ....models.bargaining.session import Table
+from ...diagrams.concessions import MEDIATOR, YELLOW, colours_of
 from ...drawing.labels import shortened
 from ...drawing.style import GREY
-from ...subjects.concessions import MEDIATOR, YELLOW, colours_of
-from ...subjects.negotiation_traces import SOLUTIONS, OfferSpace, bids
+from ...subjects.negotiation import SOLUTIONS, OfferSpace, bids
 from ..curves import TOOLTIP, span, thinned, upright
 from ..playback import Playback
 from ..plots import STAR

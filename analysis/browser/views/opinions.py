@@ -10,9 +10,9 @@ import numpy as np
 from ....models.agreement import AgreementModel
 from ....models.catalogue.negotiation import Negotiation
 from ....models.declarations import Feature, features
+from ...diagrams.concessions import colours_of
 from ...drawing.labels import axis_label
 from ...drawing.style import BLUE, VERMILION
-from ...subjects.concessions import colours_of
 from ...subjects.opinions import traitors_of
 from ..curves import upto
 from ..held_values import Trail, held, quantity

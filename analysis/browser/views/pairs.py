@@ -1,6 +1,6 @@
 """Pairs: the deals of a matching, with their splits."""
 
-from ...subjects import dealings
+from ...diagrams import dealings
 from ..playback import Playback
 from ..plots import plotted
 from . import Chart, view

@@ -1,6 +1,6 @@
 """Payoffs: what the members of a treaty and the other countries earn."""
 
-from ...subjects.shares import membership
+from ...diagrams.shares import membership
 from ..playback import Playback
 from ..plots import plotted
 from . import Chart, view

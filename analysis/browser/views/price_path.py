@@ -10,7 +10,7 @@ from numpy.typing import NDArray
 from ....models.agreement import AgreementModel
 from ...drawing.labels import axis_label, heading, number
 from ...drawing.style import BLUE, VERMILION
-from ...subjects.deal_prices import DealPrices
+from ...subjects.market import DealPrices
 from ..curves import TOOLTIP, Panel, chart, curve, dashes, rounded, span, thinned
 from ..playback import Playback
 from . import HEIGHT, Chart, view

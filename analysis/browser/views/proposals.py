@@ -1,6 +1,6 @@
 """Proposals: the share and the vote of each member in the latest round of a legislature."""
 
-from ...subjects.shares import proposal
+from ...diagrams.shares import proposal
 from ..playback import Playback
 from ..plots import plotted
 from . import Chart, view

@@ -1,6 +1,6 @@
 """Schedule: the power of each unit of a dispatch, and the prices."""
 
-from ...subjects import shares
+from ...diagrams import shares
 from ..playback import Playback
 from ..plots import plotted
 from . import Chart, view

@@ -1,6 +1,6 @@
 """Servers, registers and disks: the log of each server, the answers to clients, and who led, failed or was cut off."""
 
-from ...subjects.server_logs import server_logs as sketch_of
+from ...diagrams.server_logs import server_logs as sketch_of
 from ..playback import Playback
 from ..sketches import sketched
 from . import Chart, view

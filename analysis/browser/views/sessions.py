@@ -1,6 +1,6 @@
 """Sessions: who dealt with whom in a negotiation on a network."""
 
-from ...subjects import dealings
+from ...diagrams import dealings
 from ..playback import Playback
 from ..plots import plotted
 from . import Chart, view

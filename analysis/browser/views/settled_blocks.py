@@ -1,6 +1,6 @@
 """Settlement: the bids and the price, the servers' votes, the chain of blocks, and the proof of one transfer."""
 
-from ...subjects.settled_blocks import settled_blocks as sketch_of
+from ...diagrams.settled_blocks import settled_blocks as sketch_of
 from ..playback import Playback
 from ..sketches import sketched
 from . import Chart, view

@@ -14,7 +14,7 @@ from numpy.typing import NDArray
 from ....models.networks.network import Network
 from ...drawing.node_link import layout
 from ...drawing.style import colour_of
-from ...subjects.mesa_space import agents_in, scaled, space_of, traits
+from ...subjects.mesa_model import agents_in, scaled, space_of, traits
 from ..diagram import SIDE, links, plane, size
 from ..playback import Playback
 from ..scale import categories, gradient

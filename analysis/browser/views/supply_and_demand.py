@@ -1,6 +1,6 @@
 """Supply and demand, and the prices of the deals in each period."""
 
-from ...subjects.market_prices import market_prices
+from ...diagrams.market_prices import market_prices
 from ..playback import Playback
 from ..plots import plotted
 from . import Chart, view

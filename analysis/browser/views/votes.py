@@ -1,6 +1,6 @@
 """Votes: who gains from a treaty, who votes for it, and who has ratified it."""
 
-from ...subjects.ratifications import ratifications
+from ...diagrams.ratifications import ratifications
 from ..playback import Playback
 from ..plots import plotted
 from . import Chart, view

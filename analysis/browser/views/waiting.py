@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from ...subjects.waiting import COLOURS, PROCESSES, rounds_of
+from ...diagrams.waiting import COLOURS, PROCESSES, rounds_of
 from ..grid import Cell, grid
 from ..playback import Playback
 from . import Chart, view

@@ -1,6 +1,6 @@
 """Proof of work: the latest blocks, each linked to the block that it extends."""
 
-from ...subjects.branches import block_tree as sketch_of
+from ...diagrams.branches import block_tree as sketch_of
 from ..sketches import painter
 from . import MainPicture
 

@@ -7,16 +7,16 @@ from typing import Any
 from matplotlib.axes import Axes
 
 from ....agents.parameters import name_of
+from ...diagrams.accusations import has_accusations
+from ...diagrams.concessions import concessions
+from ...diagrams.dealings import has_sessions_on_links, is_small, pairs, sessions
+from ...diagrams.majority import majority
+from ...diagrams.market_prices import market_prices
+from ...diagrams.plots import Plot
+from ...diagrams.ratifications import ratifications
+from ...diagrams.shares import gained, holdings, membership, proposal, schedule
+from ...diagrams.traced_run import traced
 from ...drawing.plots import draw_plot
-from ...subjects.accusations import has_accusations
-from ...subjects.concessions import concessions
-from ...subjects.dealings import has_sessions_on_links, is_small, pairs, sessions
-from ...subjects.majority import majority
-from ...subjects.market_prices import market_prices
-from ...subjects.plots import Plot
-from ...subjects.ratifications import ratifications
-from ...subjects.shares import gained, holdings, membership, proposal, schedule
-from ...subjects.traced_run import traced
 from ..accusation_network import accusation_network
 from . import MainPicture, Paint
 

@@ -1,6 +1,6 @@
 """Two generals: the way of each messenger, and who attacks."""
 
-from ...subjects.messengers import messenger_ways as sketch_of
+from ...diagrams.messengers import messenger_ways as sketch_of
 from ..sketches import painter
 from . import MainPicture
 

@@ -1,7 +1,7 @@
 """Servers, registers and disks: the log of each server, the answers to clients, and who led, failed or was cut off."""
 
 from ....models.declarations import Feature, features
-from ...subjects.server_logs import server_logs as sketch_of
+from ...diagrams.server_logs import server_logs as sketch_of
 from ..sketches import painter
 from . import MainPicture
 

@@ -1,6 +1,6 @@
 """Generals: who told whom which value in each step, and what everybody decided."""
 
-from ...subjects.told_values import told_values as sketch_of
+from ...diagrams.told_values import told_values as sketch_of
 from ..sketches import painter
 from . import MainPicture
 

@@ -1,7 +1,7 @@
 """Deadlock: what each process did in the latest rounds."""
 
-from ...subjects.waiting import PROCESSES
-from ...subjects.waiting import waiting_rows as sketch_of
+from ...diagrams.waiting import PROCESSES
+from ...diagrams.waiting import waiting_rows as sketch_of
 from ..sketches import painter
 from . import MainPicture
 

@@ -1,7 +1,7 @@
 from math import nan
 
 from accord.analysis.browser.plots import plotted
-from accord.analysis.subjects.plots import Axis, Mark, Plot
+from accord.analysis.diagrams.plots import Axis, Mark, Plot
 
 
 def test_two_panels_share_a_key_and_are_stacked_on_a_narrow_screen() -> None:

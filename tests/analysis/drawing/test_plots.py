@@ -1,5 +1,5 @@
+from accord.analysis.diagrams.plots import Axis, Mark, Plot
 from accord.analysis.drawing.plots import draw_plot
-from accord.analysis.subjects.plots import Axis, Mark, Plot
 from matplotlib.figure import Figure
 
 

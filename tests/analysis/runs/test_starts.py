@@ -5,9 +5,9 @@ from typing import Any
 import numpy as np
 import pytest
 from accord import sweep
-from accord.analysis.predictions.opinions import decay
 from accord.analysis.runs.rebuilding import rebuilt
 from accord.analysis.runs.starts import starts
+from accord.analysis.subjects.opinions import decay
 from accord.models import Averaging
 
 

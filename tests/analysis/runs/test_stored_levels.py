@@ -11,7 +11,7 @@ from accord.analysis.drawing.labels import level_labels
 from accord.analysis.pictures.factor_labels import factor_labels
 from accord.analysis.runs.rebuilding import rebuild
 from accord.analysis.runs.scenarios import described
-from accord.analysis.subjects.speakers import spoken
+from accord.analysis.subjects.language import spoken
 from accord.experiments import resume
 
 TEXTS = [

@@ -8,7 +8,7 @@ from accord.agents.conducts import conducts
 from accord.agents.errors import InputError
 from accord.agents.language.records import kept_in
 from accord.agents.language.scripted import scripted_server
-from accord.analysis.predictions.market import auction_revenue, forecast
+from accord.analysis.subjects.market import auction_revenue, forecast
 from accord.analysis.theory.auctions import all_pay_bid, first_price_bid, revenue, surplus
 from accord.models import Market
 from accord.models.market.institutions import institutions

@@ -1,0 +1,241 @@
+"""Markets: the predicted efficiency, price and revenue, the prices of the deals, and the last prices of long runs."""
+
+from dataclasses import replace
+from math import nan
+from typing import Any, NamedTuple
+
+import numpy as np
+from numpy.typing import NDArray
+from pandas import DataFrame, Series
+
+from ...agents.market.beliefs import Format, Private
+from ...agents.market.traders import Trader
+from ...agents.market.traders.equilibrium import Equilibrium
+from ...agents.market.traders.truthful import Truthful
+from ...agents.market.traders.zero_intelligence import ZeroIntelligence
+from ...models.agreement import AgreementModel
+from ...models.deals.deal import Deal, Ending
+from ...models.declarations import Theory
+from ...models.market.institutions import Institution
+from ...models.market.institutions.call_auction import CallAuction
+from ...models.market.institutions.continuous_double_auction import ContinuousDoubleAuction
+from ...models.market.interventions import Interventions
+from ...models.market.strategies import Mix, OwnStrategies
+from ...models.market.supply_demand import Schedules
+from ...models.market.valuations import Valuation
+from ...models.market.valuations.private_values import PrivateValues
+from ...models.networks.topologies import Topology
+from ..theory.auctions import revenue
+from ..theory.competitive import unconstrained_efficiency
+from . import prediction
+
+__all__ = ["LAST", "DealPrices", "Forecast", "auction_revenue", "forecast", "is_last", "last_prices"]
+
+_TRUTHFUL = (Format.SECOND_PRICE, Format.ENGLISH, Format.UNIFORM_PRICE)  # the equilibrium bid is the value
+_FEWEST_TICKS = 100  # in the range of values; the theory assumes continuous bids
+
+
+class Forecast(NamedTuple):
+    """The predicted efficiency and price of a market; NaN if they are unknown.
+
+    Parameters
+    ----------
+    efficiency
+        Surplus as a share of the greatest possible surplus. If the traders have enough time, every run has this
+        efficiency.
+    price
+        Mean price of the deals.
+    """
+
+    efficiency: float = nan
+    price: float = nan
+
+
+@prediction(Theory.MARKET, otherwise=Forecast())
+def forecast(
+    valuation: Valuation,
+    institution: Institution,
+    trader: Trader,
+    traitors: int = 0,
+    sellers: Trader | None = None,
+    network: Topology | None = None,
+    mix: Mix | None = None,
+    traders: OwnStrategies | None = None,
+    ceiling: float | None = None,
+    floor: float | None = None,
+    tax: float = 0.0,
+    tick: float = 0.01,
+    periods: int = 5,
+    max_steps: int = 1000,
+    accidents: float = 0.0,
+) -> Forecast:
+    """Return the prediction for a market without traitors, in which every buyer can deal with every seller.
+
+    Buyers and sellers must have the same strategy, and their values and costs must not be random. There are predictions
+    for two cases:
+
+    * Truthful traders in a call auction reach the equilibrium of each period, also under a tax. If a ceiling, a floor
+      or a reserve price binds, only the price is known, because chance decides who trades.
+    * Zero-intelligence traders that accept losses trade every unit in a continuous double auction, if there is enough
+      time. This prediction needs a market without shocks and interventions.
+
+    There is no prediction for traders that never accept losses. `accord.analysis.theory.competitive.constrained_price`
+    applies only if quotes do not stay open, but in accord's continuous double auction they do.
+
+    Examples
+    --------
+    >>> from accord.models.market.valuations.gode_sunder import GodeSunder
+    >>> from accord.models.market.valuations.smith import Smith
+    >>> forecast(GodeSunder(market=4), ContinuousDoubleAuction(), ZeroIntelligence(constrained=False))
+    Forecast(efficiency=0.4878..., price=nan)
+    >>> forecast(Smith(), CallAuction(), Truthful())
+    Forecast(efficiency=1.0, price=2.0)
+    """
+    is_mixed = sellers is not None or _is_mixed(mix, traders)
+    if traitors or accidents or is_mixed or network is not None or valuation.is_random:
+        return Forecast()
+    schedules, interventions = (
+        valuation.build(),
+        Interventions(ceiling, floor, tax, institution.reserve_price),
+    )
+    markets = [
+        schedules.at(period + 1) for period in range(min(periods, max_steps) if schedules.shocks else 1)
+    ]
+    if any(each.signals for each in markets):
+        return Forecast()
+    if isinstance(institution, CallAuction) and isinstance(trader, Truthful):
+        return _cleared(markets, interventions, tick, institution.k)
+    is_random = isinstance(trader, ZeroIntelligence) and not trader.constrained
+    if (
+        isinstance(institution, ContinuousDoubleAuction)
+        and is_random
+        and not (interventions or schedules.shocks)
+    ):
+        return Forecast(efficiency=unconstrained_efficiency(schedules))
+    return Forecast()
+
+
+def _cleared(markets: list[Schedules], interventions: Interventions, tick: float, k: float) -> Forecast:
+    """Return the prediction for truthful traders in call auctions with this supply and demand, one in each period."""
+    predicted = [interventions.applied(each, tick) for each in markets]
+    found = [each.equilibrium for each in predicted]
+    greatest, quantity = sum(each.greatest for each in predicted), sum(each.quantity for each in found)
+    is_known = greatest and not any(each.rationed for each in predicted)
+    prices = (each.quantity / quantity * (each.low + k * (each.high - each.low)) for each in found)
+    return Forecast(
+        sum(each.surplus for each in found) / greatest if is_known else nan, sum(prices) if quantity else nan
+    )
+
+
+@prediction(Theory.MARKET, otherwise=nan)
+def auction_revenue(
+    valuation: Valuation,
+    institution: Institution,
+    trader: Trader,
+    traitors: int = 0,
+    sellers: Trader | None = None,
+    network: Topology | None = None,
+    mix: Mix | None = None,
+    traders: OwnStrategies | None = None,
+    ceiling: float | None = None,
+    floor: float | None = None,
+    tax: float = 0.0,
+    tick: float = 0.01,
+    periods: int = 5,
+    max_steps: int = 1000,
+    accidents: float = 0.0,
+) -> float:
+    """Return the seller's expected revenue in all periods of an auction with private values; NaN if it is unknown.
+
+    All buyers must play the equilibrium, and the seller must ask its cost. There must be no traitors, networks,
+    price limits or taxes, and a tick must be at most 1 % of the range of values. The reserve price is the seller's cost
+    or the auction's `reserve`, whichever is higher.
+
+    Examples
+    --------
+    >>> from accord.models.market.institutions.second_price import SecondPrice
+    >>> auction_revenue(PrivateValues(buyers=3), SecondPrice(), Truthful(), periods=1)
+    50.0
+    """
+    is_disturbed = traitors or accidents or network is not None or Interventions(ceiling, floor, tax)
+    if is_disturbed or _is_mixed(mix, traders) or not isinstance(valuation, PrivateValues):
+        return nan
+    auction, beliefs = getattr(institution, "format", None), valuation.beliefs
+    plays = isinstance(trader, Equilibrium) or (isinstance(trader, Truthful) and auction in _TRUTHFUL)
+    if not plays or auction not in beliefs.formats or not isinstance(sellers, Equilibrium | Truthful | None):
+        return nan
+    if _FEWEST_TICKS * tick > beliefs.high - beliefs.low:
+        return nan
+    beliefs = replace(beliefs, reserve=max(beliefs.reserve, institution.reserve_price or 0.0))
+    if beliefs.reserve > beliefs.high:  # the model refuses this
+        return nan
+    # revenue equivalence: only the lowest value that takes part matters
+    return min(periods, max_steps) * _revenue(replace(beliefs, reserve=beliefs.least_bidder(auction)))
+
+
+def _revenue(beliefs: Private) -> float:
+    """Return the expected revenue of one auction, by scaling the result for values on [0, 1]."""
+    from scipy.stats import binom
+
+    n, units, width = beliefs.bidders, beliefs.units, beliefs.high - beliefs.low
+    if units == n and beliefs.reserve < beliefs.low:  # no bid loses, so all buyers pay the reserve price
+        return n * beliefs.reserve
+    reserve = max(beliefs.reserve - beliefs.low, 0) / width
+    sold = float(np.sum(binom.sf(np.arange(units), n, 1 - reserve)))  # the mean number of units
+    return beliefs.low * sold + width * revenue(n, units, reserve)
+
+
+def _is_mixed(mix: Mix | None, traders: OwnStrategies | None) -> bool:
+    return bool((mix and mix.shares) or (traders and traders.by_name))
+
+
+class DealPrices(NamedTuple):
+    """The recorded deals of a run that have a price, in the order in which they were made.
+
+    Parameters
+    ----------
+    deals
+        The deals.
+    prices : (deals,)
+        The price of each deal.
+    kept : (deals,) of bool
+        Whether both parties honoured the deal.
+    closes
+        For each step, the number of deals from the start of the run to the end of the step. None if the model does not
+        record these numbers.
+    """
+
+    deals: list[Deal]
+    prices: NDArray[np.float64]
+    kept: NDArray[np.bool_]
+    closes: list[int] | None
+
+    @classmethod
+    def of(cls, model: AgreementModel) -> "DealPrices":
+        """Return the deals of a run that have a price. The run may still be in progress."""
+        run: Any = model
+        deals = [each for each in getattr(run, "deals", ()) if isinstance(each.outcome, float)]
+        return cls(
+            deals,
+            np.array([deal.outcome for deal in deals], dtype=np.float64),
+            np.array([deal.ending is Ending.AGREED for deal in deals], dtype=np.bool_),
+            getattr(run, "closes", None),
+        )
+
+
+LAST = 1000
+"""Number of periods at the end of a run that show what the traders have learned."""
+
+_SETTLED = 950  # so many of these periods must have the same price
+
+
+def is_last(steps: DataFrame) -> "Series[bool]":
+    """Return whether each step is one of the last periods of its run."""
+    return steps["step"] > steps.groupby("run")["step"].transform("max") - LAST
+
+
+def last_prices(steps: DataFrame) -> DataFrame:
+    """Return the mean `price` of the last periods of each run, and whether it has `settled`. The index is the run."""
+    prices = steps.loc[is_last(steps), ["run", "price"]].groupby("run")["price"]
+    settled = prices.apply(lambda each: each.value_counts().max() >= _SETTLED)
+    return DataFrame({"price": prices.mean(), "settled": settled.astype(bool)})

@@ -1,0 +1,153 @@
+"""Negotiations: all offers of single runs, and the gain of an only seller.
+
+To find the offers, the runs are repeated. `bargaining` has the predictions for negotiations.
+"""
+
+from typing import Any, NamedTuple
+
+import numpy as np
+from numpy.typing import NDArray
+from pandas import DataFrame
+
+from ...agents.bargaining.profile import Profile
+from ...agents.errors import InputError
+from ...experiments.result import Result
+from ...models.bargaining.deal_quality import POINTS, standing
+from ...models.bargaining.session import Table
+from ..drawing.style import GREEN, GREY, ORANGE, PURPLE
+from ..runs.frames import at_the_end, finished, require
+from ..runs.rebuilding import rebuild
+from ..runs.scenarios import Row, described
+
+__all__ = ["SOLUTIONS", "Bids", "OfferSpace", "bids", "examples", "session_of", "with_seller"]
+
+SOLUTIONS = {
+    "nash": ("Nash", GREEN, "s"),
+    "kalai_smorodinsky": ("Kalai-Smorodinsky", ORANGE, "D"),
+    "egalitarian": ("Egalitarian", PURPLE, "^"),
+    "utilitarian": ("Utilitarian", GREY, "o"),
+}
+"""The label, the colour and the matplotlib marker of each bargaining solution."""
+
+_MOST = 4  # largest number of examples; with more panels, the names of the tactics would not fit
+
+
+class Bids(NamedTuple):
+    """The offers that a party made in a session.
+
+    Parameters
+    ----------
+    rounds : (offers,)
+        The round of each offer.
+    outcomes : (offers,)
+        The index of each offered outcome.
+    """
+
+    rounds: NDArray[np.intp]
+    outcomes: NDArray[np.intp]
+
+    def worth(self, profile: Profile) -> NDArray[np.float64]:
+        """Return the utility of each offer for a party with the given profile, (offers,)."""
+        worth: NDArray[np.float64] = profile.utilities[self.outcomes]
+        return worth
+
+
+class OfferSpace(NamedTuple):
+    """The possible agreements of a session, as points. Their coordinates are the utilities of the first two parties.
+
+    Parameters
+    ----------
+    outcomes : (outcomes, 2)
+        All outcomes, in the order of their indices.
+    frontier : (k, 2)
+        The Pareto frontier for all parties, sorted by the utility of the first party.
+    is_curve
+        Whether the frontier is a curve, so that it can be drawn as a line. This is true only for two parties.
+    solutions : dict of (2,)
+        The bargaining solutions that exist. The keys are those of `SOLUTIONS`.
+    no_deal : (2,)
+        The utilities if there is no deal.
+    """
+
+    outcomes: NDArray[np.float64]
+    frontier: NDArray[np.float64]
+    is_curve: bool
+    solutions: dict[str, NDArray[np.float64]]
+    no_deal: NDArray[np.float64]
+
+    @classmethod
+    def of(cls, table: Table) -> "OfferSpace":
+        """Return the offer space of a session."""
+        bargain, theory = table.bargain, standing(table.bargain)
+        points = zip(POINTS, theory.points, strict=True)
+        return cls(
+            outcomes=bargain.utilities[:, :2],
+            frontier=theory.frontier[np.argsort(theory.frontier[:, 0], kind="stable"), :2],
+            is_curve=len(table.nodes) == 2,
+            solutions={name: point[:2] for name, point in points if point is not None},
+            no_deal=bargain.disagreement[:2],
+        )
+
+
+def session_of(row: Row) -> tuple[Table, tuple[str, str]]:
+    """Repeat a run to its end, and return its first session and the names of the session's first two parties.
+
+    Parties without names are called "First party" and "Second party".
+
+    Raises
+    ------
+    InputError
+        If a column is missing, or the row does not describe a valid scenario.
+    """
+    model = rebuild(row).run()
+    table: Table = model.tables[0]
+    if model.network.labels is None:
+        return table, ("First party", "Second party")
+    return table, (model.label(table.nodes[0]), model.label(table.nodes[1]))
+
+
+def bids(table: Table, seat: int) -> Bids:
+    """Return the offers of one party of a session. `seat` is the index of the party in the session."""
+    made: list[Any] = [(each.round, each.outcome) for each in table.offers if each.party == seat]
+    return Bids(*np.array(made, dtype=np.intp).reshape(-1, 2).T)
+
+
+def examples(result: Result) -> DataFrame:
+    """Return the first replicate of the runs with the first four tactics of a sweep, as examples.
+
+    If the sweep has runs in which all parties use a tactic, only these runs are examples of this tactic.
+    """
+    runs = described(finished(result.runs))
+    require(runs, ("tactic", "rivals", "seed", "replicate"), "picking examples of negotiations")
+    runs = runs[runs["replicate"] == runs["replicate"].min()]
+    runs = runs[runs["tactic"].isin(runs["tactic"].unique()[:_MOST])]
+    alike = runs["tactic"] == runs["rivals"]
+    chosen: DataFrame = runs[alike | ~alike.groupby(runs["tactic"]).transform("any")]
+    return chosen
+
+
+def with_seller(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
+    """Return the runs that have one seller, with its number of `buyers` and its `seller_gain` from all its deals.
+
+    A seller is a party with the role `seller`. A run that failed has no parties. It is kept if another run with the
+    same network, domain and roles has one seller.
+
+    Raises
+    ------
+    InputError
+        If no run has exactly one seller.
+    """
+    last = at_the_end(parties)
+    sellers = last[last["side"] == "seller"].groupby("run")
+    is_single = runs["run"].map(sellers["party"].nunique()) == 1
+    if not is_single.any():
+        raise InputError(
+            f"{asker} needs runs with exactly one seller; use domain=trade, network=star and "
+            "roles=\"{0: seller, '*': buyer}\""
+        )
+    markets = [runs[each].astype(str) for each in ("network", "domain", "roles")]
+    buyers = runs["run"].map(sellers.size()).where(is_single)
+    is_lacking = ~runs["run"].isin(last["run"])
+    buyers = buyers.mask(is_lacking, buyers.groupby(markets).transform("first")).dropna()
+    runs = runs.loc[buyers.index]
+    return runs.assign(buyers=buyers.astype(int), seller_gain=runs["run"].map(sellers["gain"].sum()))

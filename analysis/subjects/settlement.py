@@ -1,0 +1,156 @@
+"""Settlements: the bound on the harm of lying traders, the defences, and the harm that traitors do without them."""
+
+import re
+from collections.abc import Mapping
+from itertools import product
+from math import nan
+from typing import Any, NamedTuple
+
+import numpy as np
+from pandas import DataFrame, Series
+
+from ...agents.conducts import Conduct
+from ...agents.opinions.rules import Rule
+from ...experiments.frames.controls import differences
+from ...models.declarations import Theory
+from ...models.market.valuations import Valuation
+from ...models.settlement.price_search import ignored, tolerated
+from ..theory.false_bids import greatest_imbalance
+from . import prediction
+
+__all__ = [
+    "BY_NAME",
+    "DEFENCES",
+    "Defences",
+    "harms",
+    "imbalance_bound",
+    "missing_defences",
+    "named_defences",
+    "with_lies",
+]
+
+
+@prediction(Theory.FALSE_BIDS, otherwise=nan)
+def imbalance_bound(valuation: Valuation, rule: Rule, proofs: bool, traitors: int, conduct: Conduct) -> float:
+    """Return by how many units honest demand and supply can differ if the honest traders are connected.
+
+    The result is NaN if nothing is guaranteed. Random values and costs must have the same numbers of units in all runs.
+    """
+    schedules, liars = valuation.build(np.random.default_rng(0)), traitors if conduct.lies else 0
+    if liars and not proofs:
+        return nan
+    return greatest_imbalance(schedules, liars, ignored(rule.facing(tolerated(schedules.n))))
+
+
+DEFENCES = ("rule", "quorum", "proofs")
+"""The settings that the column `defences` describes."""
+
+_IGNORED = re.compile(r"w-msr\(f=(\d+)\)")
+
+
+class Defences(NamedTuple):
+    """A set of defences. `averaging` is "no", "trimmed" or "plain"."""
+
+    averaging: str
+    quorum: bool
+    proofs: bool
+
+    @classmethod
+    def of(cls, row: Mapping[str, Any]) -> "Defences":
+        """Return the defences of a run. Traders do not average if w-msr ignores the prices of all others."""
+        ignored = _IGNORED.fullmatch(str(row["rule"]))
+        averaging = "plain" if row["rule"] == "linear" else "trimmed"
+        if ignored and "nodes" in row and int(ignored[1]) >= row["nodes"] - 1:
+            averaging = "no"
+        return cls(averaging, bool(row["quorum"]), bool(row["proofs"]))
+
+    @property
+    def text(self) -> str:
+        """The defences in words, for sentences and legends.
+
+        >>> Defences("trimmed", quorum=True, proofs=False).text
+        'trimmed averaging, no proofs'
+        """
+        missing = [f"no {name}" for name in ("quorum", "proofs") if not getattr(self, name)]
+        return ", ".join([f"{self.averaging} averaging", *missing])
+
+    @property
+    def name(self) -> str:
+        """The value in the column `defences`. With averaging, it says what is missing, or which defence is left."""
+        if self.averaging == "no":
+            return self.text
+        on = {"trimming": self.averaging == "trimmed", "quorum": self.quorum, "proofs": self.proofs}
+        used, missing = ([name for name in on if on[name] == wanted] for wanted in (True, False))
+        if len(missing) == 1:
+            return f"no {missing[0]}"
+        return {0: "no defences", 1: f"only {used[0] if used else ''}", 3: "all defences"}[len(used)]
+
+
+BY_NAME = {
+    each.name: each
+    for each in map(Defences._make, product(("no", "trimmed", "plain"), (True, False), (True, False)))
+}
+"""All sets of defences, by their values in the column `defences`."""
+
+
+def missing_defences(row: Mapping[str, Any]) -> str:
+    """Return the name of a set of defences, which says what is missing, or which one is left.
+
+    >>> missing_defences({"rule": "w-msr", "quorum": False, "proofs": True})
+    'no quorum'
+    >>> missing_defences({"rule": "linear", "quorum": False, "proofs": True})
+    'only proofs'
+    >>> missing_defences({"rule": "w-msr(f=21)", "quorum": True, "proofs": True, "nodes": 22})
+    'no averaging'
+    """
+    return Defences.of(row).name
+
+
+def named_defences(runs: "DataFrame") -> "Series[str]":
+    """Return the name of the defences of each run."""
+    # failed runs lack the number of traders, which other runs in the same market have
+    nodes = runs["nodes"].astype(float)
+    if "valuation" in runs.columns:
+        nodes = nodes.fillna(nodes.groupby(runs["valuation"], observed=True).transform("first"))
+    return runs[[*DEFENCES]].assign(nodes=nodes).apply(missing_defences, axis=1)
+
+
+def with_lies(runs: "DataFrame") -> "DataFrame":
+    """Return the runs that are not control runs, with the column `defences`, which says what is missing.
+
+    Three more columns describe the same traders without lies. `honest_before` is the mean gain of the honest traders,
+    `surplus_before` the gain of all traders, and `trades_before` the number of traded units. They come from the control
+    run. Without one, the gains are those that theory predicts, and `trades_before` is missing.
+    """
+    liars, honest = runs["traitors"], runs["nodes"] - runs["traitors"]
+    if "control" in runs.columns:
+        columns = ["honest_gain", "surplus", "trades"]
+        before = runs[columns].astype(float) - differences(runs, columns)
+        before = before.set_axis(["honest_before", "surplus_before", "trades_before"], axis=1)
+        runs = runs.join(before)[runs["run"] != runs["control"]]
+    else:
+        total = honest * runs["honest_due"] + (liars * runs["traitor_due"]).fillna(0.0)
+        runs = runs.assign(honest_before=runs["honest_due"], surplus_before=total, trades_before=float("nan"))
+    return runs.assign(defences=named_defences(runs))
+
+
+def harms(runs: "DataFrame") -> "dict[str, tuple[Series[float], Series[float]]]":
+    """Return the effects of lies as pairs of numerators and denominators, given the runs of `with_lies`.
+
+    `gain` is the gain of the honest traders, and `welfare` that of all traders, both compared with the same traders
+    without lies. `price_error` is the distance of the price from the nearest price at which supply meets demand,
+    compared with the equilibrium price. `stolen` is the number of stolen units, compared with the number of units that
+    are traded without lies. `imbalance` is the number of units by which honest demand and supply differ. `disagreement`
+    is the difference between honest prices, compared with the equilibrium price. The runs of earlier versions lack the
+    last two.
+    """
+    pairs = {
+        "gain": (runs["honest_gain"], runs["honest_before"]),
+        "welfare": (runs["surplus"], runs["surplus_before"]),
+        "price_error": (runs["price_bias"].abs(), runs["equilibrium_price"]),
+        "stolen": (runs["stolen"], runs["trades_before"]),
+    }
+    if "imbalance" in runs.columns:
+        pairs["imbalance"] = (runs["imbalance"], runs["imbalance"] * 0 + 1)
+        pairs["disagreement"] = (runs["price_range"], runs["equilibrium_price"])
+    return {name: (part.astype(float), whole.astype(float)) for name, (part, whole) in pairs.items()}

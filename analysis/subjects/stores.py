@@ -1,0 +1,119 @@
+"""Stores: how often truncated hashes let a false block pass, and short names for the faults (nemeses) of a run."""
+
+from math import isnan, nan
+from typing import Any, NamedTuple
+
+from pandas import DataFrame, Series
+
+from ...agents.conducts import Conduct, Joined
+from ...agents.conducts.crash import Crash
+from ...agents.messages.base import Protocol
+from ...agents.parameters import name_of
+from ...agents.stores.protocols.merkle_disk import MerkleDisk
+from ...models.declarations import Theory
+from ...models.messages.channels import Channel, Row
+from ..drawing.labels import level_labels
+from ..runs.scenarios import UNKNOWN, values
+from ..theory.merkle import false_accept
+from . import prediction
+
+__all__ = ["Cut", "cut", "false_accepts", "nemeses"]
+
+
+class Cut(NamedTuple):
+    """Truncation of hashes: the number of bits that remain, and the truncated levels ("root" or "every-level")."""
+
+    bits: int
+    level: str
+
+
+@prediction(Theory.HASHES, otherwise=None)
+def cut(protocol: Protocol) -> Cut | None:
+    """Return the truncation of hashes in a protocol; None if its hashes are not truncated.
+
+    >>> cut(MerkleDisk(bits=8)), cut(MerkleDisk())
+    (Cut(bits=8, level='every-level'), None)
+    """
+    if not isinstance(protocol, MerkleDisk) or protocol.bits is None:
+        return None
+    return Cut(protocol.bits, protocol.cut)
+
+
+@prediction(Theory.HASHES, otherwise=nan)
+def false_accepts(protocol: Protocol, hashes: float) -> float:
+    """Return the probability that a client accepts a false block that comes with the path of the true block.
+
+    The path is the list of sibling hashes up to the root. The client computes `hashes` hashes to check the block. The
+    result is NaN if the protocol does not truncate hashes.
+
+    >>> round(false_accepts(MerkleDisk(bits=4), 7), 4), false_accepts(MerkleDisk(bits=4, cut="root"), 7)
+    (0.3635, 0.0625)
+    """
+    shortened = cut(protocol)
+    if shortened is None or isnan(hashes):
+        return nan
+    return false_accept(shortened.bits, 1 if shortened.level == "root" else int(hashes))
+
+
+_CONDUCTS = {"hunting": "leaders hunted"}
+_CHANNELS = {"stabilisation": "late stabilisation"}
+
+
+def nemeses(runs: DataFrame) -> "Series[str]":
+    """Return a short name for the faults of each run: the traitors' conduct, and channel faults other than delays.
+
+    If runs of one protocol have different conducts or channels but the same short name, the name also contains these
+    settings.
+
+    >>> channel = "uniform + partition(groups=[[0]], blocks=out)"
+    >>> runs = DataFrame({"protocol": "raft", "traitors": [0, 2, 1], "channel": ["uniform", "bridge", channel]})
+    >>> nemeses(runs.assign(model="servers", conduct="hunting(recover=9)")).tolist()
+    ['Calm', 'Leaders hunted, bridge', 'Leaders hunted, one-way partition']
+    """
+    conduct = runs["conduct"].where(runs["traitors"] > 0, "")
+    settings = DataFrame({"conduct": conduct, "channel": runs["channel"]})
+    objects = values(runs, "conduct"), values(runs, "channel")
+    names = [_named(*each) for each in zip(*objects, conduct, runs["channel"], strict=True)]
+    apart = settings.assign(name=names, protocol=runs["protocol"]).drop_duplicates()
+    unclear = set(apart.loc[apart.duplicated(["protocol", "name"]), "name"])
+    labels = level_labels([each for each in (*conduct.unique(), *runs["channel"].unique()) if each])
+    return Series(
+        [
+            f"{name} ({', '.join(labels[each] for each in pair if each)})" if name in unclear else name
+            for name, pair in zip(names, settings.itertuples(index=False, name=None), strict=True)
+        ],
+        index=runs.index,
+        dtype=object,
+    )
+
+
+def _named(conduct: Any, channel: Any, conduct_text: str, channel_text: str) -> str:
+    """Return a short name for a conduct and a channel. If accord does not know one of them, use its recorded text."""
+    faults = [conduct_text if conduct is UNKNOWN else _conduct_name(conduct)] if conduct_text else []
+    if channel is UNKNOWN:
+        faults.append(channel_text)
+    else:
+        faults += [_channel_name(stage) for stage in Row.of(channel).stages if not stage.delays]
+    name = ", ".join(faults) or "calm"
+    return name[:1].upper() + name[1:]
+
+
+def _conduct_name(conduct: Conduct) -> str:
+    """Return a short name for a conduct."""
+    if isinstance(conduct, Joined):
+        return " and ".join(map(_conduct_name, conduct.parts))
+    if not isinstance(conduct, Crash):
+        name = name_of(type(conduct))
+        return _CONDUCTS.get(name, name.replace("-", " "))
+    if conduct.loses == "disk":
+        return "lost disks"
+    if conduct.recover is None:
+        return "crashes"
+    return "rolling restarts" if conduct.stagger else "restarts"
+
+
+def _channel_name(stage: Channel) -> str:
+    """Return a short name for one stage of a channel."""
+    name = name_of(type(stage))
+    way = "one-way " if getattr(stage, "blocks", "both") != "both" else ""
+    return way + _CHANNELS.get(name, name.replace("-", " "))

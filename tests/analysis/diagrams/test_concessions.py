@@ -1,0 +1,34 @@
+from typing import Any
+
+from accord.analysis.diagrams.concessions import concessions
+from accord.analysis.drawing.style import VERMILION
+from accord.models import Negotiation
+
+STEADY: dict[str, Any] = {"deadline": 20, "tactic": "time-dependent(beta=1)", "rng": 1}
+LIAR: dict[str, Any] = {"traitors": 1, "placement": "first"}
+
+
+def test_limits_and_the_lie_are_prices() -> None:
+    model = Negotiation(domain="trade(value=90, cost=30)", conduct="misreport", **LIAR, **STEADY).run()
+    (plot,) = concessions(model)
+    prices = {each.name: each.xy[:, 1].tolist() for each in plot.marks}
+    assert prices["Zone of agreement"] == [30, 90]
+    assert prices["True limit of buyer (traitor)"] == [90, 90]
+    assert prices["Limit that it claims"] == [81, 81]
+    assert prices["Limit of seller"] == [30, 30]
+    assert prices["Deal"] == [90 - model.gains()[0]]
+
+
+def test_limits_that_do_not_overlap_have_no_zone() -> None:
+    (plot,) = concessions(Negotiation(domain="trade(value=30, cost=90)", **STEADY).run())
+    assert not {"Zone of agreement", "Deal"} & {each.name for each in plot.marks}
+    assert plot.title.endswith("No offer could suit all")
+    assert VERMILION not in {each.colour for each in plot.marks}
+
+
+def test_several_issues_show_the_terms_of_a_broken_deal() -> None:
+    model = Negotiation(domain="supply-contract", conduct="breach", **LIAR, **STEADY).run()
+    worth, terms = concessions(model)
+    (deal,) = (each for each in terms.marks if each.name == "Broken deal")
+    assert [*map(float, deal.texts)] == [*model.tables[0].space.outcome(model.deals[0].outcome).values()]
+    assert worth.title.endswith("a traitor breaks it")
