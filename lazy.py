@@ -7,7 +7,7 @@ block. A package can add more names with the parameter `more` of `attach`.
 
 import ast
 import sys
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from difflib import get_close_matches
 from functools import cache
 from importlib import import_module
@@ -19,7 +19,12 @@ __all__ = ["attach", "public_names"]
 
 
 def attach(
-    package: str, more: Callable[[], Mapping[str, str]] = dict
+    package: str,
+    more: Callable[[], Mapping[str, str]] = dict,
+    *,
+    exported: Callable[[], list[str]] | None = None,
+    layers: Sequence[str] = (),
+    advice: Mapping[str, str] | None = None,
 ) -> tuple[Callable[[str], Any], Callable[[], list[str]]]:
     """Return the functions ``__getattr__`` and ``__dir__`` of a package (PEP 562).
 
@@ -29,6 +34,12 @@ def attach(
         The package's ``__name__``.
     more
         A function that returns additional public names and their modules. It is called when the names are needed.
+    exported
+        A function that returns ``__all__``, if the package cannot know these names when it is imported.
+    layers
+        Subpackages whose public names also work in this package, although it does not list them.
+    advice
+        What to use in place of names that users may guess.
 
     Examples
     --------
@@ -51,13 +62,22 @@ def attach(
         return sorted(special | modules() | homes().keys() | more().keys())
 
     def get(name: str) -> Any:
+        if name == "__all__" and exported:
+            return exported()
         if name in modules():
             return import_module(f"{package}.{name}")
         home = homes().get(name) or more().get(name)
         if home is not None:
             return getattr(import_module(home, package), name)
-        near = get_close_matches(name, names(), n=1)
+        below: dict[str, Any] = {}
+        if name[:1] != "_":  # Python and its tools try such names, which must not load the layers
+            below = {each: layer for layer in map(get, reversed(layers)) for each in dir(layer)}
+        if name in below:
+            return getattr(below[name], name)
+        near = get_close_matches(name, [*names(), *below], n=1)
         hint = f"; did you mean {near[0]!r}?" if near else ""
+        if advice and name in advice:
+            hint = f"; use {advice[name]}"
         # without `name`, Python would set `name` and `obj`, and would add a second suggestion
         raise AttributeError(f"module {package!r} has no attribute {name!r}{hint}", name=name)
 

@@ -120,4 +120,4 @@ def _in_catalogue() -> dict[str, str]:
     return {name.title().replace("-", ""): f".catalogue.{name.replace('-', '_')}" for name in models}
 
 
-__getattr__, __dir__ = attach(__name__, _in_catalogue)
+__getattr__, __dir__ = attach(__name__, _in_catalogue, exported=lambda: [*_in_catalogue(), "catalogue"])

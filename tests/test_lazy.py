@@ -1,5 +1,6 @@
 """Public names: packages list them, load them on first use, and suggest a name after a spelling mistake."""
 
+import pydoc
 import subprocess
 import sys
 import tomllib
@@ -69,6 +70,52 @@ def test_a_misspelt_name_gets_a_suggestion() -> None:
         accord.models.Averagin  # noqa: B018
     with pytest.raises(AttributeError, match=r"'accord' has no attribute 'xyzzy'$"):
         accord.xyzzy  # noqa: B018
+
+
+def test_star_imports_give_the_daily_names_and_all_models_without_any_extra() -> None:
+    extras = [
+        "numba",
+        "solara",
+        "altair",
+        "pypower",
+        "dask",
+        "distributed",
+        "SALib",
+        "pettingzoo",
+        "gymnasium",
+    ]
+    code = (
+        f"import sys; sys.modules.update(dict.fromkeys({[*extras, 'negmas', 'optuna']}))\n"
+        "from accord import *\n"
+        "from accord.models import *\n"
+        "assert sweep is experiments.sweep and issubclass(InputError, ValueError)\n"
+        "print(*sorted(name for name, each in catalogue.models.items() if globals()[each.__name__] is each))"
+    )
+    assert in_a_new_interpreter(code).split() == [*accord.models.models]
+
+
+def test_help_lists_the_functions() -> None:
+    functions = pydoc.render_doc(accord, renderer=pydoc.plaintext).partition("\nFUNCTIONS\n")[2]
+    daily = ("sweep", "resume", "plot", "sensitivity", "threshold", "attack", "fit", "environment")
+    assert [name for name in daily if f"\n    {name}(" not in f"\n{functions}"] == []
+
+
+def test_the_public_names_of_the_layers_also_work_at_the_top() -> None:
+    from accord import Negotiation, Rule, verify
+
+    assert (Negotiation, Rule, verify) == (
+        accord.models.Negotiation,
+        accord.agents.Rule,
+        accord.experiments.verify,
+    )
+    with pytest.raises(AttributeError, match="did you mean 'Negotiation'"):
+        accord.Negotiaton  # noqa: B018
+
+
+@pytest.mark.parametrize("guess", ["load", "open", "read"])
+def test_a_guess_for_opening_results_names_the_right_way(guess: str) -> None:
+    with pytest.raises(AttributeError, match=r"use accord\.Result\.open\(folder\)"):
+        getattr(accord, guess)
 
 
 def test_a_package_and_its_catalogue_have_the_same_name() -> None:
