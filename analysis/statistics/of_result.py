@@ -17,6 +17,18 @@ from .summary import summarise
 __all__ = ["summary_of", "varied"]
 
 
+class _Summary(pd.DataFrame):
+    """A data frame that prints all its columns, and its remark. pandas would hide the results in the middle."""
+
+    @property
+    def _constructor(self) -> type["_Summary"]:
+        return _Summary
+
+    def __repr__(self) -> str:
+        with pd.option_context("display.max_columns", None):
+            return "\n".join(filter(None, [super().__repr__(), self.attrs.get("remark")]))
+
+
 def varied(result: Result) -> list[str]:
     """Return the factors that have several levels."""
     return [factor for factor, levels in result.factors.items() if len(levels) > 1]
@@ -36,11 +48,11 @@ def summary_of(
             raise InputError(f'{quoted(name)} is no result of the runs; name results as in summary("steps")')
     outcomes = {name: outcome_of(runs, name) for name in names}
     if against is None:
-        table = summarise(runs, by, outcomes=outcomes)
+        table = _Summary(summarise(runs, by, outcomes=outcomes))
     else:
         treated, partners = _pairs(result, against)
         changes = {name: _difference(each, treated, partners) for name, each in outcomes.items()}
-        table = summarise(runs.iloc[treated], by, outcomes=changes)
+        table = _Summary(summarise(runs.iloc[treated], by, outcomes=changes))
         table.attrs["against"] = dict(against)
     if remark := " ".join(filter(None, [chosen.remark if chosen else "", one_replicate(result)])):
         table.attrs["remark"] = remark

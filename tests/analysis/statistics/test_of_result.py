@@ -75,3 +75,12 @@ def test_a_sample_is_paired_only_with_its_control() -> None:
 def test_bad_baselines(result: Any, against: Any, message: str) -> None:
     with pytest.raises(InputError, match=message):
         result.summary(against=against)
+
+
+def test_a_printed_summary_hides_no_column_and_has_its_remark(result, monkeypatch):
+    monkeypatch.setenv("COLUMNS", "80")
+    table = result.summary().round(2)
+    assert {*table.columns} <= {*str(table).split()}
+    assert "..." not in str(table)
+    single = accord.sweep("market", FACTORS, record=()).summary()
+    assert str(single).endswith(single.attrs["remark"])
