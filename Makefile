@@ -1,4 +1,4 @@
-# make run    install accord in .venv, run the studies traitors and settlement (small version), and write results/
+# make run    install accord in .venv, run the studies traitors and reputation (small version), and write results/
 # make watch  install the packages for the browser, and open the page with all models
 # make quick  install the packages for the tests, and run a choice of tests (less than two minutes)
 # make test   run all tests
@@ -27,7 +27,7 @@ INSTALL = $(VENV)/bin/python -m pip install --quiet --no-compile --constraint co
 run: $(VENV)/with-run
 	$(VENV)/bin/accord run $(STUDY) --out $(OUT) --workers $(WORKERS) $(ARGS)
 ifeq ($(origin STUDY) $(origin OUT),file file) # neither was given
-	$(VENV)/bin/accord run settlement --small --out results/settlement --workers $(WORKERS) $(ARGS)
+	$(VENV)/bin/accord run reputation --small --out results/reputation --workers $(WORKERS) $(ARGS)
 endif
 
 watch: $(VENV)/with-browser

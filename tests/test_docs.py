@@ -32,12 +32,14 @@ DESIGNS = "docs/designs.md"  # the last test runs its code, and compares the res
 
 
 @pytest.mark.parametrize("page", [page for page in PAGES if blocks(page, "python") and page != DESIGNS])
-def test_the_python_on_a_page_runs(page: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_python_on_a_page_runs(page, tmp_path, monkeypatch, capsys):
     (tmp_path / "page.py").write_text("\n".join(blocks(page, "python")))
     if page == "docs/negotiators.md":  # its code reads the file that the page shows
         (tmp_path / "suppliers.toml").write_text(*blocks(page, "toml"))
     monkeypatch.chdir(tmp_path)
     run_path("page.py", run_name="__main__")
+    if page == "README.md":  # it shows its real output
+        assert [capsys.readouterr().out] == blocks(page, "text")
 
 
 def test_the_commands_of_classic_failures_print_their_charts(
@@ -106,7 +108,7 @@ def test_the_table_of_conducts_is_that_of_the_code() -> None:
 def test_links_between_pages_work() -> None:
     for page in [*ROOT.glob("*.md"), *ROOT.glob("docs/*.md"), *ROOT.glob("benchmarks/*.md")]:
         prose = re.sub(r"```.*?```|`[^`]*`", "", page.read_text(), flags=re.DOTALL)
-        for target in re.findall(r"\]\((?!https?:)([^)#]+)", prose):
+        for target in re.findall(r'(?:\]\(|src=")(?!https?:)([^)#"]+)', prose):
             assert (page.parent / target).exists(), f"{page.name} links to {target}"
 
 
