@@ -15,6 +15,8 @@ from pathlib import Path
 from pkgutil import iter_modules
 from typing import Any
 
+from .moved import current_name
+
 __all__ = ["attach", "public_names"]
 
 
@@ -69,6 +71,8 @@ def attach(
         home = homes().get(name) or more().get(name)
         if home is not None:
             return getattr(import_module(home, package), name)
+        if current_name(old := f"{package}.{name}") != old:
+            return import_module(old)
         below: dict[str, Any] = {}
         if name[:1] != "_":  # Python and its tools try such names, which must not load the layers
             below = {each: layer for layer in map(get, reversed(layers)) for each in dir(layer)}

@@ -2,7 +2,8 @@
 
 For example, `accord.agents.rules.w_msr` is now `accord.agents.opinions.rules.w_msr`. Programs, pickles and manifests
 that use the old path get the new module and a DeprecationWarning. When you move a module, add it to `_FOLDERS`, or to
-`MOVED` if its name changes. This also covers its submodules.
+`MOVED` if its name changes. This also covers its submodules. If you rename the file of an entry in a catalogue, the old
+name becomes a synonym of the entry.
 """
 
 import sys
@@ -84,6 +85,13 @@ MOVED = {
     "analysis.browser.trail": "analysis.browser.held_values",
     "analysis.browser.trouble": "analysis.browser.error_messages",
     "analysis.entries": "analysis.reports.catalogue_entries",
+    "analysis.figures.double_auction": "analysis.figures.bilateral_trade",
+    "analysis.figures.efficiency": "analysis.figures.negotiation_welfare",
+    "analysis.figures.power_network": "analysis.figures.network_gains",
+    "analysis.figures.rounds": "analysis.figures.consensus_rounds",
+    "analysis.measures.double_auction": "analysis.measures.bilateral_trade",
+    "analysis.measures.rounds": "analysis.measures.consensus_rounds",
+    "analysis.measures.threshold": "analysis.measures.protocol_threshold",
     "analysis.predictions": "analysis.subjects",
     "analysis.sequence_chart": "analysis.sequences.chart",
     "analysis.sequence_lines": "analysis.sequences.lines",
@@ -103,6 +111,9 @@ MOVED = {
     "analysis.subjects.speakers": "analysis.subjects.language",
     "analysis.subjects.tactic_payoffs": "analysis.subjects.tournaments",
     "analysis.subjects.wealth": "analysis.subjects.exchange",
+    "analysis.theory.competitive": "analysis.theory.zero_intelligence",
+    "analysis.theory.cost": "analysis.theory.message_cost",
+    "analysis.theory.double_auction": "analysis.theory.bilateral_trade",
     "commands.entries": "commands.listing",
     "models.signatures": "models.declarations",
     "experiments.folder_files": "experiments.folders.file_names",

@@ -2,7 +2,8 @@
 
 To add a rule, a topology or a study, add a file. Users type the file's name with hyphens: ``w_msr.py`` is ``w-msr``.
 The file's ``__all__`` names the public object, and nothing else. A catalogue imports a file only when its entry is
-used, so it lists and completes names quickly.
+used, so it lists and completes names quickly. If `accord.moved` has an earlier name of the file, this name is a
+synonym: it works everywhere, but the catalogue does not list it.
 
 An entry lists the names that the literature uses in the docstring of its file, in the section **Names.** The functions
 that search these names read the docstrings without importing the files, so they are fast even for all catalogues. They
@@ -23,6 +24,7 @@ from typing import Any, Generic, TypeVar
 
 from pydantic import BeforeValidator, Field, PlainSerializer, WithJsonSchema
 
+from ..moved import MOVED, current_name
 from .errors import InputError, UnknownNameError, quoted, shortened
 from .parameters import Parameters, check_again, is_complete, parse, split
 from .permissions import has_file
@@ -142,6 +144,26 @@ class Catalogue(Mapping[str, T], Generic[T]):
         }
         return dict(sorted(found.items()))
 
+    @cached_property
+    def synonyms(self) -> dict[str, str]:
+        """The current name of each renamed entry, by its earlier name."""
+        names = {module: name for name, module in self.modules.items()}
+        moved = (f"accord.{old}".rpartition(".") for old in MOVED)
+        return {
+            stem.replace("_", "-"): names[module]
+            for package, _, stem in moved
+            if package in self._packages and (module := current_name(f"{package}.{stem}")) in names
+        }
+
+    def listed_name(self, name: str) -> str:
+        """Return the name under which the catalogue lists an entry.
+
+        >>> from accord.analysis.figures import figures
+        >>> figures.listed_name("efficiency"), figures.listed_name("lorenz")
+        ('negotiation-welfare', 'lorenz')
+        """
+        return self.synonyms.get(name, name)
+
     def __iter__(self) -> Iterator[str]:
         return iter(self.modules)
 
@@ -149,7 +171,7 @@ class Catalogue(Mapping[str, T], Generic[T]):
         return len(self.modules)
 
     def __contains__(self, name: object) -> bool:
-        return name in self.modules
+        return name in self.modules or name in self.synonyms
 
     def get(self, name: str, default: Any = None) -> Any:
         """Return an entry, or `default` for an unknown name. Unlike `[]`, this searches no files for a suggestion."""
@@ -183,7 +205,7 @@ class Catalogue(Mapping[str, T], Generic[T]):
             raise UnknownNameError(
                 self.noun, name, self, meant=next(also_known_as(self.modules, str(name)[:100]), None)
             )
-        return import_module(self.modules[name])
+        return import_module(self.modules[self.listed_name(name)])
 
     def choose(self, choice: Any) -> Any:
         """Return the object that a choice stands for.

@@ -18,7 +18,7 @@ _DRAWING = Lock()  # one figure at a time, because all threads share the setting
 def offered(result: Result) -> tuple[list[str], list[str]]:
     """Return the names of the figures that the study of a result declares, and the names of all other figures."""
     study = result.manifest.get("study") or {}
-    own = [name for name in study.get("figures", ()) if name in figures]
+    own = [figures.listed_name(name) for name in study.get("figures", ()) if name in figures]
     return own, [name for name in figures if name not in own]
 
 

@@ -11,6 +11,7 @@ from solara.alias import rv
 from ...agents.errors import InputError
 from ...experiments.result import Result
 from ..drawing.labels import heading, plural
+from ..figures import figures
 from ..runs.headlines import headlines
 from .cell_runs import MOST, changed_since, listed, table
 from .cells import Cells
@@ -196,7 +197,7 @@ def Behind(result: Result, chosen: Selection, fitted: Selection, go_to: Callable
 def Figures(result: Result, chosen: Selection, fitted: Selection, go_to: Callable[[Selection], None]) -> None:
     """Offer the figures of the study and all others. Draw the selected figure for all runs that the user keeps."""
     own, others = offered(result)
-    name = fitted.figure
+    name = figures.listed_name(fitted.figure)
 
     def draw() -> bytes | str:
         if not name:

@@ -11,7 +11,7 @@ from ..drawing.style import BLACK, GREY, colour_of, marker_of
 from ..drawing.undecided import mark_undecided, note
 from ..statistics.summary import summarise
 from ..subjects.messages import stability
-from ..theory.cost import delays
+from ..theory.message_cost import delays
 from . import Overview, figure
 
 __all__ = ["decision_time"]

@@ -16,7 +16,7 @@ from scipy.optimize import isotonic_regression
 from ...experiments.result import Result
 from ..drawing.labels import level_labels
 from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
-from ..theory.cost import messages
+from ..theory.message_cost import messages
 from . import Overview, figure
 
 __all__ = ["message_cost"]

@@ -21,7 +21,7 @@ from ..runs.verdicts import ATTACK
 from ..statistics.endings import Outcome
 from ..statistics.summary import factors, row_name, summarise
 from ..statistics.tallies import duration, tally
-from ..theory.cost import delays, messages
+from ..theory.message_cost import delays, messages
 from . import measure
 
 __all__ = ["command_cost"]

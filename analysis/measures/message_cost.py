@@ -17,7 +17,7 @@ from ..runs.verdicts import ATTACK
 from ..statistics.endings import Outcome
 from ..statistics.summary import factors, keys, row_name, summarise
 from ..statistics.tallies import decided, duration, hits, tally
-from ..theory.cost import messages
+from ..theory.message_cost import messages
 from . import measure
 
 __all__ = ["message_cost"]

@@ -127,7 +127,7 @@ def find(kinds: Iterable[str], text: str) -> tuple[list[tuple[str, str]], bool]:
     (([('rule', 'median')], False), ([('rule', 'linear')], True))
     """
     kinds = list(kinds)
-    exact = [(kind, text) for kind in kinds if text in catalogue(kind)]
+    exact = [(kind, catalogue(kind).listed_name(text)) for kind in kinds if text in catalogue(kind)]
     own = exact or [(kind, name) for kind in kinds for name in named_like(catalogue(kind).modules, text)]
     if own:
         return own, False

@@ -351,7 +351,7 @@ def _figures(
     shown = "".join(general)
     left = [
         each
-        for each in figures
+        for each in (*figures, *figures.synonyms)
         if each not in study.figures
         and f"(figures/{each}.png)" not in shown
         and (folder / "figures" / f"{each}.png").exists()

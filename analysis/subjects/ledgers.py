@@ -3,7 +3,7 @@
 from math import nan
 
 from ...models.declarations import Theory
-from ..theory.cost import hotstuff, pbft, raft
+from ..theory.message_cost import hotstuff, pbft, raft
 from . import prediction
 
 __all__ = ["messages"]

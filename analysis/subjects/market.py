@@ -26,7 +26,7 @@ from ...models.market.valuations import Valuation
 from ...models.market.valuations.private_values import PrivateValues
 from ...models.networks.topologies import Topology
 from ..theory.auctions import revenue
-from ..theory.competitive import unconstrained_efficiency
+from ..theory.zero_intelligence import unconstrained_efficiency
 from . import prediction
 
 __all__ = ["LAST", "DealPrices", "Forecast", "auction_revenue", "forecast", "is_last", "last_prices"]
@@ -79,8 +79,9 @@ def forecast(
     * Zero-intelligence traders that accept losses trade every unit in a continuous double auction, if there is enough
       time. This prediction needs a market without shocks and interventions.
 
-    There is no prediction for traders that never accept losses. `accord.analysis.theory.competitive.constrained_price`
-    applies only if quotes do not stay open, but in accord's continuous double auction they do.
+    There is no prediction for traders that never accept losses.
+    `accord.analysis.theory.zero_intelligence.constrained_price` applies only if quotes do not stay open, but in
+    accord's continuous double auction they do.
 
     Examples
     --------

@@ -44,6 +44,6 @@ bargaining_power = Study(
     seed=1,
     record=("steps", "parties"),
     measures=("bargaining-power",),
-    figures=("power-network",),
+    figures=("power-network",),  # a synonym of network-gains, so that the files keep their names
     small=Small(factors={"matching": ["replacement(discount=0.999999, rounds=20)", "leaving"]}, replicates=2),
 )

@@ -7,9 +7,10 @@ largest number f of traitors that it tolerates with n parties. For two-phase com
 only with few parties, because they need too many messages: oral-messages up to n = 13, and flood-set up to n = 64. In
 the runs themselves, no party is a traitor, all inputs are 1, and each message takes one round. All runs with the same
 settings then send the same number of messages, so one replicate is enough.
-**Expected.** The number of messages agrees exactly with the formulas of `analysis.theory.cost`. It is linear in n for
-two-phase commit. It is quadratic for protocols in which all parties send to all others a fixed number of times. It is
-cubic for protocols with phase kings, because the number of phases grows with f. It is exponential for oral messages.
+**Expected.** The number of messages agrees exactly with the formulas of `analysis.theory.message_cost`. It is linear in
+n for two-phase commit. It is quadratic for protocols in which all parties send to all others a fixed number of times.
+It is cubic for protocols with phase kings, because the number of phases grows with f. It is exponential for oral
+messages.
 """
 
 from ..study import Small, Study

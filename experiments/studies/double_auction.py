@@ -36,7 +36,7 @@ double_auction = Study(
     replicates=3000,
     seed=1,
     record=(),
-    measures=("double-auction",),
-    figures=("double-auction",),
+    measures=("double-auction",),  # a synonym of bilateral-trade, so that the files keep their names
+    figures=("double-auction",),  # a synonym of bilateral-trade, so that the files keep their names
     small=Small(replicates=50),
 )

@@ -7,10 +7,10 @@ third. There are 4 to 64 servers, and each protocol is configured for the larges
 One client writes 5 or 15 commands, one after another. Every message takes one round. The difference between a run with
 15 commands and a run with 5 commands is the cost of ten commands. It does not include Raft's election, which takes
 place in both runs. Raft's heartbeats are so rare that none is sent between two commands. Each point has 3 replicates.
-**Expected.** The costs agree exactly with the formulas of `analysis.theory.cost`. A command takes 2n messages in Raft,
-2n^2 - n + 1 in PBFT, and 10n - 8 in HotStuff. For every n, it takes 4 message delays in Raft, 5 in PBFT and 9 in
-HotStuff. HotStuff therefore sends fewer messages than PBFT if there are at least 5 servers. Its messages contain whole
-blocks and certificates, so it sends fewer bytes only if there are at least 7 servers.
+**Expected.** The costs agree exactly with the formulas of `analysis.theory.message_cost`. A command takes 2n messages
+in Raft, 2n^2 - n + 1 in PBFT, and 10n - 8 in HotStuff. For every n, it takes 4 message delays in Raft, 5 in PBFT and 9
+in HotStuff. HotStuff therefore sends fewer messages than PBFT if there are at least 5 servers. Its messages contain
+whole blocks and certificates, so it sends fewer bytes only if there are at least 7 servers.
 """
 
 from ..study import Small, Study

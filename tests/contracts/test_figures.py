@@ -340,7 +340,7 @@ SHOWN: dict[str, tuple[str, dict[str, tuple[Any, Any]]]] = {
     "sampling": ("sampling", {}),
     "shards": ("shards", {}),
     "scaling": ("ledgers", {}),
-    "double-auction": (
+    "bilateral-trade": (
         "negotiation",
         {
             "domain": ("trade(low=0, high=1, steps=20)", "trade(low=0, high=1, steps=30)"),
@@ -349,7 +349,7 @@ SHOWN: dict[str, tuple[str, dict[str, tuple[Any, Any]]]] = {
             "rivals": ("chatterjee-samuelson", "chatterjee-samuelson(k=0.2)"),
         },
     ),
-    "efficiency": ("negotiation", {"tactics": ("{}", "{}")}),
+    "negotiation-welfare": ("negotiation", {"tactics": ("{}", "{}")}),
     "efficiency-liars": ("market", {}),
     "false-accepts": (
         "disks",
@@ -386,13 +386,13 @@ SHOWN: dict[str, tuple[str, dict[str, tuple[Any, Any]]]] = {
     "opinion-network": ("averaging", {}),
     "optimisers": ("optimisation", {}),
     "phase-diagram": ("generals", {}),
-    "power-network": ("matching", {}),
+    "network-gains": ("matching", {}),
     "proof-cost": ("disks", {"conduct": ("corrupting", "silent"), "reads": (1.0, 0.5)}),
     "proposer-share": ("legislature", {}),
     "ratification": ("treaty", {}),
     "recovery": ("deadlock", {}),
     "reputation": ("market", {}),
-    "rounds": ("generals", {"protocol": ("ben-or", "bracha"), "traitors": (0, 1)}),
+    "consensus-rounds": ("generals", {"protocol": ("ben-or", "bracha"), "traitors": (0, 1)}),
     "stability-region": ("biased-averaging", {}),
     "supply-demand": ("market", {}),
     "supply-demand-periods": ("market", {}),

@@ -60,7 +60,7 @@ _POINTS: dict[str, tuple[str, dict[str, Any]]] = {
     "defences": ("settlement", {"traitors": 1, "proofs": False}),
     "lie-checks": ("settlement", {"traitors": 1, "proofs": False}),
     "dispatch": ("dispatch", {"traitors": 1}),
-    "double-auction": (
+    "bilateral-trade": (
         "negotiation",
         {
             "procedure": "sealed-offers",
@@ -99,8 +99,8 @@ _POINTS: dict[str, tuple[str, dict[str, Any]]] = {
     "reputation": ("market", {"traitors": 1}),
     "reputation-limits": ("market", {"traitors": 1}),
     "robustness": ("averaging", {"traitors": 1, "rule": "w-msr"}),
-    "rounds": ("generals", {"protocol": "ben-or"}),
-    "threshold": ("generals", {"traitors": 1}),
+    "consensus-rounds": ("generals", {"protocol": "ben-or"}),
+    "protocol-threshold": ("generals", {"traitors": 1}),
     "tolerance": ("averaging", {"traitors": 1}),
     "tournament": ("negotiation", {"traitors": 1}),
     "validity": ("averaging", {"traitors": 1}),
@@ -338,7 +338,7 @@ _POOLED: dict[str, set[str]] = {
     "best-responses": {"domain", "tactic", "rivals", "tactics"},
     "command-cost": {"commands"},
     "robustness": {"traitors"},
-    "threshold": {"conduct", "placement"},
+    "protocol-threshold": {"conduct", "placement"},
     "dispatch": {"placement"},
     "gode-sunder": {"roles", "reputation"},  # both need a network, and the measure repeats runs without it
     "tournament": {"domain", "tactic", "rivals", "tactics"},

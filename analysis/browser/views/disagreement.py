@@ -21,7 +21,7 @@ from ...drawing.style import BLUE, GREY
 from ...subjects.bargaining import proposer_share
 from ...subjects.messages import stability
 from ...subjects.opinions import Decay, decay
-from ...theory.cost import delays
+from ...theory.message_cost import delays
 from ..curves import Panel, chart, curve, mark, meaning, rounded, span, upto
 from ..playback import Playback
 from . import HEIGHT, Chart, view

@@ -3,7 +3,7 @@
 import pandas as pd
 import pytest
 from accord.analysis.figures.command_cost import command_cost
-from accord.analysis.theory.cost import messages
+from accord.analysis.theory.message_cost import messages
 from matplotlib.figure import Figure
 
 RUNS = pd.DataFrame(

@@ -105,7 +105,7 @@ def own(
         return bounded
     if figure is figures["offered-load"]:
         return loads
-    if figure is figures["power-network"]:
+    if figure is figures["network-gains"]:
         return matchings
     if figure is figures["voting-power"]:
         return legislatures
@@ -164,7 +164,7 @@ def test_draws_many_runs_with_labels_and_a_legend(figure: Figure, own: Result, a
 def test_draws_one_run_with_its_own_columns_and_without_axes(figure: Figure, own: Result) -> None:
     from matplotlib import pyplot as plt
 
-    repeated = figure in (figures["opinion-network"], figures["power-network"])
+    repeated = figure in (figures["opinion-network"], figures["network-gains"])
     more = ["step", "seed", "replicate", "network"] if repeated else []
     drawn = figure(frame_of(figure, own, 1)[[*figure.needs, "model", *more]])
     assert drawn.figure.number in plt.get_fignums()

@@ -4,7 +4,7 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord.analysis.figures.message_cost import message_cost
-from accord.analysis.theory.cost import messages
+from accord.analysis.theory.message_cost import messages
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 

@@ -106,9 +106,9 @@ def test_measures_or_refuses_runs_of_other_models(measure: Measure, sweeps: tupl
 def test_settings_need_not_be_factors() -> None:
     usual = sweep("generals", {"traitors": [0, 1]}, replicates=2)
     named = sweep("generals", {"traitors": [0, 1], "protocol": "bracha"}, replicates=2)
-    table = measures["threshold"].of(usual)
+    table = measures["protocol-threshold"].of(usual)
     assert table["protocol"].tolist() == ["bracha"] * 2
-    pd.testing.assert_frame_equal(table, measures["threshold"].of(named))
+    pd.testing.assert_frame_equal(table, measures["protocol-threshold"].of(named))
 
 
 @pytest.mark.parametrize("frame", ["steps", "parties"])

@@ -1,6 +1,6 @@
 """The study of Ben-Or's protocol: the number of rounds is between the best and the worst case."""
 
-from accord.analysis.measures.rounds import rounds
+from accord.analysis.measures.consensus_rounds import consensus_rounds
 from accord.experiments.studies import studies
 
 
@@ -9,7 +9,7 @@ def test_its_small_size_lies_between_the_exact_means() -> None:
     assert {"earliest", "random", "blind", "omniscient"} <= set(study.factors["scheduler"])
     result = study.at_small_size().run()
     assert set(result.runs["status"]) == {"ok"}
-    table = rounds(result.runs)
+    table = consensus_rounds(result.runs)
     assert (table["decided"] == 1).all()
     assert (table["unsafe"] == 0).all()
     assert table["within"].all()

@@ -1,7 +1,7 @@
 """The study of the Byzantine threshold: its design, and proven properties at its small size."""
 
 from accord.agents.messages.protocols import Faults, protocols
-from accord.analysis.measures.threshold import threshold
+from accord.analysis.measures.protocol_threshold import protocol_threshold
 from accord.experiments.designs.design import grid
 from accord.experiments.studies import studies
 from accord.models import Generals
@@ -37,7 +37,7 @@ def test_its_points_can_exist_and_include_every_bound_of_one_and_two_traitors() 
 def test_its_small_size_has_violations_only_below_the_bounds() -> None:
     result = STUDY.at_small_size().run()
     assert set(result.runs["status"]) == {"ok"}
-    table = threshold(result.runs)
+    table = protocol_threshold(result.runs)
     assert table["broken"].sum() == table["open"].sum() == 0
     below = table[table["nodes"] < table["least"]]
     assert (below["worst"] < 1).all()

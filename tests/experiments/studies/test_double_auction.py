@@ -1,6 +1,6 @@
 """The study of the sealed double auction: its design, and the formula at its small size."""
 
-from accord.analysis.measures.double_auction import double_auction
+from accord.analysis.measures.bilateral_trade import bilateral_trade
 from accord.experiments.studies import studies
 
 STUDY = studies["double-auction"]
@@ -15,6 +15,6 @@ def test_the_procedure_and_both_tactics_have_the_same_k() -> None:
 
 def test_its_small_size_is_near_the_formula() -> None:
     # 50 runs at each of five points; with five standard errors, a correct program fails about once in 100,000 tests
-    table = double_auction(STUDY.at_small_size().run().runs)
+    table = bilateral_trade(STUDY.at_small_size().run().runs)
     law = table["trade_formula"]
     assert ((table["traded"] - law).abs() < 5 * (law * (1 - law) / 50) ** 0.5).all()

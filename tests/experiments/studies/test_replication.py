@@ -2,7 +2,7 @@
 
 from accord.agents.messages.protocols import Problem, protocols
 from accord.analysis.measures.command_cost import command_cost
-from accord.analysis.theory.cost import messages
+from accord.analysis.theory.message_cost import messages
 from accord.experiments.designs.design import grid
 from accord.experiments.studies import studies
 

@@ -4,7 +4,7 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.analysis.theory import cost
+from accord.analysis.theory import message_cost
 from accord.models import Servers
 from accord.models.chains.votes import PROTOCOLS, Votes
 
@@ -19,7 +19,7 @@ def entered(protocol: str, n: int, service: float, blocks: int = 3) -> tuple[flo
 
 @pytest.mark.parametrize(("protocol", "rounds"), [("raft", 4), ("pbft", 5), ("hotstuff", 9)])
 def test_rounds_and_messages_are_known(protocol: str, rounds: int) -> None:
-    formula: Any = getattr(cost, protocol)
+    formula: Any = getattr(message_cost, protocol)
     for n in (4, 7, 100):
         assert entered(protocol, n, service=0) == (rounds, formula(n))
 

@@ -5,7 +5,7 @@ from accord.agents.bargaining.outcomes import Continuous, Space
 from accord.agents.bargaining.profile import Profile
 from accord.agents.bargaining.tactics.chatterjee_samuelson import ChatterjeeSamuelson
 from accord.agents.bargaining.view import View
-from accord.analysis.theory import double_auction
+from accord.analysis.theory import bilateral_trade
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -31,8 +31,8 @@ def test_a_sellers_ask(cost: float, price: float) -> None:
 @given(st.floats(0, 1), st.floats(0, 1))
 def test_it_is_the_equilibrium_up_to_the_grid_and_nobody_loses(worth: float, k: float) -> None:
     buyer, seller = Profile(worth - PRICES), Profile(PRICES - worth)
-    assert named(buyer, k) == pytest.approx(min(double_auction.bid(worth, k), worth), abs=1 / 1200)
-    assert named(seller, k) == pytest.approx(max(double_auction.ask(worth, k), worth), abs=1 / 1200)
+    assert named(buyer, k) == pytest.approx(min(bilateral_trade.bid(worth, k), worth), abs=1 / 1200)
+    assert named(seller, k) == pytest.approx(max(bilateral_trade.ask(worth, k), worth), abs=1 / 1200)
     assert named(buyer, k) <= worth + 1e-9
     assert named(seller, k) >= worth - 1e-9
 

@@ -6,7 +6,7 @@ import numpy as np
 import pytest
 from accord.agents.bargaining.tactics.stubborn import Stubborn
 from accord.agents.errors import InputError
-from accord.analysis.theory import double_auction
+from accord.analysis.theory import bilateral_trade
 from accord.models import Negotiation
 from accord.models.agreement import AgreementModel
 from accord.models.seeds import Seed
@@ -67,7 +67,7 @@ def test_the_equilibrium_trades_as_often_and_gains_as_much_as_theory_says() -> N
     for measured, expected in ((traded, 9 / 32), (gains, 9 / 64)):
         error = measured.std() / np.sqrt(len(measured))
         assert abs(measured.mean() - expected) < 4.5 * error + 2e-3
-    assert double_auction.trade_probability() == pytest.approx(9 / 32)
+    assert bilateral_trade.trade_probability() == pytest.approx(9 / 32)
 
 
 def test_they_trade_where_a_quarter_or_more_is_to_be_gained() -> None:

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from accord.agents.messages.protocols import Problem, protocols
 from accord.analysis.theory.bounds import least_parties
-from accord.analysis.theory.cost import (
+from accord.analysis.theory.message_cost import (
     DELAYS,
     MESSAGES,
     ben_or,

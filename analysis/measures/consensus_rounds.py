@@ -29,7 +29,7 @@ from ..statistics.tallies import (
 from ..subjects.messages import rounds as predicted
 from . import measure
 
-__all__ = ["rounds"]
+__all__ = ["consensus_rounds"]
 
 
 def _answer(table: DataFrame) -> str:
@@ -70,7 +70,7 @@ def _answer(table: DataFrame) -> str:
 
 
 @measure(features=("messages",), needs=("protocol", "nodes", "rounds", "undecided", *JUDGED), answer=_answer)
-def rounds(runs: DataFrame) -> DataFrame:
+def consensus_rounds(runs: DataFrame) -> DataFrame:
     """Mean number of rounds until the last party decided, without traitors, and the exact means in theory.
 
     The exact means differ in the messages that the parties receive. For `best`, each party receives the messages that
@@ -91,7 +91,7 @@ def rounds(runs: DataFrame) -> DataFrame:
         true or false.
     """
     runs = without_traitors(described(runs))
-    require(runs, ("f", "scheduler"), "measure rounds (runs without traitors)")
+    require(runs, ("f", "scheduler"), "measure consensus-rounds (runs without traitors)")
     runs = with_sizes(runs).assign(f=runs["f"].astype("Int64").fillna(0).astype(int))
     by = factors(runs, "protocol", "nodes", "f", "scheduler", pooled=ATTACK)
     undecided = runs["undecided"].gt(0).fillna(False).astype(bool)
@@ -110,3 +110,6 @@ def rounds(runs: DataFrame) -> DataFrame:
         table["worst_seeing_coins"],
     )
     return table.assign(within=~differs)
+
+
+rounds = consensus_rounds  # the name in earlier versions

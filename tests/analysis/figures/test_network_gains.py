@@ -4,7 +4,7 @@ import pandas as pd
 import pytest
 from accord import sweep
 from accord.agents.errors import InputError
-from accord.analysis.figures.power_network import power_network
+from accord.analysis.figures.network_gains import network_gains
 from accord.models.networks import network
 from accord.models.networks.network import Network
 from matplotlib.axes import Axes
@@ -26,7 +26,7 @@ def parties(gain: list[float], due: list[float], traitor: int | None = None) -> 
 
 def test_gains_are_inside_and_theory_is_in_the_rings(ax: Axes) -> None:
     nan = float("nan")
-    power_network(parties([0.25, 0.75, 0.5], [nan, 0.75, 0.25], 2), ax=ax, network=network("path(n=3)"))
+    network_gains(parties([0.25, 0.75, 0.5], [nan, 0.75, 0.25], 2), ax=ax, network=network("path(n=3)"))
     _, unknown, known, inside, liars = ax.collections
     assert inside.get_array().tolist() == [0.25, 0.75, 0.5]
     assert known.get_array().tolist() == [0.75, 0.25]
@@ -38,18 +38,18 @@ def test_gains_are_inside_and_theory_is_in_the_rings(ax: Axes) -> None:
 
 def test_the_scale_ends_at_the_most_valuable_link(ax: Axes) -> None:
     net: Network = network([(0, 1, 4.0), (1, 2, 3.0)])
-    power_network(parties([0.5, 3.5, 0], [0.5, 3.5, 0]), ax=ax, network=net)
+    network_gains(parties([0.5, 3.5, 0], [0.5, 3.5, 0]), ax=ax, network=net)
     assert ax.collections[-1].norm.vmax == 4
 
 
 def test_several_runs_are_refused(ax: Axes) -> None:
     with pytest.raises(InputError, match="2 rows for the 3 nodes of path"):
-        power_network(parties([0, 1], [0, 1]), ax=ax, network=network("path(n=3)"))
+        network_gains(parties([0, 1], [0, 1]), ax=ax, network=network("path(n=3)"))
 
 
 def test_a_page_has_a_panel_for_each_network_and_institution() -> None:
     factors = {"network": ["path(n=3)", "karate"], "matching": ["replacement(rounds=3)", "leaving"]}
     result = sweep("matching", factors, replicates=2, seed=1, record=("parties",))
-    page = power_network.page(result)
+    page = network_gains.page(result)
     panels = [ax for ax in page.axes if not ax.axison]
     assert [len(ax.collections[-1].get_offsets()) for ax in panels] == [3, 3, 34, 34]

@@ -4,7 +4,7 @@ from typing import Any
 
 import numpy as np
 import pandas as pd
-from accord.analysis.measures.rounds import rounds
+from accord.analysis.measures.consensus_rounds import consensus_rounds
 from accord.analysis.runs.verdicts import JUDGED
 
 
@@ -22,7 +22,7 @@ RUNS = pd.DataFrame([run(1), run(5), run(None), run(7, "omniscient"), run(9, tra
 
 
 def test_means_between_the_exact_ones() -> None:
-    table = rounds(RUNS)
+    table = consensus_rounds(RUNS)
     assert table[["scheduler", "runs", "rounds"]].to_numpy().tolist() == [
         ["random", 3, 3],
         ["omniscient", 1, 7],
@@ -30,7 +30,7 @@ def test_means_between_the_exact_ones() -> None:
     # the worst case is 2**4 + 1 for mixed inputs and 1 for equal inputs; 30 of 32 inputs are mixed
     assert np.allclose(table["worst"], (30 * 17 + 2) / 32)
     assert table["within"].all()
-    answer = rounds.answer(table)
+    answer = consensus_rounds.answer(table)
     assert answer.startswith(
         "All parties decided in 3 of 4 runs (1 inconclusive), and no run violated safety."
     )
@@ -39,22 +39,22 @@ def test_means_between_the_exact_ones() -> None:
 
 
 def test_a_mean_beyond_the_worst_case_is_reported() -> None:
-    table = rounds(pd.DataFrame([run(1000), run(1001), run(1002)]).assign(model="generals"))
+    table = consensus_rounds(pd.DataFrame([run(1000), run(1001), run(1002)]).assign(model="generals"))
     assert not table["within"].any()
-    assert "**The mean number of rounds was inconsistent" in rounds.answer(table)
-    assert "first at n=5, f=2, scheduler random" in rounds.answer(table)
+    assert "**The mean number of rounds was inconsistent" in consensus_rounds.answer(table)
+    assert "first at n=5, f=2, scheduler random" in consensus_rounds.answer(table)
 
 
 def test_violated_safety_is_reported() -> None:
-    assert "**1 run violated safety**" in rounds.answer(
-        rounds(pd.DataFrame([run(1, agreement="violated"), run(2)]).assign(model="generals"))
+    assert "**1 run violated safety**" in consensus_rounds.answer(
+        consensus_rounds(pd.DataFrame([run(1, agreement="violated"), run(2)]).assign(model="generals"))
     )
 
 
 def test_other_protocols_have_no_exact_means() -> None:
-    table = rounds(RUNS.assign(protocol="ben-or-byzantine"))
+    table = consensus_rounds(RUNS.assign(protocol="ben-or-byzantine"))
     assert table["worst"].isna().all()
-    assert rounds.answer(table) == (
+    assert consensus_rounds.answer(table) == (
         "All parties decided in 3 of 4 runs (1 inconclusive), and no run violated safety. Of 4 runs, 1 was cut by a "
         "limit."
     )

@@ -3,7 +3,7 @@
 import numpy as np
 import pandas as pd
 import pytest
-from accord.analysis.figures.rounds import rounds
+from accord.analysis.figures.consensus_rounds import consensus_rounds
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
@@ -21,7 +21,7 @@ RUNS = pd.DataFrame(
 
 @pytest.fixture
 def ax() -> Axes:
-    return rounds(RUNS, ax=Figure(layout="constrained").add_subplot())
+    return consensus_rounds(RUNS, ax=Figure(layout="constrained").add_subplot())
 
 
 def test_marks_are_means(ax: Axes) -> None:
@@ -45,12 +45,14 @@ def test_lines_are_exact_means(ax: Axes) -> None:
 
 
 def test_protocols_without_exact_means_have_no_lines() -> None:
-    ax = rounds(RUNS.assign(protocol="ben-or-byzantine"), ax=Figure(layout="constrained").add_subplot())
+    ax = consensus_rounds(
+        RUNS.assign(protocol="ben-or-byzantine"), ax=Figure(layout="constrained").add_subplot()
+    )
     assert not [line for line in ax.lines if line.get_linestyle() in ("--", ":", "-.")]
 
 
 def test_more_parties_than_the_worst_case_is_known_for_have_the_other_lines() -> None:
-    ax = rounds(RUNS.assign(nodes=51), ax=Figure(layout="constrained").add_subplot())
+    ax = consensus_rounds(RUNS.assign(nodes=51), ax=Figure(layout="constrained").add_subplot())
     assert {line.get_linestyle() for line in ax.lines if line.get_linestyle() in ("--", ":", "-.")} == {
         ":",
         "-.",
@@ -58,10 +60,10 @@ def test_more_parties_than_the_worst_case_is_known_for_have_the_other_lines() ->
 
 
 def test_runs_without_f_are_drawn_at_their_number_of_traitors() -> None:
-    ax = rounds(RUNS.assign(f=None, traitors=1), ax=Figure(layout="constrained").add_subplot())
+    ax = consensus_rounds(RUNS.assign(f=None, traitors=1), ax=Figure(layout="constrained").add_subplot())
     assert ax.get_xlim() == (0.6, 1.4)
 
 
 def test_a_single_f_has_lines() -> None:
-    ax = rounds(RUNS[:2], ax=Figure(layout="constrained").add_subplot())
+    ax = consensus_rounds(RUNS[:2], ax=Figure(layout="constrained").add_subplot())
     assert [len(line.get_xdata()) for line in ax.lines if line.get_linestyle() == "--"] == [3]

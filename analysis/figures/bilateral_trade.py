@@ -6,12 +6,12 @@ from pandas import DataFrame
 
 from ...experiments.result import Result
 from ..drawing.style import BLACK, BLUE, VERMILION
-from ..measures.double_auction import double_auction as measured
+from ..measures.bilateral_trade import bilateral_trade as measured
 from ..subjects.bargaining import auction_weight
-from ..theory import double_auction as theory
+from ..theory import bilateral_trade as theory
 from . import Overview, figure
 
-__all__ = ["double_auction"]
+__all__ = ["bilateral_trade"]
 
 
 def _cases(result: Result) -> DataFrame:
@@ -33,7 +33,7 @@ def _cases(result: Result) -> DataFrame:
     aspect=0.85,
     overview=Overview("settled", columns="procedure.k"),
 )
-def double_auction(runs: DataFrame, *, ax: Axes) -> None:
+def bilateral_trade(runs: DataFrame, *, ax: Axes) -> None:
     """Share of runs with a trade, and gains as a share of the possible gains, by the weight of the bid in the price.
 
     The possible gains are the expected ones, so measured gains can exceed 100 % by chance. Vertical lines show 95 %
@@ -57,3 +57,6 @@ def double_auction(runs: DataFrame, *, ax: Axes) -> None:
     ax.set_ylim(0, max(1.0, 1.05 * table["efficiency"].max()))
     ax.set_xlabel("Weight k of the bid in the price")
     ax.set_ylabel("Share of possible gains or of runs")
+
+
+double_auction = bilateral_trade  # the name in earlier versions

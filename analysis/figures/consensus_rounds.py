@@ -15,7 +15,7 @@ from ..statistics.tallies import duration, gap, gaps_in_words
 from ..subjects.messages import rounds as predicted
 from . import Overview, figure
 
-__all__ = ["rounds"]
+__all__ = ["consensus_rounds"]
 
 _THEORY: dict[str, dict[str, Any]] = {
     "worst": {"color": BLACK, "linestyle": "--", "label": "Worst case before the coin toss, exact"},
@@ -29,7 +29,7 @@ def _cases(result: Result) -> DataFrame:
     from ..runs.scenarios import described
 
     runs = described(finished(result.runs))
-    require(runs, ("undecided", "f", "nodes"), "figure rounds")
+    require(runs, ("undecided", "f", "nodes"), "figure consensus-rounds")
     runs = runs[(runs["traitors"] == 0) & (runs["rounds"].notna() | (runs["undecided"] > 0))]
     runs = runs if runs["rounds"].notna().any() else runs[:0]  # the protocol has no rounds
     return runs.assign(nodes=runs["nodes"].astype(int))
@@ -44,7 +44,7 @@ def _cases(result: Result) -> DataFrame:
     shared="y",  # the largest possible f depends on n
     overview=Overview("rounds", columns="f", rows="scheduler"),
 )
-def rounds(runs: DataFrame, *, ax: Axes) -> None:
+def consensus_rounds(runs: DataFrame, *, ax: Axes) -> None:
     """Mean number of rounds until all parties have decided, with 95 % intervals, by the number f of tolerated crashes.
 
     Lines show exact means for Ben-Or's protocol with random bits as inputs. For the dashed line, an adversary chooses
@@ -91,3 +91,6 @@ def rounds(runs: DataFrame, *, ax: Axes) -> None:
     ax.set_xlim(fs[0] - 0.4, fs[-1] + 0.4)
     ax.set_xlabel("Tolerated crashes f")
     ax.set_ylabel("Rounds")
+
+
+rounds = consensus_rounds  # the name in earlier versions

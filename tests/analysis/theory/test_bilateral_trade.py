@@ -3,7 +3,7 @@
 import numpy as np
 import pytest
 from accord.agents.errors import InputError
-from accord.analysis.theory.double_auction import ask, bid, efficiency, gains, trade_probability
+from accord.analysis.theory.bilateral_trade import ask, bid, efficiency, gains, trade_probability
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

@@ -13,7 +13,7 @@ from ..drawing.node_link import draw_links, ends_of_run, name_nodes, node_size
 from ..drawing.style import GREY, VALUES, VERMILION
 from . import Overview, figure
 
-__all__ = ["power_network"]
+__all__ = ["network_gains"]
 
 
 def _cases(result: Result) -> DataFrame:
@@ -21,7 +21,7 @@ def _cases(result: Result) -> DataFrame:
     from ..runs.scenarios import described
 
     runs = described(finished(result.runs))
-    require(runs, ("odd_cycle", "network", "matching"), "figure power-network")
+    require(runs, ("odd_cycle", "network", "matching"), "figure network-gains")
     return runs
 
 
@@ -48,7 +48,7 @@ def _explain(page: Page, drawn: Sequence[Axes]) -> None:
     aspect=0.5,  # six networks then fit on a page
     overview=Overview("honest_gain", columns="matching", rows="network"),
 )
-def power_network(parties: DataFrame, *, ax: Axes, network: Network | None = None) -> None:
+def network_gains(parties: DataFrame, *, ax: Axes, network: Network | None = None) -> None:
     """Gains on the network: the colour of a node shows its gain, and the colour of its ring shows the gain in theory.
 
     Each panel shows one run. If both colours are the same, the gain agrees with theory. A grey ring means that there is
@@ -63,7 +63,7 @@ def power_network(parties: DataFrame, *, ax: Axes, network: Network | None = Non
     network
         The network of the run. By default it is built from the run's `seed`, `replicate` and settings.
     """
-    network, _, last = ends_of_run(parties, network, "figure power-network")
+    network, _, last = ends_of_run(parties, network, "figure network-gains")
     where, size = draw_links(network, ax), node_size(network)
     gains, dues = (last[name].to_numpy(dtype=float) for name in ("gain", "due"))
     scale = Normalize(
@@ -87,3 +87,6 @@ def power_network(parties: DataFrame, *, ax: Axes, network: Network | None = Non
         )  # fmt: skip
     name_nodes(network, where, ax, above=7)
     ax.margins(0.12)
+
+
+power_network = network_gains  # the name in earlier versions

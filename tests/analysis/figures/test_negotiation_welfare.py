@@ -2,7 +2,7 @@
 
 import pandas as pd
 import pytest
-from accord.analysis.figures.efficiency import efficiency
+from accord.analysis.figures.negotiation_welfare import negotiation_welfare
 from matplotlib.figure import Figure
 
 
@@ -18,6 +18,6 @@ def test_lines_by_issues() -> None:
             ("pie", 0.7, 1.0),
         ]
     ).assign(model="negotiation")
-    ax = efficiency(runs, ax=Figure().add_subplot())
+    ax = negotiation_welfare(runs, ax=Figure().add_subplot())
     drawn = {line.get_label(): line.get_ydata().tolist() for line in ax.lines}
     assert drawn == {"Other domains": [1.0], "3 issues": pytest.approx([0.95, 0.8]), "5 issues": [0.7]}

@@ -15,10 +15,10 @@ from ..runs.scenarios import described
 from ..statistics.summary import factors, row_name, summarise
 from ..statistics.tallies import awaited, percentage
 from ..subjects.bargaining import auction_weight
-from ..theory import double_auction as theory
+from ..theory import bilateral_trade as theory
 from . import measure
 
-__all__ = ["double_auction"]
+__all__ = ["bilateral_trade"]
 
 
 def _answer(table: DataFrame) -> str:
@@ -39,7 +39,7 @@ def _answer(table: DataFrame) -> str:
     needs=("procedure", "tactic", "rivals", "domain", "deals", "welfare"),
     answer=_answer,
 )
-def double_auction(runs: DataFrame) -> DataFrame:
+def bilateral_trade(runs: DataFrame) -> DataFrame:
     """Trades and gains in a sealed double auction with values and costs from [0, 1], compared with the equilibrium.
 
     Returns
@@ -54,7 +54,7 @@ def double_auction(runs: DataFrame) -> DataFrame:
     weights = auction_weight.of(runs).astype(float)
     if weights.isna().all():
         raise InputError(
-            "measure double-auction needs procedure=sealed-offers, domain='trade(low=0, high=1)', and "
+            "measure bilateral-trade needs procedure=sealed-offers, domain='trade(low=0, high=1)', and "
             "chatterjee-samuelson as tactic and rivals, with the k of the procedure; run the study double-auction"
         )
     runs = runs[weights.notna()].assign(k=weights)
@@ -69,3 +69,6 @@ def double_auction(runs: DataFrame) -> DataFrame:
         trade_formula=table["k"].map(theory.trade_probability),
         efficiency_formula=table["k"].map(theory.efficiency),
     )
+
+
+double_auction = bilateral_trade  # the name in earlier versions

@@ -5,7 +5,7 @@ from typing import Any
 import pandas as pd
 import pytest
 from accord.agents.errors import InputError
-from accord.analysis.measures.double_auction import double_auction
+from accord.analysis.measures.bilateral_trade import bilateral_trade
 
 
 def runs(k: float, traded: int, of: int, welfare: float = 0.5, **more: Any) -> list[dict[str, Any]]:
@@ -23,13 +23,13 @@ def runs(k: float, traded: int, of: int, welfare: float = 0.5, **more: Any) -> l
 
 
 def test_shares_and_equilibrium() -> None:
-    table = double_auction(pd.DataFrame(runs(0.5, 3, 10) + runs(1.0, 1, 4)).assign(model="negotiation"))
+    table = bilateral_trade(pd.DataFrame(runs(0.5, 3, 10) + runs(1.0, 1, 4)).assign(model="negotiation"))
     assert table[["k", "runs", "traded"]].to_numpy().tolist() == [[0.5, 10, 0.3], [1.0, 4, 0.25]]
     assert table["welfare"].tolist() == pytest.approx([0.15, 0.125])
     assert table["efficiency"].tolist() == pytest.approx([0.9, 0.75])
     assert table["trade_formula"].tolist() == [0.28125, 0.25]
     assert table["efficiency_formula"].tolist() == [0.84375, 0.75]
-    answer = double_auction.answer(table)
+    answer = bilateral_trade.answer(table)
     assert "with k = 0.5, trades in 30 % of the runs (28.1 %) and efficiency 90 % (84.4 %)" in answer
 
 
@@ -42,8 +42,8 @@ def test_other_runs_are_left_out_or_refused() -> None:
         *runs(0.5, 1, 2, tactic="stubborn"),
         *runs(0.5, 1, 2, tactic="my-own"),
     ]
-    assert double_auction(pd.DataFrame(others + runs(0.25, 1, 2)).assign(model="negotiation"))[
+    assert bilateral_trade(pd.DataFrame(others + runs(0.25, 1, 2)).assign(model="negotiation"))[
         "k"
     ].tolist() == [0.25]
     with pytest.raises(InputError, match="run the study double-auction"):
-        double_auction(pd.DataFrame(others).assign(model="negotiation"))
+        bilateral_trade(pd.DataFrame(others).assign(model="negotiation"))

@@ -24,7 +24,7 @@ from ..subjects.guarantees import guarantee_counts, guarantee_in_words
 from ..subjects.messages import proven_bound
 from . import measure
 
-__all__ = ["threshold"]
+__all__ = ["protocol_threshold"]
 
 _SEPARATOR = "; "  # conducts contain commas
 
@@ -157,7 +157,7 @@ def _from(part: DataFrame, good: "Series[bool]") -> float:
     answer=_answer,
     digest=_digest,
 )
-def threshold(runs: DataFrame) -> DataFrame:
+def protocol_threshold(runs: DataFrame) -> DataFrame:
     """Smallest number of parties with which each protocol tolerated the traitors, over all conducts and placements.
 
     In the report, `proven_from_n` is the smallest number n of parties that reaches the proven bound. `safe_from_n` is
@@ -204,3 +204,6 @@ def _details(point: DataFrame) -> dict[str, Any]:
         "first_broken": broken["run"].min() if len(broken) else pd.NA,
         "unsafe_by": _SEPARATOR.join(ended.loc[is_unsafe(ended), "conduct"].value_counts().index),
     }
+
+
+threshold = protocol_threshold  # the name in earlier versions

@@ -14,7 +14,7 @@ from ..runs.scenarios import values
 from ..statistics.summary import summarise
 from . import Overview, figure
 
-__all__ = ["efficiency"]
+__all__ = ["negotiation_welfare"]
 
 _COLOURS, _MARKERS = (BLUE, ORANGE, GREEN, PURPLE), "osD^v"
 
@@ -26,8 +26,8 @@ def _cases(result: Result) -> DataFrame:
     from ..subjects.tournaments import require_two_sides
 
     runs = described(finished(result.runs))
-    require(runs, ("tactic", "rivals", "domain", "efficiency"), "figure efficiency")
-    require_two_sides(runs, "the figure efficiency")
+    require(runs, ("tactic", "rivals", "domain", "efficiency"), "figure negotiation-welfare")
+    require_two_sides(runs, "the figure negotiation-welfare")
     runs = runs[runs["tactic"] == runs["rivals"]]
     return runs[[each > 0 for each in _issues(runs)]]
 
@@ -50,7 +50,7 @@ def _places(runs: DataFrame) -> DataFrame:
     shared="xy",
     overview=Overview("efficiency", columns="domain.opposition", rows="domain.issues"),
 )
-def efficiency(runs: DataFrame, *, ax: Axes) -> None:
+def negotiation_welfare(runs: DataFrame, *, ax: Axes) -> None:
     """Mean undiscounted welfare of the deals as a share of the greatest welfare, by opposition and number of issues.
 
     Both parties use the same tactic. Opposition measures the conflict between their preferences. Vertical lines show
@@ -89,3 +89,6 @@ def efficiency(runs: DataFrame, *, ax: Axes) -> None:
 def _issues(runs: DataFrame) -> list[int]:
     """Return the number of issues of each run's random domain; 0 for other domains."""
     return [each.issues if isinstance(each, Random) else 0 for each in values(runs, "domain")]
+
+
+efficiency = negotiation_welfare  # the name in earlier versions

@@ -2,7 +2,7 @@
 
 import numpy as np
 import pandas as pd
-from accord.analysis.figures.double_auction import double_auction
+from accord.analysis.figures.bilateral_trade import bilateral_trade
 from matplotlib.figure import Figure
 
 
@@ -20,7 +20,7 @@ def run(k: float, traded: bool) -> dict[str, object]:
 def test_marks_and_curves() -> None:
     ax = Figure().subplots()
     rows = [run(0.5, number < 3) for number in range(10)] + [run(1.0, number < 1) for number in range(4)]
-    double_auction(pd.DataFrame(rows).assign(model="negotiation"), ax=ax)
+    bilateral_trade(pd.DataFrame(rows).assign(model="negotiation"), ax=ax)
     lines = {str(line.get_label()): line for line in ax.lines}
     assert np.asarray(lines["Gains"].get_ydata()).tolist() == [0.9, 0.75]
     assert np.asarray(lines["Trades"].get_ydata()).tolist() == [0.3, 0.25]

@@ -2,7 +2,7 @@
 
 import numpy as np
 import pytest
-from accord.analysis.theory.competitive import constrained_price, unconstrained_efficiency
+from accord.analysis.theory.zero_intelligence import constrained_price, unconstrained_efficiency
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules, alpha, equilibrium
 from accord.models.market.valuations import valuations
