@@ -6,6 +6,7 @@ from ..lazy import attach
 
 if TYPE_CHECKING:
     from .environments import environment as environment
+    from .executors.dry import dry_run as dry_run
     from .frames.estimates import estimates as estimates
     from .maintenance.merging import merge as merge
     from .maintenance.verifying import Fault as Fault

@@ -5,6 +5,9 @@ from typing import TYPE_CHECKING
 from ...lazy import attach
 
 if TYPE_CHECKING:
+    from . import solutions as solutions
+    from .preferences.additive import Additive as Additive
+    from .preferences.quasi_linear import QuasiLinear as QuasiLinear
     from .view import Act as Act
     from .view import Answer as Answer
     from .view import SessionResult as SessionResult

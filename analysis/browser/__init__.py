@@ -19,6 +19,9 @@ from typing import TYPE_CHECKING
 from ...lazy import attach
 
 if TYPE_CHECKING:
+    from . import views as views
+    from .address import Address as Address
     from .mesa_page import for_solara_viz as for_solara_viz
+    from .playback import Playback as Playback
 
 __getattr__, __dir__ = attach(__name__)

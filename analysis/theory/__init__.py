@@ -2,3 +2,7 @@
 
 If an argument is outside the range that a docstring states, the function raises `InputError`.
 """
+
+from ...lazy import attach
+
+__getattr__, __dir__ = attach(__name__)

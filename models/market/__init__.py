@@ -1,5 +1,11 @@
 """Markets: supply and demand, institutions and trading sessions."""
 
+from typing import TYPE_CHECKING
+
 from ...lazy import attach
+
+if TYPE_CHECKING:
+    from .supply_demand import dues as dues
+    from .supply_demand import equilibrium as equilibrium
 
 __getattr__, __dir__ = attach(__name__)
