@@ -1,4 +1,4 @@
-"""Efficiency of deals by the opposition of the parties and the number of issues."""
+"""Welfare of the deals in negotiations, by the opposition of the parties and the number of issues."""
 
 from collections.abc import Sequence
 

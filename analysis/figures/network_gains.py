@@ -1,4 +1,4 @@
-"""Gains on the network, compared with theory."""
+"""Gains from bargaining at each position of a network, compared with theory."""
 
 from collections.abc import Sequence
 

@@ -2,7 +2,8 @@
 
 Message protocols are proven for a number of traitors, and their runs record whether they are within this bound. For
 the averaging rule W-MSR, the guarantees depend on the network [1]_. If a run violates a guaranteed property, accord has
-a bug, or the run is outside the assumptions of the proof.
+a bug, or the run is outside the assumptions of the proof. The tables of measures count the runs that a proof covers,
+and those that broke it or did not test it.
 
 References
 ----------
@@ -39,6 +40,7 @@ __all__ = ["expected_share", "guarantee_counts", "guarantee_in_words", "guarante
 _SECONDS = 2.0
 _SESSIONS = ("read_your_writes", "monotonic_reads")  # registers can be correct without them
 _LEDGER = ("conservation", "uniqueness")  # in a settlement, `covered` is only about the servers' ledger
+_SAFETY = ("agreement", "validity", "integrity")
 
 
 def guaranteed(runs: DataFrame) -> "Series[Any]":
@@ -90,9 +92,6 @@ def _resilient(network: Any, rule: Any, weights: Any, traitors: int) -> tuple[st
     except (InputError, TimeoutError):  # the network is disconnected, or too large to decide
         tolerated = 0
     return ("validity", "agreement") if f <= tolerated else ("validity",)
-
-
-_SAFETY = ("agreement", "validity", "integrity")
 
 
 def expected_share(model: Any, response: str) -> float:

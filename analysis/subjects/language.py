@@ -24,6 +24,24 @@ __all__ = ["SEATS", "agrees", "spoken"]
 SEATS = ("first party", "second party")
 """The levels of the column `seat`."""
 
+_NUMBER = re.compile(
+    r"(?:(?<![\w.])|(?<=USD)|(?<=EUR))(-?(?:\d{1,3}(?:,\d{3})+(?!\d)|\d+)(?:\.\d+)?|\.\d+)"
+    r"(k\b|\s?%|\s?percent|st\b|nd\b|rd\b|th\b)?",
+    re.IGNORECASE,
+)
+_CLAUSE = re.compile(
+    r"\.{2,}|[.,](?!\d)|[;!?\n]|\s(?=(?:and|but|so|because|since|not|instead|rather|than|from|out of)\b)",
+    re.IGNORECASE,
+)
+_NO_OFFER = re.compile(
+    r"\b(?:not|cannot|never|too|your|you (?:offered|asked|wanted|said)|instead|than|from|out of|previous|earlier"
+    r"|my (?:value|costs?|budget|limit)|costs? me|worth)\b|n['\u2019]t\b",
+    re.IGNORECASE,
+)
+_OTHER_NUMBERS = re.compile(
+    r"\bfrom \S+ (?=to\b)|\bround \d+(?: of \d+)?|\d+ (?:more )?(?:rounds?|points?|years of)\b", re.IGNORECASE
+)
+
 
 def spoken(runs: DataFrame) -> DataFrame:
     """Return the runs with two parties of which at least one is a language model, with further columns.
@@ -113,25 +131,6 @@ def _gains(runs: DataFrame, models: dict[int, Any]) -> NDArray[np.float64]:
             no_deal = [each.reservation * each.discount**waited for each in bargain.profiles[:2]]
             gains[place] = np.array([row["utility"], row["rival_utility"]]) - no_deal
     return gains
-
-
-_NUMBER = re.compile(
-    r"(?:(?<![\w.])|(?<=USD)|(?<=EUR))(-?(?:\d{1,3}(?:,\d{3})+(?!\d)|\d+)(?:\.\d+)?|\.\d+)"
-    r"(k\b|\s?%|\s?percent|st\b|nd\b|rd\b|th\b)?",
-    re.IGNORECASE,
-)
-_CLAUSE = re.compile(
-    r"\.{2,}|[.,](?!\d)|[;!?\n]|\s(?=(?:and|but|so|because|since|not|instead|rather|than|from|out of)\b)",
-    re.IGNORECASE,
-)
-_NO_OFFER = re.compile(
-    r"\b(?:not|cannot|never|too|your|you (?:offered|asked|wanted|said)|instead|than|from|out of|previous|earlier"
-    r"|my (?:value|costs?|budget|limit)|costs? me|worth)\b|n['\u2019]t\b",
-    re.IGNORECASE,
-)
-_OTHER_NUMBERS = re.compile(
-    r"\bfrom \S+ (?=to\b)|\bround \d+(?: of \d+)?|\d+ (?:more )?(?:rounds?|points?|years of)\b", re.IGNORECASE
-)
 
 
 def agrees(text: str, outcome: str, rest: float | None = None) -> float:

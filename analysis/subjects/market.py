@@ -31,8 +31,12 @@ from . import prediction
 
 __all__ = ["LAST", "DealPrices", "Forecast", "auction_revenue", "forecast", "is_last", "last_prices"]
 
+LAST = 1000
+"""Number of periods at the end of a run that show what the traders have learned."""
+
 _TRUTHFUL = (Format.SECOND_PRICE, Format.ENGLISH, Format.UNIFORM_PRICE)  # the equilibrium bid is the value
 _FEWEST_TICKS = 100  # in the range of values; the theory assumes continuous bids
+_SETTLED = 950  # so many of the last periods must have the same price
 
 
 class Forecast(NamedTuple):
@@ -222,12 +226,6 @@ class DealPrices(NamedTuple):
             np.array([deal.ending is Ending.AGREED for deal in deals], dtype=np.bool_),
             getattr(run, "closes", None),
         )
-
-
-LAST = 1000
-"""Number of periods at the end of a run that show what the traders have learned."""
-
-_SETTLED = 950  # so many of these periods must have the same price
 
 
 def is_last(steps: DataFrame) -> "Series[bool]":

@@ -38,7 +38,11 @@ __all__ = [
     "with_clusters",
 ]
 
+Values = NDArray[np.float64]
+
 _ROUNDING = 1e-12
+_GAP = 0.01  # between two clusters, relative to the initial range
+_LARGE = 0.05  # share of the honest parties in a large cluster
 
 
 class Decay(NamedTuple):
@@ -153,9 +157,6 @@ def _solved(matrix: csr_array, captors: tuple[int, ...]) -> float:
     return spectral_rate(matrix)
 
 
-Values = NDArray[np.float64]
-
-
 def traitors_of(model: Any) -> NDArray[np.intp]:
     """Return the nodes of a model's traitors. The result is empty if the model has no traitors."""
     return np.asarray(getattr(model, "traitors", ()), dtype=np.intp)
@@ -242,10 +243,6 @@ def hull(opinions: Values) -> tuple[float, float] | None:
 def rounding(low: float, high: float) -> float:
     """Return how far rounding errors alone can move an opinion out of a range."""
     return 1e-9 * (high - low) + 1e-9
-
-
-_GAP = 0.01  # relative to the initial range
-_LARGE = 0.05  # share of the honest parties
 
 
 def with_clusters(runs: DataFrame, parties: DataFrame) -> DataFrame:

@@ -32,6 +32,8 @@ __all__ = [
     "worst",
 ]
 
+_LIMITED, _UNLIMITED = " each", ", no limit"  # the ends of the names of rules with and without a quota
+
 
 @prediction(Theory.MARKET, otherwise=Bounds())
 def reputation_bounds(
@@ -47,9 +49,6 @@ def reputation_bounds(
     every = (first, *(each for _, each in first.shocks))
     units = max(len(trader) for each in every for trader in (*each.values, *each.costs))
     return bounds(reputation, int(traitor_names), int(mishaps), units)
-
-
-_LIMITED, _UNLIMITED = " each", ", no limit"  # the ends of the names of rules with and without a quota
 
 
 def percent(share: float) -> str:

@@ -29,6 +29,11 @@ __all__ = [
     "with_lies",
 ]
 
+DEFENCES = ("rule", "quorum", "proofs")
+"""The settings that the column `defences` describes."""
+
+_IGNORED = re.compile(r"w-msr\(f=(\d+)\)")
+
 
 @prediction(Theory.FALSE_BIDS, otherwise=nan)
 def imbalance_bound(valuation: Valuation, rule: Rule, proofs: bool, traitors: int, conduct: Conduct) -> float:
@@ -40,12 +45,6 @@ def imbalance_bound(valuation: Valuation, rule: Rule, proofs: bool, traitors: in
     if liars and not proofs:
         return nan
     return greatest_imbalance(schedules, liars, ignored(rule.facing(tolerated(schedules.n))))
-
-
-DEFENCES = ("rule", "quorum", "proofs")
-"""The settings that the column `defences` describes."""
-
-_IGNORED = re.compile(r"w-msr\(f=(\d+)\)")
 
 
 class Defences(NamedTuple):
@@ -106,7 +105,7 @@ def missing_defences(row: Mapping[str, Any]) -> str:
     return Defences.of(row).name
 
 
-def named_defences(runs: "DataFrame") -> "Series[str]":
+def named_defences(runs: DataFrame) -> "Series[str]":
     """Return the name of the defences of each run."""
     # failed runs lack the number of traders, which other runs in the same market have
     nodes = runs["nodes"].astype(float)
@@ -115,7 +114,7 @@ def named_defences(runs: "DataFrame") -> "Series[str]":
     return runs[[*DEFENCES]].assign(nodes=nodes).apply(missing_defences, axis=1)
 
 
-def with_lies(runs: "DataFrame") -> "DataFrame":
+def with_lies(runs: DataFrame) -> DataFrame:
     """Return the runs that are not control runs, with the column `defences`, which says what is missing.
 
     Three more columns describe the same traders without lies. `honest_before` is the mean gain of the honest traders,
@@ -134,7 +133,7 @@ def with_lies(runs: "DataFrame") -> "DataFrame":
     return runs.assign(defences=named_defences(runs))
 
 
-def harms(runs: "DataFrame") -> "dict[str, tuple[Series[float], Series[float]]]":
+def harms(runs: DataFrame) -> "dict[str, tuple[Series[float], Series[float]]]":
     """Return the effects of lies as pairs of numerators and denominators, given the runs of `with_lies`.
 
     `gain` is the gain of the honest traders, and `welfare` that of all traders, both compared with the same traders

@@ -19,6 +19,9 @@ from . import prediction
 
 __all__ = ["Cut", "cut", "false_accepts", "nemeses"]
 
+_CONDUCTS = {"hunting": "leaders hunted"}
+_CHANNELS = {"stabilisation": "late stabilisation"}
+
 
 class Cut(NamedTuple):
     """Truncation of hashes: the number of bits that remain, and the truncated levels ("root" or "every-level")."""
@@ -53,10 +56,6 @@ def false_accepts(protocol: Protocol, hashes: float) -> float:
     if shortened is None or isnan(hashes):
         return nan
     return false_accept(shortened.bits, 1 if shortened.level == "root" else int(hashes))
-
-
-_CONDUCTS = {"hunting": "leaders hunted"}
-_CHANNELS = {"stabilisation": "late stabilisation"}
 
 
 def nemeses(runs: DataFrame) -> "Series[str]":

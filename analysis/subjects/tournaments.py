@@ -1,4 +1,4 @@
-"""Tactic payoffs: the payoff of each bargaining tactic against every tactic, from a sweep over all pairs.
+"""Tournaments: the payoff of each bargaining tactic against every tactic, from a sweep over all pairs.
 
 Such a sweep defines an empirical game [1]_ in which each player chooses a tactic. The payoff of a tactic against
 another tactic is its mean utility over all domains, both as the party that speaks first and as the rival. If these two
