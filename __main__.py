@@ -6,8 +6,9 @@ Large packages are imported only when a command needs them. Help and tab complet
 import logging
 import sys
 import warnings
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from itertools import chain
 from typing import Annotated, Any
 
 import typer
@@ -26,6 +27,7 @@ from accord.commands.sensitivity import sensitivity
 from accord.commands.sweeps import resume, run, sweep
 from accord.commands.threshold import threshold
 from accord.commands.watching import watch
+from typer.core import TyperGroup
 
 __all__ = ["main"]
 
@@ -35,8 +37,48 @@ difference, accord replay cannot repeat a run, accord explore or accord check di
 sensitivity cannot use the response of the runs; 2 invalid input (no run was started), or a file that cannot be read or
 written; 3 a bug in accord (--debug shows the traceback); 130 stopped by Ctrl-C or SIGTERM."""
 
+TASKS: dict[str, tuple[Callable[..., None], ...]] = {
+    "Look around": (list_, show, watch, play),
+    "Run experiments": (run, sweep, resume),
+    "Read results": (plot, replay, odd),
+    "Answer a question": (sensitivity, threshold, attack, fit),
+    "Check a protocol": (explore, shrink, check),
+    "Keep and share results": (verify, compare, merge, bundle),
+}
+"""The commands, in the groups that the help shows."""
+
+
+class _Tasks(TyperGroup):
+    """The commands of accord. The types of the arguments depend on the version of typer."""
+
+    def format_commands(self, ctx: Any, formatter: Any) -> None:
+        """List the commands by task, each with its first sentence. typer needs rich for this, which loads slowly."""
+        width = max(map(len, self.commands))
+        for task, functions in TASKS.items():
+            names = [each.__name__.rstrip("_") for each in functions]
+            with formatter.section(task):
+                formatter.write_dl(
+                    [(name.ljust(width), self.commands[name].get_short_help_str(200)) for name in names]
+                )
+
+    def invoke(self, ctx: Any) -> Any:
+        """Run a command. If it has no such option, but accepts parameters of models, say how to write them."""
+        try:
+            return super().invoke(ctx)
+        except Exception as error:
+            wrong: Any = error
+            if hasattr(wrong, "possibilities") and wrong.ctx:
+                name = str(getattr(wrong, "option_name", "")).lstrip("-").replace("-", "_")
+                if name and any("--set" in each.opts for each in wrong.ctx.command.params):
+                    wrong.message = (
+                        f"{wrong.message.rstrip('.')}; write a parameter of the model as {name}=VALUE"
+                    )
+            raise
+
+
 app = typer.Typer(
     name="accord",
+    cls=_Tasks,
     help="Agent-based models of agreement on a price, a deal, a ledger or a decision.",
     epilog=EXIT_CODES,
     no_args_is_help=True,
@@ -61,29 +103,7 @@ def accord(
         raise typer.Exit
 
 
-for _command in (
-    run,
-    sweep,
-    resume,
-    merge,
-    verify,
-    compare,
-    bundle,
-    list_,
-    show,
-    plot,
-    watch,
-    play,
-    odd,
-    replay,
-    shrink,
-    explore,
-    check,
-    attack,
-    sensitivity,
-    threshold,
-    fit,
-):
+for _command in chain(*TASKS.values()):
     app.command(_command.__name__.rstrip("_"))(_command)
 
 _commands = typer.main.get_command(app)  # built once, because `app()` would build all commands in each call

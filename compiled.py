@@ -23,7 +23,7 @@ from typing import Any, TypeVar, cast
 import numpy as np
 
 __all__ = [
-    "BROKEN",
+    "QUIET",
     "callable_in_loops",
     "choose",
     "compiled",
@@ -32,8 +32,8 @@ __all__ = [
     "is_worthwhile",
 ]
 
-BROKEN = "numba is installed but its import fails"
-"""The beginning of the warning that compiled loops are not available."""
+QUIET = "ACCORD_QUIET_WORKER"
+"""The environment variable of a worker that says nothing about compiled loops, because the first worker does."""
 
 Function = TypeVar("Function", bound=Callable[..., Any])
 
@@ -58,12 +58,13 @@ def is_fast() -> bool:
     try:
         import_module("numba")
     except Exception as error:  # whatever a package raises that does not fit the others
-        warnings.warn(
-            f"{BROKEN} ({type(error).__name__}: {error}); accord uses numpy instead, which is slower; repair numba "
-            "with: pip install --upgrade numba",
-            RuntimeWarning,
-            stacklevel=2,
-        )
+        if QUIET not in os.environ:
+            warnings.warn(
+                f"numba is installed but its import fails ({type(error).__name__}: {error}); accord uses numpy "
+                "instead, which is slower; repair numba with: pip install --upgrade numba",
+                RuntimeWarning,
+                stacklevel=2,
+            )
         return False
     return True
 
@@ -185,8 +186,8 @@ def _announce() -> None:
         is_made = False
 
         def on_start(self, event: Any) -> None:
-            if not self.is_made:
-                sys.stderr.write("Compiling loops. This happens once after an installation.\n")
+            if not self.is_made and QUIET not in os.environ:
+                sys.stderr.write("Compiling loops for this kind of run. The first time takes some seconds.\n")
             self.is_made = True
 
         def on_end(self, event: Any) -> None:

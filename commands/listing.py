@@ -18,19 +18,21 @@ def list_(
     kind: Annotated[
         str | None,
         typer.Argument(
-            help="The kind of entries to list, such as conduct or network.",
-            autocompletion=lambda incomplete: [k for k in KINDS if k.startswith(incomplete)],
+            help="The kind of entries to list, such as conduct or network; or all.",
+            autocompletion=lambda incomplete: [k for k in (*KINDS, "all") if k.startswith(incomplete)],
         ),
     ] = None,
 ) -> None:
-    """List all studies, models, networks, rules and other entries.
+    """List the models, studies, networks, rules and other entries.
 
-    If you name a kind, only its entries are listed. The lists of conducts and protocols also name the models that can
-    use each entry.
+    Without a kind, the command lists the models and all kinds. If you name a kind, it lists the entries of this kind,
+    with one sentence each. The lists of conducts and protocols also name the models that can use each entry. The kind
+    all lists the names of all entries.
 
     \b
     accord list
     accord list conducts
+    accord list all
     """
     for line in catalogue_of(kind).splitlines():
         typer.echo(line)

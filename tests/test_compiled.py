@@ -45,7 +45,7 @@ def test_a_compiled_function_is_stored_until_a_part_of_it_changes(folder) -> Non
     pytest.importorskip("numba")
     first, second = run(folder), run(folder)
     assert first.stdout == second.stdout == "True True\n"
-    assert first.stderr.startswith("Compiling loops.")
+    assert first.stderr.startswith("Compiling loops for this kind of run.")
     assert not second.stderr
     (folder / "part.py").write_text(PART.replace("1 / k", "2.5 / k"))
     third = run(folder)
@@ -103,6 +103,27 @@ def test_only_one_of_many_workers_says_that_numba_is_broken(folder, copied: bool
     found = run(folder)
     assert found.stdout == "{'ok': 6}\n"
     assert found.stderr.count("its import fails") == 1
+
+
+COMPILING = """
+from accord import sweep
+from accord.compiled import compiled
+from accord.models import Averaging
+
+class Mine(Averaging):
+    def advance(self):
+        compiled(eval("lambda: 1"))()  # numba cannot store this function, so each worker compiles it
+        super().advance()
+
+print(sweep(Mine, {"max_steps": 1}, replicates=8, workers=2, progress=False).counts)
+"""
+
+
+def test_only_one_of_many_workers_says_that_it_compiles(folder) -> None:
+    pytest.importorskip("numba")
+    (folder / "program.py").write_text(COMPILING)
+    found = run(folder)
+    assert (found.stdout, found.stderr.count("Compiling loops")) == ("{'ok': 8}\n", 1)
 
 
 RULE = """

@@ -31,6 +31,21 @@ def test_help_teaches_by_example(command: str, capsys: pytest.CaptureFixture[str
     assert ("Exit codes" if not command else f"accord {command}") in shown
 
 
+def test_help_groups_all_commands_by_task_and_cuts_no_sentence(capsys: pytest.CaptureFixture[str]) -> None:
+    assert called("--help") == 0
+    listed = capsys.readouterr().out.partition("\nLook around:\n")[2].partition("Exit codes")[0]
+    assert "\nRun experiments:\n  run " in listed
+    assert all(f"  {name} " in listed for name in typer.main.get_command(app).commands)  # type: ignore[attr-defined]
+    assert "..." not in listed
+
+
+def test_a_parameter_as_an_option_gets_the_right_form(capsys: pytest.CaptureFixture[str]) -> None:
+    assert called("sweep", "averaging", "--max-steps", "10") == 2
+    assert "write a parameter of the model as max_steps=VALUE" in capsys.readouterr().err
+    assert called("list", "--max-steps", "10") == 2
+    assert "VALUE" not in capsys.readouterr().err
+
+
 @pytest.mark.parametrize(
     ("arguments", "environment", "shown"),
     [
@@ -49,7 +64,7 @@ def test_help_and_completion_load_nothing_heavy(
         "from accord.__main__ import main\n"
         f"try:\n    main({arguments})\n"
         "except SystemExit:\n    pass\n"
-        "heavy = {'mesa', 'pandas', 'matplotlib', 'seaborn', 'pyarrow', 'networkx'}\n"
+        "heavy = {'mesa', 'pandas', 'matplotlib', 'seaborn', 'pyarrow', 'networkx', 'rich'}\n"
         "print('LOADED', *sorted(heavy & set(sys.modules)))"
     )
     done = subprocess.run(

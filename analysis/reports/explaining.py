@@ -12,6 +12,7 @@ from collections.abc import Iterator
 from html import escape
 from importlib.util import find_spec
 from pathlib import Path
+from textwrap import wrap
 from typing import Any
 
 from ...agents.errors import InputError, quoted
@@ -44,12 +45,12 @@ class Text(str):
 
 
 def catalogue(kind: str | None = None) -> Text:
-    """Return the names that users can choose: those of one kind with a sentence each, or all names.
+    """Return the names that users can choose: the models and all kinds, or one kind with a sentence for each name.
 
     Parameters
     ----------
     kind
-        The kind of entries, such as "network" or "conduct".
+        The kind of entries, such as "network" or "conduct". With "all", the text has the names of all entries.
 
     Raises
     ------
@@ -78,10 +79,28 @@ def show(name: str | type) -> Text:
     return Text("\n".join(_explained(name) if isinstance(name, str) else explain_own(name)))
 
 
+def _overview() -> Iterator[str]:
+    """Yield the models, the kinds and the way to see more. The lines fit on a screen of 80 columns."""
+    # an underscore keeps a kind and its number in one line
+    kinds = [f"{kind}_({len(entries_of(kind))})" for kind in KINDS]
+    for title, names in (("Models", [*entries_of("model")]), ("Kinds of entries, with their numbers", kinds)):
+        yield title
+        lines = wrap(", ".join(names), 77, break_on_hyphens=False)
+        yield from (f"  {line.replace('_', ' ')}" for line in lines)
+        yield ""
+    yield "See more"
+    yield "  accord list KIND   the entries of one kind, as in: accord list studies"
+    yield "  accord list all    the names of all entries"
+    yield "  accord show NAME   one entry with its parameters, as in: accord show market"
+
+
 def _listed(kind: str | None) -> Iterator[str]:
     from ...agents.catalogue import summary
 
     if kind is None:
+        yield from _overview()
+        return
+    if kind == "all":
         for each in KINDS:
             yield f"{each:<{max(map(len, KINDS))}}  {', '.join(entries_of(each))}"
         return
@@ -130,7 +149,7 @@ def _explained(name: str) -> Iterator[str]:
     elif not found:
         raise InputError(
             f"unknown {kinds[0] if colon else 'name'} {quoted(entry)}; the closest names are "
-            f"{', '.join(closest(kinds, entry))}; accord list{f' {kinds[0]}' if colon else ''} shows all names"
+            f"{', '.join(closest(kinds, entry))}; accord list {kinds[0] if colon else 'all'} shows all names"
         )
     elif listed and len(found) > 1:
         width = max(len(f"{each}:{entry}") for each, entry in found)

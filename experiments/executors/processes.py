@@ -10,7 +10,6 @@ import signal
 import subprocess
 import sys
 import threading
-import warnings
 from collections import deque
 from collections.abc import Generator, Iterable, Iterator
 from contextlib import suppress
@@ -24,7 +23,7 @@ import cloudpickle
 from threadpoolctl import threadpool_limits
 
 from ...agents.errors import InputError
-from ...compiled import BROKEN
+from ...compiled import QUIET
 from ..user_code.own_modules import is_own_module
 from .copies import Copy, copyable
 from .packet import Outcome, Packet, RunStatus
@@ -282,18 +281,18 @@ def _work() -> None:
 
 
 def _work_quietly() -> None:
-    warnings.filterwarnings("ignore", BROKEN)
+    os.environ[QUIET] = "1"
     _work()
 
 
 def _new_process(folder: str | None, *, quiet: bool) -> subprocess.Popen[bytes]:
-    """Start a worker. If it is not the first one, it is quiet about problems that all workers have."""
+    """Start a worker. If it is not the first one, it is quiet about messages that all workers have."""
     return subprocess.Popen(
-        [sys.executable, "-P", *(["-W", f"ignore:{BROKEN}"] if quiet else []), "-c", _PROGRAM],
+        [sys.executable, "-P", "-c", _PROGRAM],
         stdin=subprocess.PIPE,
         stdout=subprocess.PIPE,
         cwd=folder,
-        env=_environment(),
+        env=_environment() | ({QUIET: "1"} if quiet else {}),
         # except on Windows, Ctrl-C then stops only the parent, and a kill includes the worker's children
         start_new_session=True,
     )

@@ -15,7 +15,7 @@ Called = Callable[..., int]
 def test_list_shows_every_entry_of_every_catalogue(
     called: Called, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    assert called("list") == 0
+    assert called("list", "all") == 0
     shown = capsys.readouterr().out
     for kind in KINDS:
         assert all(name in shown for name in catalogue(kind))
@@ -24,6 +24,18 @@ def test_list_shows_every_entry_of_every_catalogue(
         "equivocating    Tell each neighbour something different.\n                models: averaging,"
         in capsys.readouterr().out
     )
+
+
+def test_list_without_a_kind_fits_on_one_screen_and_its_examples_work(
+    called: Called, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert called("list") == 0
+    shown = capsys.readouterr().out
+    assert len(shown.splitlines()) < 24
+    assert max(map(len, shown.splitlines())) < 80
+    assert all(f"{kind} ({len(catalogue(kind))})" in shown for kind in KINDS)
+    assert all(name in shown for name in catalogue("model"))
+    assert [called(*each.split()) for each in re.findall("as in: accord (.*)", shown)] == [0, 0]
 
 
 @pytest.mark.parametrize("kind", list(KINDS))
