@@ -97,4 +97,5 @@ def public_names(file: Path) -> dict[str, str]:
         for node in block.body
         if isinstance(node, ast.ImportFrom) and node.module
         for each in node.names
+        if each.name != "*"
     }

@@ -40,31 +40,6 @@ if TYPE_CHECKING:
     from .bargaining.procedures import Stepwise as Stepwise
     from .bargaining.session import Table as Table
     from .catalogue import models as models
-    from .catalogue.averaging import Averaging as Averaging
-    from .catalogue.biased_averaging import BiasedAveraging as BiasedAveraging
-    from .catalogue.chain import Chain as Chain
-    from .catalogue.coalition import Coalition as Coalition
-    from .catalogue.deadlock import Deadlock as Deadlock
-    from .catalogue.disks import Disks as Disks
-    from .catalogue.dispatch import Dispatch as Dispatch
-    from .catalogue.exchange import Exchange as Exchange
-    from .catalogue.generals import Generals as Generals
-    from .catalogue.ledgers import Ledgers as Ledgers
-    from .catalogue.legislature import Legislature as Legislature
-    from .catalogue.locks import Locks as Locks
-    from .catalogue.market import Market as Market
-    from .catalogue.matching import Matching as Matching
-    from .catalogue.negotiation import Negotiation as Negotiation
-    from .catalogue.optimisation import Optimisation as Optimisation
-    from .catalogue.registers import Registers as Registers
-    from .catalogue.sampling import Sampling as Sampling
-    from .catalogue.servers import Servers as Servers
-    from .catalogue.settlement import Settlement as Settlement
-    from .catalogue.shards import Shards as Shards
-    from .catalogue.swarm import Swarm as Swarm
-    from .catalogue.treaty import Treaty as Treaty
-    from .catalogue.two_generals import TwoGenerals as TwoGenerals
-    from .catalogue.vectors import Vectors as Vectors
     from .deals.base import DealingModel as DealingModel
     from .deals.base import DealingScenario as DealingScenario
     from .deals.deal import Deal as Deal
@@ -106,6 +81,7 @@ if TYPE_CHECKING:
     from .stores.base import StoreModel as StoreModel
     from .stores.base import StoreScenario as StoreScenario
     from .stores.jepsen import jepsen_history as jepsen_history
+    from .typed import *  # noqa: F403 (the models, with their parameters)
     from .verdict import Judgement as Judgement
     from .verdict import Kind as Kind
     from .verdict import Property as Property

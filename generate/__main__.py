@@ -1,0 +1,13 @@
+"""Write all generated files again: ``python -m generate``, in the root of the repository."""
+
+from pathlib import Path
+
+from accord.experiments.frames.column_page import pages
+
+from .api_page import api_page
+from .model_stub import model_stub
+
+files = {"docs/api.md": api_page(), "models/typed.pyi": model_stub()}
+files |= {f"docs/{name}": text for name, text in pages().items()}
+for name, text in files.items():
+    (Path(__file__).parents[1] / name).write_text(text, encoding="utf-8", newline="\n")

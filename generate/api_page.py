@@ -1,0 +1,204 @@
+"""The text of docs/api.md: all public names by task, with their signatures and the first sentences of their docstrings.
+
+The public names are those that the packages in `PACKAGES` export. The module that defines a name determines its task.
+"""
+
+import ast
+import inspect
+import re
+from collections.abc import Iterator
+from enum import Enum
+from importlib import import_module
+from itertools import pairwise
+from pathlib import Path
+from pkgutil import iter_modules
+from types import ModuleType
+from typing import Any
+
+from accord.agents.catalogue import Catalogue
+from accord.agents.parameters import Parameters, is_of_accord
+from accord.agents.party.acting import Acting
+from accord.lazy import public_names
+from accord.models.agreement import AgreementModel
+from accord.models.catalogue import models
+
+__all__ = ["PACKAGES", "api_page", "exports"]
+
+_BELOW = {
+    "agents": "bargaining language settlement",
+    "models": "networks market matching dispatch",
+    "experiments": "",
+    "analysis": "measures figures theory browser",
+}
+PACKAGES = [
+    "accord",
+    *(f"accord.{layer}" for layer in _BELOW),
+    *(f"accord.{layer}.{name}" for layer, names in _BELOW.items() for name in names.split()),
+]
+
+_INTRODUCTION = """\
+# Python API
+
+This page lists all public names by task. `help(accord.sweep)` shows the whole description of a name. Other modules are
+internal and can move. `python -m generate` writes this page from the code.
+
+All parameters of a model are optional and are given by name. Every model also has the parameters and methods of
+`AgreementModel`. Most parts need no import, because a text stands for them: `rule="w-msr(f=2)"`.
+
+Editors complete the parameters of models and mark misspelt ones. If your subclass of a built-in model adds a parameter,
+mypy accepts it only in a scenario: `Mine(Mine.Scenario(extra=2))`.
+"""
+_TASKS = {
+    # title: the modules whose names belong to the task. If several fit a name, the longest one decides.
+    "Run a model": "models.catalogue models.agreement analysis.reports.explaining",
+    "Read a verdict": "models.verdict",
+    "Sweep parameters": "experiments",
+    "Read and draw results": "experiments.result experiments.frames analysis",
+    "Ask a question": "analysis.questions experiments.model_checking",
+    "Check and share results": "experiments.sharing experiments.maintenance",
+    "Write an agent": "agents.party agents.merkle.ledger experiments.environments agents.language",
+    "Handle errors": "agents.errors",
+    "Build networks": "models.networks",
+    "Compare with theory": "analysis.theory models.matching models.dispatch.economic_dispatch",
+    "Extend negotiations": "agents.bargaining models.bargaining",
+    "Extend markets": "agents.market agents.exchange agents.reputation agents.settlement models.market "
+    "models.exchange models.deals models.dispatch",
+    "Extend opinions and traitors": "agents.opinions agents.conducts models.openings models.placements",
+    "Extend protocols and ledgers": "agents.messages agents.stores agents.merkle models.messages models.stores",
+    "Extend other models, or write one": "agents models",
+}
+_MEMBERS = {
+    "accord.Result": "open runs steps parties deals offers failed select only changes tidy summary plot latex report "
+    "replay shrink",
+    "accord.Study": "run",
+    "accord.agents.Party": "say send decide data random rng",
+    "accord.models.AgreementModel": "run step verdict outcome scenario plot",
+}
+"""The attributes and methods that users need."""
+_INTERNAL = ("halves", "matrix_cache")  # modules in the folder of the theory that state no result
+_MOST = 8  # parameters of a class that is no model
+
+
+def _public() -> dict[str, tuple[str, Any]]:
+    """Return the module and the object of each public name, by its shortest path."""
+    found: dict[tuple[str, int], tuple[str, str, Any]] = {}
+    for package in map(import_module, PACKAGES):
+        for name, home in exports(package).items():
+            value = getattr(package, name)
+            if isinstance(value, ModuleType):
+                home = value.__name__
+            elif (inspect.isclass(value) or inspect.isfunction(value)) and "accord." in value.__module__:
+                home = value.__module__
+            found.setdefault((name, id(value)), (f"{package.__name__}.{name}", home, value))
+    return {path: (home, value) for path, home, value in found.values()}
+
+
+def exports(package: ModuleType) -> dict[str, str]:
+    """Return the public names of a package, with the modules from which it imports them."""
+    here = package.__name__
+    if here == "accord.analysis.theory":
+        return {each.name: here for each in iter_modules(package.__path__) if each.name not in _INTERNAL}
+    if "__getattr__" not in vars(package):
+        return dict.fromkeys(package.__all__, here)
+    names = {name: here + home for name, home in public_names(Path(str(package.__file__))).items()}
+    own = {model.__name__: here for model in models.values()} if here == "accord.models" else {}
+    # below the layers, `from . import solutions` makes a module public
+    modules = (
+        re.findall(r"from \. import (\w+) as", inspect.getsource(package)) if here.count(".") == 2 else ()
+    )
+    return names | own | dict.fromkeys(modules, here)
+
+
+def api_page() -> str:
+    """Return the page as Markdown."""
+    rows: dict[str, list[str]] = {title: [] for title in _TASKS}
+    for path, (home, value) in sorted(_public().items(), key=_order):
+        task = max(
+            (len(module), title)
+            for title, modules in _TASKS.items()
+            for module in modules.split()
+            if f"{home}.".startswith(f"accord.{module}.")
+        )[1]
+        rows[task] += _rows(path, home, value)
+    links = [f"- [{title}](#{title.lower().replace(',', '').replace(' ', '-')})" for title in rows]
+    sections = [f"\n## {title}\n\n" + "\n".join(lines) for title, lines in rows.items()]
+    return "\n".join([_INTRODUCTION, *links, *sections]) + "\n"
+
+
+def _order(entry: tuple[str, tuple[str, Any]]) -> tuple[int, str, bool, str]:
+    """Sort short paths first. In a package, functions come before classes."""
+    package, _, name = entry[0].rpartition(".")
+    return package.count("."), package, name[0].isupper(), name
+
+
+def _rows(path: str, home: str, value: Any) -> Iterator[str]:
+    """Yield the list item of a name, and those of its members."""
+    names = (
+        [name for name in getattr(value, "__all__", ()) if name.islower()] if inspect.ismodule(value) else []
+    )
+    content = f" It has {', '.join(f'`{name}`' for name in names)}." if names else ""
+    yield f"- `{path}{_signature(value)}`: {_sentence(_docstring(path, home, value))}{content}"
+    for name in _MEMBERS.get(path, "").split():
+        member = getattr(value, name)
+        yield f"  - `.{name}{_signature(member)}`: {_sentence(inspect.getdoc(member) or '')}"
+
+
+def _signature(value: Any) -> str:
+    """Return the parameters of a function or class, without types. Base classes that users never call have none."""
+    if inspect.isfunction(value) or inspect.ismethod(value):
+        return f"({', '.join(_parameters(value))})"
+    if (
+        not inspect.isclass(value)
+        or not is_of_accord(value)
+        or issubclass(value, Enum | Exception | dict | Acting)
+    ):
+        return ""
+    if issubclass(value, AgreementModel) and value in models.values():
+        return f"({', '.join(value.Scenario.model_fields)})"
+    if value is not AgreementModel and (inspect.isabstract(value) or vars(value).get("_is_protocol")):
+        return ""
+    shown = [*value.model_fields] if issubclass(value, Parameters) else _parameters(value)
+    return f"({', '.join([*shown[:_MOST], '...'] if shown[_MOST:] else shown)})" if shown else ""
+
+
+def _parameters(function: Any) -> list[str]:
+    shown: list[str] = []
+    for name, each in inspect.signature(function).parameters.items():
+        stars = {"VAR_POSITIONAL": "*", "VAR_KEYWORD": "**"}.get(each.kind.name, "")
+        if each.kind is each.KEYWORD_ONLY and not any(part[0] == "*" for part in shown):
+            shown.append("*")
+        if name != "self":
+            shown.append(stars + name + ("" if each.default is each.empty else f"={_default(each.default)}"))
+    return shown
+
+
+def _default(value: Any) -> str:
+    if isinstance(value, tuple):
+        return f"({', '.join(map(_default, value))}{',' * (len(value) == 1)})"
+    if isinstance(value, str):
+        return f'"{value}"'
+    return repr(value) if isinstance(value, int | float | None) else "..."
+
+
+def _docstring(path: str, home: str, value: Any) -> str:
+    """Return the description of a name. For a variable, this is the text below its assignment."""
+    if isinstance(value, Catalogue):
+        return f"The catalogue that has each {value.noun} by name."
+    if is_of_accord(type(value)) or inspect.ismodule(value) or str(getattr(value, "__module__", "")) == home:
+        return inspect.getdoc(value) or ""
+    body = ast.parse(inspect.getsource(import_module(home))).body
+    for statement, below in pairwise(body):
+        if isinstance(statement, ast.Assign) and path.endswith(f".{ast.unparse(statement.targets[0])}"):
+            is_described = isinstance(below, ast.Expr)
+            return (
+                ast.literal_eval(ast.unparse(below))
+                if is_described
+                else f"The type `{ast.unparse(statement.value)}`."
+            )
+    raise LookupError(f"{path} has no description")
+
+
+def _sentence(docstring: str) -> str:
+    """Return the first sentence of a docstring, as Markdown."""
+    paragraph = " ".join(docstring.partition("\n\n")[0].split()).replace("``", "`")
+    return re.split(r"(?<=[^A-Z]\.)(?<! al\.) (?=[A-Z`])", re.sub(r" \[\d+\]_", "", paragraph))[0]

@@ -1,0 +1,105 @@
+"""The stated API: its page and the stub of the models are current, and the docs use only its names."""
+
+import ast
+import inspect
+import json
+import re
+import tomllib
+from collections.abc import Iterator
+from importlib import import_module
+from pathlib import Path
+
+import accord
+import pytest
+from accord.generate.api_page import PACKAGES, api_page, exports
+from accord.generate.model_stub import model_stub
+from accord.models.catalogue import models
+
+ROOT = Path(accord.__file__).resolve().parent
+STUB = "models/typed.pyi"
+PAGES = ["README.md", "CONTRIBUTING.md", "docs/class.ipynb"]
+# the page on upgrades names the paths of earlier versions
+PAGES += [f"docs/{page.name}" for page in sorted(ROOT.glob("docs/*.md")) if page.stem != "upgrading"]
+
+
+def text_of(page: str) -> str:
+    text = (ROOT / page).read_text(encoding="utf-8")
+    if page.endswith(".ipynb"):
+        return "\n".join("".join(cell["source"]) for cell in json.loads(text)["cells"])
+    return text
+
+
+def is_public(package: str, name: str) -> bool:
+    return package in PACKAGES and (
+        f"{package}.{name}" in PACKAGES or name in exports(import_module(package))
+    )
+
+
+def internal_names(text: str) -> Iterator[str]:
+    """Yield the imports and the dotted names of a text that the page of the API does not have."""
+    for package, names in re.findall(r"from (accord[\w.]*) import (\([^)]*\)|[\w, ]+)", text):
+        for name in re.findall(r"(\w+)(?: as \w+)?", re.sub("#.*", "", names)):
+            if not is_public(package, name):
+                yield f"{package}.{name}"
+    for path in re.findall(r"(?<![\w/.-])(?<!-m )(?<!from )accord(?:\.\w+)+", text):
+        package, *names = path.split(".")
+        while names and f"{package}.{names[0]}" in PACKAGES:
+            package += f".{names.pop(0)}"
+        if names and names != ["__version__"] and not is_public(package, names[0]):
+            yield path
+
+
+def test_the_generated_files_are_current() -> None:
+    stale = [
+        name for name, text in (("docs/api.md", api_page()), (STUB, model_stub())) if text_of(name) != text
+    ]
+    assert not stale, "run python -m generate"
+
+
+def test_the_page_has_all_names_of_star_imports_with_a_description() -> None:
+    page = dict(re.findall(r"^- `([\w.]+).*?`: (.*)", text_of("docs/api.md"), re.MULTILINE))
+    paths = {f"accord.{name}" for name in accord.__all__} - {*PACKAGES}
+    assert paths | {f"accord.models.{model.__name__}" for model in models.values()} <= page.keys()
+    assert [path for path, sentence in page.items() if not sentence.endswith(".")] == []
+
+
+@pytest.mark.parametrize("page", PAGES)
+def test_the_docs_use_only_public_names(page: str) -> None:
+    assert [*internal_names(text_of(page))] == []
+
+
+def test_internal_names_are_found() -> None:
+    text = """
+        from accord.analysis.theory import mining
+        from accord.analysis.theory.mining import nakamoto
+        from accord.models import (
+            Market as M,  # a comment
+            scenario,
+        )
+        `accord.Result.open`, `accord.swep` and `accord.models.networks.built.build`.
+    """
+    assert [*internal_names(text)] == [
+        "accord.analysis.theory.mining.nakamoto",
+        "accord.models.scenario",
+        "accord.swep",
+        "accord.models.networks.built.build",
+    ]
+
+
+def test_the_stub_has_all_parameters_with_their_defaults() -> None:
+    classes = {each.name: each for each in ast.parse(text_of(STUB)).body if isinstance(each, ast.ClassDef)}
+    for model in models.values():
+        arguments = classes[model.__name__].body[-1].args
+        stated = {
+            each.arg: ast.literal_eval(default)
+            for each, default in zip(arguments.kwonlyargs, arguments.kw_defaults, strict=True)
+        }
+        assert arguments.kwarg is None
+        assert stated.keys() == {*inspect.signature(model).parameters, "seed"} - {"scenario"}
+        for name, field in model.Scenario.model_fields.items():
+            assert str(stated[name]) == str(field.get_default(call_default_factory=True))
+
+
+def test_the_stub_is_part_of_the_wheel() -> None:
+    project = tomllib.loads(text_of("pyproject.toml"))
+    assert STUB in project["tool"]["setuptools"]["package-data"]["accord"]
