@@ -12,6 +12,7 @@ from typing import Any
 import numpy as np
 
 from ...agents.errors import InputError
+from .built import build
 from .network import Network
 from .spectrum import spectrum
 from .topologies import Topology, topologies
@@ -20,7 +21,7 @@ from .weights import weights
 # Most of these objects have the same name as their module. When Python first loads a module, it assigns the module to
 # this name in the package. A later first load would therefore replace the object. To prevent this, all modules are
 # loaded here, before the objects get their names.
-__all__ = ["Network", "network", "spectrum", "topologies", "weights"]
+__all__ = ["Network", "build", "network", "spectrum", "topologies", "weights"]
 
 
 def network(choice: Any, *, rng: "int | np.random.Generator | None" = None, **parameters: Any) -> Network:
