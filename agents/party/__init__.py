@@ -1,8 +1,8 @@
 """Parties: the Mesa agents of a model.
 
-Built-in parties are views: the model stores the state of all parties, and creates the agents only when they are used.
-A class that the user derives from `Negotiator`, `Server`, `Client`, `General` or `Traitor` can act with its own `step`.
-`acting.py` has what such an agent can do.
+A class that the user derives from `Negotiator`, `Server`, `Client`, `General` or `Traitor` acts with its own `step`.
+`Party.step` has an example, and `acting.py` has what such an agent can read and do. Built-in parties are views: the
+model stores the state of all parties, and creates the agents only when they are used.
 """
 
 from collections.abc import Collection, Mapping
@@ -59,10 +59,30 @@ class Party(Acting):
         super().__init__(model)
         self.unique_id = node + 1  # Mesa counts from 1
 
+    def step(self) -> None:
+        """Act for one step. Define this method in your own class, and give the class to a model.
+
+        Built-in parties do nothing here, because the model moves them. The model refuses a call that expects more.
+
+        >>> class Follower(Negotiator):
+        ...     def step(self):
+        ...         self.opinion = max(self.opinion, *self.heard.values())
+        >>> from accord.models import Averaging
+        >>> Averaging(network="ring(n=6)", rule=Follower, rng=1).run().clock
+        3
+        """
+        if not self._acts and hasattr(self.model, "check_idle_call"):
+            self.model.check_idle_call("step")
+
+    def advance(self) -> None:
+        """Do nothing, because all agents act at once in `step`."""
+        if hasattr(self.model, "check_idle_call"):
+            self.model.check_idle_call("advance")
+
     @classmethod
     def defines(cls, method: str) -> bool:
         """Return whether the user's class has its own form of a method or attribute, such as "step"."""
-        owner = next((each for each in cls.__mro__ if method in vars(each)), Party)
+        owner = next((base for base in cls.__mro__ if method in vars(base)), Party)
         return not is_of_accord(owner)
 
     @classmethod
@@ -71,16 +91,6 @@ class Party(Acting):
         from .parts import part_of
 
         return part_of(choice)
-
-    def step(self) -> None:
-        """Do nothing, because the model moves its parties. The model refuses a call that expects more."""
-        if not self._acts and hasattr(self.model, "check_idle_call"):
-            self.model.check_idle_call("step")
-
-    def advance(self) -> None:
-        """Do nothing, like `step`."""
-        if hasattr(self.model, "check_idle_call"):
-            self.model.check_idle_call("advance")
 
     @property
     def is_traitor(self) -> bool:

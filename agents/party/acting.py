@@ -111,11 +111,9 @@ class Acting(mesa.Agent):  # type: ignore[misc]  # Mesa 3.3 ships no types
     @Shown
     def rng(self) -> Any:
         """A generator of numpy. An acting agent has its own."""
-        return (
-            self.__dict__.setdefault("rng", np.random.default_rng(self._seed))
-            if self._acts
-            else self.model.rng
-        )
+        if not self._acts:
+            return self.model.rng
+        return self.__dict__.setdefault("rng", np.random.default_rng(self._seed))
 
     @property
     def _seed(self) -> np.random.SeedSequence:
@@ -144,7 +142,7 @@ class Acting(mesa.Agent):  # type: ignore[misc]  # Mesa 3.3 ships no types
         """
         self._check_messages("send")
         several = to if isinstance(to, Iterable) and not isinstance(to, str) else (to,)
-        nodes = tuple(each.node if isinstance(each, Acting) else _frozen(each) for each in several)
+        nodes = tuple(party.node if isinstance(party, Acting) else _frozen(party) for party in several)
         if strangers := set(nodes).difference(self.model.audience(self.node)):
             raise InputError(
                 f"party {self.node} has no link to {quoted(strangers.pop())}; send to self.neighbours or to their "

@@ -28,7 +28,8 @@ class Stepping(Machine):
     """The machine of the agent at a seat."""
 
     def __init__(self, seat: Seat, stage: Any) -> None:
-        self.seat, self._stage = seat, stage
+        self.seat = seat
+        self._stage = stage
         self._agent = stage.followers[seat.node]
 
     def start(self) -> Step:
@@ -51,14 +52,14 @@ class Stepping(Machine):
 
     def timeout(self, state: _State, name: Any) -> Step:
         """Call the `step` of the agent."""
-        agent, stage, attributes = self._agent, self._stage, state.attributes
-        if self.seat.node in stage.model.traitors:
-            attributes = deepcopy(
-                attributes, {**stage.shared, id(agent): agent, id(agent._part): agent._part}
-            )
+        agent = self._agent
+        attributes = state.attributes
+        if self.seat.node in self._stage.model.traitors:
+            shared = {**self._stage.shared, id(agent): agent, id(agent._part): agent._part}
+            attributes = deepcopy(attributes, shared)
         agent.__dict__ = attributes
         agent.inbox = state.inbox
-        return self._acted(stage.call, agent, type(agent).step)
+        return self._acted(self._stage.call, agent, type(agent).step)
 
     def _acted(self, call: Any, *values: Any) -> Step:
         effects: list[Effect] = []
@@ -75,12 +76,14 @@ class Lying(Puppet):
 
     def speak(self, memory: Any, effect: Send) -> Step:
         """Replace a message by the quotes of the traitor."""
-        stage, message = self.role.stage, effect.message
+        message = effect.message
         if not is_value(message.about):
             return memory, (effect,)
+        stage = self.role.stage
         quotes = [stage.quote(self.seat.node, message.addressee(to), message.about) for to in effect.to]
-        for quote in (each for each in quotes if each is not None and each == each and not is_value(each)):
-            raise InputError(f"quote has returned {quoted(quote)}; return a number, or None for silence")
+        for quote in quotes:
+            if quote is not None and quote == quote and not is_value(quote):  # NaN is silence, too
+                raise InputError(f"quote has returned {quoted(quote)}; return a number, or None for silence")
         pairs = zip(effect.to, quotes, strict=True)
         return memory, [Send((to,), message.saying(quote)) for to, quote in pairs if is_value(quote)]
 
@@ -103,7 +106,7 @@ def messages_for(protocol: Protocol, seat: Seat, value: Value, topic: str, data:
         raise UnknownNameError(f"topic of {protocol}:", topic, topics)
     if data is not None:
         raise InputError(f"the messages of {protocol} have no data; send only a value and a topic")
-    return [each for each in known if topic in ("", _topic(each)) and each.about in (value, None)]
+    return [message for message in known if topic in ("", _topic(message)) and message.about in (value, None)]
 
 
 def _topic(message: Message) -> str:

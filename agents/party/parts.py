@@ -67,9 +67,10 @@ class Agents(Parameters):
                 f"{self.stands_for}={self}: exactly one class must be for all other parties; write the classes as in "
                 "{0: Client, '*': Keeper}, or as 'mine.py:Keeper + mine.py:Client(only=[0])'"
             )
-        parts, nodes = [usual] * len(labels), {str(node): node for node in range(len(labels))}
+        parts = [usual] * len(labels)
+        nodes = {str(node): node for node in range(len(labels))}
         nodes |= {label: node for node, label in enumerate(labels)}
-        for name, part in {name: each for each in others for name in each.only}.items():
+        for name, part in {name: other for other in others for name in other.only}.items():
             if name not in nodes:
                 raise UnknownNameError(f"party in {self.stands_for}={self}:", name, labels, most=200)
             parts[nodes[name]] = part
@@ -107,10 +108,9 @@ class _Several(Agents):
             raise UnknownNameError(f"parameter of {self}:", name, known)
         own = [{name: changes[name] for name in changes if name in part.keywords} for part in self.parts]
         for part, values in zip(self.parts, own, strict=True):
-            for name in (
-                name for name in changed(part) & values.keys() if values[name] != getattr(part, name)
-            ):
-                raise InputError(f"{self.stands_for}.{name} is given twice; give it once")
+            for name in changed(part) & values.keys():
+                if values[name] != getattr(part, name):
+                    raise InputError(f"{self.stands_for}.{name} is given twice; give it once")
         return reduce(add, (part.but(**values) for part, values in zip(self.parts, own, strict=True)))
 
     def __getattr__(self, name: str) -> Any:
@@ -204,7 +204,8 @@ def part_class(kind: type) -> Any:
     InputError
         If accord cannot run such agents.
     """
-    name, base = kind.__name__, next((_BASES[each] for each in kind.__mro__ if each in _BASES), None)
+    name = kind.__name__
+    base = next((_BASES[each] for each in kind.__mro__ if each in _BASES), None)
     if base is None:
         raise InputError(
             f"{name} cannot act in a model; derive it from accord.Negotiator for a rule, from accord.Server, Client or "
@@ -212,16 +213,18 @@ def part_class(kind: type) -> Any:
         )
     _check(kind, base)
     fields: dict[str, Any] = {}
-    for each in [*signature(kind.__init__).parameters.values()][2:]:  # type: ignore[misc]
-        if each.name == "node" or each.kind in (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD):
+    for keyword in [*signature(kind.__init__).parameters.values()][2:]:  # type: ignore[misc]
+        if keyword.name == "node" or keyword.kind in (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD):
             continue
-        if each.default is Parameter.empty:
-            raise InputError(f"{name}.__init__: {each.name} has no default; give it one, as in {each.name}=0")
-        if each.name == "only" or each.name.startswith("_") or hasattr(base, each.name):
+        if keyword.default is Parameter.empty:
             raise InputError(
-                f"{name}.__init__: accord uses the name {each.name} itself; rename this parameter"
+                f"{name}.__init__: {keyword.name} has no default; give it one, as in {keyword.name}=0"
             )
-        fields[each.name] = (_TYPES.get(type(each.default), Any), each.default)
+        if keyword.name == "only" or keyword.name.startswith("_") or hasattr(base, keyword.name):
+            raise InputError(
+                f"{name}.__init__: accord uses the name {keyword.name} itself; rename this parameter"
+            )
+        fields[keyword.name] = (_TYPES.get(type(keyword.default), Any), keyword.default)
     fields["only"] = (_Only, Field((), description="parties that have this class; empty: all other parties"))
     made = create_model(name, __base__=base, __module__=kind.__module__, __doc__=kind.__doc__, **fields)
     made.__qualname__, made.agent_class = kind.__qualname__, kind  # type: ignore[attr-defined]  # of `Agents`
@@ -233,7 +236,8 @@ _TYPES: Mapping[type, Any] = {bool: bool, int: int | float | None, float: float 
 
 def _check(kind: Any, base: type[Agents]) -> None:
     """Raise InputError if a class has a method that accord would not call, or lacks one."""
-    name, own = kind.__name__, [each for each in ("step", "advance", "quote") if kind.defines(each)]
+    name = kind.__name__
+    own = [method for method in ("step", "advance", "quote") if kind.defines(method)]
     if "advance" in own:
         raise InputError(
             f"{name}.advance would not be called, because all agents act at once; move it into step"
@@ -241,7 +245,9 @@ def _check(kind: Any, base: type[Agents]) -> None:
     if "quote" in own and base is not _Conduct:
         raise InputError(f"{name}.quote would not be called; derive a conduct from accord.Traitor")
     if not own and kind.__init__ is Party.__init__:
-        raise InputError(f"{name} does nothing; give it a method step{' or quote' * (base is _Conduct)}")
+        raise InputError(
+            f"{name} does nothing; give it a method step{' or quote' if base is _Conduct else ''}"
+        )
     for attribute in ("reporters", "topics"):
         given = getattr(kind, attribute)
         if not isinstance(given, list | tuple) or not all(isinstance(each, str) for each in given):

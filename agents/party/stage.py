@@ -20,9 +20,8 @@ __all__ = ["Stage", "acting_parts"]
 def acting_parts(scenario: Any, honest: Any) -> list[Agents]:
     """Return the classes of agents in a scenario whose honest parties follow the rule or protocol `honest`."""
     parts = (honest, *(scenario.conduct.singles if scenario.traitors else ()))
-    return [
-        part for part in parts if Agents in type(part).__mro__
-    ]  # `isinstance` is slow for abstract classes
+    # `isinstance` is slow for abstract classes
+    return [part for part in parts if Agents in type(part).__mro__]
 
 
 class Stage:
@@ -53,7 +52,8 @@ class Stage:
     """
 
     def __init__(self, model: Any, honest: Any, f: int) -> None:
-        self.model, self._f = model, f
+        self.model = model
+        self._f = f
         self.turn: Any = None
         self.effects: list[Effect] | None = None
         self.followers: dict[int, Any] = {}
@@ -62,14 +62,14 @@ class Stage:
         self.has_fixed_steps = any(kind.fixed_steps for kind in self.classes)
         labels = model.network.node_labels
         if isinstance(honest, Agents):
-            self.followers = {
-                node: self._made(part, node) for node, part in enumerate(honest.by_node(labels))
-            }
+            for node, part in enumerate(honest.by_node(labels)):
+                self.followers[node] = self._made(part, node)
         for node in model.traitors.tolist():
             for single in model.scenario.conduct.of(node, labels[node]).singles:
                 if isinstance(single, Agents):
                     liar = self.liars[node] = self._made(single.by_node(labels)[node], node)
-                    self.followers |= {node: liar} if liar.defines("step") else {}
+                    if liar.defines("step"):
+                        self.followers[node] = liar
 
     def _made(self, part: Agents, node: int) -> Any:
         agent = object.__new__(part.agent_class)
@@ -122,7 +122,8 @@ class Stage:
     def quote(self, speaker: int, listener: int, opinion: Any) -> Any:
         """Return what a traitor tells a listener in place of an opinion; None for silence."""
         liar = self.liars[speaker]
-        own, liar._opinion = vars(liar).get("_opinion"), opinion
+        own = vars(liar).get("_opinion")
+        liar._opinion = opinion
         quote = self.call(liar, type(liar).quote, self.model.party(listener))
         liar._opinion = own
         return quote

@@ -102,7 +102,8 @@ class Servers(StoreModel):
         for node in range(self.network.n):
             entered = self.simulation.ledgers[node]
             for _, place, _ in entered.since(self._seen[node]):
-                self._lengths[node] += place == self._lengths[node]
+                if place == self._lengths[node]:  # a repeated commit, or one after a gap, adds no entry
+                    self._lengths[node] += 1
             self._seen[node] = len(entered)
         super().noted()
 

@@ -71,8 +71,14 @@ class View:
     ) -> None:
         update_wrapper(self, draw)
         self.features = members(Feature, features)
-        self.model, self.over_time, self._heading = model, over_time, heading
-        self._draw, self.title, self._fits, self.place, self.height = draw, title, fits, place, height
+        self.model = model
+        self.over_time = over_time
+        self._heading = heading
+        self._draw = draw
+        self.title = title
+        self._fits = fits
+        self.place = place
+        self.height = height
 
     def fits(self, model: "AgreementModel") -> bool:
         """Return whether the view can show a model."""
