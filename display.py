@@ -85,6 +85,17 @@ class Displayed:
 class Summarised(Displayed):
     """Gives the result of a sweep its tables and its report."""
 
+    if not TYPE_CHECKING:  # type checkers still report unknown attributes
+
+        def __getattr__(self, name: str) -> Any:
+            """Name the frame `runs` if a user treats the result as a data frame."""
+            if not name.startswith("_") and not hasattr(type(self), name):
+                from pandas import DataFrame
+
+                if hasattr(DataFrame, name):
+                    raise AttributeError(f"a result is no data frame, but it has one; use result.runs.{name}")
+            return object.__getattribute__(self, name)
+
     def plot(
         self,
         y: str = "",
@@ -106,6 +117,7 @@ class Summarised(Displayed):
         y
             A column of the frame `runs` or `steps`, a property such as "agreement", or a quantity such as "tolerated".
             The default is the first headline result of the model. A picture shows one result, so `more` is refused.
+            The name of a figure means the same as `figure`, and that of a factor the same as `x`.
         x
             The factor on the horizontal axis, or "step" for values over time. The default is the first factor whose
             levels are numbers, or else the first one that varies.

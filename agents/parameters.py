@@ -204,11 +204,16 @@ class Parameters(BaseModel):
         Parameters that were not given get their defaults again, because a default can depend on other parameters.
         """
         fields = type(self).model_fields
-        given = {field: getattr(self, field) for field in fields if field in self.model_fields_set}
         unknown = next((field for field in changes if field not in fields), None)
         if unknown is not None:
             raise UnknownNameError(f"{owner_of(type(self))} parameter", unknown, fields)
-        return type(self)(**{**given, **changes})
+        return type(self)(**{**self.as_given(), **changes})
+
+    def as_given(self) -> dict[str, Any]:
+        """Return the parameters that were given, without those that have their defaults."""
+        return {
+            field: getattr(self, field) for field in type(self).model_fields if field in self.model_fields_set
+        }
 
     def default_of(self, field: str) -> Any:
         """Return the default of a parameter. In a subclass, it can depend on other parameters."""

@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
+from accord.agents.errors import InputError
 from accord.analysis.reports.catalogue_entries import catalogue
 from accord.commands.libraries import import_libraries
 from accord.commands.options import (
@@ -96,6 +97,10 @@ def run(
     import_libraries()
     from accord.experiments import read_study
 
+    if study in catalogue("model") and study not in catalogue("study"):
+        raise InputError(
+            f"{study} is a model, and no study; use accord sweep {study}, or see accord list studies"
+        )
     chosen: Study = read_study(study) if study.endswith(".toml") else catalogue("study")[study]
     for kind, names in (("measure", chosen.measures), ("figure", chosen.figures)):
         for name in names:
@@ -180,6 +185,10 @@ def sweep(
     import_libraries()
     from accord.experiments import sweep as sweep_
 
+    if model in catalogue("study") and model not in catalogue("model"):
+        raise InputError(
+            f"{model} is a study, and no model; use accord run {model}, or see accord list models"
+        )
     folder = out or Path("results") / file_name(model.rpartition(":")[2].lower())
     details = [each for each in record.split(",") if each not in ("", "none")]
     factors, nested = nested_levels_of(settings, more, design)

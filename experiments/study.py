@@ -225,7 +225,9 @@ def read_study(path: Path | str) -> Study:
     try:
         return Study(**{"name": path.stem, **given})
     except InputError as error:
-        raise InputError(f"{path}: {error}") from None
+        is_loose = "did you mean" not in str(error) and given.keys() - Study.model_fields.keys()
+        place = "; write parameters of the model below the line [factors]" if is_loose else ""
+        raise InputError(f"{path}: {error}{place}") from None
 
 
 def _dotted(factors: Mapping[str, Any]) -> dict[str, Any]:

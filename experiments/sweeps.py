@@ -31,7 +31,6 @@ _OF_MESA = {
     "parameters": "the second argument",
     "iterations": "replicates",
     "number_processes": "workers",
-    "max_steps": 'the factor "max_steps", as in {"max_steps": 500}',
     "data_collection_period": "record",
     "display_progress": "progress",
     "rng": "seed",
@@ -78,6 +77,7 @@ def sweep(
     until: Mapping[str, float] | None = None,
     most: int | None = None,
     budget: Mapping[str, float] | None = None,
+    **levels: Any,
 ) -> Result:
     """Run a model at every point of a design.
 
@@ -170,6 +170,8 @@ def sweep(
     budget
         The largest numbers of new "requests" to language models and of their "tokens", such as ``{"requests": 500}``.
         If one is reached, the call raises InputError. The folder keeps all answers, and the same call continues.
+    **levels
+        Further factors, such as ``deadline=[10, 50]``. They follow those in `factors`.
 
     Returns
     -------
@@ -192,6 +194,12 @@ def sweep(
     2  ring(n=8)         0     ok      held
     3  ring(n=8)         1     ok      held
     """
+    if levels:
+        if not isinstance(factors, Mapping) or levels.keys() & factors.keys():
+            raise InputError(
+                f"{', '.join(levels)}: give each factor once, in the dict `factors` or as an argument"
+            )
+        factors = {**factors, **levels}
     plan = planned(
         model, factors, replicates, seed, record,
         where=where, control=control, design=design, points=points, nested=nested, until=until, most=most,

@@ -12,11 +12,12 @@ from copy import copy
 from dataclasses import replace
 from functools import wraps
 from math import inf
-from typing import Any, ClassVar, Self, TypeVar
+from typing import Any, ClassVar, Generic, Self
 from warnings import warn
 
 import numpy as np
 from numpy.typing import NDArray
+from typing_extensions import TypeVar  # with a default, which `typing` has only from Python 3.13
 
 from ..agents.errors import InputError, NoEffectWarning, quoted
 from ..agents.language.records import Answer, Usage
@@ -34,6 +35,7 @@ __all__ = ["USAGE", "AgreementModel", "AnyScenario", "together"]
 
 AnyScenario = Scenario  # inside the class, `Scenario` is the model's own scenario
 _Result = TypeVar("_Result")
+_Scenario = TypeVar("_Scenario", bound=Scenario, default=Any)
 
 _GROUP = 32
 """The largest number of brief runs that exist at the same time, if they are not simulated together."""
@@ -53,26 +55,6 @@ USAGE = {
 """The columns of runs with a `Speaker`."""
 
 
-class _Counting(GlobalNumbers):
-    """The global numbers of a run with speakers. Wherever they apply, the run also counts its answers."""
-
-    def __init__(self, numbers: GlobalNumbers, usage: Usage) -> None:
-        self._numbers, self._usage = numbers, usage
-
-    def __enter__(self) -> Self:
-        self._numbers.__enter__()
-        self._usage.__enter__()
-        return self
-
-    def __exit__(self, *_: object) -> None:
-        self._usage.__exit__()
-        self._numbers.__exit__()
-
-    @property
-    def used(self) -> bool:
-        return self._numbers.used
-
-
 def _repeatable(method: "Callable[[AgreementModel], _Result]") -> "Callable[[AgreementModel], _Result]":
     """Decorate a model's method that computes results. Code of the user then draws the same numbers at each call."""
 
@@ -86,8 +68,10 @@ def _repeatable(method: "Callable[[AgreementModel], _Result]") -> "Callable[[Agr
     return call
 
 
-class AgreementModel(Displayed, MesaBridge):
+class AgreementModel(Displayed, MesaBridge, Generic[_Scenario]):
     """Base class of all models.
+
+    If a model derives from ``AgreementModel[MyScenario]``, editors know the parameters in ``self.scenario``.
 
     Parameters
     ----------
@@ -142,14 +126,12 @@ class AgreementModel(Displayed, MesaBridge):
     """What `opinions` contains, as a plural noun, and its unit. The noun is empty if the numbers are only names."""
     frame_outcomes: ClassVar[dict[str, dict[str, Column]]] = {}
     """The columns of the frames that only some models have, by frame."""
-
-    def __init_subclass__(cls, **keywords: Any) -> None:
-        super().__init_subclass__(**keywords)
-        members(Feature, cls.has or ())
-        members(Theory, cls.theory)
-        if hasattr(cls, "Scenario"):
-            show_parameters(cls, AgreementModel)
-            cls._protected = frozenset(("scenario", *cls.Scenario.model_fields))
+    _protected: ClassVar[frozenset[str]] = frozenset(("scenario",))
+    """The attributes that users cannot change: the scenario and its parameters."""
+    _numbers: GlobalNumbers = NO_NUMBERS
+    """The global random numbers of the run, for code of the user."""
+    _usage: Usage | None = None
+    """The answers that the run has used; None if it has no speakers."""
 
     def __init__(
         self,
@@ -172,7 +154,8 @@ class AgreementModel(Displayed, MesaBridge):
             scenario.log_notes()
         elif not isinstance(scenario, self.Scenario):
             raise InputError(
-                f"scenario={quoted(scenario)} does not fit this model; use {type(self).__name__}.Scenario(...)"
+                f"scenario={quoted(scenario)} does not fit this model; use {type(self).__name__}.Scenario(...), or "
+                f"give parameters by name, as in {type(self).__name__}(max_steps=100)"
             )
         elif parameters:
             raise InputError(
@@ -183,77 +166,22 @@ class AgreementModel(Displayed, MesaBridge):
             for sentence in scenario.idle_settings():
                 warn(sentence, NoEffectWarning, stacklevel=2)
         self.seed = Seed.of(rng, replicate)
-        self._scenario_of_accord = scenario
+        self._scenario_of_accord: _Scenario = scenario  # type: ignore[assignment]  # checked above
         super().__init__()
         self.clock = 0
-        self.record = frozenset(Detail(each) for each in record)
+        self.record = frozenset(map(Detail, record))
         self._verdict: Verdict | None = None
         if self.uses_own_code(scenario):
-            self.has_own_code, self._numbers = True, GlobalNumbers(self._model_seed)
+            self.has_own_code = True
+            self._numbers = GlobalNumbers(self._model_seed)
         if speakers(scenario):
             self._count_answers()
         with self._numbers:
             self.setup()
         self.__dict__.update(_is_fixed=True, _is_building=False)
 
-    _protected: ClassVar[frozenset[str]] = frozenset(("scenario",))
-    """The attributes that users cannot change: the scenario and its parameters."""
-    _numbers: GlobalNumbers = NO_NUMBERS
-    """The global random numbers of the run, for code of the user."""
-    _usage: Usage | None = None
-    """The answers that the run has used; None if it has no speakers."""
-
-    def _count_answers(self) -> None:
-        if clash := sorted(USAGE.keys() & {*self.outcomes, *self.Scenario.model_fields}):
-            raise InputError(
-                f"runs with a language model have the column {clash[0]}; rename it in your model"
-            )
-        self._usage = Usage(vars(self.seed).get("records"))
-        self._numbers = _Counting(self._numbers, self._usage)
-        # Answers are chance, like random numbers. They travel with the seed, so that `rng=model.seed` repeats the run.
-        self.seed = copy(self.seed)
-        vars(self.seed)["records"] = self._usage.records
-
     @property
-    def recorded_answers(self) -> dict[str, Answer]:
-        """The answers of language models and persons so far, as plain data. `kept_in` gives them to another run."""
-        return {} if self._usage is None else dict(self._usage.answers)
-
-    @classmethod
-    def uses_own_code(cls, scenario: AnyScenario) -> bool:
-        """Return whether the model or a part of the scenario is code of the user. `MesaModel` has its own numbers."""
-        return not hasattr(cls, "mesa_class") and (has_own_code(scenario) or not is_of_accord(cls))
-
-    @classmethod
-    def headlines_of(cls, runs: Any) -> tuple[str, ...]:
-        """Return the headline results for a frame of runs; by default, `headlines`."""
-        return cls.headlines
-
-    @classmethod
-    def note_on(cls, record: Collection[str]) -> str:
-        """Return a sentence about data that a sweep with these details will not store; usually empty."""
-        return ""
-
-    def __setattr__(self, name: str, value: Any) -> None:
-        """Set an attribute, unless it is the scenario or one of its parameters.
-
-        Raises
-        ------
-        InputError
-            If the model was already created, because a change of its parameters would have no effect. During `setup`
-            and `step`, a model can use the names of its parameters for its own state.
-        """
-        if self._is_fixed and name in self._protected:
-            kind = type(self).__name__
-            changed = name if name == "scenario" else f"model.scenario.but({name}=...)"
-            raise InputError(
-                f"{name}={quoted(value)}: the parameters of a model cannot change after its creation; create a new "
-                f"model with {kind}({changed}, rng=model.seed)"
-            )
-        super().__setattr__(name, value)
-
-    @property
-    def scenario(self) -> Any:
+    def scenario(self) -> _Scenario:
         """The model's parameters."""
         return self._scenario_of_accord
 
@@ -312,6 +240,16 @@ class AgreementModel(Displayed, MesaBridge):
     def frame_columns(self, frame: str) -> dict[str, NDArray[Any]]:
         """Return the columns of a frame that `frame_outcomes` declares."""
         return {}
+
+    @classmethod
+    def headlines_of(cls, runs: Any) -> tuple[str, ...]:
+        """Return the headline results for a frame of runs; by default, `headlines`."""
+        return cls.headlines
+
+    @classmethod
+    def note_on(cls, record: Collection[str]) -> str:
+        """Return a sentence about data that a sweep with these details will not store; usually empty."""
+        return ""
 
     def holding(self, node: int) -> str:
         """Return a party's current state as a short text: by default its opinion, if the model has `opinions`."""
@@ -381,12 +319,17 @@ class AgreementModel(Displayed, MesaBridge):
         """The judgements on the run so far. They are final once `running` is False."""
         if self._verdict is None:
             judgements = tuple(self.judge())
-            labels = {node: self.label(node) for each in judgements for node in each.witnesses}
+            labels = {node: self.label(node) for judgement in judgements for node in judgement.witnesses}
             verdict = Verdict(self.properties, judgements, labels, self.uncovered)
             if self.running:
                 return verdict
             self._verdict = verdict
         return self._verdict
+
+    @property
+    def recorded_answers(self) -> dict[str, Answer]:
+        """The answers of language models and persons so far, as plain data. `kept_in` gives them to another run."""
+        return {} if self._usage is None else dict(self._usage.answers)
 
     @_repeatable
     def recorded(self) -> Record:
@@ -395,18 +338,14 @@ class AgreementModel(Displayed, MesaBridge):
             self.verdict,
             self.clock,
             self.outcome(),
-            self.step_columns() if Detail.STEPS in self.record else {},
-            self.party_columns() if self.record & {Detail.PARTIES, Detail.TRAJECTORIES} else {},
-            self.verdict.labels if self.has_names else None,
+            step_columns=self.step_columns() if Detail.STEPS in self.record else {},
+            party_columns=self.party_columns() if self.record & {Detail.PARTIES, Detail.TRAJECTORIES} else {},
+            labels=self.verdict.labels if self.has_names else None,
         )
         if self._usage is not None:
             record = replace(record, run={**record.run, **self._usage.counts})
-        others = [frame for frame in self.frame_outcomes if frame in self.record]
-        return (
-            replace(record, frames={frame: self.frame_columns(frame) for frame in others})
-            if others
-            else record
-        )
+        frames = {frame: self.frame_columns(frame) for frame in self.frame_outcomes if frame in self.record}
+        return replace(record, frames=frames) if frames else record
 
     @classmethod
     def compose(
@@ -434,7 +373,7 @@ class AgreementModel(Displayed, MesaBridge):
 
     @classmethod
     def run_many(
-        cls, scenario: AnyScenario, seeds: Sequence[Seed], record: Collection[str] = (Detail.STEPS,)
+        cls, scenario: _Scenario, seeds: Sequence[Seed], record: Collection[str] = (Detail.STEPS,)
     ) -> list[Record]:
         """Run a scenario once for each seed, and return the records in the order of the seeds.
 
@@ -445,13 +384,57 @@ class AgreementModel(Displayed, MesaBridge):
 
     @classmethod
     def run_columns(
-        cls, scenario: AnyScenario, seeds: Sequence[Seed], record: Collection[str]
+        cls, scenario: _Scenario, seeds: Sequence[Seed], record: Collection[str]
     ) -> RunColumns | None:
         """Return the results of `run_many` by column, or None if the model does not compute them in this form.
 
         Sweeps ask this method first. If runs take microseconds, a record for each of them would take longer.
         """
         return None
+
+    # Checks of classes, parameters and speakers ---------------------------------------------------
+
+    def __init_subclass__(cls, **keywords: Any) -> None:
+        super().__init_subclass__(**keywords)
+        members(Feature, cls.has or ())
+        members(Theory, cls.theory)
+        if hasattr(cls, "Scenario"):
+            show_parameters(cls, AgreementModel)
+            cls._protected = frozenset(("scenario", *cls.Scenario.model_fields))
+
+    @classmethod
+    def uses_own_code(cls, scenario: AnyScenario) -> bool:
+        """Return whether the model or a part of the scenario is code of the user. `MesaModel` has its own numbers."""
+        return not hasattr(cls, "mesa_class") and (has_own_code(scenario) or not is_of_accord(cls))
+
+    def _count_answers(self) -> None:
+        if clash := sorted(USAGE.keys() & {*self.outcomes, *self.Scenario.model_fields}):
+            raise InputError(
+                f"runs with a language model have the column {clash[0]}; rename it in your model"
+            )
+        self._usage = Usage(vars(self.seed).get("records"))
+        self._numbers = _Counting(self._numbers, self._usage)
+        # Answers are chance, like random numbers. They travel with the seed, so that `rng=model.seed` repeats the run.
+        self.seed = copy(self.seed)
+        vars(self.seed)["records"] = self._usage.records
+
+    def __setattr__(self, name: str, value: Any) -> None:
+        """Set an attribute, unless it is the scenario or one of its parameters.
+
+        Raises
+        ------
+        InputError
+            If the model was already created, because a change of its parameters would have no effect. During `setup`
+            and `step`, a model can use the names of its parameters for its own state.
+        """
+        if self._is_fixed and name in self._protected:
+            kind = type(self).__name__
+            changed = name if name == "scenario" else f"model.scenario.but({name}=...)"
+            raise InputError(
+                f"{name}={quoted(value)}: the parameters of a model cannot change after its creation; create a new "
+                f"model with {kind}({changed}, rng=model.seed)"
+            )
+        super().__setattr__(name, value)
 
     def __repr__(self) -> str:
         state = "running" if self.running else "ended"
@@ -468,7 +451,7 @@ def together(run_many: Callable[..., list[Any]]) -> Callable[..., list[Any]]:
 
     @wraps(run_many)
     def run(
-        model: type[AgreementModel], scenario: Any, seeds: Sequence[Seed], record: Any = ("steps",)
+        model: type[AgreementModel], scenario: Scenario, seeds: Sequence[Seed], record: Any = ("steps",)
     ) -> list[Any]:
         if speakers(scenario) or (is_of_accord(run_many) and not model.has_original_steps()):
             return _one_by_one(model, scenario, seeds, record)
@@ -484,18 +467,42 @@ def together(run_many: Callable[..., list[Any]]) -> Callable[..., list[Any]]:
     return run
 
 
-def _one_by_one(model: type[AgreementModel], scenario: Any, seeds: Sequence[Seed], record: Any) -> list[Any]:
+def _one_by_one(
+    model: type[AgreementModel], scenario: Scenario, seeds: Sequence[Seed], record: Any
+) -> list[Any]:
     """Run a scenario once for each seed, and return the records in the order of the seeds."""
     # Brief runs take a fifth less time if several are built, then run, and then recorded, because the processor keeps
     # the code of one phase in its cache. Code of the user and speakers are called in the order of the runs.
     is_grouped = (
         len(seeds) > 1 and not model.uses_own_code(scenario) and not speakers(scenario) and scenario.is_brief
     )
-    size, records = _GROUP if is_grouped else 1, []
+    size = _GROUP if is_grouped else 1
+    records = []
     with many_runs():
         for first in range(0, len(seeds), size):
             group = [model(scenario, rng=seed, record=record) for seed in seeds[first : first + size]]
-            group = [each.run() for each in group]
-            records += [each.recorded() for each in group]
+            group = [member.run() for member in group]
+            records += [member.recorded() for member in group]
             del group  # a large run must leave the memory before the next one is built
     return records
+
+
+class _Counting(GlobalNumbers):
+    """The global numbers of a run with speakers. Wherever they apply, the run also counts its answers."""
+
+    def __init__(self, numbers: GlobalNumbers, usage: Usage) -> None:
+        self._numbers = numbers
+        self._usage = usage
+
+    def __enter__(self) -> Self:
+        self._numbers.__enter__()
+        self._usage.__enter__()
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self._usage.__exit__()
+        self._numbers.__exit__()
+
+    @property
+    def used(self) -> bool:
+        return self._numbers.used

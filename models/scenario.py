@@ -1,7 +1,6 @@
 """Scenario: the frozen, validated, documented parameters of a model."""
 
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from functools import lru_cache
 from logging import getLogger
 from os import PathLike
@@ -10,10 +9,11 @@ from typing import TYPE_CHECKING, Any, ClassVar, Literal, NamedTuple, Self
 from pydantic import BeforeValidator, Field, model_validator
 from pydantic.fields import FieldInfo
 
+from ..agents.advice import COUNTS, advice
 from ..agents.by_party import PerParty, parts_of
 from ..agents.errors import InputError, UnknownNameError, quoted
 from ..agents.fields import entries
-from ..agents.parameters import Parameters, changed, incomplete, owner_of, parse, read, written
+from ..agents.parameters import Parameters, changed, incomplete, owner_of, parse, read
 from ..agents.permissions import has_file
 from .limits import Sizes
 from .seeds import numbers_for
@@ -75,12 +75,15 @@ class Scenario(Parameters):
     if not TYPE_CHECKING:
 
         def __init__(self, /, *values: Any, **parameters: Any) -> None:
-            parameters = self.undotted(parameters)
-            if hint := self._hint(parameters):
-                raise InputError(hint)
-            # a check of the scenario can call code of the user, which can draw global random numbers
-            with numbers_for((*values, parameters)):
-                super().__init__(*values, **parameters)
+            try:
+                merged = self.undotted(parameters)
+                # a check of the scenario can call code of the user, which can draw global random numbers
+                with numbers_for((*values, merged)):
+                    super().__init__(*values, **merged)
+            except InputError:
+                if better := advice(type(self), parameters):
+                    raise InputError(better) from None
+                raise
 
     @model_validator(mode="after")
     def _has_parties(self) -> Self:
@@ -154,30 +157,10 @@ class Scenario(Parameters):
         for note in self.reading_notes():
             _log_once(note)
 
-    @classmethod
-    def _hint(cls, parameters: Mapping[str, Any]) -> str:
-        """Return a hint if a parameter belongs to a part, such as the number of nodes to the network; usually empty."""
-        unknown = next((each for each in parameters if each not in cls.model_fields), None)
-        if unknown is None or cls.model_config.get("extra") != "forbid":
-            return ""
-        texts: dict[str, list[str]] = {}
-        for field, info in cls.model_fields.items():
-            usual = str(info.default).partition("(")[0]
-            entries_of = cls.choices(field)
-            # most users mean a ring by a network with n nodes
-            likely = [each for each in (usual, "ring") if each in entries_of]
-            for entry in dict.fromkeys([*likely, *entries_of]):
-                text = f"{entry}({unknown}={written(parameters[unknown])})"
-                with suppress(InputError):
-                    cls(**{field: text})
-                    texts.setdefault(field, []).append(text)
-        if not texts:
-            return ""
-        field = max(texts, key=lambda each: len(texts[each]))
-        return (
-            f"unknown {owner_of(cls)} parameter {quoted(unknown)}; it belongs to the {field}, as in "
-            f'{field}="{texts[field][0]}"'
-        )
+    def count_parties(self) -> int:
+        """Return the number of parties; 0 if the parameters do not state it."""
+        size = getattr(self.__dict__.get("network"), "size", None) or (0, 0)
+        return next((each for each in map(self.__dict__.get, COUNTS) if type(each) is int), int(size[0]))
 
     @property
     def is_brief(self) -> bool:

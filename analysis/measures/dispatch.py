@@ -96,12 +96,13 @@ def dispatch(runs: DataFrame) -> DataFrame:
         intervals.
     """
     runs = described(runs)
+    nodes = runs["nodes"].fillna(0) if "nodes" in runs.columns else [0] * len(runs)
     runs = runs.assign(
         traitor_truth=honest_gains(runs),
         # version 0.1 did not record this column
         misallocation=runs["misallocation"] if "misallocation" in runs.columns else np.nan,
         conduct=runs["conduct"].where(runs["traitors"] > 0, _HONEST),
-        bears=[_tolerated(network) for network in runs["network"]],
+        bears=[_tolerated(*each) for each in zip(runs["network"], nodes, strict=True)],
     )
     return summarise(
         runs,
@@ -124,10 +125,13 @@ def dispatch(runs: DataFrame) -> DataFrame:
 
 
 @lru_cache(maxsize=64)
-def _tolerated(text: str) -> float:
+def _tolerated(text: str, nodes: int) -> float:
     """Return the number of traitors that W-MSR provably tolerates on a network, which is given as text."""
     try:
         topology = topologies.choose(text)
+        topology = (
+            topology.sized(int(nodes)) or topology
+        )  # a level such as "ring" takes the size of each case
         network = None if topology.is_random else topology.build()
         if network is None or network.n > ENUMERABLE:
             return np.nan

@@ -1,6 +1,7 @@
 """Many runs: any result of a sweep against its factors, as seaborn's FacetGrid or on the user's Axes."""
 
 from collections.abc import Mapping, Sequence
+from contextlib import nullcontext, suppress
 from copy import copy
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -61,6 +62,13 @@ def draw(
 ) -> "FacetGrid | Figure | Axes":
     """Draw a result of a sweep against its factors. `accord.Result.plot` explains the parameters."""
     check_place(ax, width)
+    is_result = y in quantities or y in {*result.runs.columns, *_recorded(result)} - {*result.design.levels}
+    if y and not (figure or x or is_result):  # the name of a figure, or of a factor
+        is_factor = y in varied(result)
+        if figures.get(y) and not (by or options):
+            with suppress(InputError) if is_factor else nullcontext():
+                return figures[y](result, ax=ax, width=width)
+        x, y = (y, "") if is_factor else (x, y)
     if figure:
         if y or x or by or options:
             raise InputError(

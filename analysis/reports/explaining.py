@@ -104,6 +104,8 @@ def _listed(kind: str | None) -> Iterator[str]:
         for each in KINDS:
             yield f"{each:<{max(map(len, KINDS))}}  {', '.join(entries_of(each))}"
         return
+    if not is_kind(kind) and any(kind in entries_of(each) for each in KINDS):
+        raise InputError(f"{kind} is an entry, and no kind; use accord show {kind}")
     kind = kind_of(kind)
     entries = entries_of(kind)
     width = max(map(len, entries), default=0)

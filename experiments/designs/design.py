@@ -57,7 +57,7 @@ class Design:
     unrounded, notes
         For a sample whose points were rounded: the design before, and sentences that tell the user of the rounding.
     sources
-        The notes on a table of points, for the report.
+        The notes on a table of points, and on the sizes of networks, for the report.
     """
 
     levels: Mapping[str, tuple[Any, ...]]

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from functools import lru_cache
 from os import PathLike
 from types import NoneType, UnionType
@@ -10,6 +11,7 @@ from typing import Annotated, Any, Union, get_args, get_origin
 from pydantic import PydanticUserError, TypeAdapter
 from pydantic.fields import FieldInfo
 
+from ...agents.advice import advice
 from ...agents.errors import InputError, UnknownNameError, quoted
 from ...agents.parameters import Parameters, changed, incomplete, name_of, parse
 from ...models.agreement import AgreementModel
@@ -17,7 +19,7 @@ from ...models.mesa_model import accepting
 from .design import Design
 from .levels import PLAIN, WRONG_RANGE, check_distinct, exactly
 
-__all__ = ["accepts", "field_of", "finished", "part_of", "with_defaults"]
+__all__ = ["accepts", "check_names", "field_of", "finished", "part_of", "with_defaults", "with_sizes"]
 
 
 def with_defaults(
@@ -30,14 +32,24 @@ def with_defaults(
     return given | {name: [field.get_default(call_default_factory=True)] for name, field in missing.items()}
 
 
+def check_names(model: type[AgreementModel], levels: Mapping[str, Sequence[Any]]) -> None:
+    """Raise InputError if a factor is no parameter of the model. The message says what to write instead."""
+    fields, noun = model.Scenario.model_fields, f"factor of {name_of(model)}"
+    for factor in levels:
+        if factor.partition(".")[0] not in fields:
+            first = {name: each[0] for name, each in levels.items()}
+            several = [name for name, each in levels.items() if len(each) > 1]
+            better = advice(model.Scenario, first, several, noun)
+            raise InputError(better) if better else UnknownNameError(noun, factor, fields)
+
+
 def finished(model: type[AgreementModel], design: Design) -> dict[str, tuple[Any, ...]]:
     """Return the levels. Parts, such as a network or a rule, are objects that are constructed once for all points."""
     fields = model.Scenario.model_fields
+    check_names(model, design.levels)
     finished = {}
     for factor, levels in _with_read_networks(model, design.levels).items():
         part = factor.partition(".")[0]
-        if part not in fields:
-            raise UnknownNameError(f"factor of {name_of(model)}", factor, fields)
         parameter = factor.partition(".")[2]
         if parameter and any(parameter in _given(each) for each in design.levels.get(part, ())):
             raise InputError(f"{factor} is also set in a level of {part}; set it in one place")
@@ -48,6 +60,36 @@ def finished(model: type[AgreementModel], design: Design) -> dict[str, tuple[Any
                 check_distinct(factor, levels)
         finished[factor] = levels
     return finished
+
+
+def with_sizes(design: Design, resized: Mapping[int, Parameters]) -> Design:
+    """Return the design whose networks state the sizes that the model chose at some points, such as ring(n=22).
+
+    A level that has different sizes at different points stays as it is. The column `nodes` then shows the sizes.
+    """
+    levels = design.levels.get("network")
+    if levels is None:
+        return design
+    varied = {each.partition(".")[2] for each in design.levels if each.startswith("network.")}
+    sizes: dict[Any, list[dict[str, Any]]] = {}
+    for point, place in enumerate(design.places(range(len(design)))["network"].tolist()):
+        used = resized.get(point)
+        own = {} if used is None else {name: getattr(used, name) for name in used.model_fields_set - varied}
+        if own not in (known := sizes.setdefault(str(levels[place]), [])):
+            known.append(own)
+    found = [sizes.get(str(each), []) for each in levels]
+    sized = tuple(
+        each.but(**own[0]) if len(own) == 1 and own[0] else each
+        for each, own in zip(levels, found, strict=True)
+    )
+    if not design.side_by_side:
+        check_distinct("network", sized)
+    notes = [
+        f"network={text} takes the size that each point needs; the column nodes shows it"
+        for text, own in sizes.items()
+        if len(own) > 1
+    ]
+    return replace(design, levels={**design.levels, "network": sized}, sources=(*design.sources, *notes))
 
 
 def _with_read_networks(

@@ -2,6 +2,7 @@
 
 For example, a ring can have any size, but the karate club always has 34 members. A nested factor has a condition, and
 has its levels only at the points at which the condition is true. At all other points, it has its default.
+A factor such as `network.n` needs no condition, because the levels of `network` show which of them have it.
 """
 
 from collections.abc import Iterable, Mapping
@@ -9,14 +10,14 @@ from typing import Any
 
 import numpy as np
 
-from ...agents.errors import InputError, UnknownNameError, quoted
+from ...agents.errors import InputError, quoted
 from ...agents.parameters import Parameters, name_of
 from ...models.agreement import AgreementModel
 from .design import Design, grid
-from .factors import part_of
-from .levels import MOST_LEVELS, label
+from .factors import check_names, part_of
+from .levels import MOST_LEVELS, label, levels
 
-__all__ = ["nested"]
+__all__ = ["implied", "nested"]
 
 
 def nested(
@@ -56,20 +57,42 @@ def nested(
                 "{'traitors': [1, 2]}"
             )
         below = grid(given)
+        check_names(model, {**whole.levels, **below.levels})
         expanded = []
         chosen = _where(points, condition)
         _checked(len(points) + int(chosen.sum()) * (len(below) - 1))
         for point, is_chosen in zip(points, chosen, strict=True):
             if twice := next((each for each in below.levels if is_chosen and each in point), None):
-                levels = ", ".join(f"{factor}={label(each)}" for factor, each in point.items())
+                named = ", ".join(f"{factor}={label(each)}" for factor, each in point.items())
                 raise InputError(
-                    f"the nested factor {twice} under {quoted(condition)} already has a level at {levels}; give it in "
+                    f"the nested factor {twice} under {quoted(condition)} already has a level at {named}; give it in "
                     "one place, or change the condition"
                 )
             added = [below.point(number) for number in range(len(below))] if is_chosen else [{}]
             expanded += [{**point, **each} for each in added]
         points = expanded
     return _complete(model, points, dict.fromkeys(each for given in inner.values() for each in given))
+
+
+def implied(
+    model: type[AgreementModel], factors: Mapping[str, Any], control: Mapping[str, Any]
+) -> dict[str, dict[str, Any]]:
+    """Return the factors with a dot that only some levels of their part have, under the conditions that select these.
+
+    >>> from accord.models import Averaging
+    >>> implied(Averaging, {"network": ["karate", "ring"], "network.n": [8, 16]}, {})
+    {"network in ['ring']": {'network.n': [8, 16]}}
+    """
+    inner: dict[str, dict[str, Any]] = {}
+    for factor, given in factors.items():
+        part, _, parameter = str(factor).partition(".")
+        if parameter and part in factors and part in model.Scenario.model_fields:
+            chosen = [*levels(factors[part], part), *(levels(control[part], part) if part in control else ())]
+            kinds = {type(each) for each in _parts(model, part, tuple(chosen))}
+            having = sorted(name_of(each) for each in kinds if parameter in getattr(each, "model_fields", ()))
+            if 0 < len(having) < len(kinds):
+                inner.setdefault(f"{part} in {having}", {})[factor] = given
+    return inner
 
 
 def _checked(size: int) -> int:
@@ -80,10 +103,10 @@ def _checked(size: int) -> int:
     return size
 
 
-def _parts(model: type[AgreementModel], factor: str, levels: tuple[Any, ...]) -> list[Any]:
+def _parts(model: type[AgreementModel], factor: str, given: tuple[Any, ...]) -> list[Any]:
     """Return the levels, with objects in place of texts such as "ring(n=9)", because conditions compare their names."""
     field = model.Scenario.model_fields.get(factor)
-    return [*levels] if field is None else [part_of(field, each) for each in levels]
+    return [*given] if field is None else [part_of(field, each) for each in given]
 
 
 def _where(points: list[dict[str, Any]], condition: str) -> np.ndarray[Any, np.dtype[np.bool_]]:
@@ -106,8 +129,6 @@ def _complete(
     parts = {}
     for factor in inner:
         part, _, parameter = factor.partition(".")
-        if part not in fields:
-            raise UnknownNameError(f"factor of {name_of(model)}", factor, fields)
         if parameter:
             parts[factor] = part, parameter
     columns: dict[str, list[Any]] = {

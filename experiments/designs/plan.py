@@ -88,6 +88,8 @@ class Plan:
         The speakers of each point that has some.
     idle : IdleSettings
         The settings that cannot change the runs.
+    resized : dict
+        The network of each point at which the model chose its size.
     """
 
     model: type[AgreementModel]
@@ -101,6 +103,7 @@ class Plan:
     checked: dict[int, Scenario] = field(default_factory=dict, repr=False, compare=False)
     speaking: dict[int, list[Speaker]] = field(default_factory=dict, repr=False, compare=False)
     idle: IdleSettings = field(default_factory=IdleSettings, repr=False, compare=False)
+    resized: dict[int, Parameters] = field(default_factory=dict, repr=False, compare=False)
 
     @classmethod
     def of(
@@ -409,6 +412,8 @@ class Plan:
             if found := speakers(scenario):
                 self.speaking[number] = found
             self.idle.add(scenario)
+            if getattr(scenario, "is_resized", False):
+                self.resized[number] = scenario.__dict__["network"]
 
     def _probe(self, first: int) -> None:
         """Check some of the points from `first` to the last. If one is invalid, name the point where this begins.
@@ -452,8 +457,9 @@ def check_seed(seed: Any) -> None:
         raise InputError(
             "seed=None is not allowed, because a sweep must be repeatable; give an integer, such as seed=0"
         )
+    several = "; for runs with different random numbers, use replicates" * isinstance(seed, list | range)
     if isinstance(seed, bool) or not isinstance(seed, int | np.integer) or seed < 0:
-        raise InputError(f"seed={quoted(seed)} must be a non-negative integer, such as seed=1")
+        raise InputError(f"seed={quoted(seed)} must be a non-negative integer, such as seed=1{several}")
 
 
 def _details(model: type[AgreementModel], record: Iterable[str]) -> tuple[str, ...]:

@@ -12,7 +12,7 @@ a table              the points that a DataFrame or a file lists
 The points of all designs except the grid become paired levels. Results have therefore the same form for all designs.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from types import UnionType
@@ -25,8 +25,9 @@ from ...models.agreement import AgreementModel
 from ...models.mesa_model import accepting
 from ..user_code.loading import load_model
 from .design import Design, paired
-from .factors import field_of, with_defaults
+from .factors import field_of, with_defaults, with_sizes
 from .levels import are_same, levels
+from .nesting import implied
 from .nesting import nested as _nested
 from .plan import Plan, check_integer, check_seed
 from .precision import Precision
@@ -82,6 +83,13 @@ def planned(
         raise InputError(
             "nested factors need a full grid; remove the argument design, or list all points in a table"
         )
+    if (
+        is_named
+        and design == "grid"
+        and isinstance(factors, Mapping)
+        and any("." in str(each) for each in factors)
+    ):
+        factors, nested = _with_implied(model, factors, nested or {}, where, control or {})
     # a manifest stores one level for each point
     whole: Mapping[str, Any] | Design = factors.repeated() if isinstance(factors, Design) else factors
     if table is not None or design != "grid" or nested:
@@ -108,11 +116,37 @@ def planned(
         plan = Plan.of(model, whole, replicates, seed, record, where, control)
     except InputError as error:
         raise _with_brackets(error, model, factors) from None
+    if plan.resized:
+        plan = replace(plan, design=with_sizes(plan.design, plan.resized))
     if most is not None:
         check_integer("most", most, 1)
         if until is None:
             raise InputError(f"most={most} limits the replicates of a sweep with a precision; add until")
     return plan if until is None else replace(plan, until=Precision.of(until, replicates, most))
+
+
+def _with_implied(
+    model: Any,
+    factors: Mapping[str, Any],
+    nested: Mapping[str, Mapping[str, Any]],
+    where: str | None,
+    control: Mapping[str, Any],
+) -> tuple[Mapping[str, Any], Mapping[str, Mapping[str, Any]]]:
+    """Return the factors and the nested factors. A factor such as `rule.f` is nested if only some rules have it."""
+    kind = load_model(model)
+    # an iterator can be read only once
+    factors = {
+        name: levels(each, name, distinct=False) if isinstance(each, Iterator) else each
+        for name, each in factors.items()
+    }
+    inner = implied(kind, factors, control)
+    if inner and where is not None:
+        with suppress(InputError):  # the condition can exclude the points that lack the factor
+            whole = paired(_nested(kind, factors, nested), where=where, control=control) if nested else None
+            Plan.of(kind, whole or factors, 1, 0, (), *(() if nested else (where, control)))
+            return factors, nested
+    moved = {name for each in inner.values() for name in each}
+    return {name: each for name, each in factors.items() if name not in moved}, {**inner, **nested}
 
 
 def _beside_table(table: Mapping[str, tuple[Any, ...]], factors: Mapping[str, Any]) -> dict[str, Any]:

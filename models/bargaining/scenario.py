@@ -183,6 +183,11 @@ class NegotiationScenario(DealingScenario):
             "different roles, or change roles"
         )
 
+    def _needed_nodes(self) -> int:
+        """Return the number of parties of a domain for more than two. Without roles, they share one session."""
+        parties = len(self._bargain().profiles) if self.roles is None else 2
+        return super()._needed_nodes() or (parties if parties > 2 else 0)
+
     def limited_sizes(self) -> Sizes:
         """Return the utilities of all sessions. If the domain is random, each session has its own."""
         nodes, edges = size_of(self.network)

@@ -31,6 +31,7 @@ from ..declarations import Feature, Theory
 from ..limits import UTILITIES, Sizes
 from ..messages.base import MessageModel, MessageScenario
 from ..messages.simulation import Decision
+from ..networks.built import build
 from ..records import Column
 from ..treaties.judge import PROPERTIES, Account, judge
 from ..treaties.setup import Drafting, TreatySetup
@@ -73,6 +74,9 @@ class TreatyScenario(MessageScenario):
 
     def limited_sizes(self) -> Sizes:
         return {**super().limited_sizes(), UTILITIES: self.domain.number_of_utilities}
+
+    def _needed_nodes(self) -> int:
+        return len(build(self.domain, np.random.default_rng(0)).profiles)
 
 
 class Treaty(MessageModel):

@@ -102,6 +102,10 @@ class DispatchScenario(DealingScenario):
     def _usual_network(self) -> None:
         """Keep the usual ring, also with a table."""
 
+    def _needed_nodes(self) -> int:
+        units: int = build(self.case, np.random.default_rng(0)).n
+        return units
+
     @model_validator(mode="before")
     @classmethod
     def _seated(cls, given: Any) -> Any:

@@ -58,6 +58,9 @@ class ExchangeScenario(DealingScenario):
         rule = exchanges.choose(point.get("exchange", cls.model_fields["exchange"].default))
         return dict.fromkeys(("debt", "endowment.amount"), Grain(1, "whole coins")) if rule.whole else {}
 
+    def _needed_nodes(self) -> int:
+        return super()._needed_nodes() or len(getattr(self.endowment, "amounts", ()))
+
     def idle_settings(self) -> list[str]:
         """Return one sentence for each setting that cannot change the runs of this exchange."""
         sentences = super().idle_settings()

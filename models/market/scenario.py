@@ -198,6 +198,9 @@ class MarketScenario(DealingScenario):
         """Return no network, unless the table has the roles. Otherwise, it has the names of the valuation's traders."""
         return None if self.roles is None else super()._usual_network()
 
+    def _needed_nodes(self) -> int:
+        return self.valuation.count_traders()
+
     def _joined(self) -> Join:
         if self.network is not None or self.parties is None:
             return super()._joined()

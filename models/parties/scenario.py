@@ -15,9 +15,10 @@ from ...agents.errors import InputError, quoted
 from ...agents.parameters import Parameters
 from ..limits import PLACED, Sizes
 from ..networks.attributes import entries_of
-from ..networks.built import build
+from ..networks.built import build, size_of
 from ..networks.names import places
 from ..networks.network import Network
+from ..networks.schemes.trust import Trust
 from ..networks.topologies import Topology, topologies
 from ..openings.attribute import Attribute as AttributeOpening
 from ..placements import Placement
@@ -48,6 +49,16 @@ class PartyScenario(Scenario):
     """Whether opinions have several coordinates, so that `initial` can read several columns."""
 
     _defaults: dict[str, Any] = PrivateAttr(default_factory=dict)
+    _unsized: Topology | None = PrivateAttr(None)
+
+    @property
+    def is_resized(self) -> bool:
+        """Whether the model chose the size of the network."""
+        return self._unsized is not None
+
+    def as_given(self) -> dict[str, Any]:
+        """Return the parameters that were given. A changed copy chooses the size of its network again."""
+        return super().as_given() | ({"network": self._unsized} if self.is_resized else {})
 
     @property
     def table(self) -> Table | None:
@@ -103,6 +114,33 @@ class PartyScenario(Scenario):
         complete: Topology = topologies.choose(f"complete(n={self.table.roster.n})")
         return complete
 
+    def _needed_nodes(self) -> int:
+        """Return the number of nodes that other parameters demand, such as a table or a list; 0 if any number fits."""
+        if self.table is not None:
+            return self.table.roster.n
+        weights = self.__dict__.get("weights")
+        matrix = weights.given if isinstance(weights, Trust) else None
+        return next(
+            (len(values) for _, values in self._lists()), 0 if matrix is None or matrix.labels else matrix.n
+        )
+
+    def _size_network(self) -> None:
+        """Give a topology without a size, such as "ring", the size that the model needs."""
+        network = self.__dict__.get("network")
+        if (
+            isinstance(network, Topology)
+            and "n" not in network.model_fields_set
+            and (nodes := self._needed_nodes())
+        ):
+            self.__dict__["network"] = network.sized(nodes) or network
+            self._unsized = None if self.network is network else network
+            self._require_sizes()
+
+    def count_parties(self) -> int:
+        """Return the number of parties; 0 if the parameters do not state it."""
+        nodes = self._needed_nodes() or int(size_of(self.__dict__.get("network"))[0])
+        return nodes or super().count_parties()
+
     def _joined(self) -> Join:
         """Return the network of a run with the table, which must be given."""
         joined: Join = self.topology.join(np.random.default_rng(0))
@@ -122,6 +160,7 @@ class PartyScenario(Scenario):
         if (usual := self._usual_network()) is not None:
             self._set_default("network", usual)
             self._require_sizes()
+        self._size_network()
         self._check_columns()
         own = self._per_party()
         if self.table is None and not own:

@@ -115,6 +115,9 @@ class SettlementScenario(DealingScenario):
             return conducts[entry].works_on("messages")
         return super().accepts(parameter, entry)
 
+    def _needed_nodes(self) -> int:
+        return self.valuation.count_traders()
+
     def limited_sizes(self) -> Sizes:
         traders, units = self.valuation.traders_and_units
         pairs = traders * (traders - 1) // 2 if self.network is None else size_of(self.network)[1]

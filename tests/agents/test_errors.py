@@ -60,7 +60,7 @@ def test_each_prefix_is_written_once() -> None:
     for network, message in (
         (np.ones((2, 3)), "an adjacency matrix must be square"),
         ([("a", None)], "an edge has a node without a name"),
-        (5, "5 is not a network"),
+        (5.5, "5.5 is not a network"),
     ):
         with pytest.raises(InputError, match=f"^averaging: network: given: {message}"):
             Averaging.Scenario(network=network)

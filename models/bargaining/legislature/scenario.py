@@ -89,6 +89,10 @@ class LegislatureScenario(PartyScenario):
 
     per_party: ClassVar[tuple[str, ...]] = _PER_MEMBER
 
+    def _needed_nodes(self) -> int:
+        named = (getattr(self, field).size for field in _PER_MEMBER)
+        return super()._needed_nodes() or next(filter(None, named), 0)
+
     def limited_sizes(self) -> Sizes:
         return {CONTINUATIONS: size_of(self.network)[0] * (self.deadline or 1)}
 

@@ -14,6 +14,7 @@ from numpy.typing import NDArray
 
 from ....agents.catalogue import Catalogue, FileCatalogue
 from ....agents.parameters import Parameters
+from ...networks.built import build
 from ...seeds import Purpose, Seed
 from ...spreadsheets import SUFFIXES
 from ..supply_demand import Schedules
@@ -40,6 +41,11 @@ class Valuation(Parameters, ABC):
     def traders_and_units(self) -> tuple[int, int]:
         """Numbers of traders and of all their units, if parameters determine them; zeros for a fixed market."""
         return 0, 0
+
+    def count_traders(self) -> int:
+        """Return the number of buyers and sellers."""
+        traders: int = self.traders_and_units[0] or build(self, np.random.default_rng(0)).n
+        return traders
 
     @abstractmethod
     def build(self, rng: np.random.Generator | None = None) -> Schedules:

@@ -5,8 +5,11 @@ file, and a graph, matrix or list of edges made in Python.
 """
 
 from abc import ABC, abstractmethod
+from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import replace
-from typing import TYPE_CHECKING, Annotated, Literal, Self
+from math import isqrt
+from typing import TYPE_CHECKING, Annotated, Any, Literal, Self
 
 import numpy as np
 from pydantic import Field, model_validator
@@ -28,12 +31,14 @@ __all__ = [
     "Topology",
     "Undirected",
     "held_connected",
+    "rectangles",
     "topologies",
 ]
 
 REDRAWS = 100
 """Maximum number of draws in the search for a connected network."""
 
+_MOST_NODES = 10**9  # no memory holds a larger network
 _HOPELESS = 20  # if a draw has more components than this, a connected draw is very unlikely
 
 Seed = Annotated[
@@ -98,6 +103,34 @@ class Topology(Parameters, ABC):
         """Numbers of nodes and edges that `build` stores, by default all of them."""
         return self.size
 
+    def sized(self, nodes: int) -> "Topology | None":
+        """Return this topology with a number of nodes; None if this would change a parameter that the user gave.
+
+        A random topology that shrinks keeps the mean number of neighbours of its default, so that it stays connected.
+
+        >>> [topologies.choose(each).sized(12) for each in ("grid", "grid(rows=2)", "ring(n=20)", "karate")]
+        [<grid(rows=3, columns=4)>, <grid(rows=2, columns=6)>, None, None]
+        """
+        if not 2 <= nodes <= _MOST_NODES:
+            return None
+        if isinstance(inner := self.__dict__.get("of"), Topology):
+            sized = inner.sized(nodes)
+            return self if sized is inner else sized and self.but(of=sized)
+        if self.size is None or str(self.__dict__.get("connected")).startswith("giant"):
+            return None  # the number of nodes is known only after a draw
+        if self.size[0] == nodes:
+            return self
+        for way in self.ways_to(nodes):
+            with suppress(InputError):
+                made: Topology = self.but(**{name: way[name] for name in way.keys() - self.model_fields_set})
+                if made.size is not None and made.size[0] == nodes:
+                    return made
+        return None
+
+    def ways_to(self, nodes: int) -> Iterator[dict[str, Any]]:
+        """Yield parameters that may lead to a number of nodes, the most natural ones first. `sized` tries them."""
+        yield {"n": nodes}
+
     @abstractmethod
     def build(self, rng: np.random.Generator | None = None) -> Network:
         """Return the network. If `is_random` is true, `rng` is used to draw it; None means a new generator."""
@@ -132,6 +165,11 @@ class RandomTopology(Topology):
         """The fix that the error message suggests if no draw was connected."""
         return "choose a denser network"
 
+    def denser(self, probability: float, nodes: int) -> float:
+        """Return the probability of links with which fewer nodes have as many neighbours as now."""
+        assert self.size is not None
+        return min(1.0, max(probability, round(probability * self.size[0] / nodes, 2)))
+
     @abstractmethod
     def draw(self, rng: np.random.Generator) -> Network:
         """Return one random network, connected or not."""
@@ -163,6 +201,14 @@ class RandomTopology(Topology):
             network = self.draw(rng)
             tries += 1
         return network
+
+
+def rectangles(nodes: int) -> Iterator[dict[str, Any]]:
+    """Yield the rows and columns of all rectangles with a number of nodes, the most even one first."""
+    for rows in range(isqrt(nodes), 0, -1):
+        if nodes % rows == 0:
+            yield {"rows": rows, "columns": nodes // rows}
+            yield {"rows": nodes // rows, "columns": rows}
 
 
 def held_connected(

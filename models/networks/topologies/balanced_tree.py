@@ -11,6 +11,9 @@ Examples
 [2, 3, 3, 1, 1, 1, 1]
 """
 
+from collections.abc import Iterator
+from typing import Any
+
 import numpy as np
 from pydantic import Field
 
@@ -31,6 +34,10 @@ class BalancedTree(Topology):
     def size(self) -> tuple[float, float]:
         n = sum(self.r**generation for generation in range(self.h + 1))
         return n, n - 1
+
+    def ways_to(self, nodes: int) -> Iterator[dict[str, Any]]:
+        for h in range(nodes.bit_length(), 0, -1):
+            yield {"r": int((nodes - 1) ** (1 / h)), "h": h}
 
     def build(self, rng: np.random.Generator | None = None) -> Network:
         n = int(self.size[0])

@@ -10,6 +10,9 @@ Examples
 <Network barbell: 10 nodes, 21 edges>
 """
 
+from collections.abc import Iterator
+from typing import Any
+
 import numpy as np
 from pydantic import Field
 
@@ -29,6 +32,10 @@ class Barbell(Topology):
     @property
     def size(self) -> tuple[float, float]:
         return 2 * self.m1 + self.m2, self.m1 * (self.m1 - 1) + self.m2 + 1
+
+    def ways_to(self, nodes: int) -> Iterator[dict[str, Any]]:
+        yield {"m1": (nodes - self.m2) // 2, "m2": (nodes - self.m2) % 2}
+        yield {"m2": nodes - 2 * self.m1}
 
     def build(self, rng: np.random.Generator | None = None) -> Network:
         low, high = pairs(self.m1, np.arange(self.m1 * (self.m1 - 1) // 2))

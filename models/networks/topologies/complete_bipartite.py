@@ -10,6 +10,9 @@ Examples
 <Network complete-bipartite(a=3, b=3): 6 nodes, 9 edges>
 """
 
+from collections.abc import Iterator
+from typing import Any
+
 import numpy as np
 from pydantic import Field
 
@@ -28,6 +31,10 @@ class CompleteBipartite(Topology):
     @property
     def size(self) -> tuple[float, float]:
         return self.a + self.b, self.a * self.b
+
+    def ways_to(self, nodes: int) -> Iterator[dict[str, Any]]:
+        yield {"a": nodes - nodes // 2, "b": nodes // 2}
+        yield {"a": nodes - self.b, "b": nodes - self.a}
 
     def build(self, rng: np.random.Generator | None = None) -> Network:
         first = np.repeat(np.arange(self.a), self.b)

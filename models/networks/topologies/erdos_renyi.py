@@ -18,7 +18,9 @@ Examples
 <Network erdos-renyi(n=20, p=1.0): 20 nodes, 190 edges>
 """
 
+from collections.abc import Iterator
 from math import log
+from typing import Any
 
 import numpy as np
 from pydantic import Field
@@ -48,6 +50,9 @@ class ErdosRenyi(RandomTopology):
     def way_out(self) -> str:
         """Advice to use 1.5 times the connectivity threshold."""
         return f"choose p of about {min(1.0, 1.5 * log(self.n) / self.n):.2g} or more"
+
+    def ways_to(self, nodes: int) -> Iterator[dict[str, Any]]:
+        yield {"n": nodes, "p": self.denser(self.p, nodes)}
 
     def draw(self, rng: np.random.Generator) -> Network:
         possible = self.n * (self.n - 1) // (1 if self.directed else 2)

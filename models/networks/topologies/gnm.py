@@ -14,8 +14,9 @@ Examples
 <Network gnm(n=50, m=200, connected=any): 50 nodes, 200 edges>
 """
 
+from collections.abc import Iterator
 from math import ceil, log
-from typing import Self
+from typing import Any, Self
 
 import numpy as np
 from pydantic import Field, model_validator
@@ -65,6 +66,9 @@ class Gnm(RandomTopology):
                 "connected='giant' or connected='any'"
             )
         return self
+
+    def ways_to(self, nodes: int) -> Iterator[dict[str, Any]]:
+        yield {"n": nodes, "m": min(self.m * nodes // self.n, nodes * (nodes - 1) // 2)}
 
     def draw(self, rng: np.random.Generator) -> Network:
         links = distinct(rng, self._most, self.m)

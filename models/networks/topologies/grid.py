@@ -12,11 +12,14 @@ Examples
 <Network grid(rows=4, columns=4): 16 nodes, 24 edges>
 """
 
+from collections.abc import Iterator
+from typing import Any
+
 import numpy as np
 from pydantic import Field
 
 from ..network import Network
-from . import Topology
+from . import Topology, rectangles
 
 __all__ = ["Grid"]
 
@@ -30,6 +33,9 @@ class Grid(Topology):
     @property
     def size(self) -> tuple[float, float]:
         return self.rows * self.columns, 2 * self.rows * self.columns - self.rows - self.columns
+
+    def ways_to(self, nodes: int) -> Iterator[dict[str, Any]]:
+        return rectangles(nodes)
 
     def build(self, rng: np.random.Generator | None = None) -> Network:
         n = self.rows * self.columns

@@ -12,6 +12,9 @@ Examples
 <Network hypercube(d=3): 8 nodes, 12 edges>
 """
 
+from collections.abc import Iterator
+from typing import Any
+
 import numpy as np
 from pydantic import Field
 
@@ -29,6 +32,9 @@ class Hypercube(Topology):
     @property
     def size(self) -> tuple[float, float]:
         return 2**self.d, self.d * 2 ** (self.d - 1)
+
+    def ways_to(self, nodes: int) -> Iterator[dict[str, Any]]:
+        yield {"d": nodes.bit_length() - 1}
 
     def build(self, rng: np.random.Generator | None = None) -> Network:
         nodes = np.arange(2**self.d)

@@ -15,7 +15,9 @@ Examples
 (50, 2)
 """
 
+from collections.abc import Iterator
 from math import log, pi, sqrt
+from typing import Any
 
 import numpy as np
 from pydantic import Field
@@ -46,6 +48,9 @@ class RandomGeometric(RandomTopology):
     def way_out(self) -> str:
         """Advice to use a radius at which most draws are connected."""
         return f"choose a radius of about {1.5 * sqrt(log(self.n) / (pi * self.n)):.2g} or more"
+
+    def ways_to(self, nodes: int) -> Iterator[dict[str, Any]]:
+        yield {"n": nodes, "radius": max(self.radius, round(self.radius * sqrt(self.n / nodes), 2))}
 
     def draw(self, rng: np.random.Generator) -> Network:
         from scipy.spatial import KDTree

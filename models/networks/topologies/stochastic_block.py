@@ -17,8 +17,9 @@ Examples
 <Network stochastic-block(sizes=[3, 4], within=1.0, between=0.0, connected=any): 7 nodes, 9 edges>
 """
 
+from collections.abc import Iterator
 from itertools import combinations_with_replacement
-from typing import Annotated, Self
+from typing import Annotated, Any, Self
 
 import numpy as np
 from numpy.typing import NDArray
@@ -90,6 +91,12 @@ class StochasticBlock(RandomTopology):
                 "matrix: links have no direction, so the matrix must be symmetric; use a matrix such as (P + P.T)/2"
             )
         return self
+
+    def ways_to(self, nodes: int) -> Iterator[dict[str, Any]]:
+        groups = len(self.matrix or self.sizes)
+        sizes = {"sizes": tuple((nodes + group) // groups for group in range(groups))}
+        chances = {"within": self.denser(self.within, nodes), "between": self.denser(self.between, nodes)}
+        yield sizes if self.matrix else sizes | chances
 
     def draw(self, rng: np.random.Generator) -> Network:
         starts = np.cumsum([0, *self.sizes])

@@ -62,10 +62,7 @@ def _chosen(choice: Any) -> Any:
     if choice is None or (isinstance(choice, str) and choice.lower() in ("none", "")):
         return None
     if isinstance(choice, int):
-        raise InputError(
-            f"{quoted(choice)} is no table; give the path of a CSV file, or a data frame; a number of parties belongs "
-            f'to the network or the domain, as in network="complete(n={choice})" or domain="random(parties={choice})"'
-        )
+        raise InputError(f"{quoted(choice)} is no table; give the path of a CSV file, or a data frame")
     return tables.choose(choice)
 
 

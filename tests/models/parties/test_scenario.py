@@ -90,7 +90,7 @@ def test_a_sweep_names_the_columns_that_no_point_reads(caplog: pytest.LogCapture
 @pytest.mark.parametrize(
     ("kind", "settings", "message"),
     [
-        (Averaging, {"parties": 5}, r"complete\(n=5\)"),
+        (Averaging, {"parties": 5}, r'write network="ring\(n=5\)" in place of parties=5'),
         (Averaging, {"network": "ring", "rule": "deffuant(epsilon=attribute(name=firm))"}, "parties=FILE"),
         (
             Averaging,
