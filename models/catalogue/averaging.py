@@ -52,9 +52,9 @@ from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, parties_field
 from ..placements import Placement, placements
 from ..placements.given import Given as GivenPlaces
-from ..records import Column, Detail, Record
+from ..records import Detail, Record
 from ..seeds import Seed
-from ..verdict import Judgement, Property, Status, Verdict
+from ..verdict import Judgement, Status, Verdict
 
 __all__ = ["Averaging"]
 
@@ -141,9 +141,9 @@ class AveragingScenario(PartyScenario):
                 f"{', '.join(self.choices('rule'))}"
             )
         own_matrix = self.weights.given if isinstance(self.weights, Trust) else None
-        fixed = (
-            None if self.network.is_random else build(self.topology, np.random.default_rng(0), changing=True)
-        )
+        fixed = None
+        if not self.network.is_random:
+            fixed = build(self.topology, np.random.default_rng(0), changing=True)
         is_directed = getattr(self.network, "directed", False) if fixed is None else fixed.directed
         if is_directed:
             self._set_default("weights", schemes.choose("uniform"))
@@ -218,7 +218,7 @@ class AveragingScenario(PartyScenario):
             f"{kind.__name__}: runs that rest without agreement go on to max_steps, and are inconclusive; if the class "
             "has no memory, clock or chance, give it the attribute settles = True, and otherwise settles = False"
             for kind in classes
-            if kind.settles is None and not any(each.fixed_steps for each in classes)
+            if kind.settles is None and not any(other.fixed_steps for other in classes)
         ]
 
     def idle_settings(self) -> list[str]:
@@ -242,7 +242,7 @@ class AveragingScenario(PartyScenario):
         return Given(network=keep(own_matrix.network), connected="any")
 
 
-class Averaging(AgreementModel):
+class Averaging(AgreementModel[AveragingScenario]):
     """Distributed averaging, resilient consensus and opinion dynamics on any network, with traitors.
 
     Attributes
@@ -269,20 +269,20 @@ class Averaging(AgreementModel):
     (<Status.HELD: 'held'>, 17)
     """
 
-    Scenario: ClassVar[type[AnyScenario]] = AveragingScenario
+    Scenario = AveragingScenario
     headlines = ("tolerated", "steps")
-    has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.OPINIONS)
-    theory: ClassVar[Collection[str]] = (Theory.SPECTRUM, Theory.ROBUSTNESS)
-    properties: ClassVar[tuple[Property, ...]] = PROPERTIES
-    outcomes: ClassVar[dict[str, Column]] = OUTCOMES
-    step_outcomes: ClassVar[dict[str, Column]] = STEP_OUTCOMES
-    party_outcomes: ClassVar[dict[str, Column]] = PARTY_OUTCOMES
+    has = (Feature.NETWORK, Feature.OPINIONS)
+    theory = (Theory.SPECTRUM, Theory.ROBUSTNESS)
+    properties = PROPERTIES
+    outcomes = OUTCOMES
+    step_outcomes = STEP_OUTCOMES
+    party_outcomes = PARTY_OUTCOMES
     stage: Stage | None = None
     """The acting agents, if the rule or the conduct is a class of agents."""
 
     def setup(self) -> None:
         """Build the network, place the traitors and draw the initial opinions."""
-        scenario: AveragingScenario = self.scenario
+        scenario = self.scenario
         candidates = initial_settings(scenario, self.seed)
         acts = bool(acting_parts(scenario, scenario.rule))
         if len(candidates) > 1 and acts:
@@ -299,12 +299,17 @@ class Averaging(AgreementModel):
             setting = replace(setting, opinions=started(self.stage, setting.opinions))
         self._setting = setting
 
+    def advance(self) -> None:
+        """Make one synchronous step."""
+        self._simulation.advance()
+        if not self._simulation.running:
+            self.running = False
+
     def _tried(self, setting: Setting) -> tuple[int, float]:
         """Run one candidate placement alone, because agents cannot share a batch. Return the harm of its traitors."""
         placement = GivenPlaces.at(setting.traitors.tolist(), setting.network)
-        return _harm(
-            type(self)(self.scenario.but(placement=placement), rng=self.seed, record=()).run()._batch, 0
-        )
+        trial = type(self)(self.scenario.but(placement=placement), rng=self.seed, record=())
+        return _harm(trial.run()._batch, 0)
 
     @cached_property
     def matrix(self) -> csr_array:
@@ -326,12 +331,6 @@ class Averaging(AgreementModel):
         batch: Batch = self._simulation
         return batch
 
-    def advance(self) -> None:
-        """Make one synchronous step."""
-        self._simulation.advance()
-        if not self._simulation.running:
-            self.running = False
-
     @property
     def opinions(self) -> NDArray[np.float64]:
         """The current opinions, (n,). You can change them between steps."""
@@ -352,7 +351,8 @@ class Averaging(AgreementModel):
     @property
     def mean_quotes(self) -> NDArray[np.float64]:
         """The mean of the opinions that each traitor quoted in the last step, (n,); NaN for all other parties."""
-        opinions, n = self._batch.opinions, self.network.n
+        opinions = self._batch.opinions
+        n = self.network.n
         spoken = ~np.isnan(opinions.quotes)
         speakers = opinions.speakers[spoken]
         count = np.bincount(speakers, minlength=n)
@@ -412,13 +412,13 @@ class Averaging(AgreementModel):
     @classmethod
     @together
     def run_many(
-        cls, scenario: AnyScenario, seeds: Sequence[Seed], record: Collection[str] = (Detail.STEPS,)
+        cls, scenario: AveragingScenario, seeds: Sequence[Seed], record: Collection[str] = (Detail.STEPS,)
     ) -> list[Record]:
         """Run all seeds as batches on arrays. The records are equal to those of single runs, to the last bit."""
         # a subclass may define steps or outcomes differently
-        if cls is not Averaging or acting_parts(scenario, scenario.rule):  # type: ignore[attr-defined]
+        if cls is not Averaging or acting_parts(scenario, scenario.rule):
             return super().run_many(scenario, seeds, record)
-        details = frozenset(Detail(each) for each in record)
+        details = frozenset(map(Detail, record))
         records: dict[int, Record] = {}
         # the runs that wait for their batch, by number of nodes
         waiting: dict[int, list[tuple[int, list[Setting]]]] = {}
@@ -426,7 +426,7 @@ class Averaging(AgreementModel):
             candidates = initial_settings(scenario, seed)
             n = candidates[0].network.n
             waiting.setdefault(n, []).append((place, candidates))
-            if n * (1 + sum(len(each) for _, each in waiting[n])) > _CELLS:
+            if n * (1 + sum(len(settings) for _, settings in waiting[n])) > _CELLS:
                 records |= cls._run_group(scenario, waiting.pop(n), details)
         for group in waiting.values():
             records |= cls._run_group(scenario, group, details)
@@ -434,28 +434,33 @@ class Averaging(AgreementModel):
 
     @classmethod
     def _run_group(
-        cls, scenario: AnyScenario, group: list[tuple[int, list[Setting]]], details: frozenset[Detail]
+        cls, scenario: AveragingScenario, group: list[tuple[int, list[Setting]]], details: frozenset[Detail]
     ) -> dict[int, Record]:
         """Run networks of one size as a batch, and keep the worst candidate placement of each run."""
         batch = _batch(scenario, [setting for _, candidates in group for setting in candidates], details)
         batch.run()
-        records, stop = {}, 0
+        has_parties = details & {Detail.PARTIES, Detail.TRAJECTORIES}
+        records = {}
+        start = 0
         for place, candidates in group:
-            start, stop = stop, stop + len(candidates)
-            run = _worst(batch, range(start, stop))
+            run = _worst(batch, range(start, start + len(candidates)))
             records[place] = cls.compose(
                 Verdict(cls.properties, tuple(judge(batch.account(run)))),
                 batch.steps(run),
                 batch.outcome(run),
-                batch.step_columns(run) if Detail.STEPS in details else {},
-                batch.party_columns(run) if details & {Detail.PARTIES, Detail.TRAJECTORIES} else {},
-                candidates[run - start].network.labels,
+                step_columns=batch.step_columns(run) if Detail.STEPS in details else {},
+                party_columns=batch.party_columns(run) if has_parties else {},
+                labels=candidates[run - start].network.labels,
             )
+            start += len(candidates)
         return records
 
 
 def _batch(
-    scenario: Any, settings: Sequence[Setting], record: frozenset[Detail], stage: Stage | None = None
+    scenario: AveragingScenario,
+    settings: Sequence[Setting],
+    record: frozenset[Detail],
+    stage: Stage | None = None,
 ) -> Batch:
     conserves = None if settings[0].network.directed else scenario.weights.conserves_average
     rule = scenario.rule.facing(scenario.traitors)
@@ -483,4 +488,5 @@ def _worst(batch: Batch, runs: Sequence[int]) -> int:
 
 
 def _harm(batch: Batch, run: int) -> tuple[int, float]:
-    return sum(each.status is Status.VIOLATED for each in judge(batch.account(run))), batch.final_range(run)
+    statuses = [judgement.status for judgement in judge(batch.account(run))]
+    return statuses.count(Status.VIOLATED), batch.final_range(run)

@@ -14,6 +14,7 @@ from typing import Annotated, Any, ClassVar, Self
 import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field, model_validator
+from typing_extensions import TypeVar
 
 from ...agents.conducts import Conduct, conducts
 from ...agents.conducts.ring import Ring
@@ -91,7 +92,10 @@ class DealingScenario(PartyScenario):
         return int((np.sort(counts)[::-1][: self.traitors] if nodes is None else counts[nodes]).sum())
 
 
-class DealingModel(AgreementModel):
+_Scenario = TypeVar("_Scenario", bound=DealingScenario, default=Any)
+
+
+class DealingModel(AgreementModel[_Scenario]):
     """Base of most models whose parties make deals.
 
     A derived model calls `place` in its method `setup`. It adds the columns in `shared_outcomes` to its own `outcomes`.
@@ -113,6 +117,7 @@ class DealingModel(AgreementModel):
 
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.DEALS)
     network: Network
+    traitors: NDArray[np.intp]
     deals: list[Deal]
 
     shared_outcomes: ClassVar[dict[str, Column]] = {
@@ -190,18 +195,17 @@ class DealingModel(AgreementModel):
         InputError
             If no party would be honest, or the placement does not work on the network.
         """
-        scenario: Any = self.scenario
-        self.network, self.caught = network, dict[int, Catch]()
-        scenario.check_seats(network)
-        self.traitors: NDArray[np.intp] = self._placed() if scenario.traitors else np.empty(0, dtype=np.intp)
+        self.network = network
+        self.caught: dict[int, Catch] = {}
+        self.scenario.check_seats(network)
+        self.traitors = self._placed() if self.scenario.traitors else np.empty(0, dtype=np.intp)
 
     def _placed(self) -> NDArray[np.intp]:
         """Return the traitors' nodes."""
         luck = self.seed.stream(Purpose.PLACEMENT)
         candidates = self.scenario.placement.candidates(self.network, self.scenario.traitors, luck)
         chosen = candidates[0] if len(candidates) == 1 else min(candidates, key=self._left_to_honest)
-        placed: NDArray[np.intp] = np.sort(chosen)
-        return placed
+        return np.sort(chosen)
 
     def _left_to_honest(self, nodes: NDArray[np.intp]) -> float:
         """Return the total gain of the honest parties if the traitors are placed on these nodes."""
