@@ -1,8 +1,7 @@
 """Run the tests of a file in one process, and those of a folder too, because they share expensive fixtures.
 
-Otherwise each of several processes would create its own sweeps of all models. The tests of the browser share a
-server and a browser, but they are few and slow. With more than two processes, they would be the last ones while all
-other processes wait, so they are together only with two.
+Otherwise each of several processes would create its own sweeps of all models, or start its own server and browser.
+These folders take longest, so they begin first.
 """
 
 import gc
@@ -14,22 +13,24 @@ from io import BytesIO
 
 import pytest
 
-SHARED = ["tests/analysis"]
-if os.environ.get("PYTEST_XDIST_WORKER_COUNT") == "2":
-    SHARED.append("tests/browser")
+SHARED = ("tests/browser/", "tests/analysis/")
 
 gc.disable()  # until all tests are collected: modules and tests stay, so that there is nothing to free
 
 
-@pytest.hookimpl(tryfirst=True)  # xdist reads the marks in the same hook
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+@pytest.hookimpl(
+    wrapper=True
+)  # xdist reads the marks in the same hook, and pytest-randomly shuffles the tests
+def pytest_collection_modifyitems(items):
     for item in items:
         file = item.nodeid.partition("::")[0]
-        group = next((folder for folder in SHARED if file.startswith(f"{folder}/")), file)
+        group = next((folder for folder in SHARED if file.startswith(folder)), file)
         item.add_marker(pytest.mark.xdist_group(group))
     for item in items:  # generated settings have no effect now and then
         if hasattr(getattr(item, "obj", None), "hypothesis"):
             item.add_marker(pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning"))
+    yield
+    items.sort(key=lambda item: [not item.nodeid.startswith(folder) for folder in SHARED])
 
 
 def pytest_collection_finish() -> None:
