@@ -199,7 +199,7 @@ CORRECTIONS: Mapping[str, Correction] = {
         lambda scenario: True,
     ),
 }
-"""The corrections by name. Never rename or remove one, because manifests contain these names."""
+"""The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""
 
 
 def check_mixture(folder: Path, plan: Plan, retry: Collection[str] = ()) -> None:
@@ -236,6 +236,12 @@ def check_mixture(folder: Path, plan: Plan, retry: Collection[str] = ()) -> None
                 f"{folder} has runs from before a correction of accord, and new runs would not fit them: "
                 f"{each.meaning}; to compute all runs again, repeat the sweep with another folder"
             )
+    if "model_source" not in manifest["identity"]["code"]:  # all later commits record this key
+        _LOG.warning(
+            "%s has runs of the first commit of accord 0.1.0, whose errors accord cannot all detect; docs/upgrading.md "
+            "lists them, and accord replay says whether a run has other results today",
+            folder,
+        )
 
 
 def _collections(folder: Path, layout: Layout) -> list[str]:

@@ -333,7 +333,7 @@ def _faulty_copies(folder: Path, manifest: Mapping[str, Any]) -> Iterator[Fault]
         yield Fault(-1, MANIFEST_COPY, "damaged")
     stored = files_of(folder, manifest)
     expected = {}
-    for path, checksum in stored.checksums.items():
+    for path, checksum in stored.checksums.items() if "files" in manifest else ():  # 4da5140 made no copies
         original = Path(path).expanduser()
         # large files have no copy
         if stored.copy(path).exists() or not has_checksum(path, checksum) or original.stat().st_size <= LIMIT:

@@ -3,16 +3,22 @@
 The archive has one folder for each sweep in `SWEEPS`, with three replicates and without recorded steps. The
 folder `complete-values` has two replicates of the Mesa model in `shop.py`, with all frames. `test_inputs.py` explains
 the folder `tables`.
+
+A second archive has a folder for each of the three commits of version 0.1.0. It contains the sweep `ZIP` with two
+replicates, the first of its two parts (except for 4da5140, which had no parts), and a run file of `generals`.
 """
 
+import json
+import re
 import shutil
 import tarfile
 from pathlib import Path
 from typing import Any
 
 import pytest
+from accord import __version__
 from accord.agents import InputError, NoEffectWarning
-from accord.experiments import Result, compare, resume, sweep, verify
+from accord.experiments import Result, VersionWarning, compare, merge, read_run, resume, sweep, verify
 from accord.experiments.maintenance.corrections import CORRECTIONS
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.experiments.VersionWarning")
@@ -50,13 +56,74 @@ SWEEPS: dict[str, tuple[str, dict[str, Any]]] = {
 }
 
 
+ZIP = {"trader": "zip", "periods": 1}
+COMMITS = ["4da5140", "457ae360", "714d4108"]
+
+
 def released(name: str, place: Path) -> Path:
-    with tarfile.open(Path(__file__).with_name("released_714d4108.tar.xz")) as archive:
+    file = "released_commits.tar.xz" if name in COMMITS else "released_714d4108.tar.xz"
+    with tarfile.open(Path(__file__).with_name(file)) as archive:
         for member in archive:
             if member.isfile() and member.name.startswith(f"{name}/"):
                 (place / member.name).parent.mkdir(parents=True, exist_ok=True)
                 (place / member.name).write_bytes(archive.extractfile(member).read())
     return place / name
+
+
+def versions_of(result: Result) -> list[str]:
+    return [result.computed_by(run)["versions"]["accord"] for run in result.runs["run"]]
+
+
+@pytest.mark.parametrize("commit", COMMITS)
+def test_a_folder_of_each_commit_works_and_keeps_its_version(
+    tmp_path: Path, commit: str, caplog: pytest.LogCaptureFixture
+) -> None:
+    folder, is_wrong = released(commit, tmp_path) / "zip", commit == "4da5140"  # its ZIP traders were wrong
+    both = rf"made with .*accord 0\.1\.0 .*replayed with .*accord {re.escape(__version__)} .*; "
+    assert not verify(folder)
+    with pytest.warns(VersionWarning, match=both + ("these columns" if is_wrong else "it ended as recorded")):
+        Result.open(folder).replay(0)
+    with pytest.warns(VersionWarning, match=both + "it ended as recorded"):
+        read_run(folder.parent / "run.json")
+    assert compare(folder, sweep("market", ZIP, replicates=2, record=())).empty != is_wrong
+    assert versions_of(resume(folder)) == ["0.1.0"] * 2
+    assert "upgrading" not in caplog.text
+    assert versions_of(sweep("market", ZIP, replicates=3, record=(), out=folder)) == [
+        "0.1.0",
+        "0.1.0",
+        __version__,
+    ]
+    assert ("docs/upgrading.md" in caplog.text) == is_wrong
+    assert not verify(folder)
+
+
+@pytest.mark.parametrize("commit", COMMITS[1:])
+def test_an_old_part_merges_with_a_new_one(tmp_path: Path, commit: str) -> None:
+    folder = released(commit, tmp_path) / "parts"
+    old = Result.open(folder / "part-1-of-2").manifest.get("corrections", [])
+    sweep("market", ZIP, replicates=2, record=(), part="2/2", out=folder)
+    merged = merge(folder)
+    assert versions_of(merged) == ["0.1.0", __version__]
+    assert merged.manifest["corrections"] == old
+    assert compare(merged, folder.parent / "zip").empty
+
+
+def test_a_folder_from_before_copies_of_files_lacks_none(tmp_path: Path) -> None:
+    (tmp_path / "links.csv").write_text("source,target\na,b\n")
+    folder = sweep("averaging", {"network": tmp_path / "links.csv"}, out=tmp_path / "sweep").folder
+    shutil.rmtree(folder / "files")
+    assert [each.problem for each in verify(folder)] == ["missing"]
+    manifest = json.loads((folder / "manifest.json").read_text())
+    del manifest["files"], manifest["checksum"]
+    (folder / "manifest.json").write_text(json.dumps(manifest))
+    assert not verify(folder)
+
+
+def test_the_page_of_upgrades_names_714d4108_for_the_corrections_that_it_lacks(tmp_path: Path) -> None:
+    included = Result.open(released("714d4108", tmp_path) / "zip").manifest["corrections"]
+    page = (Path(__file__).parents[3] / "docs" / "upgrading.md").read_text()
+    commits = dict(re.findall(r"^\| `([\w-]+)` \| (.*?) \|", page, re.MULTILINE))
+    assert [name for name in CORRECTIONS if not re.search("all|714d4108", commits[name])] == included
 
 
 @pytest.mark.parametrize("name", [each for each in SWEEPS if each in CORRECTIONS])
