@@ -1,0 +1,200 @@
+"""Lists and counts of names in the documentation are those of the code."""
+
+import re
+import tomllib
+from collections.abc import Callable, Iterable
+from pathlib import Path
+
+import accord
+import pytest
+from accord.__main__ import app
+from accord.analysis.reports.catalogue_entries import catalogue
+from accord.experiments.designs.sampling import METHODS
+from accord.experiments.maintenance.corrections import CORRECTIONS
+from accord.models.declarations import Feature
+from typer.main import get_command
+
+ROOT = Path(accord.__file__).resolve().parent
+PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", ROOT / "CHANGELOG.md", *ROOT.glob("docs/*.md")]
+MODELS = catalogue("model")
+EXTRAS = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["optional-dependencies"]
+COMMANDS = get_command(app).commands
+NAME = r"`([\w-]+)"
+
+
+def text(page: str) -> str:
+    return (ROOT / "docs" / page).read_text()
+
+
+def rows(page: str, header: str) -> list[list[str]]:
+    """Return the cells of all tables on a page whose header begins with the given cells."""
+    tables = re.findall(rf"^\| {re.escape(header)} \|.*\n\|-.*\n((?:\|.*\n)+)", text(page), re.MULTILINE)
+    assert tables, f"{page} has no table that begins with {header}"
+    return [line[1:-1].split("|") for table in tables for line in table.splitlines()]
+
+
+def kind(name: str, *, without: Iterable[str] = ()) -> Callable[[], set[str]]:
+    return lambda: {*catalogue(name)} - {*without}
+
+
+def folders(*layers: str) -> Callable[[], set[str]]:
+    return lambda: {file.parent.name for layer in layers for file in (ROOT / layer).glob("*/__init__.py")}
+
+
+OPEN = ("continuous-double-auction", "call-auction", "posted-prices")
+SHARED = (
+    "catalogue",
+    "conducts",
+    "deals",
+    "files",
+    "networks",
+    "openings",
+    "parties",
+    "placements",
+    "spreadsheets",
+)
+
+# page, header of the table, names in its first column
+TABLES: list[tuple[str, str, Callable[[], Iterable[str]]]] = [
+    ("README.md", "Extra", lambda: EXTRAS),
+    ("auctions.md", "Institution | Procedure", kind("institution", without=OPEN)),
+    ("auctions.md", "Valuation", lambda: ["private-values", "common-values"]),
+    ("biased-averaging.md", "`controller`", kind("controller")),
+    ("coordination.md", "`lock`", kind("lock")),
+    ("coordination.md", "`recovery`", kind("recovery")),
+    ("designs.md", "Design", lambda: ["grid", "paired", *METHODS]),
+    ("domains.md", "Domain", kind("domain")),
+    ("domains.md", "Utility function", kind("preference")),
+    ("exchange.md", "`exchange`", kind("exchange")),
+    ("exchange.md", "`endowment`", kind("endowment")),
+    ("generals.md", "Scheduler", kind("scheduler")),
+    ("generals.md", "Channel", kind("channel")),
+    ("language-models.md", "Institution", kind("institution")),
+    ("markets.md", "Institution", kind("institution")),
+    ("markets.md", "Trader", kind("trader")),
+    (
+        "markets.md",
+        "Valuation",
+        lambda: {*catalogue("valuation"), "Schedules"} - {"frame"},
+    ),
+    ("negotiators.md", "Tactic", kind("tactic")),
+    ("negotiators.md", "Procedure", kind("procedure")),
+    ("opinions.md", "Rule", kind("rule")),
+    ("optimisation.md", "Algorithm", kind("algorithm")),
+    ("reputation.md", "`reputation`", kind("reputation")),
+    ("summaries.md", "Model", kind("model")),
+    ("swarm.md", "`behaviour`", kind("behaviour")),
+    ("tactics.md", "`opponent`", lambda: [*catalogue("opponent"), "none"]),
+    ("upgrading.md", "Correction", lambda: CORRECTIONS),
+    ("../CONTRIBUTING.md", "Subject", lambda: folders("agents", "models")() - {*SHARED}),
+]
+
+# page, pattern of the passages with the names, pattern of a name, the names
+PASSAGES: list[tuple[str, str, str, Callable[[], Iterable[str]]]] = [
+    (
+        "README.md",
+        r"(?s).*",
+        r"\]\(([\w-]+)\.md\)",
+        lambda: {page.stem for page in ROOT.glob("docs/*.md")} - {"README", "attacks", "thresholds"},
+    ),
+    (
+        "adversaries.md",
+        r"(?s)The\s+models (.*?) have\s+no\s+traitors",
+        NAME,
+        lambda: {
+            name
+            for name, each in MODELS.items()
+            if not {"traitors", "liars", "attack"} & {*each.Scenario.model_fields}
+        },
+    ),
+    ("adversaries.md", r"(?s)- \*\*Placement\*\*.*?\n-", NAME, kind("placement")),
+    (
+        "browser.md",
+        r"(?s)\| View \|.*?\n\n",
+        r"(?:^\| |, (?=[A-Z][\w ]*(?:, [A-Z][\w ]*)* \| ))([A-Z][\w ]*\w)",
+        lambda: {"View", "Offers", *(each.title for each in catalogue("view").values())},
+    ),
+    ("results.md", r"(?m)^### .*|study `gains", r"(?:accord run |study `)([\w-]+)", kind("study")),
+    ("../CONTRIBUTING.md", r"(?s)All subjects may use.*?by name", r"`\w+/(\w+)/`", lambda: SHARED),
+    (
+        "../CONTRIBUTING.md",
+        r"(?s)\| Folder \|.*?\n\n",
+        r"`(?:experiments|analysis)/(\w+)/",
+        folders("experiments", "analysis"),
+    ),
+    ("../CONTRIBUTING.md", r"in `has` \((.*?)\)", NAME, lambda: map(str, Feature)),
+]
+
+# the word before a name in the text of any page, and the names that can follow it
+WORDS: dict[str, Callable[[], Iterable[str]]] = {
+    **{
+        f"{name} `": kind(name)
+        for name in (
+            "study",
+            "measure",
+            "figure",
+            "tactic",
+            "trader",
+            "conduct",
+            "domain",
+            "protocol",
+            "channel",
+        )
+    },
+    "extra `": lambda: EXTRAS,
+    "`accord ": lambda: COMMANDS,
+    "`accord run ": kind("study"),
+}
+
+
+@pytest.mark.parametrize(("page", "header", "names"), TABLES, ids=[" ".join(each[:2]) for each in TABLES])
+def test_a_table_has_all_names(page: str, header: str, names: Callable[[], Iterable[str]]) -> None:
+    assert {name for row in rows(page, header) for name in re.findall(NAME, row[0])} == {*names()}
+
+
+@pytest.mark.parametrize(("page", "passage", "name", "names"), PASSAGES, ids=[each[0] for each in PASSAGES])
+def test_a_passage_has_all_names(
+    page: str, passage: str, name: str, names: Callable[[], Iterable[str]]
+) -> None:
+    assert {*re.findall(name, "\n".join(re.findall(passage, text(page))), re.MULTILINE)} == {*names()}
+
+
+@pytest.mark.parametrize("word", WORDS)
+def test_names_in_the_text_exist(word: str) -> None:
+    known, before = {*WORDS[word]()}, word.replace(" ", r"\s+")
+    named = [
+        (page.name, name)
+        for page in PAGES
+        for name in re.findall(rf"(?<![\w-]){before}([a-z][a-z-]*)[`( ]", page.read_text())
+    ]
+    assert named
+    assert [each for each in named if each[1] not in known] == []
+
+
+def test_each_command_is_explained() -> None:
+    manual = "\n".join(page.read_text() for page in ROOT.glob("docs/*.md") if page.name != "upgrading.md")
+    assert [name for name in COMMANDS if f"accord {name}" not in manual] == []
+
+
+def test_counts_of_whole_catalogues_are_current() -> None:
+    """A page counts a whole catalogue with digits, as in "25 models", and a part of one with a word."""
+    wholes = {"models": MODELS, "studies": catalogue("study"), "tactics": catalogue("tactic")}
+    for page in PAGES:
+        for count, plural in re.findall(rf"\b(\d+)\s+({'|'.join(wholes)})\b", page.read_text()):
+            assert int(count) == len(wholes[plural]), f"{page.name}: {count} {plural}"
+
+
+def test_headlines_are_those_of_the_models() -> None:
+    for names, results in rows("summaries.md", "Model"):
+        for name in re.findall(NAME, names):
+            assert re.findall(NAME, results.partition(". ")[0]) == [*MODELS[name].headlines], name
+
+
+def test_the_folders_with_a_role_are_complete() -> None:
+    for role, _, places in rows("../CONTRIBUTING.md", "File"):
+        files = [
+            file for layer in ("agents", "models") for file in (ROOT / layer).glob(f"*/{role.strip(' `')}")
+        ]
+        assert {file.parent.relative_to(ROOT).as_posix() for file in files} <= {
+            *re.findall(r"`([\w/]+)`", places)
+        }
