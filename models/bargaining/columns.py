@@ -1,13 +1,33 @@
-"""The columns of the frames of the model `Negotiation`."""
+"""The columns of the frames of the model `Negotiation`: their meanings and their values."""
 
+from collections.abc import Sequence
+from math import nan
+from statistics import fmean
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...agents.bargaining.tactics import Tactic
 from ..deals.base import DealingModel
+from ..deals.deal import Ending
 from ..deals.frame import deal_outcomes
 from ..records import Column
-from .deal_quality import GAINED, REALISED
-from .offers import OFFERS
-from .session import HISTORY
+from .deal_quality import GAINED, REALISED, gained, realised_efficiency, standing
+from .history import HISTORY
+from .offers import OFFERS, values_text
+from .session import Table
 
-__all__ = ["FRAME_OUTCOMES", "OUTCOMES", "PARTY_OUTCOMES", "STEP_OUTCOMES"]
+__all__ = [
+    "FRAME_OUTCOMES",
+    "OUTCOMES",
+    "PARTY_OUTCOMES",
+    "STEP_OUTCOMES",
+    "demands",
+    "party_columns",
+    "run_columns",
+    "step_columns",
+]
 
 OUTCOMES: dict[str, Column] = {
     **DealingModel.shared_outcomes,
@@ -95,3 +115,94 @@ FRAME_OUTCOMES: dict[str, dict[str, Column]] = {
     "deals": deal_outcomes(Column("str", "1", "value of each issue; empty without an agreement")),
     "offers": OFFERS,
 }
+
+
+def run_columns(
+    model: DealingModel, tables: Sequence[Table], roles: Sequence[int], capacities: Sequence[float]
+) -> dict[str, Any]:
+    """Return the values of the `OUTCOMES` that only negotiations have. `roles` has the role of each node, if any."""
+    counted = [table for table in tables if table.ending is not Ending.OUTBID]
+    gains = model.gains()
+    first = min(roles, default=0)
+    standings = [standing(table.bargain) for table in counted]
+    endings = {"open" if table.deal is None else table.deal.ending.value for table in tables}
+    agreed = [deal.round for deal in model.deals if deal.ending is Ending.AGREED]
+    qualities = [gained(table) for table in counted]
+    return {
+        "tables": len(counted),
+        "outbid": len(tables) - len(counted),
+        "total_gain": float(gains.sum()),
+        "first_role_gain": _mean([gains[node] for node, role in enumerate(roles) if role == first]),
+        "other_roles_gain": _mean([gains[node] for node, role in enumerate(roles) if role != first]),
+        "outcome_count": tables[0].space.size,
+        "deals": len(agreed),
+        "ended": " ".join(sorted(endings)),
+        "deal": values_text(counted[0], counted[0].agreed) if len(counted) == 1 else "",
+        "round": _mean(agreed),
+        "offers": sum(map(len, tables)),
+        "opposition": _mean([session.opposition for session in standings]),
+        "zone": _mean([session.zone for session in standings]),
+        **{name: _mean([quality[name] for quality in qualities]) for name in qualities[0]},
+        "realised_efficiency": realised_efficiency(tables, capacities),
+    }
+
+
+def step_columns(tables: Sequence[Table], steps: int) -> dict[str, NDArray[Any]]:
+    """Return `step` and the values of `STEP_OUTCOMES` for a number of steps, which includes step 0."""
+    apart = np.array([_extended(table.apart(), steps) for table in tables])
+    closed = [table.deal.round + 1 if table.deal else steps for table in tables]
+    is_open = np.arange(steps) < np.array(closed)[:, None]
+    counts = is_open | np.array([[table.ending is not Ending.OUTBID] for table in tables])
+    return {
+        "step": np.arange(steps),
+        "disagreement": (apart * counts).sum(axis=0) / counts.sum(axis=0),
+        "open": is_open.sum(axis=0),
+    }
+
+
+def party_columns(
+    model: DealingModel, tables: Sequence[Table], tactics: Sequence[Sequence[Tactic]], steps: NDArray[np.intp]
+) -> dict[str, NDArray[Any]]:
+    """Return `step` and the values of `PARTY_OUTCOMES` at some steps. `tactics` has the honest tactic of each seat."""
+    rows = []
+    for number, table in enumerate(tables):
+        for seat, node in enumerate(table.nodes):
+            same = {
+                "party": node,
+                "label": str(model.network.node_labels[node]),
+                "traitor": node in model.traitors,
+                "caught": str(model.caught.get(node, "")),
+                "table": number,
+                "side": table.bargain.profiles[seat].name,
+                "tactic": str(tactics[number][seat]),
+            }
+            constant = {
+                name: np.full(len(steps), value, dtype=object if isinstance(value, str) else None)
+                for name, value in same.items()
+            }
+            rows.append({"step": steps, **constant, **table.history(seat, steps)})
+    together = {name: np.concatenate([row[name] for row in rows]) for name in rows[0]}
+    order = np.argsort(together["step"], kind="stable")
+    return {name: values[order] for name, values in together.items()}
+
+
+def demands(tables: Sequence[Table], n: int, *, after_failure: bool) -> NDArray[np.float64]:
+    """Return each party's mean `Table.demand`, (n,). Outbid sessions count only if the party has no others."""
+    asked: list[list[float]] = [[] for _ in range(n)]
+    counted = {node for table in tables if table.ending is not Ending.OUTBID for node in table.nodes}
+    for table in tables:
+        for seat, node in enumerate(table.nodes):
+            if table.ending is not Ending.OUTBID or node not in counted:
+                asked[node].append(table.demand(seat, after_failure=after_failure))
+    return np.array([np.mean(utilities) if utilities else nan for utilities in asked])
+
+
+def _extended(values: NDArray[np.float64], length: int) -> NDArray[np.float64]:
+    """Extend a session's values to the end of the run by repeating the last one."""
+    return np.concatenate((values, np.full(length - len(values), values[-1])))
+
+
+def _mean(values: Sequence[float]) -> float:
+    """Return the mean of all values that are not NaN; NaN if there are none."""
+    known = [value for value in values if value == value]
+    return fmean(known) if known else nan

@@ -1,68 +1,31 @@
 """Table: a bargaining session, in which some parties negotiate one deal.
 
-A procedure decides which party acts next. The table asks this party's tactic for an offer or an answer, and records all
-offers and answers.
+A procedure decides which party acts next. In `Table.respond`, the table asks this party's tactic for an offer or an
+answer. `history.py` records all offers and answers, and computes what they are worth.
 """
 
 from bisect import bisect_right
 from collections.abc import Callable, Collection, Sequence
 from copy import deepcopy
-from typing import Any, Literal, NamedTuple
+from typing import NamedTuple
 
 import numpy as np
-from numpy.typing import NDArray
 
 from ...agents.bargaining.profile import Profile, once_a_pair
 from ...agents.bargaining.tactics import Tactic
-from ...agents.bargaining.transcript import Kind, Move, Transcript
-from ...agents.bargaining.view import Act, Answer, Offered, SessionResult, View
+from ...agents.bargaining.transcript import Kind
+from ...agents.bargaining.view import Act, Answer, SessionResult, View
 from ...agents.errors import InputError, quoted
 from ...agents.language.records import asking_for, usages
 from ...agents.language.speaker import InvalidAnswers, Refused
-from ..deals.deal import UNANSWERED, Deal, Ending, Offer
-from ..records import Column
+from ..deals.deal import UNANSWERED, Deal, Ending
 from .bargain import Bargain
+from .history import HISTORY, Discounting, RecordedSession
 from .liars import Lying
 
 __all__ = ["HISTORY", "Discounting", "OpenMove", "Table", "Waiting"]
 
-Discounting = Literal["all", "deals"]
-
 _LEAST_FACTOR = 1e-200  # keeps quotients finite
-
-HISTORY = {
-    "utility": Column(
-        "float64",
-        "utility",
-        "discounted utility of the party's deal; without a deal, the utility of no deal at that time",
-    ),
-    "gain": Column(
-        "float64",
-        "utility",
-        "`utility` minus the utility of no deal at that time; 0 without a deal",
-    ),
-    "offer": Column(
-        "int64", "1", "number of the outcome in the party's latest offer; -1 before its first offer"
-    ),
-    "asked": Column(
-        "float64",
-        "utility",
-        "utility that the party's latest offer gives to the party itself; missing before its first offer",
-    ),
-    "conceded": Column(
-        "float64",
-        "utility",
-        "utility that the party's latest offer gives to the next party in the session; missing before its first "
-        "offer",
-    ),
-    "outside": Column(
-        "float64",
-        "utility",
-        "gain of the party's outside option in the latest round: the offer in another session that it would give up "
-        "for a deal in this one; 0 if it has none",
-    ),
-}
-"""The columns of the frame `parties` that `Table.history` computes."""
 
 
 class OpenMove(NamedTuple):
@@ -77,8 +40,8 @@ class Waiting(Exception):  # noqa: N818  # it is no error
     """Interrupts a round, because a move must come from outside. The same calls continue the round later."""
 
 
-class Table:
-    """A bargaining session.
+class Table(RecordedSession):
+    """A bargaining session that asks the tactics of its parties for their moves.
 
     Parameters
     ----------
@@ -108,16 +71,8 @@ class Table:
 
     Attributes
     ----------
-    seats : range
-        Indices of the parties in this session, from 0.
-    mine, heard : list of list of int
-        For each party, the outcome numbers of its own offers (`mine`) and of the offers of others (`heard`).
     speaks : list of bool
         For each party, whether its tactic speaks.
-    transcript : Transcript
-        All offers and answers with their texts.
-    deal : Deal, or None
-        The result of the session; None while it is open.
     state : object
         What the procedure remembers between moves, such as the standing offer; None before the first move.
     waits_for : collection of int
@@ -147,13 +102,14 @@ class Table:
         rules: str = "",
         shows_utilities: bool = False,
     ) -> None:
-        self.nodes, self.bargain, self.tactics = tuple(nodes), bargain, tuple(tactics)
-        self.space, self.profiles = bargain.space, tuple(claimed or bargain.profiles)
-        self.deadline, self.luck, self.break_off, self.discounting = deadline, luck, break_off, discounting
-        self.seats = range(len(self.nodes))
-        self.rules, self.speaks = rules, [tactic.speaks for tactic in self.tactics]
+        super().__init__(nodes, bargain, claimed or bargain.profiles, discounting, rules)
+        self.tactics = tuple(tactics)
+        self.speaks = [tactic.speaks for tactic in self.tactics]
+        self.deadline = deadline
+        self.luck = luck
+        self.break_off = break_off
         self.reopen()
-        claims = tuple(each.utilities for each in self.profiles) if shows_utilities else ()
+        claims = tuple(profile.utilities for profile in self.profiles) if shows_utilities else ()
         self._shown = [claims[seat + 1 :] + claims[:seat] for seat in self.seats]
         self._rivals = [
             tuple(self.profiles[(seat + k) % len(self.nodes)] for k in self.seats[1:]) if informed else ()
@@ -161,62 +117,14 @@ class Table:
         ]
 
     def reopen(self) -> None:
-        """Delete all offers and the result, so that the session can start again."""
-        names = [profile.name for profile in self.profiles]
-        self.transcript = Transcript(names, self.rules, self.discounting == "all", self.nodes)
-        self._offers = self.transcript.offers  # rounds, seats, outcomes
-        self._texts: dict[
-            int, str
-        ] = {}  # by seat; the other parties hear a text only when its move is recorded
+        super().reopen()
         self._leaving: dict[int, Kind] = {}  # by seat
-        self.deal: Deal | None = None
-        self.mine = [Offered() for _ in self.nodes]
-        self.heard = [Offered() for _ in self.nodes]
         self._acting: dict[int, Tactic] = {}
         self.state: object = None
         self._now = self.profiles  # with the outside options
         self._outside: Sequence[float] = (0.0,) * len(self.nodes)
         self._told: Sequence[float] = self._outside  # by the seat that hears it
-        self._options: list[Sequence[float]] = []  # by round
         self._concessions: dict[int, tuple[list[float], list[int]]] = {}  # by seat
-
-    def consider(self, outside: tuple[float, float], told: tuple[float, float]) -> None:
-        """Set the gains of the outside options for the next round: the true ones, and those that the parties tell."""
-        self._options.append(outside)
-        self._told = told[1], told[0]
-        if outside != self._outside:
-            (one, other), speaks = self.profiles, self.speaks
-            self._outside = outside
-            self._now = (
-                one if speaks[0] else one.raised(outside[0]),
-                other if speaks[1] else other.raised(outside[1]),
-            )
-        if self._rivals[0]:  # complete information includes outside options
-            for seat, rival in ((0, 1), (1, 0)):
-                gain = 0.0 if self.speaks[seat] else max(outside[rival], told[rival])
-                self._rivals[seat] = (self.profiles[rival].raised(gain),)
-
-    def _tactic(self, seat: int, view: View) -> Tactic:
-        """Return the party's copy of its tactic, which stores the party's state in this session."""
-        if seat not in self._acting:
-            self._acting[seat] = deepcopy(self.tactics[seat])
-            self._acting[seat].begin_session(view)
-        return self._acting[seat]
-
-    def report(self) -> None:
-        """Tell the tactics the final result of a closed session."""
-        for seat, tactic in enumerate(self.tactics):
-            if tactic.follows_session and self.deal is not None:
-                _, outcome, number, ending = self.deal
-                view = self._view(seat, number, 0.0)  # a random number would be missing in other sessions
-                result = SessionResult(view.partners, ending, outcome, number, float(self.gains()[seat]))
-                self._tactic(seat, view).end_session(result)
-
-    def gains(self) -> NDArray[np.float64]:
-        """Return each party's true discounted utility minus that of no deal at that time, (parties,)."""
-        if self.agreed is None:
-            return np.zeros(len(self.nodes))
-        return np.asarray(self.bargain.utilities[self.agreed] * self.discounts() - self.no_deal())
 
     def respond(self, seat: int, offer: int | None, number: int) -> Act:
         """Return a party's response to an offer: an answer, or its own offer for round `number`.
@@ -225,12 +133,14 @@ class Table:
         answer leaves, too, but the session then ends as invalid, refused or filtered.
         """
         if self.open_move is None:
-            view, act = self._view(seat, number, self.luck(), offer is not None), None
+            view = self._view(seat, number, self.luck(), offer is not None)
+            act = None
             if self.waits_for and self.nodes[seat] in self.waits_for:
                 self.open_move = OpenMove(self.nodes[seat], view, offer)
                 raise Waiting
         else:
-            view, act = self.open_move.view, self.supplied
+            view = self.open_move.view
+            act = self.supplied
             self.open_move = self.supplied = None
         try:
             if act is not None:
@@ -260,48 +170,50 @@ class Table:
                 return self._matched(seat, int(profile.above(profile.reservation)))
             act = Answer.LEAVE
         if act is Answer.LEAVE:
-            self._leaving[seat] = (
-                "leave"  # recorded at the end, because other parties may move at the same time
-            )
+            self._leaving[seat] = "leave"  # recorded at the end, because others may move at the same time
         else:
             self.answered(seat, "accept", offer)
         return act
 
-    def _matched(self, seat: int, offer: int) -> int:
-        """Replace an offer that does not beat the told rival offer, if the party can afford a better one."""
-        needed = self._needed(seat)
-        if not self._told[seat] or self.profiles[1 - seat].utilities[offer] > needed:
-            return offer
-        profile, better = self._now[seat], self._best_beating(seat, needed)
-        if better is not None and profile.utilities[better] >= profile.reservation:
-            return better
-        last = self.mine[seat][-1] if self.mine[seat] else offer  # the party does not go back on it
-        return last if profile.reservation <= profile.utilities[last] < profile.utilities[offer] else offer
+    def approves(self, seat: int, text: int, standing: int, number: int) -> bool:
+        """Return whether a party votes to replace a mediator's current text, `standing`, by the new text `text`."""
+        view = self._view(seat, number, self.luck())
+        return self._tactic(seat, view).approves(view, text, standing)
 
-    def _needed(self, seat: int) -> float:
-        """Return the utility of the rival offer that the other party tells of, and a margin for rounding."""
-        other = self.profiles[1 - seat]
-        return other.reservation + self._told[seat] + other.rounding
+    def goes_on(self, number: int) -> bool:
+        """After a round without a deal, return whether another round follows, and close the session if not."""
+        if self.deadline is not None and number + 1 >= self.deadline:
+            self.closed(Ending.DEADLINE, number)
+        elif self.break_off and self.luck() < self.break_off:
+            self.closed(Ending.BROKEN_OFF, number)
+        return self.deal is None
 
-    def _best_beating(self, seat: int, needed: float) -> int | None:
-        """Return the party's best outcome that gives the other party more than a utility; None if none does."""
-        if seat not in self._concessions:
-            self._concessions[seat] = _concessions(self.profiles[seat], self.profiles[1 - seat])
-        utilities, outcomes = self._concessions[seat]
-        place = bisect_right(utilities, needed)
-        return outcomes[place] if place < len(outcomes) else None
+    def closed(self, ending: Ending, number: int, outcome: int | None = None) -> Deal:
+        """Close the session, and return its result."""
+        if self._leaving and (stops := [stop for stop in UNANSWERED if stop.value in self._leaving.values()]):
+            ending = stops[0]
+            outcome = None
+        self.deal = Deal(self.nodes, outcome, number, ending)
+        while self._leaving:
+            first = min(self._leaving)
+            self.answered(first, self._leaving.pop(first))
+        return self.deal
 
-    def last_call(self) -> None:
-        """After the deadline, let the author of the last offer answer the other party's latest offer once more."""
-        number, seat = self.latest, self._offers[1][-1]
-        if self.heard[seat]:
-            offer = self.heard[seat][-1]
-            act = self.respond(seat, offer, number + 1)
-            if not isinstance(act, Answer):
-                self.answered(seat, "reject", offer)
-            self.closed(
-                *((Ending.AGREED, number, offer) if act is Answer.ACCEPT else (Ending.DEADLINE, number))
-            )
+    def report(self) -> None:
+        """Tell the tactics the final result of a closed session."""
+        for seat, tactic in enumerate(self.tactics):
+            if tactic.follows_session and self.deal is not None:
+                _, outcome, number, ending = self.deal
+                view = self._view(seat, number, 0.0)  # a random number would be missing in other sessions
+                result = SessionResult(view.partners, ending, outcome, number, float(self.gains()[seat]))
+                self._tactic(seat, view).end_session(result)
+
+    def _tactic(self, seat: int, view: View) -> Tactic:
+        """Return the party's copy of its tactic, which stores the party's state in this session."""
+        if seat not in self._acting:
+            self._acting[seat] = deepcopy(self.tactics[seat])
+            self._acting[seat].begin_session(view)
+        return self._acting[seat]
 
     def checked(self, act: Act, offer: int | None) -> Act:
         """Return an act that is given from outside, or raise an InputError if it is not possible now."""
@@ -323,19 +235,6 @@ class Table:
         elif act is Answer.ACCEPT:
             self.answered(seat, "accept", offer)
 
-    def answered(self, seat: int, kind: Kind, outcome: int | None = None) -> None:
-        """Record a move of a party that is not an offer, with its text."""
-        self.transcript.answered(Move(self.latest, seat, kind, outcome, self._texts.pop(seat, "")))
-
-    def approves(self, seat: int, text: int, standing: int, number: int) -> bool:
-        """Return whether a party votes to replace a mediator's current text, `standing`, by the new text `text`."""
-        view = self._view(seat, number, self.luck())
-        return self._tactic(seat, view).approves(view, text, standing)
-
-    def worth(self, seat: int, outcome: int) -> float:
-        """Return the undiscounted utility of an outcome in a party's claimed profile."""
-        return float(self.profiles[seat].utilities[outcome])
-
     def in_round(self, profile: Profile, number: float) -> Profile:
         """Return a profile with the reservation value that applies to undiscounted utilities in a round.
 
@@ -352,22 +251,21 @@ class Table:
 
     def _view(self, seat: int, number: int, luck: float, answers: bool = False) -> View:
         """Return what a party sees before its offer for round `number`. With `answers`, it can accept an offer now."""
-        profile, rivals, answering = self._now[seat], self._rivals[seat], None
+        profile = self._now[seat]
+        rivals = self._rivals[seat]
+        answering = None
         if self.discounting != "all":
             # no deal is worth more, relative to deals, when the party makes its own offer
             answering = self.in_round(profile, self.latest) if answers else None
-            profile, rivals = (
-                self.in_round(profile, number),
-                tuple(self.in_round(each, number) for each in rivals),
-            )
-        mine, heard = self.mine[seat], self.heard[seat]
-        return View(
+            profile = self.in_round(profile, number)
+            rivals = tuple(self.in_round(rival, number) for rival in rivals)
+        return View(  # by position, because names would slow down every move
             self.space,
             profile,
             number,
             self.deadline,
-            mine,
-            heard,
+            self.mine[seat],
+            self.heard[seat],
             luck,
             rivals,
             self.break_off,
@@ -380,125 +278,63 @@ class Table:
             self._shown[seat],
         )
 
-    def offered(self, number: int, seat: int, outcome: int) -> None:
-        """Record an offer of a party or a mediator. All other parties hear this offer."""
-        numbers, seats, outcomes = self._offers
-        if seat in self._texts:
-            self.transcript.texts[len(numbers)] = self._texts.pop(seat)
-        numbers.append(number)
-        seats.append(seat)
-        outcomes.append(outcome)
-        for other, heard in enumerate(self.heard):
-            (self.mine[seat] if other == seat else heard).append(outcome)
+    # Outside options ----------------------------------------------------------------------------
 
-    def offered_in_turn(self, outcomes: Sequence[int]) -> None:
-        """Record all offers of a session in which two parties made offers alternately, one in each round."""
-        for seat in self.seats:
-            self.mine[seat], self.heard[seat] = Offered(outcomes[seat::2]), Offered(outcomes[1 - seat :: 2])
-        numbers = range(len(outcomes))
-        self._offers = list(numbers), [number % 2 for number in numbers], list(outcomes)
-        self.transcript.offers = self._offers
+    def consider(self, outside: tuple[float, float], told: tuple[float, float]) -> None:
+        """Set the gains of the outside options for the next round: the true ones, and those that the parties tell."""
+        self._options.append(outside)
+        self._told = told[1], told[0]
+        if outside != self._outside:
+            one, other = self.profiles
+            self._outside = outside
+            self._now = (
+                one if self.speaks[0] else one.raised(outside[0]),
+                other if self.speaks[1] else other.raised(outside[1]),
+            )
+        if self._rivals[0]:  # complete information includes outside options
+            for seat, rival in ((0, 1), (1, 0)):
+                gain = 0.0 if self.speaks[seat] else max(outside[rival], told[rival])
+                self._rivals[seat] = (self.profiles[rival].raised(gain),)
 
-    @property
-    def offers(self) -> list[Offer]:
-        """All offers, in order of time."""
-        return list(map(Offer, *self._offers))
+    def _matched(self, seat: int, offer: int) -> int:
+        """Replace an offer that does not beat the told rival offer, if the party can afford a better one."""
+        needed = self._needed(seat)
+        if not self._told[seat] or self.profiles[1 - seat].utilities[offer] > needed:
+            return offer
+        profile = self._now[seat]
+        better = self._best_beating(seat, needed)
+        if better is not None and profile.utilities[better] >= profile.reservation:
+            return better
+        last = self.mine[seat][-1] if self.mine[seat] else offer  # the party does not go back on it
+        return last if profile.reservation <= profile.utilities[last] < profile.utilities[offer] else offer
 
-    def __len__(self) -> int:
-        """Return the number of offers."""
-        return len(self._offers[0])
+    def _needed(self, seat: int) -> float:
+        """Return the utility of the rival offer that the other party tells of, and a margin for rounding."""
+        other = self.profiles[1 - seat]
+        return other.reservation + self._told[seat] + other.rounding
 
-    @property
-    def agreed(self) -> int | None:
-        """The outcome of the deal; None if there is no deal or a party broke the deal."""
-        return self.deal.outcome if self.deal is not None and self.deal.ending is Ending.AGREED else None
+    def _best_beating(self, seat: int, needed: float) -> int | None:
+        """Return the party's best outcome that gives the other party more than a utility; None if none does."""
+        if seat not in self._concessions:
+            self._concessions[seat] = _concessions(self.profiles[seat], self.profiles[1 - seat])
+        utilities, outcomes = self._concessions[seat]
+        place = bisect_right(utilities, needed)
+        return outcomes[place] if place < len(outcomes) else None
 
-    def history(self, seat: int, rounds: NDArray[np.intp]) -> dict[str, NDArray[Any]]:
-        """Return the columns in `HISTORY` for a party, after each of the given numbers of rounds."""
-        numbers, seats, _ = (np.array(each, dtype=np.intp) for each in self._offers)
-        offer = np.array([-1, *self.mine[seat]])[np.searchsorted(numbers[seats == seat], rounds)]
-        utilities = self.bargain.utilities
-        latest = np.clip(rounds - 1, 0, None if self.deal is None else self.deal.round)
-        none = self.no_deal(latest[:, None])[:, seat]
-        got = none.copy()
-        if self.deal is not None and self.agreed is not None:
-            got[rounds > self.deal.round] = utilities[self.agreed, seat] * self.discounts()[seat]
-        asked, conceded = (
-            np.where(offer < 0, np.nan, utilities[offer, each])
-            for each in (seat, (seat + 1) % len(self.nodes))
-        )
-        options = np.array([0.0, *(each[seat] for each in self._options)])
-        outside = options[np.minimum(rounds, len(self._options))]
-        return {
-            "utility": got,
-            "gain": got - none,
-            "offer": offer,
-            "asked": asked,
-            "conceded": conceded,
-            "outside": outside,
-        }
-
-    @property
-    def latest(self) -> int:
-        """Number of the round in which the session was closed, or in which the latest offer was made; 0 at first."""
-        return self.deal.round if self.deal is not None else (self._offers[0] or [0])[-1]
-
-    def discounts(self, number: int | NDArray[np.intp] | None = None) -> NDArray[np.float64]:
-        """Return the factor by which each party discounts utilities in a round, by default the latest, (parties,)."""
-        factors = np.array([profile.discount for profile in self.bargain.profiles])
-        return np.asarray(factors ** (self.latest if number is None else number))
-
-    def no_deal(self, number: int | NDArray[np.intp] | None = None) -> NDArray[np.float64]:
-        """Return each party's utility if a round, by default the latest, ends the session without a deal, (parties,).
-
-        This utility is discounted, like the utility of a deal, unless `discounting` is "deals".
-        """
-        factors = self.discounts(number)
-        return self.bargain.disagreement * (factors if self.discounting == "all" else np.ones_like(factors))
-
-    @property
-    def ending(self) -> Ending | None:
-        """The way in which the session ended; None while it is open."""
-        return None if self.deal is None else self.deal.ending
-
-    def closed(self, ending: Ending, number: int, outcome: int | None = None) -> Deal:
-        """Close the session, and return its result."""
-        if self._leaving and (stops := [each for each in UNANSWERED if each.value in self._leaving.values()]):
-            ending, outcome = stops[0], None
-        self.deal = Deal(self.nodes, outcome, number, ending)
-        while self._leaving:
-            first = min(self._leaving)
-            self.answered(first, self._leaving.pop(first))
-        return self.deal
-
-    def apart(self) -> NDArray[np.float64]:
-        """Return the mean gap between the utility that parties ask for and the utility that they are offered.
-
-        The array has one entry for the time before the first round, and one for the time after each round. After a
-        deal, the gap is 0. A party that has made no offer yet is assumed to ask for its best outcome. A party that has
-        heard no offer yet is assumed to be offered its reservation value.
-        """
-        numbers, seats, outcomes = (np.array(each, dtype=np.intp) for each in self._offers)
-        rounds = np.arange(numbers.max(initial=-1) + 1)
-        last = np.searchsorted(numbers, rounds, side="right")  # number of offers up to each round
-        gaps = np.empty((len(self.seats), len(last) + 1))
-        for seat, profile in enumerate(self.profiles):
-            worth = profile.utilities[outcomes]
-            asked = _latest(worth, seats == seat, profile.best)
-            offered = _latest(worth, seats != seat, profile.reservation)
-            gaps[seat] = np.maximum(asked - offered, 0.0)[np.concatenate(([0], last))]
-        apart: NDArray[np.float64] = gaps.mean(axis=0)
-        if self.agreed is not None:
-            apart[-1] = 0.0
-        return apart
-
-    def goes_on(self, number: int) -> bool:
-        """After a round without a deal, return whether another round follows, and close the session if not."""
-        if self.deadline is not None and number + 1 >= self.deadline:
-            self.closed(Ending.DEADLINE, number)
-        elif self.break_off and self.luck() < self.break_off:
-            self.closed(Ending.BROKEN_OFF, number)
-        return self.deal is None
+    def last_call(self) -> None:
+        """After the deadline, let the author of the last offer answer the other party's latest offer once more."""
+        number = self.latest
+        _, authors, _ = self._offers
+        seat = authors[-1]
+        if self.heard[seat]:
+            offer = self.heard[seat][-1]
+            act = self.respond(seat, offer, number + 1)
+            if not isinstance(act, Answer):
+                self.answered(seat, "reject", offer)
+            if act is Answer.ACCEPT:
+                self.closed(Ending.AGREED, number, offer)
+            else:
+                self.closed(Ending.DEADLINE, number)
 
 
 @once_a_pair
@@ -509,9 +345,3 @@ def _concessions(own: Profile, other: Profile) -> tuple[list[float], list[int]]:
     """
     utilities, first = np.unique(np.maximum.accumulate(other.utilities[own.order]), return_index=True)
     return utilities.tolist(), own.order[first].tolist()
-
-
-def _latest(values: NDArray[np.float64], which: NDArray[np.bool_], first: float) -> NDArray[np.float64]:
-    """For k = 0, 1, ..., return the last selected value among the first k values, or `first` if none is selected."""
-    places = np.maximum.accumulate(np.where(which, np.arange(1, len(values) + 1), 0))
-    return np.concatenate(([first], np.concatenate(([first], values))[places]))

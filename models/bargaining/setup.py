@@ -1,6 +1,7 @@
 """Setup: opens the sessions of a negotiation, and seats the parties in them."""
 
 from collections.abc import Callable, Collection, Sequence
+from functools import cached_property
 from typing import Any
 
 import numpy as np
@@ -14,13 +15,14 @@ from ..networks.built import build
 from ..networks.names import with_names
 from ..networks.network import Network
 from ..networks.routes import is_complete
+from ..seeds import Purpose, Seed
 from .bargain import Bargain
 from .domains import Domain
 from .liars import lies
 from .roles import Roles, bargains_of, names_of, played
 from .session import Table
 
-__all__ = ["named", "opened", "seated", "sessions", "tactics_of"]
+__all__ = ["Luck", "named", "opened", "seated", "sessions", "tactics_of"]
 
 
 def named(network: Network, domain: Domain, roles: Roles = None) -> Network:
@@ -143,3 +145,21 @@ def opened(
         )
         for nodes, bargain, using, profiles in zip(seats, bargains, tactics, claimed, strict=True)
     )
+
+
+class Luck:
+    """The random numbers that all sessions share. Unlike a generator, this object can be copied."""
+
+    def __init__(self, seed: Seed) -> None:
+        self._seed = seed
+        self._left: list[float] = []
+
+    @cached_property
+    def _rng(self) -> np.random.Generator:
+        return self._seed.stream(Purpose.COIN)
+
+    def draw(self) -> float:
+        """Return a uniform random number in [0, 1). Many numbers are drawn at once, because this is faster."""
+        if not self._left:
+            self._left = self._rng.random(50)[::-1].tolist()
+        return self._left.pop()

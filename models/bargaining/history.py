@@ -1,0 +1,222 @@
+"""The history of a bargaining session: its offers and its result, and what they are worth to the parties."""
+
+from collections.abc import Sequence
+from typing import Any, Literal
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...agents.bargaining.profile import Profile
+from ...agents.bargaining.transcript import Kind, Move, Transcript
+from ...agents.bargaining.view import Offered
+from ..deals.deal import Deal, Ending, Offer
+from ..records import Column
+from .bargain import Bargain
+
+__all__ = ["HISTORY", "Discounting", "RecordedSession"]
+
+Discounting = Literal["all", "deals"]
+
+HISTORY = {
+    "utility": Column(
+        "float64",
+        "utility",
+        "discounted utility of the party's deal; without a deal, the utility of no deal at that time",
+    ),
+    "gain": Column(
+        "float64",
+        "utility",
+        "`utility` minus the utility of no deal at that time; 0 without a deal",
+    ),
+    "offer": Column(
+        "int64", "1", "number of the outcome in the party's latest offer; -1 before its first offer"
+    ),
+    "asked": Column(
+        "float64",
+        "utility",
+        "utility that the party's latest offer gives to the party itself; missing before its first offer",
+    ),
+    "conceded": Column(
+        "float64",
+        "utility",
+        "utility that the party's latest offer gives to the next party in the session; missing before its first "
+        "offer",
+    ),
+    "outside": Column(
+        "float64",
+        "utility",
+        "gain of the party's outside option in the latest round: the offer in another session that it would give up "
+        "for a deal in this one; 0 if it has none",
+    ),
+}
+"""The columns of the frame `parties` that `RecordedSession.history` computes."""
+
+
+class RecordedSession:
+    """A session that records its moves, and knows no tactics. Its subclass `Table` describes the parameters.
+
+    Attributes
+    ----------
+    seats : range
+        Indices of the parties in this session, from 0.
+    mine, heard : list of list of int
+        For each party, the outcome numbers of its own offers (`mine`) and of the offers of others (`heard`).
+    transcript : Transcript
+        All offers and answers with their texts.
+    deal : Deal, or None
+        The result of the session; None while it is open.
+    """
+
+    def __init__(
+        self,
+        nodes: Sequence[int],
+        bargain: Bargain,
+        claimed: Sequence[Profile],
+        discounting: Discounting,
+        rules: str,
+    ) -> None:
+        self.nodes = tuple(nodes)
+        self.seats = range(len(self.nodes))
+        self.bargain = bargain
+        self.space = bargain.space
+        self.profiles = tuple(claimed)
+        self.discounting = discounting
+        self.rules = rules
+
+    def reopen(self) -> None:
+        """Delete all offers and the result, so that the session can start again."""
+        names = [profile.name for profile in self.profiles]
+        self.transcript = Transcript(names, self.rules, self.discounting == "all", self.nodes)
+        self._offers = self.transcript.offers  # rounds, seats, outcomes
+        self._texts: dict[int, str] = {}  # by seat; others hear a text only when its move is recorded
+        self._options: list[Sequence[float]] = []  # the outside options, by round
+        self.deal: Deal | None = None
+        self.mine = [Offered() for _ in self.nodes]
+        self.heard = [Offered() for _ in self.nodes]
+
+    def offered(self, number: int, seat: int, outcome: int) -> None:
+        """Record an offer of a party or a mediator. All other parties hear this offer."""
+        numbers, seats, outcomes = self._offers
+        if seat in self._texts:
+            self.transcript.texts[len(numbers)] = self._texts.pop(seat)
+        numbers.append(number)
+        seats.append(seat)
+        outcomes.append(outcome)
+        for other, heard in enumerate(self.heard):
+            (self.mine[seat] if other == seat else heard).append(outcome)
+
+    def offered_in_turn(self, outcomes: Sequence[int]) -> None:
+        """Record all offers of a session in which two parties made offers alternately, one in each round."""
+        for seat in self.seats:
+            self.mine[seat] = Offered(outcomes[seat::2])
+            self.heard[seat] = Offered(outcomes[1 - seat :: 2])
+        numbers = range(len(outcomes))
+        self._offers = list(numbers), [number % 2 for number in numbers], list(outcomes)
+        self.transcript.offers = self._offers
+
+    def answered(self, seat: int, kind: Kind, outcome: int | None = None) -> None:
+        """Record a move of a party that is not an offer, with its text."""
+        self.transcript.answered(Move(self.latest, seat, kind, outcome, self._texts.pop(seat, "")))
+
+    @property
+    def offers(self) -> list[Offer]:
+        """All offers, in order of time."""
+        return list(map(Offer, *self._offers))
+
+    def __len__(self) -> int:
+        """Return the number of offers."""
+        return len(self._offers[0])
+
+    @property
+    def latest(self) -> int:
+        """Number of the round in which the session was closed, or in which the latest offer was made; 0 at first."""
+        return self.deal.round if self.deal is not None else (self._offers[0] or [0])[-1]
+
+    @property
+    def ending(self) -> Ending | None:
+        """The way in which the session ended; None while it is open."""
+        return None if self.deal is None else self.deal.ending
+
+    @property
+    def agreed(self) -> int | None:
+        """The outcome of the deal; None if there is no deal or a party broke the deal."""
+        return self.deal.outcome if self.deal is not None and self.deal.ending is Ending.AGREED else None
+
+    def worth(self, seat: int, outcome: int) -> float:
+        """Return the undiscounted utility of an outcome in a party's claimed profile."""
+        return float(self.profiles[seat].utilities[outcome])
+
+    def demand(self, seat: int, *, after_failure: bool) -> float:
+        """Return the utility that a party asks for, or has obtained. `after_failure` counts no deal as a result."""
+        if self.deal is not None and self.deal.outcome is not None:
+            return self.worth(seat, self.deal.outcome)
+        if self.deal is not None and after_failure:
+            return self.profiles[seat].reservation
+        # before its first offer, a party is assumed to ask for its best outcome
+        return self.worth(seat, self.mine[seat][-1]) if self.mine[seat] else self.profiles[seat].best
+
+    def discounts(self, number: int | NDArray[np.intp] | None = None) -> NDArray[np.float64]:
+        """Return the factor by which each party discounts utilities in a round, by default the latest, (parties,)."""
+        factors = np.array([profile.discount for profile in self.bargain.profiles])
+        return np.asarray(factors ** (self.latest if number is None else number))
+
+    def no_deal(self, number: int | NDArray[np.intp] | None = None) -> NDArray[np.float64]:
+        """Return each party's utility if a round, by default the latest, ends the session without a deal, (parties,).
+
+        This utility is discounted, like the utility of a deal, unless `discounting` is "deals".
+        """
+        factors = self.discounts(number)
+        return self.bargain.disagreement * (factors if self.discounting == "all" else np.ones_like(factors))
+
+    def gains(self) -> NDArray[np.float64]:
+        """Return each party's true discounted utility minus that of no deal at that time, (parties,)."""
+        if self.agreed is None:
+            return np.zeros(len(self.nodes))
+        return np.asarray(self.bargain.utilities[self.agreed] * self.discounts() - self.no_deal())
+
+    def history(self, seat: int, rounds: NDArray[np.intp]) -> dict[str, NDArray[Any]]:
+        """Return the columns in `HISTORY` for a party, after each of the given numbers of rounds."""
+        numbers, seats, _ = (np.array(column, dtype=np.intp) for column in self._offers)
+        offer = np.array([-1, *self.mine[seat]])[np.searchsorted(numbers[seats == seat], rounds)]
+        utilities = self.bargain.utilities
+        latest = np.clip(rounds - 1, 0, None if self.deal is None else self.deal.round)
+        none = self.no_deal(latest[:, None])[:, seat]
+        got = none.copy()
+        if self.deal is not None and self.agreed is not None:
+            got[rounds > self.deal.round] = utilities[self.agreed, seat] * self.discounts()[seat]
+        options = np.array([0.0, *(gains[seat] for gains in self._options)])
+        return {
+            "utility": got,
+            "gain": got - none,
+            "offer": offer,
+            "asked": np.where(offer < 0, np.nan, utilities[offer, seat]),
+            "conceded": np.where(offer < 0, np.nan, utilities[offer, (seat + 1) % len(self.nodes)]),
+            "outside": options[np.minimum(rounds, len(self._options))],
+        }
+
+    def apart(self) -> NDArray[np.float64]:
+        """Return the mean gap between the utility that parties ask for and the utility that they are offered.
+
+        The array has one entry for the time before the first round, and one for the time after each round. After a
+        deal, the gap is 0. A party that has made no offer yet is assumed to ask for its best outcome. A party that has
+        heard no offer yet is assumed to be offered its reservation value.
+        """
+        numbers, seats, outcomes = (np.array(column, dtype=np.intp) for column in self._offers)
+        rounds = np.arange(numbers.max(initial=-1) + 1)
+        last = np.searchsorted(numbers, rounds, side="right")  # number of offers up to each round
+        gaps = np.empty((len(self.seats), len(last) + 1))
+        for seat, profile in enumerate(self.profiles):
+            worth = profile.utilities[outcomes]
+            asked = _latest(worth, seats == seat, profile.best)
+            offered = _latest(worth, seats != seat, profile.reservation)
+            gaps[seat] = np.maximum(asked - offered, 0.0)[np.concatenate(([0], last))]
+        apart: NDArray[np.float64] = gaps.mean(axis=0)
+        if self.agreed is not None:
+            apart[-1] = 0.0
+        return apart
+
+
+def _latest(values: NDArray[np.float64], which: NDArray[np.bool_], first: float) -> NDArray[np.float64]:
+    """For k = 0, 1, ..., return the last selected value among the first k values, or `first` if none is selected."""
+    places = np.maximum.accumulate(np.where(which, np.arange(1, len(values) + 1), 0))
+    return np.concatenate(([first], np.concatenate(([first], values))[places]))
