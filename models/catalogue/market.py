@@ -13,7 +13,6 @@ that breaks a deal keeps what it received. A rule of reputation lets traders ref
 """
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, field
 from itertools import pairwise
 from math import nan
 from typing import Any, ClassVar, Self
@@ -23,46 +22,35 @@ from numpy.typing import NDArray
 
 from ...agents.parameters import is_of_accord
 from ...agents.party import Buyer, Seller
-from ..agreement import AnyScenario, together
+from ..agreement import together
 from ..deals.base import DealingModel
-from ..deals.deal import Deal, Ending
+from ..deals.deal import Deal
 from ..deals.frame import deal_columns
 from ..declarations import Theory
 from ..market import batch
 from ..market.community import Community
 from ..market.frame import DEAL_OUTCOMES, transactions
-from ..market.interventions import Regulated
-from ..market.judge import PROPERTIES, Account, Checked, check, judge, kept, prices
-from ..market.results import OUTCOMES, STEP_OUTCOMES, STRETCH, Benchmark, Results, Totals, early_periods
+from ..market.judge import PROPERTIES, Account, check, judge, kept
+from ..market.periods import Periods
+from ..market.results import OUTCOMES, STEP_OUTCOMES, STRETCH
 from ..market.scenario import MarketScenario
 from ..market.sealed import require_sealed, sealed_orders
 from ..market.session import Session
 from ..market.setup import seated
 from ..market.strategies import assigned
 from ..market.supply_demand import Schedules, Units
-from ..market.theft import ACCUSATION_OUTCOMES, THEFT_OUTCOMES, Thefts
-from ..market.ticks import digits
+from ..market.theft import ACCUSATION_OUTCOMES, THEFT_OUTCOMES
 from ..networks.built import build, build_undirected
 from ..records import Column, Detail, Record, RunColumns
 from ..seeds import Purpose, Seed, many_runs
-from ..verdict import Judgement, Property, judged_columns
+from ..verdict import Judgement
 
 __all__ = ["Market"]
 
 Values = NDArray[np.float64]
 
 
-@dataclass(frozen=True)
-class _Summed:
-    """The stretches of a long run that are summed: their periods, the totals, the gains at the end, and the thefts."""
-
-    periods: int = 0
-    totals: Totals = field(default_factory=dict)
-    gains: Values | float = 0.0
-    thefts: dict[str, float] = field(default_factory=dict)
-
-
-class Market(DealingModel):
+class Market(DealingModel[MarketScenario]):
     """A market of one good.
 
     Attributes
@@ -98,17 +86,13 @@ class Market(DealingModel):
     (6, 2.0, 1.0)
     """
 
-    Scenario: ClassVar[type[AnyScenario]] = MarketScenario
+    Scenario = MarketScenario  # the parameters
     headlines = ("efficiency", "honest_gain", "price")
-    theory: ClassVar[Collection[str]] = (Theory.MARKET,)
+    theory = (Theory.MARKET,)
     quantity = ("prices", "money")
-    properties: ClassVar[tuple[Property, ...]] = PROPERTIES
-    outcomes: ClassVar[dict[str, Column]] = {
-        **DealingModel.shared_outcomes,
-        **OUTCOMES,
-        **THEFT_OUTCOMES,
-    }
-    step_outcomes: ClassVar[dict[str, Column]] = STEP_OUTCOMES
+    properties = PROPERTIES
+    outcomes: ClassVar[dict[str, Column]] = {**DealingModel.shared_outcomes, **OUTCOMES, **THEFT_OUTCOMES}
+    step_outcomes = STEP_OUTCOMES
     party_outcomes: ClassVar[dict[str, Column]] = {
         **DealingModel.shared_party_outcomes,
         "buys": Column("bool", "1", "true for a buyer, false for a seller"),
@@ -122,21 +106,16 @@ class Market(DealingModel):
         "accusations": ACCUSATION_OUTCOMES,
     }
 
-    @classmethod
-    def headlines_of(cls, runs: Any) -> tuple[str, ...]:
-        """Return the headlines. Efficiency would hide theft, because a stolen unit counts like a bought one."""
-        found = [name for name in ("stolen", "banned_honest") if name in runs.columns and runs[name].any()]
-        return ("honest_gain", *found, "traitor_gain") if found else cls.headlines
-
     def setup(self) -> None:
         """Build supply, demand and the network, and place the traders."""
-        scenario: MarketScenario = self.scenario
+        scenario = self.scenario
         initial = self.seed.stream(Purpose.INITIAL)
         self.schedules = scenario.valuation.in_run(build(scenario.valuation, initial), self.seed)
         scenario.check_schedules(self.schedules)
         n = self.schedules.n
         if scenario.network is None:
-            self.seats, network = np.arange(n), scenario.everybody(self.schedules)
+            self.seats = np.arange(n)
+            network = scenario.everybody(self.schedules)
         else:
             network = build_undirected(scenario.topology, self.seed.stream(Purpose.NETWORK))
             network, self.seats = seated(network, self.schedules, scenario, initial)
@@ -144,29 +123,30 @@ class Market(DealingModel):
         self._traders = np.argsort(self.seats)  # the trader at each node
         buys = self._traders < self.schedules.buyers
         names = network.node_labels if scenario.disturbed else ()
-        own, mixed = scenario.own_strategies(names), scenario.mixed_sides(self.schedules)
+        own = scenario.own_strategies(names)
+        mixed = scenario.mixed_sides(self.schedules)
         self._chosen, self._types = assigned(scenario.sides, scenario.mix, mixed, own, buys, names, initial)
         self._playing = [
-            each.facing(scenario.institution, scenario.valuation, self.schedules) for each in self._chosen
+            trader.facing(scenario.institution, scenario.valuation, self.schedules) for trader in self._chosen
         ]
-        worths, signals = self._begin(self.schedules)
+        worths, signals = self._units(self.schedules)
         self.session = Session(
             network,
-            scenario.network is None,
-            worths,
-            buys,
-            (self.schedules.low, self.schedules.high, scenario.tick),
-            self._playing,
-            self.liars,
-            scenario.conduct,
-            scenario.shouts,
-            self.seed,
-            self.catch,
-            signals,
-            self._types,
-            scenario.interventions,
-            scenario.institution.wording,
-            scenario.periods,
+            public=scenario.network is None,
+            worths=worths,
+            buys=buys,
+            prices=(self.schedules.low, self.schedules.high, scenario.tick),
+            traders=self._playing,
+            traitors=self.liars,
+            conduct=scenario.conduct,
+            shouts=scenario.shouts,
+            seed=self.seed,
+            catch=self.catch,
+            signals=signals,
+            types=self._types,
+            interventions=scenario.interventions,
+            wording=scenario.institution.wording,
+            periods=scenario.periods,
             escrow=scenario.escrow,
             accidents=scenario.accidents,
             reputation=scenario.reputation.wording,
@@ -177,34 +157,68 @@ class Market(DealingModel):
             rng = self.seed.stream(Purpose.RULE)
             self.community = Community(
                 self.session,
-                scenario.reputation,
-                scenario.conduct,
-                self.liars.tolist(),
-                scenario.held_periods,
-                rng,
-                rng.bytes(16),
+                rule=scenario.reputation,
+                conduct=scenario.conduct,
+                liars=self.liars.tolist(),
+                periods=scenario.held_periods,
+                rng=rng,
+                secret=rng.bytes(16),
             )
         self.deals = self.session.deals
-        self.closes: list[int] = []
-        self.predictions: list[Regulated] = []
-        self._gained: list[Values] = []  # total gain of each trader at the end of each period
-        self._old_steps: list[dict[str, NDArray[Any]]] = []  # of each forgotten stretch
-        self._changes = self.schedules.changes
-        self._summed, self._forgotten, self._forgets = _Summed(), Checked(), False
-
-    def _begin(self, schedules: Schedules) -> tuple[Units, Units]:
-        """Find the equilibrium of new schedules. Return the values or costs at each node, and their signals."""
-        self._current = schedules
-        self._predicted: Regulated = self.scenario.interventions.applied(schedules, self.scenario.tick)
-        self.equilibrium = self._predicted.equilibrium
-        worths, known = (*schedules.values, *schedules.costs), (*schedules.signals, *schedules.costs)
-        traders = self._traders.tolist()
-        return tuple(worths[at] for at in traders), tuple(known[at] for at in traders if schedules.signals)
+        changes = self.schedules.changes
+        self._periods = Periods(scenario, self.session, self.community, self.traitors, self._traders, changes)
+        self.equilibrium = self._periods.begin(self.schedules)
+        self.closes = self._periods.closes
+        self.predictions = self._periods.predictions
 
     def advance(self) -> None:
         """Hold a trading period."""
         self._hold()
         self.running = self.clock < self.scenario.periods
+
+    def _hold(self) -> None:
+        periods = self._periods
+        finished = periods.forgotten.periods + len(self.closes)
+        if finished - periods.summed.periods == STRETCH:
+            checked = check(self._account()) if periods.forgets else None
+            periods.sum_up(self.gains(), checked, keeps_steps=Detail.STEPS in self.record)
+        if self.session.period == finished:
+            self._open()
+        self.scenario.institution.trade(self.session)
+        if self.community is not None:
+            self.community.close()
+        self.session.close()
+        periods.close()
+
+    def _open(self) -> None:
+        if self._periods.changes:
+            schedules = self.schedules.at(self.session.period + 1)
+            if schedules is not self._periods.schedules:
+                self.equilibrium = self._periods.begin(schedules)
+                self.session.endow(*self._units(schedules))
+        self.session.open()
+        if self.community is not None:
+            self.community.open()
+
+    def _units(self, schedules: Schedules) -> tuple[Units, Units]:
+        """Return the values or costs at each node, and their signals."""
+        worths = (*schedules.values, *schedules.costs)
+        known = (*schedules.signals, *schedules.costs)
+        traders = self._traders.tolist()
+        return tuple(worths[at] for at in traders), tuple(known[at] for at in traders if schedules.signals)
+
+    def run(self) -> Self:
+        """Hold all periods that are left, and return the model."""
+        if not (self.running and self.can_skip_steps):
+            return super().run()
+        own = self.__dict__  # Mesa's steps would take a fifth of the time of a small auction
+        with self._numbers:
+            for own["clock"] in range(self.clock + 1, self.scenario.held_periods + 1):
+                self._hold()
+        self._end_at(self.clock)
+        return self
+
+    # Bids from outside --------------------------------------------------------------------------
 
     def upcoming_units(self) -> list[list[float]]:
         """Begin the next period, without trade. Return the value or cost that each trader claims for each of its units.
@@ -232,109 +246,7 @@ class Market(DealingModel):
         self.upcoming_units()
         self.session.submit(sealed_orders(self.session, prices))
 
-    def _open(self) -> None:
-        session = self.session
-        if self._changes and (schedules := self.schedules.at(session.period + 1)) is not self._current:
-            session.endow(*self._begin(schedules))
-        session.open()
-        if self.community is not None:
-            self.community.open()
-
-    def _hold(self) -> None:
-        session, finished = self.session, self._forgotten.periods + len(self.closes)
-        if finished - self._summed.periods == STRETCH:
-            self._sum_up(finished)
-        if session.period == finished:
-            self._open()
-        self.scenario.institution.trade(session)
-        if self.community is not None:
-            self.community.close()
-        session.close()
-        self.closes.append(len(self.deals))
-        self.predictions.append(self._predicted)
-        self._gained.append(session.gains.copy())
-
-    def run(self) -> Self:
-        """Hold all periods that are left, and return the model."""
-        if not (self.running and self.can_skip_steps):
-            return super().run()
-        own = self.__dict__  # Mesa's steps would take a fifth of the time of a small auction
-        with self._numbers:
-            for own["clock"] in range(self.clock + 1, self.scenario.held_periods + 1):
-                self._hold()
-        self._end_at(self.clock)
-        return self
-
-    def _sum_up(self, finished: int) -> None:
-        """Add a finished stretch to the totals. Every run does so, so that forgetting changes no bit of its row."""
-        results = self._results()
-        summed = _Summed(finished, results.totals(), self.gains(), self._theft_totals())
-        if self._forgets:
-            if Detail.STEPS in self.record:
-                self._old_steps.append(results.step_columns())
-            self._forgotten = check(self._account())
-            self.session.forget()
-            for records in (self.closes, self.predictions, self._gained):
-                records.clear()
-        self._summed = summed
-
-    @classmethod
-    def run_many(
-        cls, scenario: Any, seeds: Sequence[Seed], record: Collection[str] = (Detail.STEPS,)
-    ) -> list[Record]:
-        """Run a scenario once for each seed. Long runs keep old deals only if `record` needs them."""
-        is_original = cls is Market and cls.has_original_steps()
-        if (
-            not is_original
-            or scenario.held_periods <= STRETCH
-            or set(record) - {Detail.STEPS, Detail.PARTIES}
-        ):
-            return cls._run_together(scenario, seeds, record)
-        with many_runs():
-            return [cls._forgetting(scenario, seed, record) for seed in seeds]
-
-    @classmethod
-    @together
-    def _run_together(
-        cls, scenario: AnyScenario, seeds: Sequence[Seed], record: Collection[str] = (Detail.STEPS,)
-    ) -> list[Record]:
-        """Run a scenario once for each seed. Continuous double auctions without traitors are simulated together."""
-        columns = cls.run_columns(scenario, seeds, record)
-        return super().run_many(scenario, seeds, record) if columns is None else columns.records()
-
-    @classmethod
-    def _forgetting(cls, scenario: Any, seed: Seed, record: Collection[str]) -> Record:
-        """Return the record of a run that forgets each finished stretch, unless some part may read old deals."""
-        model = cls(scenario, rng=seed, record=record)
-        is_read = model.community or any(each.needs_briefing for each in (scenario.conduct, *model._playing))
-        model._forgets = not is_read and is_of_accord(type(scenario.institution))
-        return model.run().recorded()
-
-    @classmethod
-    def run_columns(cls, scenario: Any, seeds: Sequence[Seed], record: Collection[str]) -> RunColumns | None:
-        """Run small markets together. Return None if this is not possible."""
-        if cls is not Market or not cls.has_original_steps():
-            return None
-        if not (len(seeds) > 1 and batch.fits(scenario, len(seeds), record)):
-            return None
-        first = build(scenario.valuation, seeds[0].stream(Purpose.INITIAL))
-        if not batch.has_room(first, len(seeds) * scenario.periods):
-            return None
-        scenario.check_schedules(first)
-        runs = batch.play(scenario, first, seeds)
-        if runs is None:
-            return None
-        steps = runs.results.step_columns()
-        judged = runs.judge(steps, scenario.periods, scenario.tolerance)
-        outcomes = {"steps": steps["step"].shape[1] - 1, **runs.outcomes()}
-        return RunColumns(
-            judged_columns(PROPERTIES, judged, first.names or None)
-            | {
-                name: each.tolist() if isinstance(each, np.ndarray) else [each] * len(seeds)
-                for name, each in outcomes.items()
-            },
-            steps if Detail.STEPS in record else {},
-        )
+    # Results ------------------------------------------------------------------------------------
 
     def period(self, number: int) -> list[Deal]:
         """Return the deals of a period; the first period is 1."""
@@ -353,16 +265,13 @@ class Market(DealingModel):
 
     def dues(self) -> Values:
         """Return the gain that each trader would have so far in the equilibria of the periods, (n,)."""
-        summed = self._summed
-        latest = self._benchmark(summed.periods - self._forgotten.periods).due
-        due: Values = (summed.totals.get("due", 0) + Benchmark.total(latest, self.clock - summed.periods))[0]
-        return due
+        return self._periods.dues(self.clock)
 
     @property
     def types(self) -> list[str]:
         """The strategy of each trader in its text form."""
-        texts = [str(each) for each in self._chosen]
-        return [texts[each] for each in self._types.tolist()]
+        texts = [str(trader) for trader in self._chosen]
+        return [texts[kind] for kind in self._types.tolist()]
 
     @property
     def opinions(self) -> Values:
@@ -380,23 +289,11 @@ class Market(DealingModel):
     def judge(self) -> list[Judgement]:
         return judge(self._account())
 
-    def _thefts(self, first: int = 0) -> Thefts:
-        return Thefts(self.session, self.community, frozenset(self.traitors.tolist()), self.closes, first)
-
-    def _theft_totals(self) -> dict[str, float]:
-        """Return the columns about broken deals that are sums over periods."""
-        summed = self._summed.periods - self._forgotten.periods
-        first = self.closes[summed - 1] if summed else 0
-        own = self._thefts(first).outcomes()
-        own["breached"] = sum(deal.ending is Ending.BREACHED for deal in self.deals[first:])
-        names = "stolen", "cheated", "mishaps", "breached"
-        return {name: self._summed.thefts.get(name, 0) + own[name] for name in names}
-
     def _account(self) -> Account:
-        scenario: MarketScenario = self.scenario
-        every = (self.schedules, *(each for _, each in self.schedules.shocks))
-        risky = scenario.institution.risks_losses or any(each.signals for each in every)
-        constrained = np.array([each.is_constrained and not risky for each in self._playing])
+        scenario = self.scenario
+        every = (self.schedules, *(shocked for _, shocked in self.schedules.shocks))
+        risky = scenario.institution.risks_losses or any(schedules.signals for schedules in every)
+        constrained = np.array([trader.is_constrained and not risky for trader in self._playing])
         return Account(
             session=self.session,
             periods=[self.deals[first:end] for first, end in pairwise([0, *self.closes])],
@@ -407,73 +304,78 @@ class Market(DealingModel):
             traitors=frozenset(self.traitors.tolist()),
             risky=risky,
             community=self.community,
-            earlier=self._forgotten,
+            earlier=self._periods.forgotten,
         )
 
-    # Columns ------------------------------------------------------------------------------------
-
     def outcome(self) -> dict[str, Any]:
-        outcomes = self._results().outcomes()
-        own = {name: column.item() for name, column in outcomes.items()}
-        return {**self.shared(), **own, **self._thefts().outcomes(), **self._theft_totals()}
+        return {**self.shared(), **self._periods.outcomes()}
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return the step, the results of each period, and its equilibrium."""
-        first, *later = *self._old_steps, self._results(None if self._forgets else _Summed()).step_columns()
-        columns = {
-            name: np.concatenate([first[name][0], *(each[name][0, 1:] for each in later)]) for name in first
-        }
-        return columns | {"step": np.arange(self.clock + 1)}
+        return self._periods.step_columns() | {"step": np.arange(self.clock + 1)}
 
     def frame_columns(self, frame: str) -> dict[str, NDArray[Any]]:
         """Return the columns of the frame `deals` or `accusations`."""
         if frame == Detail.ACCUSATIONS:
-            return self._thefts().accusation_columns()
+            return self._periods.thefts().accusation_columns()
         own = transactions(self._account(), self.types)
         return {**deal_columns(self, self.deals, own["period"]), **own}
 
-    def _benchmark(self, first: int) -> Benchmark:
-        periods = self.predictions[first:] if self._changes and self.closes else [self._predicted]
-        return Benchmark(
-            np.array([[each.dues[self._traders] for each in periods]]),
-            np.array([[each.equilibrium.price for each in periods]]),
-            np.array([[each.equilibrium.quantity for each in periods]]),
-            np.array([[each.equilibrium.surplus for each in periods]]),
-            np.array([[each.greatest for each in periods]]),
-        )
-
-    def _results(self, summed: _Summed | None = None) -> Results:
-        """Return the results of the periods after those that are summed; by default, of the latest stretch."""
-        summed = summed or self._summed
-        first = summed.periods - self._forgotten.periods
-        closes = np.array([0, *self.closes][first:])
-        deals = self.deals[closes[0] : closes[-1]]
-        honoured = np.cumsum([0, *(deal.ending is Ending.AGREED for deal in deals)], dtype=np.intp)
-        trades = np.diff(honoured[closes - closes[0]])
-        tick: float = self.scenario.tick
-        received = np.array(self.session.money)[~self.session.buys].sum(keepdims=True)
-        return Results(
-            prices(deals),
-            trades[None],
-            np.array(self._gained[first:]).reshape(1, len(trades), self.network.n),
-            self._benchmark(first),
-            np.array([self.session.shouted]),
-            np.round(received * tick, digits(tick)),
-            self.scenario.tax,
-            early_periods(self.scenario.held_periods) - summed.periods,
-            summed.totals,
-            summed.gains,
-        )
-
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return the current columns of all parties."""
+        banned = self.community.banned if self.community else ()
         return {
             **self.shared_parties(),
             "buys": self.session.buys.copy(),
             "units": np.abs(self.session.goods),
             "money": np.round(np.array(self.session.money) * self.scenario.tick, 12),
             "type": np.array(self.types, dtype=object),
-            "banned": np.isin(
-                np.arange(self.network.n), [*(self.community.banned if self.community else ())]
-            ),
+            "banned": np.isin(np.arange(self.network.n), [*banned]),
         }
+
+    @classmethod
+    def headlines_of(cls, runs: Any) -> tuple[str, ...]:
+        """Return the headlines. Efficiency would hide theft, because a stolen unit counts like a bought one."""
+        found = [name for name in ("stolen", "banned_honest") if name in runs.columns and runs[name].any()]
+        return ("honest_gain", *found, "traitor_gain") if found else cls.headlines
+
+    # Many runs ----------------------------------------------------------------------------------
+
+    @classmethod
+    def run_many(
+        cls, scenario: MarketScenario, seeds: Sequence[Seed], record: Collection[str] = (Detail.STEPS,)
+    ) -> list[Record]:
+        """Run a scenario once for each seed. Long runs keep old deals only if `record` needs them."""
+        is_original = cls is Market and cls.has_original_steps()
+        needs_deals = set(record) - {Detail.STEPS, Detail.PARTIES}
+        if not is_original or scenario.held_periods <= STRETCH or needs_deals:
+            return cls._run_together(scenario, seeds, record)
+        with many_runs():
+            return [cls._forgetting(scenario, seed, record) for seed in seeds]
+
+    @classmethod
+    @together
+    def _run_together(
+        cls, scenario: MarketScenario, seeds: Sequence[Seed], record: Collection[str] = (Detail.STEPS,)
+    ) -> list[Record]:
+        """Run a scenario once for each seed. Continuous double auctions without traitors are simulated together."""
+        columns = cls.run_columns(scenario, seeds, record)
+        return super().run_many(scenario, seeds, record) if columns is None else columns.records()
+
+    @classmethod
+    def _forgetting(cls, scenario: MarketScenario, seed: Seed, record: Collection[str]) -> Record:
+        """Return the record of a run that forgets each finished stretch, unless some part may read old deals."""
+        model = cls(scenario, rng=seed, record=record)
+        is_briefed = any(trader.needs_briefing for trader in model._playing)
+        is_read = model.community or scenario.conduct.needs_briefing or is_briefed
+        model._periods.forgets = not is_read and is_of_accord(type(scenario.institution))
+        return model.run().recorded()
+
+    @classmethod
+    def run_columns(
+        cls, scenario: MarketScenario, seeds: Sequence[Seed], record: Collection[str]
+    ) -> RunColumns | None:
+        """Run small markets together. Return None if this is not possible."""
+        if cls is not Market or not cls.has_original_steps():
+            return None
+        return batch.run_columns(scenario, seeds, record)

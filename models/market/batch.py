@@ -8,7 +8,7 @@ arrays. Each run uses its own random numbers, so its results are exactly those o
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from math import inf, nan
-from typing import Any
+from typing import Any, cast
 
 import numpy as np
 from numpy.typing import NDArray
@@ -16,20 +16,22 @@ from numpy.typing import NDArray
 from ...agents.market.stream import begin, read, write
 from ...agents.market.traders import Seats, Trader
 from ...compiled import is_worthwhile
-from ..records import Detail
+from ..networks.built import build
+from ..records import Detail, RunColumns
 from ..seeds import Purpose, Seed
-from ..verdict import Judgement
+from ..verdict import Judgement, judged_columns
 from .institutions.continuous_double_auction import ContinuousDoubleAuction
-from .judge import ROUNDING, could_gain, judge_valid
+from .judge import PROPERTIES, ROUNDING, could_gain, judge_valid
 from .minds import follows_periods
 from .results import STRETCH, Benchmark, Results, early_periods
+from .scenario import MarketScenario
 from .session import BLOCK
 from .supply_demand import Schedules, all_dues, crossings
 from .theft import NO_THEFT
 from .ticks import digits, limits, padded, permitted
 from .valuations import Valuation
 
-__all__ = ["Runs", "fits", "has_room", "play"]
+__all__ = ["Runs", "fits", "has_room", "play", "run_columns"]
 
 Values = NDArray[np.float64]
 Pairs = list[tuple[int, ...]]
@@ -93,7 +95,29 @@ class Runs:
         ]
 
 
-def fits(scenario: Any, runs: int, record: Collection[str]) -> bool:
+def run_columns(
+    scenario: MarketScenario, seeds: Sequence[Seed], record: Collection[str]
+) -> RunColumns | None:
+    """Return the columns of a scenario's runs, or None if they cannot be simulated together."""
+    if not (len(seeds) > 1 and fits(scenario, len(seeds), record)):
+        return None
+    first = build(scenario.valuation, seeds[0].stream(Purpose.INITIAL))
+    if not has_room(first, len(seeds) * scenario.periods):
+        return None
+    scenario.check_schedules(first)
+    runs = play(scenario, first, seeds)
+    if runs is None:
+        return None
+    steps = runs.results.step_columns()
+    judged = runs.judge(steps, scenario.periods, scenario.tolerance)
+    outcomes = {"steps": steps["step"].shape[1] - 1, **runs.outcomes()}
+    columns = judged_columns(PROPERTIES, judged, first.names or None)
+    for name, values in outcomes.items():
+        columns[name] = values.tolist() if isinstance(values, np.ndarray) else [values] * len(seeds)
+    return RunColumns(columns, steps if Detail.STEPS in record else {})
+
+
+def fits(scenario: MarketScenario, runs: int, record: Collection[str]) -> bool:
     """Return whether runs of a scenario can be simulated together, and whether this saves time."""
     return (
         type(scenario.institution) is ContinuousDoubleAuction
@@ -113,7 +137,7 @@ def has_room(schedules: Schedules, periods: int) -> bool:
     return (len(schedules.demand) + len(schedules.supply)) * periods <= _MOST_UNITS
 
 
-def play(scenario: Any, first: Schedules, seeds: Sequence[Seed]) -> Runs | None:
+def play(scenario: MarketScenario, first: Schedules, seeds: Sequence[Seed]) -> Runs | None:
     """Run a scenario once for each seed. `first` is the supply and demand of the first run.
 
     Return None if the runs cannot be simulated together, or if a deal was not valid. Single runs then show what
@@ -138,7 +162,7 @@ def play(scenario: Any, first: Schedules, seeds: Sequence[Seed]) -> Runs | None:
         *functions,
         is_shared=scenario.sides[0] == scenario.sides[1],
         learns=any(each.learns for each in scenario.sides),
-        clear=scenario.institution.clear,
+        clear=cast("ContinuousDoubleAuction", scenario.institution).clear,
         buys=buys,
         low=prices[0],
         high=prices[1],

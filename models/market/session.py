@@ -136,18 +136,20 @@ class Session(Floor):
         super().__init__(
             network, public, buys, prices, interventions or Interventions(), traitors, conduct, lies, catch
         )
-        self.shouts, self._is_controlled = shouts, self.interventions.controls_prices
+        self.shouts = shouts
+        self._is_controlled = self.interventions.controls_prices
         self._buys: list[bool] = buys.tolist()  # a list is faster for single traders
         self.sellers: list[int] = np.flatnonzero(~buys).tolist()
         self.accounts = accounts = Accounts(len(buys), self.tick, round(self.interventions.tax / self.tick))
-        self.money, self.goods, self.gains = accounts.money, accounts.goods, accounts.gains
+        self.money = accounts.money
+        self.goods = accounts.goods
+        self.gains = accounts.gains
         self.payments = accounts.payments
-        is_needed = conduct.needs_briefing or any(each.needs_briefing for each in traders)
-        self._briefing = (
-            MarketBriefing(self, wording, periods, self._lies, bool(signals), reputation, details)
-            if is_needed
-            else None
-        )
+        self._briefing = None
+        if conduct.needs_briefing or any(trader.needs_briefing for trader in traders):
+            self._briefing = MarketBriefing(
+                self, wording, periods, self._lies, bool(signals), reputation, details
+            )
         seats = Seats(buys, self.low, self.high, not self.is_whispered, self.tick, self._briefing)
         self.minds = Minds(traders, np.where(buys, 0, 1) if types is None else types, seats, self._coins)
         self.learns = self.minds.learns
@@ -157,7 +159,8 @@ class Session(Floor):
         self.book: OrderBook | LocalBook | dict[int, Mapping[int, float]] | None = None
         self.can_fail = bool(len(traitors) or accidents)
         self._able: tuple[NDArray[np.intp], bool] | None = np.arange(0), False  # None if it is out of date
-        self.escrow, self.accidents = escrow, accidents
+        self.escrow = escrow
+        self.accidents = accidents
         self._mishaps = seed.stream(Purpose.MODEL) if accidents else None
         self.broken_by: dict[int, tuple[int, ...]] = {}
         self.lost: dict[int, float] = {}
@@ -180,10 +183,11 @@ class Session(Floor):
 
     def endow(self, worths: Amounts, signals: Amounts = ()) -> None:
         """Give the traders the units that they have from the next period on, and find their claims."""
-        claimed, traitors = [list(each) for each in signals or worths], sorted(self._traitors)
+        claimed = [list(units) for units in signals or worths]
+        traitors = sorted(self._traitors)
         owners = [node for node in traitors for _ in claimed[node]]
         if owners:
-            low, high = (np.full(len(owners), each) for each in self._believed)
+            low, high = (np.full(len(owners), bound) for bound in self._believed)
             truth = np.array([worth for node in traitors for worth in claimed[node]])
             asked = Claims(truth, self.buys[owners], low, high)
             if self._briefing is None:
@@ -259,7 +263,7 @@ class Session(Floor):
         luck = self.luck(len(parties)) if luck is None else luck
         limits = self.limits[parties] if limits is None else limits
         if self._submitted:
-            units = {node: iter(each[self._traded[node] :]) for node, each in self._submitted.items()}
+            units = {node: iter(given[self._traded[node] :]) for node, given in self._submitted.items()}
             nodes = parties.tolist()
             prices = np.array([next(units[node], np.nan) if node in units else np.nan for node in nodes])
             asked = np.array([node not in units for node in nodes], dtype=bool)
@@ -284,11 +288,9 @@ class Session(Floor):
         if self._lures or self._is_controlled or self._submitted:
             return float(self.prices(np.array([node]))[0])
         price = self.minds.price(node, self.limits.item(node), self._coins.random())
-        return (
-            self.reserve
-            if self.reserve > self.low and price < self.reserve and not self._buys[node]
-            else price
-        )
+        if self.reserve > self.low and price < self.reserve and not self._buys[node]:
+            return self.reserve
+        return price
 
     def shuffled(self, nodes: Sequence[int]) -> list[int]:
         """Return some traders in random order."""
@@ -307,7 +309,8 @@ class Session(Floor):
             quotes = self._told[node]
             if not quotes:
                 return
-            hearers, heard = np.array(list(quotes)), np.array(list(quotes.values()))
+            hearers = np.array(list(quotes))
+            heard = np.array(list(quotes.values()))
         self.minds.hear(Shout(node, self._buys[node], heard, False, hearers, self.limits))
 
     # Deals --------------------------------------------------------------------------------------
@@ -337,14 +340,15 @@ class Session(Floor):
                 "other; choose partners from session.reach, or use reputation=none"
             )
         broken = []
-        for node, partner in ((buyer, seller), (seller, buyer)) if self._traitors or self.accidents else ():
-            if self._breaches(node, partner, price) or (
-                self.accidents and self._fails[node, self._traded[node]]
-            ):
-                broken.append(node)
+        if self._traitors or self.accidents:
+            for node, partner in ((buyer, seller), (seller, buyer)):
+                is_refused = self._breaches(node, partner, price)
+                if is_refused or (self.accidents and self._fails[node, self._traded[node]]):
+                    broken.append(node)
         self._record(buyer, seller, price, self.shouted if at is None else at, broken)
         for node in (buyer, seller):
-            units, traded = self.claims[node], self._traded[node]
+            units = self.claims[node]
+            traded = self._traded[node]
             self.limits[node] = units[traded] if traded < len(units) else nan
         self._able = None
         if self.minds.listen:
@@ -352,9 +356,8 @@ class Session(Floor):
             if self.is_whispered:
                 hearers = np.unique(self._hearers[buyer] + self._hearers[seller])
             for maker in makers:
-                self.minds.hear(
-                    Shout(maker, self._buys[maker], price, True, hearers, self.limits, bool(broken))
-                )
+                shout = Shout(maker, self._buys[maker], price, True, hearers, self.limits, bool(broken))
+                self.minds.hear(shout)
 
     def pay(self, buyer: int, seller: int, price: float) -> None:
         """Let a buyer pay a number of ticks to a seller without getting a unit, as in an all-pay auction."""
@@ -419,11 +422,13 @@ class Session(Floor):
 
     def _record(self, buyer: int, seller: int, price: float, at: int, broken: Sequence[int] = ()) -> None:
         """Record and settle a deal that the nodes in `broken` break."""
-        paid, place = self.accounts.amount(price), len(self.deals)
+        paid = self.accounts.amount(price)
+        place = len(self.deals)
         if broken:
             self.broken_by[place] = tuple(broken)
         if not broken or (len(broken) == 1 and not self.escrow):
-            value, cost = self.worths[buyer][self._traded[buyer]], self.worths[seller][self._traded[seller]]
+            value = self.worths[buyer][self._traded[buyer]]
+            cost = self.worths[seller][self._traded[seller]]
             if not broken:
                 self.accounts.settle(buyer, seller, price, value, cost)
             elif broken[0] == buyer:
