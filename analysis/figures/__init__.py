@@ -17,7 +17,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import update_wrapper
 from inspect import signature
 from textwrap import fill
-from typing import TYPE_CHECKING, Any, NamedTuple, cast
+from typing import TYPE_CHECKING, Any, NamedTuple, Required, TypedDict, Unpack, cast
 
 from ...agents.catalogue import Catalogue
 from ...agents.errors import InputError
@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     from ...experiments.result import Result
     from ...models.agreement import AgreementModel
 
-__all__ = ["Figure", "Overview", "figure", "figures"]
+__all__ = ["Figure", "FigureOptions", "Overview", "figure", "figures"]
 
 _PANELS = 24  # largest number of rows of panels, and of panels in a row
 _SMALL = 6.5  # font size of the text that names the runs that are shown
@@ -60,6 +60,26 @@ class Overview(NamedTuple):
     rows: str = ""
     worst: tuple[str, ...] = ()
     combined: tuple[str, ...] = ()
+
+
+class FigureOptions(TypedDict, total=False):
+    """The options of a figure, for type checkers. `Figure` has their meanings and their defaults."""
+
+    needs: Required[Sequence[str]]
+    features: Collection[str]
+    theory: Collection[str]
+    cases: "Callable[[Result], DataFrame] | None"
+    record: "Callable[[Result, DataFrame], DataFrame] | None"
+    rows: str | None
+    columns: str | None
+    separates: "Sequence[str] | Callable[[DataFrame], DataFrame] | None"
+    combines: Sequence[str]
+    compares: bool
+    key: "Callable[[Page, Sequence[Axes]], None] | None"
+    aspect: float
+    wide: bool
+    shared: str
+    overview: Overview | None
 
 
 class Figure:
@@ -108,28 +128,38 @@ class Figure:
         self,
         paint: Callable[..., None],
         *,
-        features: Collection[str],
-        theory: Collection[str],
         needs: Sequence[str],
-        cases: "Callable[[Result], DataFrame] | None",
-        record: "Callable[[Result, DataFrame], DataFrame] | None",
-        rows: str | None,
-        columns: str | None,
-        separates: "Sequence[str] | Callable[[DataFrame], DataFrame] | None",
-        combines: Sequence[str],
-        compares: bool,
-        key: "Callable[[Page, Sequence[Axes]], None] | None",
-        aspect: float,
-        wide: bool,
-        shared: str,
-        overview: Overview | None,
+        features: Collection[str] = (),
+        theory: Collection[str] = (),
+        cases: "Callable[[Result], DataFrame] | None" = None,
+        record: "Callable[[Result, DataFrame], DataFrame] | None" = None,
+        rows: str | None = None,
+        columns: str | None = None,
+        separates: "Sequence[str] | Callable[[DataFrame], DataFrame] | None" = None,
+        combines: Sequence[str] = (),
+        compares: bool = False,
+        key: "Callable[[Page, Sequence[Axes]], None] | None" = None,
+        aspect: float = 0.75,
+        wide: bool = False,
+        shared: str = "",
+        overview: Overview | None = None,
     ) -> None:
         update_wrapper(self, paint)
-        self._paint, self._cases, self._record, self._key = paint, cases, record, key or _legend
-        self.features, self.theory = members(Feature, features), members(Theory, theory)
-        self.needs, self.rows, self.columns = tuple(needs), rows, columns
-        self.separates, self.combines, self._compares = separates, tuple(combines), compares
-        self.aspect, self._wide, self._shared = aspect, wide, shared
+        self._paint = paint
+        self._cases = cases
+        self._record = record
+        self._key = key or _legend
+        self.features = members(Feature, features)
+        self.theory = members(Theory, theory)
+        self.needs = tuple(needs)
+        self.rows = rows
+        self.columns = columns
+        self.separates = separates
+        self.combines = tuple(combines)
+        self._compares = compares
+        self.aspect = aspect
+        self._wide = wide
+        self._shared = shared
         self.overview = overview
         self.frame = next(iter(signature(paint).parameters))
 
@@ -375,43 +405,9 @@ class Figure:
         return f"<figure {self._name}>"
 
 
-def figure(
-    *,
-    needs: Sequence[str],
-    features: Collection[str] = (),
-    theory: Collection[str] = (),
-    cases: "Callable[[Result], DataFrame] | None" = None,
-    record: "Callable[[Result, DataFrame], DataFrame] | None" = None,
-    rows: str | None = None,
-    columns: str | None = None,
-    separates: "Sequence[str] | Callable[[DataFrame], DataFrame] | None" = None,
-    combines: Sequence[str] = (),
-    compares: bool = False,
-    key: "Callable[[Page, Sequence[Axes]], None] | None" = None,
-    aspect: float = 0.75,
-    wide: bool = False,
-    shared: str = "",
-    overview: Overview | None = None,
-) -> Callable[[Callable[..., None]], Figure]:
-    """Turn the decorated function into a figure. The parameters are those of `Figure`."""
-    return lambda paint: Figure(
-        paint,
-        features=features,
-        theory=theory,
-        needs=needs,
-        cases=cases,
-        record=record,
-        rows=rows,
-        columns=columns,
-        separates=separates,
-        combines=combines,
-        compares=compares,
-        key=key,
-        aspect=aspect,
-        wide=wide,
-        shared=shared,
-        overview=overview,
-    )
+def figure(**options: Unpack[FigureOptions]) -> Callable[[Callable[..., None]], Figure]:
+    """Turn the decorated function into a figure. The options are the parameters of `Figure`."""
+    return lambda paint: Figure(paint, **options)
 
 
 class _Panel(NamedTuple):
