@@ -198,3 +198,11 @@ def test_the_folders_with_a_role_are_complete() -> None:
         assert {file.parent.relative_to(ROOT).as_posix() for file in files} <= {
             *re.findall(r"`([\w/]+)`", places)
         }
+
+
+def test_links_lead_to_headings_that_exist() -> None:
+    for page in PAGES:
+        for file, anchor in re.findall(r"\]\((?!http)([^)#]*)#([^)]+)\)", page.read_text()):
+            headings = re.findall(r"(?m)^#+ (.*)", (page.parent / (file or page.name)).read_text())
+            anchors = {re.sub(r"[^\w -]", "", each.lower()).replace(" ", "-") for each in headings}
+            assert anchor in anchors, f"{page.name} links to {file}#{anchor}"
