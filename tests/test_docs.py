@@ -15,6 +15,7 @@ from accord.agents.conducts import conducts
 from accord.experiments import read_study
 from accord.models.bargaining.domains import domains
 from accord.models.catalogue import models
+from accord.models.declarations import Feature
 from accord.models.dispatch.cases import cases
 from accord.models.stores.jepsen_reader import read_history
 from accord.models.stores.linearizability import linearizable
@@ -37,9 +38,42 @@ def test_the_python_on_a_page_runs(page, tmp_path, monkeypatch, capsys):
     if page == "docs/negotiators.md":  # its code reads the file that the page shows
         (tmp_path / "suppliers.toml").write_text(*blocks(page, "toml"))
     monkeypatch.chdir(tmp_path)
-    run_path("page.py", run_name="__main__")
+    names = run_path("page.py", run_name="__main__")
+    if page == "docs/tutorial.md":
+        check_methods(names["result"])
     if page == "README.md":  # it shows its real output
         assert [capsys.readouterr().out] == blocks(page, "text")
+
+
+def check_methods(result: accord.Result) -> None:
+    """Check that the paragraph of methods in the tutorial states the settings of its sweep, also the defaults."""
+    paragraph = " ".join(re.findall("^> (.*)", (ROOT / "docs/tutorial.md").read_text(), re.MULTILINE))
+    market, plan, traitors = result.replay(0), result.manifest["plan"], result.factors["traitors"]
+    scenario, units = market.scenario, market.schedules
+    (least,), *_, (most,) = sorted(units.values)
+    assert sorted(units.values) == sorted(units.costs)
+    assert (str(scenario.trader), str(scenario.valuation), scenario.escrow) == (
+        "zero-intelligence",
+        "smith",
+        True,
+    )
+    for fact in (
+        f"{str(scenario.institution).replace('-', ' ')} with the model `market` of accord {accord.__version__}.",
+        f"{len(units.values)} buyers and {len(units.costs)} sellers",
+        f"from {least} to {most}",
+        f"{scenario.periods} periods of at most {scenario.shouts} quotes",
+        f"{min(traitors)} to {max(traitors)} {scenario.placement}ly chosen traders",
+        f"{100 * scenario.conduct.share:g} % of the way to its best possible price, {units.low:g} or {units.high:g}.",
+        f"{len(result.design)} settings had {plan['replicates']} replicates",
+        f"({result.counts['ok']} runs, seed {plan['seed']})",
+    ):
+        assert fact in paragraph
+
+
+def test_the_tutorial_names_the_current_wheel_and_all_features() -> None:
+    text = (ROOT / "docs/tutorial.md").read_text()
+    assert f"accord-{accord.__version__}-py3-none-any.whl" in text
+    assert [each for each in Feature if f"`{each}`" not in text.partition("`has` lists")[2]] == []
 
 
 def test_the_commands_of_classic_failures_print_their_charts(
