@@ -111,8 +111,11 @@ def _is_column(result: "Result", kind: str, name: str) -> bool:
     from accord.analysis.statistics.of_result import summary_of
 
     try:
-        catalogue(kind)[name]
-    except UnknownNameError:
+        entry = catalogue(kind)[name]
+        if name in catalogue(kind).synonyms and name in result.runs.columns:
+            # the earlier name of an entry that does not fit means the column, such as a market's efficiency
+            (entry.cases if kind == "figure" else entry.of)(result)
+    except InputError:
         stored = {*result.runs.columns}
         combined = [each for each, quantity in quantities.items() if {*quantity.needs} <= stored]
         if name not in (*stored, *combined):

@@ -5,8 +5,10 @@ import sys
 from importlib import import_module
 from subprocess import run
 
+import accord
 import pytest
 from accord.agents.opinions.rules.w_msr import WMSR
+from accord.analysis.reports.catalogue_entries import KINDS, catalogue
 from accord.moved import MOVED, current_name
 
 
@@ -34,6 +36,28 @@ def test_a_moved_package_is_not_loaded_twice(forgotten: object) -> None:
     with pytest.warns(DeprecationWarning, match="is now"):
         from accord.agents.rules.w_msr import WMSR as OLD
     assert OLD is WMSR
+
+
+def test_a_merged_package_has_its_old_modules_and_names(forgotten: object) -> None:
+    vars(accord.analysis).pop("predictions", None)
+    with pytest.warns(DeprecationWarning, match="is now"):
+        old = accord.analysis.predictions
+    with pytest.warns(DeprecationWarning, match="is now"):
+        from accord.analysis.predictions.mining import double_spend
+    assert old.prediction is import_module("accord.analysis.subjects").prediction
+    assert double_spend is import_module("accord.analysis.subjects.chains").double_spend
+
+
+def test_renamed_entries_keep_their_old_names() -> None:
+    renamed = [(kind, *names) for kind in KINDS for names in catalogue(kind).synonyms.items()]
+    assert ("figure", "efficiency", "negotiation-welfare") in renamed
+    for kind, old, new in renamed:
+        entries = catalogue(kind)
+        assert old in entries
+        assert old not in list(entries)
+        assert entries[old] is entries.get(old) is entries[new]
+        assert getattr(entries.file(old), old.replace("-", "_")) is entries[new]
+        assert accord.show(f"{kind}:{old}") == accord.show(f"{kind}:{new}")
 
 
 def test_pickles_of_earlier_versions_open(forgotten: object) -> None:

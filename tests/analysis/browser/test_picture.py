@@ -31,7 +31,7 @@ def test_a_figure_that_does_not_fit_says_why(result: Result) -> None:
 
 def test_the_study_s_own_figures_come_first(result: Result) -> None:
     assert offered(result) == ([], list(figures))
-    result.manifest["study"] = {"figures": ["disagreement", "no-longer-there"]}
+    result.manifest["study"] = {"figures": ["disagreement", "no-longer-there", "efficiency"]}
     own, others = offered(result)
-    assert own == ["disagreement"]
+    assert own == ["disagreement", "negotiation-welfare"]
     assert "disagreement" not in others
