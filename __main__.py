@@ -71,7 +71,7 @@ class _Tasks(TyperGroup):
                 name = str(getattr(wrong, "option_name", "")).lstrip("-").replace("-", "_")
                 if name and any("--set" in each.opts for each in wrong.ctx.command.params):
                     wrong.message = (
-                        f"{wrong.message.rstrip('.')}; write a parameter of the model as {name}=VALUE"
+                        f"{wrong.message.rstrip('.')}; write a parameter of the model as {name}=VALUE."
                     )
             raise
 

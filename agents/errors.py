@@ -159,9 +159,8 @@ class UnknownNameError(InputError, KeyError):
         known = sorted(known)
         near = get_close_matches(str(name)[:_QUOTED], known[:_COMPARED], n=1) or ([meant] if meant else [])
         hint = f"did you mean {quoted(near[0])}? Known" if near else "known"
-        if near == [
-            meant
-        ]:  # a name from the literature can stand for certain values of the entry's parameters
+        # a name from the literature can stand for certain values of the entry's parameters
+        if near == [meant]:
             hint = f"did you mean {quoted(meant)}? Check its settings with accord show {meant}. Known"
         listed = ", ".join(known)[:most] or "none"
         super().__init__(f"unknown {noun} {quoted(str(name))}; {hint}: {listed}")

@@ -51,17 +51,15 @@ def size(model: Any) -> int:
     return int(model.scenario.count_parties() if network is None else network.n)
 
 
-@pytest.mark.parametrize("word", ["n", "num_agents"])
 @pytest.mark.parametrize("model", sorted(models.keys() - WITHOUT_SIZE))
-def test_a_number_of_parties(model: str, word: str) -> None:
+def test_a_number_of_parties(model: str) -> None:
     n = 600 if model in ("sampling", "shards") else 7
-    assert size(made(model, **{word: n})) == n
+    assert size(made(model, num_agents=n)) == n
 
 
 @pytest.mark.parametrize("model", WITH_NETWORK)
 def test_other_words_for_the_network(model: str) -> None:
-    for word in ("topology", "graph"):
-        assert str(made(model, **{word: "complete"}).scenario.network).startswith("complete")
+    assert str(made(model, topology="complete").scenario.network).startswith("complete")
 
 
 @pytest.mark.filterwarnings("ignore::accord.agents.errors.NoEffectWarning")
@@ -80,7 +78,7 @@ def test_other_words_for_traitors_and_their_shares(model: str) -> None:
     [
         (
             "averaging",
-            {"liars": 0.2, "topology": "star", "n": 15},
+            {"liars": 0.2, "graph": "star", "n": 15},
             {"network": "star(n=15)", "traitors": "3"},
         ),
         ("averaging", {"N": 12, "network": "grid"}, {"network": "grid(rows=3, columns=4)"}),
