@@ -21,11 +21,11 @@ __all__ = ["model_stub"]
 
 _BEGINNING = '''\
 """The parameters of the models, for type checkers and editors. Do not edit: `python -m generate` writes this file."""
-# mypy: disable-error-code="overload-cannot-match"
+# mypy: disable-error-code="misc, overload-cannot-match"
 
 from collections.abc import Iterable, Mapping
 from os import PathLike
-from typing import Any, ClassVar, Literal, Protocol, Self, overload
+from typing import Any, ClassVar, Literal, Protocol, Self, TypeVar, overload
 
 from pandas import DataFrame
 
@@ -34,22 +34,29 @@ from pandas import DataFrame
 __all__ = [
 {names}
 ]
+
+_Made = TypeVar("_Made", covariant=True)
+
+class _Makes(Protocol[_Made]):
+    def _checked_type(self) -> _Made: ...
 '''
 # A subclass can have a scenario with more parameters. Pyright does not check the arguments of `__init__` if `__new__`
 # may return Any. Only the model itself fits the protocol, because the method of a subclass takes only this subclass.
+# The overloads belong to `_checked_type`, because editors would show those of `__new__` in place of the parameters.
 _MODEL = '''
 class _Exactly{name}(Protocol):
-    def _same(self, other: {name}, /) -> None: ...
+    def _checked_peer(self, other: {name}, /) -> None: ...
 
 class {name}(_{name}):
     """{summary}"""
 
     Scenario: ClassVar[Any]
-    def _same(self, other: Self, /) -> None: ...
+    def _checked_peer(self, other: Self, /) -> None: ...
     @overload
-    def __new__(cls: type[_Exactly{name}], *args: Any, **kwargs: Any) -> {name}: ...
+    def _checked_type(self: _Exactly{name}) -> {name}: ...
     @overload
-    def __new__(cls, *args: Any, **kwargs: Any) -> Self | Any: ...
+    def _checked_type(self) -> Self | Any: ...
+    def __new__(cls: type[_Makes[_Made]], *args: Any, **kwargs: Any) -> _Made: ...
     def __init__(
         self,
 {parameters}
