@@ -37,6 +37,15 @@ def kind(name: str, *, without: Iterable[str] = ()) -> Callable[[], set[str]]:
     return lambda: {*catalogue(name)} - {*without}
 
 
+def having(name: str, parameter: str) -> set[str]:
+    entries = catalogue(name).items()
+    return {key for key, each in entries if parameter in getattr(each, "Scenario", each).model_fields}
+
+
+def parameters(model: str) -> Callable[[], set[str]]:
+    return lambda: {*MODELS[model].Scenario.model_fields} - {"max_steps"}
+
+
 def folders(*layers: str) -> Callable[[], set[str]]:
     return lambda: {file.parent.name for layer in layers for file in (ROOT / layer).glob("*/__init__.py")}
 
@@ -71,19 +80,20 @@ TABLES: list[tuple[str, str, Callable[[], Iterable[str]]]] = [
     ("generals.md", "Channel", kind("channel")),
     ("language-models.md", "Institution", kind("institution")),
     ("markets.md", "Institution", kind("institution")),
+    ("markets.md", "Parameter | Meaning", parameters("market")),
     ("markets.md", "Trader", kind("trader")),
-    (
-        "markets.md",
-        "Valuation",
-        lambda: {*catalogue("valuation"), "Schedules"} - {"frame"},
-    ),
+    ("markets.md", "Valuation", lambda: {*catalogue("valuation"), "Schedules"}),
     ("negotiators.md", "Tactic", kind("tactic")),
     ("negotiators.md", "Procedure", kind("procedure")),
     ("opinions.md", "Rule", kind("rule")),
+    ("opinions.md", "Topology", lambda: having("network", "directed")),
     ("optimisation.md", "Algorithm", kind("algorithm")),
     ("reputation.md", "`reputation`", kind("reputation")),
+    ("reputation.md", "Parameter of `accusers`", lambda: catalogue("reputation")["accusers"].model_fields),
+    ("servers.md", "Protocol", lambda: MODELS["registers"].Scenario.choices("protocol")),
     ("summaries.md", "Model", kind("model")),
     ("swarm.md", "`behaviour`", kind("behaviour")),
+    ("swarm.md", "Parameter", lambda: parameters("swarm")() - {"behaviour", "tolerance"}),
     ("tactics.md", "`opponent`", lambda: [*catalogue("opponent"), "none"]),
     ("upgrading.md", "Correction", lambda: CORRECTIONS),
     ("../CONTRIBUTING.md", "Subject", lambda: folders("agents", "models")() - {*SHARED}),
@@ -114,7 +124,14 @@ PASSAGES: list[tuple[str, str, str, Callable[[], Iterable[str]]]] = [
         r"(?:^\| |, (?=[A-Z][\w ]*(?:, [A-Z][\w ]*)* \| ))([A-Z][\w ]*\w)",
         lambda: {"View", "Offers", *(each.title for each in catalogue("view").values())},
     ),
-    ("results.md", r"(?m)^### .*|study `gains", r"(?:accord run |study `)([\w-]+)", kind("study")),
+    ("results.md", r"(?m)^### .*", r"accord run ([\w-]+)", kind("study")),
+    ("people.md", r"These models take no table.*", NAME, lambda: {*MODELS} - having("model", "parties")),
+    (
+        "reputation.md",
+        r"(?s)one of the institutions.*?\.",
+        NAME,
+        lambda: [name for name, each in catalogue("institution").items() if each.respects_refusals],
+    ),
     ("../CONTRIBUTING.md", r"(?s)All subjects may use.*?by name", r"`\w+/(\w+)/`", lambda: SHARED),
     (
         "../CONTRIBUTING.md",

@@ -7,7 +7,7 @@ the mean of what they hear (`linear`), or ignore the most extreme neighbour on e
 networks, and each point has 5 replicates.
 **Expected.** Gradient descent with a constant step size ends near the optimum. The other algorithms find it exactly,
 but one traitor then determines their result alone. With W-MSR, the result remains valid, which means that it is optimal
-for some weights of the honest parties. Only gradient descent also has this property if there are several coefficients.
+for some weights of the honest parties. With several coefficients, no algorithm always has this property.
 """
 
 from ..study import Small, Study
