@@ -19,7 +19,9 @@ from ...experiments.folders.questions import QUESTION, read_search_file
 from ...experiments.folders.writing import atomically
 from ...experiments.user_code.stored_files import line_end_variants
 
-__all__ = ["claim", "notes_once", "resumable", "round_seed"]
+__all__ = ["claim", "notes_once", "recorded", "resumable", "round_seed"]
+
+recorded = read_search_file  # its name in a released version
 
 
 @contextmanager
