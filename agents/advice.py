@@ -55,6 +55,7 @@ _ARGUMENTS = {
 }
 """The arguments of sweeps, and the words for them."""
 _USUAL = ("ring", "complete", "uniform", "private-values")  # the entries that most users mean
+_LISTED = 20  # a message repeats only shorter lists
 _AFFIX = re.compile(r"\A(?:n|num|number_of|max)_(?=.)|_(?:count|share|fraction)\Z")
 
 
@@ -86,6 +87,9 @@ def advice(kind: Any, given: Mapping[str, Any], several: Collection[str] = (), n
     """
     if kind.model_config.get("extra") != "forbid":
         return ""
+    given = {
+        name: each.item() if getattr(each, "shape", None) == () else each for name, each in given.items()
+    }
     # the network comes before its size, and the size before a share of it
     wrong = sorted(
         (name for name, value in given.items() if _is_mistake(kind, name, value)),
@@ -97,8 +101,9 @@ def advice(kind: Any, given: Mapping[str, Any], several: Collection[str] = (), n
         possible = [*_fixes(kind, name, given[name], settings)]
         # another setting can be invalid too, and then the scenario accepts no fix together with it
         tried = (fix for others in (settings, {}) for fix in possible if _made(kind, others | fix.settings))
-        renamed = (fix for fix in possible if fix.target in kind.model_fields)
-        if fix := next(tried, None) or next(renamed, None):
+        # after these fixes, the scenario itself says what is wrong with the value
+        certain = (fix for fix in possible if fix.reason or fix.target in kind.model_fields)
+        if fix := next(tried, None) or next(certain, None):
             fixes[name] = fix
             settings |= fix.settings
     unknown = f"unknown {noun or f'{owner_of(kind)} parameter'} "
@@ -198,10 +203,11 @@ def _for_traitors(kind: Any, value: Any, settings: Mapping[str, Any]) -> Iterato
         reason = (
             f"{field} is one number; accord.sweep compares several numbers, and placement chooses the parties"
         )
-        yield _Fix("", {field: len(value), "placement": f"given(nodes={written(value)})"}, reason)
+        if "placement" in kind.model_fields and len(value) < _LISTED:
+            yield _Fix("", {field: len(value), "placement": f"given(nodes={written(value)})"}, reason)
     elif share is not None and not wants_share:
         reason = f"{field} is a number of parties, and {100 * share:g}% of {parties} is {share * parties:g}"
-        yield from [_Fix("", {field: int(share * parties + 0.5)}, reason)] if parties else []
+        yield from [_Fix("", {field: max(1, int(share * parties + 0.5))}, reason)] if parties else []
     elif wants_share and type(value) is int and value and parties:
         yield _Fix(
             "", {field: round(value / parties, 4)}, f"the model needs a share of its {parties} parties"

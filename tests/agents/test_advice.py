@@ -104,6 +104,12 @@ def test_first_attempts(model: str, given: dict[str, Any], meant: dict[str, str]
     assert {name: str(getattr(scenario, name)) for name in meant} == meant
 
 
+def test_a_share_leads_to_a_number_even_if_the_model_refuses_it() -> None:
+    assert made("generals", traitors=0.1).scenario.traitors == 1
+    with pytest.raises(InputError, match="needs n >= 7"):
+        made("generals", traitors="50%")
+
+
 @pytest.mark.parametrize("model", ["market", "settlement"])
 @pytest.mark.parametrize(
     ("given", "sides"),
