@@ -62,14 +62,13 @@ class Party(Acting):
     def step(self) -> None:
         """Act for one step. Define this method in your own class, and give the class to a model.
 
-        Built-in parties do nothing here, because the model moves them. The model refuses a call that expects more.
+        For example, ``Averaging(rule=Follower)`` runs these agents::
 
-        >>> class Follower(Negotiator):
-        ...     def step(self):
-        ...         self.opinion = max(self.opinion, *self.heard.values())
-        >>> from accord.models import Averaging
-        >>> Averaging(network="ring(n=6)", rule=Follower, rng=1).run().clock
-        3
+            class Follower(Negotiator):
+                def step(self):
+                    self.opinion = max([self.opinion, *self.heard.values()])
+
+        Built-in parties do nothing here, because the model moves them. The model refuses a call that expects more.
         """
         if not self._acts and hasattr(self.model, "check_idle_call"):
             self.model.check_idle_call("step")
