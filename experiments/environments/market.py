@@ -45,7 +45,7 @@ class MarketEnvironment(ParallelEnv):  # type: ignore[misc]  # the types of Pett
     render_mode = None
 
     def __init__(self, seats: Sequence[int], **parameters: Any) -> None:
-        scenario: Any = Market.Scenario(**parameters)
+        scenario = Market.Scenario(**parameters)
         require_sealed(scenario.institution)
         self.model = Market(scenario, rng=Seed.of(0))
         nodes = checked_seats(seats, self.model.network.n)

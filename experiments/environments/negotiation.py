@@ -43,7 +43,7 @@ class NegotiationEnvironment(AECEnv):  # type: ignore[misc]  # the types of Pett
 
     def __init__(self, seats: Sequence[int], **parameters: Any) -> None:
         super().__init__()
-        scenario: Any = Negotiation.Scenario(**parameters)
+        scenario = Negotiation.Scenario(**parameters)
         scenario.check_outside_moves()
         self.model = Negotiation(scenario, rng=Seed.of(0))
         if len(self.model.tables) > 1 or scenario.network.is_random:
