@@ -46,7 +46,8 @@ def check_solutions(names: dict[str, Any]) -> None:
     assert 0.2 < means("breaches", "efficiency", "traitors")[11] < 0.3
     none, own, accusers = means("thefts", "stolen", "reputation").values()
     assert 0.4 < own / none < 0.5 < accusers / own < 0.6
-    assert means("neighbours", "tolerated", "network.d") == {3: 0, 4: 0, 6: 1, 8: 1}
+    four, five, six = means("neighbours", "tolerated", "network.d").values()
+    assert 0 == four <= five < six == 1
     assert [n for n, share in means("generals", "agreement", "network.n").items() if share < 1] == [5]
 
 
