@@ -154,7 +154,7 @@ def _signature(value: Any) -> str:
     ):
         return ""
     if issubclass(value, AgreementModel) and value in models.values():
-        return f"({', '.join(value.Scenario.model_fields)})"
+        return f"(*, {', '.join(value.Scenario.model_fields)})"
     if value is not AgreementModel and (inspect.isabstract(value) or vars(value).get("_is_protocol")):
         return ""
     shown = [*value.model_fields] if issubclass(value, Parameters) else _parameters(value)

@@ -84,7 +84,7 @@ def test_no_text_advises_the_name_accord_or_other_bounds() -> None:
         (file.name, word.strip("\"',."))
         for file in files
         for words in re.findall(r"pip\s+install\s([^`\n]*)", file.read_text(encoding="utf-8"))
-        for word in words.split()
+        for word in re.sub(r"accord\S* @ git\+", "git+", words).split()  # with an address, pip asks no index
     ]
     known = {each for packages in (PROJECT["dependencies"], *DECLARED.values()) for each in packages}
     assert ("sensitivity.md", "salib>=1.5") in advice
