@@ -79,7 +79,7 @@ class _Tasks(TyperGroup):
 app = typer.Typer(
     name="accord",
     cls=_Tasks,
-    help="Agent-based models of agreement on a price, a deal, a ledger or a decision.",
+    help="Agent-based models of negotiation, trade and agreement in which some parties lie.",
     epilog=EXIT_CODES,
     no_args_is_help=True,
     rich_markup_mode=None,
@@ -95,7 +95,7 @@ def accord(
     ] = False,
     debug: Annotated[bool, typer.Option("--debug", help="Show tracebacks of errors.")] = False,
 ) -> None:
-    """Agent-based models of agreement on a price, a deal, a ledger or a decision."""
+    """Agent-based models of negotiation, trade and agreement in which some parties lie."""
     if version:
         from accord.analysis.reports.citation import citation
 

@@ -23,6 +23,7 @@ from typing import Any, TypeVar, cast
 import numpy as np
 
 __all__ = [
+    "BROKEN",
     "QUIET",
     "callable_in_loops",
     "choose",
@@ -32,6 +33,8 @@ __all__ = [
     "is_worthwhile",
 ]
 
+BROKEN = "numba is installed but its import fails"
+"""The beginning of the warning that compiled loops are not available."""
 QUIET = "ACCORD_QUIET_WORKER"
 """The environment variable of a worker that says nothing about compiled loops, because the first worker does."""
 
@@ -60,8 +63,8 @@ def is_fast() -> bool:
     except Exception as error:  # whatever a package raises that does not fit the others
         if QUIET not in os.environ:
             warnings.warn(
-                f"numba is installed but its import fails ({type(error).__name__}: {error}); accord uses numpy "
-                "instead, which is slower; repair numba with: pip install --upgrade numba",
+                f"{BROKEN} ({type(error).__name__}: {error}); accord uses numpy instead, which is slower; repair "
+                "numba with: pip install --upgrade numba",
                 RuntimeWarning,
                 stacklevel=2,
             )
