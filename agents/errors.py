@@ -161,7 +161,7 @@ class UnknownNameError(InputError, KeyError):
         hint = f"did you mean {quoted(near[0])}? Known" if near else "known"
         # a name from the literature can stand for certain values of the entry's parameters
         if near == [meant]:
-            hint = f"did you mean {quoted(meant)}? Check its settings with accord show {meant}. Known"
+            hint = f"did you mean {quoted(meant)}? Check its settings with {command('accord', 'show', meant)}. Known"
         listed = ", ".join(known)[:most] or "none"
         super().__init__(f"unknown {noun} {quoted(str(name))}; {hint}: {listed}")
 

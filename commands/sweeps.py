@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 from accord.agents.errors import InputError
+from accord.agents.shell import command
 from accord.analysis.reports.catalogue_entries import catalogue
 from accord.commands.libraries import import_libraries
 from accord.commands.options import (
@@ -99,7 +100,7 @@ def run(
 
     if study in catalogue("model") and study not in catalogue("study"):
         raise InputError(
-            f"{study} is a model, and no study; use accord sweep {study}, or see accord list studies"
+            f"{study} is a model, and no study; use {command('accord', 'sweep', study)}, or see accord list studies"
         )
     chosen: Study = read_study(study) if study.endswith(".toml") else catalogue("study")[study]
     for kind, names in (("measure", chosen.measures), ("figure", chosen.figures)):
@@ -187,7 +188,7 @@ def sweep(
 
     if model in catalogue("study") and model not in catalogue("model"):
         raise InputError(
-            f"{model} is a study, and no model; use accord run {model}, or see accord list models"
+            f"{model} is a study, and no model; use {command('accord', 'run', model)}, or see accord list models"
         )
     folder = out or Path("results") / file_name(model.rpartition(":")[2].lower())
     details = [each for each in record.split(",") if each not in ("", "none")]

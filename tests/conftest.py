@@ -5,6 +5,7 @@ These folders take longest, so they begin first.
 """
 
 import gc
+import logging
 import os
 import sys
 from functools import cache
@@ -92,6 +93,14 @@ def _no_language_server(monkeypatch: pytest.MonkeyPatch) -> None:
     import_module("accord.agents.language.records")._OF_PROCESS.answers.clear()
     monkeypatch.delenv("ACCORD_LLM_URL", raising=False)
     monkeypatch.delenv("ACCORD_LLM_KEY", raising=False)
+
+
+@pytest.fixture(autouse=True)
+def _no_printed_log():
+    """Begin each test without the handler and the level that an earlier command has given to accord's logger."""
+    log = logging.getLogger("accord")
+    log.handlers = []
+    log.setLevel(logging.NOTSET)
 
 
 @pytest.fixture(autouse=True)

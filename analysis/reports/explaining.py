@@ -16,6 +16,7 @@ from textwrap import wrap
 from typing import Any
 
 from ...agents.errors import InputError, quoted
+from ...agents.shell import command
 from .catalogue_entries import (
     KINDS,
     PARTIAL,
@@ -105,7 +106,7 @@ def _listed(kind: str | None) -> Iterator[str]:
             yield f"{each:<{max(map(len, KINDS))}}  {', '.join(entries_of(each))}"
         return
     if not is_kind(kind) and any(kind in entries_of(each) for each in KINDS):
-        raise InputError(f"{kind} is an entry, and no kind; use accord show {kind}")
+        raise InputError(f"{kind} is an entry, and no kind; use {command('accord', 'show', kind)}")
     kind = kind_of(kind)
     entries = entries_of(kind)
     width = max(map(len, entries), default=0)

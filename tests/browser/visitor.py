@@ -57,7 +57,9 @@ PATIENCE = int(
 @cache
 def chromium() -> str | None:
     """Return the path of the system's Chromium, or None if there is none that works."""
-    found = filter(None, map(shutil.which, ("chromium", "chromium-browser", "google-chrome")))
+    # the first one has no windows and menus, and needs less processor time
+    names = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
+    found = filter(None, map(shutil.which, names))
     return next(
         (each for each in found if not subprocess.run([each, "--version"], capture_output=True).returncode),
         None,

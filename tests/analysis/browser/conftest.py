@@ -1,3 +1,4 @@
+import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -13,7 +14,15 @@ def rendered() -> Iterator[Callable[[Any], Callable[[], list[Any]]]]:
     def render(element: Any) -> Callable[[], list[Any]]:
         box, page = solara.render(element, handle_error=False)
         pages.append(page)
-        return lambda: list(_all(box))
+
+        def widgets():
+            while True:  # another thread can be in the middle of a rendering
+                found = list(_all(box))
+                if not page.thread_lock.locked():
+                    return found
+                time.sleep(0.01)
+
+        return widgets
 
     yield render
     for page in pages:

@@ -98,7 +98,7 @@ def test_a_study_that_names_nothing_still_has_a_report(result: Result, tmp_path:
 
 def test_the_runs_determine_which_measures_and_figures_fit(agreements: Result) -> None:
     fit = fitting(agreements)
-    assert {"connectivity", "threshold", "message-cost"} <= set(fit["measure"])
+    assert {"connectivity", "protocol-threshold", "message-cost"} <= set(fit["measure"])
     assert {"connectivity-threshold", "phase-diagram"} <= set(fit["figure"])
     assert not {"tolerance", "capture"} & set(fit["measure"])
     assert not {"disagreement", "trajectories"} & set(fit["figure"])
