@@ -11,6 +11,7 @@ True
 from collections.abc import Iterator
 from html import escape
 from importlib.util import find_spec
+from inspect import getdoc
 from pathlib import Path
 from textwrap import wrap
 from typing import Any
@@ -126,6 +127,11 @@ def _explained(name: str) -> Iterator[str]:
         "." in kind or (is_module and kind != "__main__" and find_spec(kind))
     ):  # a file or a module
         yield from explain_own(name)
+        return
+    if name in ("Negotiator", "Server", "Client", "General", "Traitor"):  # and not the model `negotiation`
+        from ... import agents
+
+        yield f"accord.{name} (base class of your own agents)\n\n{getdoc(getattr(agents, name))}"
         return
     if kind == "parties":
         from ...models.parties.tables import tables

@@ -44,3 +44,8 @@ def test_the_class_of_a_mesa_model_is_explained() -> None:
     from mesa.examples import BoltzmannWealth
 
     assert "Gini" in accord.show(BoltzmannWealth)
+
+
+def test_a_class_of_agents_is_not_taken_for_a_model():
+    assert str(accord.show("Negotiator")).startswith("accord.Negotiator (base class of your own agents)")
+    assert str(accord.show("negotiators")).startswith("negotiation (model)")
