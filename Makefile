@@ -3,7 +3,7 @@
 # make quick  install the packages for the tests, and run a choice of tests (less than two minutes)
 # make test   run all tests
 # make lint   check style and types
-# make bench  run the benchmarks (about half an hour)
+# make bench  run the benchmarks (more than an hour)
 # make clean  remove the environment and build files
 
 # By default, use the first interpreter that is new enough. To choose another one: make test PYTHON=python3.12

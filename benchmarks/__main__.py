@@ -1,6 +1,6 @@
 """Run the benchmarks. Most of them compare accord with another program on the same machine.
 
-python -m benchmarks          run all benchmarks except that of the tests (about half an hour)
+python -m benchmarks          run all benchmarks except that of the tests (more than an hour)
 python -m benchmarks sweep    run the benchmarks whose names contain "sweep"
 
 Each benchmark has its own process, so that it inherits no memory and no cache from another one.
