@@ -249,6 +249,8 @@ class _Worker:
         """
         with suppress(ProcessLookupError, PermissionError):
             if hasattr(os, "killpg"):
+                if self._process.poll() is None:  # a new copy has no process group yet
+                    os.kill(self._process.pid, signal.SIGKILL)
                 os.killpg(self._process.pid, signal.SIGKILL)
             else:
                 os.kill(self._process.pid, signal.SIGTERM)  # on Windows, this ends the process at once

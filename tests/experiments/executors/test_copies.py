@@ -1,11 +1,16 @@
 """Copies of the process as workers: the same results, without new imports."""
 
+import os
+import signal
 import subprocess
 import sys
 import threading
+import time
 from pathlib import Path
+from queue import SimpleQueue
 
 import pytest
+from accord.experiments.executors import processes
 from accord.experiments.executors.copies import copyable
 
 # a process without threads, unlike that of some test runners
@@ -60,3 +65,11 @@ def test_a_process_with_threads_or_a_library_for_graphics_processors_is_not_copi
     monkeypatch.delitem(sys.modules, "torch")
     monkeypatch.setattr(threading, "active_count", lambda: 2)
     assert not copyable()
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux has copies")
+def test_a_copy_is_killed_before_it_has_a_process_group(monkeypatch):
+    monkeypatch.setattr(os, "setsid", lambda: time.sleep(5))
+    worker = processes._Worker(processes.Copy(lambda: None), b"", SimpleQueue())
+    worker.kill()
+    assert worker.bury() == -signal.SIGKILL
