@@ -15,6 +15,8 @@ Examples
 <Network caveman(cliques=3): 12 nodes, 18 edges>
 """
 
+from collections.abc import Iterator
+
 import numpy as np
 from accord.models import Network, Topology
 from pydantic import Field
@@ -32,6 +34,10 @@ class Caveman(Topology):
     def size(self) -> tuple[float, float]:
         """The numbers of nodes and edges."""
         return self.cliques * self.k, self.cliques * self.k * (self.k - 1) // 2
+
+    def ways_to(self, nodes: int) -> Iterator[dict[str, int]]:
+        """Yield the number of cliques for a number of nodes."""
+        yield {"cliques": nodes // self.k}
 
     def build(self, rng: np.random.Generator | None = None) -> Network:
         """Return the network. The generator is not used."""
