@@ -23,6 +23,7 @@ is loaded when you first use it. The page docs/api.md lists all public names.
 from typing import TYPE_CHECKING
 
 from . import moved as moved
+from . import released as released
 from .display import escape_unknown_letters as _escape_unknown_letters
 from .lazy import attach
 

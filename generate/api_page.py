@@ -21,6 +21,7 @@ from accord.agents.party.acting import Acting
 from accord.lazy import public_names
 from accord.models.agreement import AgreementModel
 from accord.models.catalogue import models
+from accord.released.placeholders import OLD_KEYWORD
 
 __all__ = ["PACKAGES", "api_page", "exports"]
 
@@ -165,6 +166,8 @@ def _parameters(function: Any) -> list[str]:
     shown: list[str] = []
     for name, each in inspect.signature(function).parameters.items():
         stars = {"VAR_POSITIONAL": "*", "VAR_KEYWORD": "**"}.get(each.kind.name, "")
+        if each.default is OLD_KEYWORD:
+            continue
         if each.kind is each.KEYWORD_ONLY and not any(part[0] == "*" for part in shown):
             shown.append("*")
         if name != "self":

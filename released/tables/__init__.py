@@ -1,0 +1,1 @@
+"""The released names of each layer, by the current path of their module."""
