@@ -1,11 +1,12 @@
 """The kinds of entries in the tables of released names.
 
 A table has the current path of a module without the leading ``accord``, and then the old names. A name is that of a
-function, class or constant, or ``Class.member``. An address has the form ``module:name``.
+function, class or constant, or ``Class.member``. An address has the form ``module:name``. If an old function has the
+name of today's submodule, the table of the package lists it as ``submodule.__call__``.
 """
 
-from collections.abc import Mapping
-from typing import NamedTuple
+from collections.abc import Callable, Mapping
+from typing import Any, NamedTuple
 
 __all__ = ["Alias", "Arguments", "Entry", "Keywords", "Removed", "Wrapper"]
 
@@ -36,7 +37,7 @@ class Keywords(NamedTuple):
 class Arguments(NamedTuple):
     """A function, method or class still exists, but old calls need a translation.
 
-    A call is old if it has one of the keywords, or more positional arguments than today's function takes.
+    A call is old if it has one of the keywords, more positional arguments than today's function takes, or the `mark`.
     """
 
     keywords: str
@@ -48,6 +49,8 @@ class Arguments(NamedTuple):
     raises an error, and docs/upgrading.md lists the name.
     """
     successor: str
+    mark: tuple[int, Callable[[Any], bool]] | None = None
+    """The position of an argument, and a test that only its old values pass. In a method, ``self`` has position 0."""
 
 
 class Removed(NamedTuple):

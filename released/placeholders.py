@@ -1,9 +1,10 @@
 """Add placeholders for old names to a module that Python has just executed."""
 
 import inspect
+import sys
 import warnings
 from collections.abc import Callable, Mapping
-from functools import wraps
+from functools import partial, wraps
 from importlib import import_module
 from types import ModuleType
 from typing import Any
@@ -30,18 +31,40 @@ def add_placeholders(module: ModuleType, entries: Mapping[str, Entry]) -> None:
     members: dict[type, dict[str, _Member]] = {}
     for path, entry in entries.items():
         class_name, _, name = path.rpartition(".")
-        owner = vars(module)[class_name] if class_name else module
+        if name == "__call__":
+            owner: Any = _own_class(import_module(f"{module.__name__}.{class_name}"))
+        else:
+            owner = vars(module)[class_name] if class_name else module
         if isinstance(entry, Keywords | Arguments):
             _accept_old_calls(owner, name, path, entry)
         elif class_name:
-            member = members.setdefault(owner, {})[name] = _Member(class_name, name, entry)
+            is_field = isinstance(entry, Alias) and entry.target in getattr(owner, "__dataclass_fields__", ())
+            member = (_Field if is_field else _Member)(class_name, name, entry)
+            members.setdefault(owner, {})[name] = member
             setattr(owner, name, member)
         else:
             names[name] = entry
     if names:
-        vars(module)["__getattr__"] = _with_old_names(module, names)
+        get = vars(module)["__getattr__"] = _with_old_names(module, names)
+        if taken := names.keys() & vars(module).keys():
+            _shadow(module, taken, get)
     for owner, old in members.items():
         _watch_subclasses(owner, old)
+
+
+def _own_class(module: ModuleType, **members: Any) -> type:
+    """Give a module a class of its own, and return this class."""
+    module.__class__ = type("module", (type(module),), members)
+    return type(module)
+
+
+def _shadow(module: ModuleType, names: set[str], get: Callable[..., Any]) -> None:
+    """Serve old names that the module uses for something else. Its own code does not see these properties."""
+    _own_class(
+        module,
+        __dir__=lambda _: vars(module).keys() - names,
+        **{name: property(partial(get, name)) for name in names},
+    )
 
 
 def _load(address: str, package: str = "accord") -> Any:
@@ -50,18 +73,19 @@ def _load(address: str, package: str = "accord") -> Any:
 
 
 def _wrapper(address: str) -> Any:
-    return _load(address, f"{__package__}.wrappers")
+    # not `__package__`, because pytest also imports this package under the name of the repository's folder
+    return _load(address, "accord.released.wrappers")
 
 
 def _warn(old: str, successor: str, *, stacklevel: int = 3) -> None:
     warnings.warn(f"{old} is deprecated; use {successor}", DeprecationWarning, stacklevel=stacklevel)
 
 
-def _with_old_names(module: ModuleType, entries: Mapping[str, _Served]) -> Callable[[str], Any]:
+def _with_old_names(module: ModuleType, entries: Mapping[str, _Served]) -> Callable[..., Any]:
     """Return the function ``__getattr__`` of a module (PEP 562)."""
     lazy_names = vars(module).get("__getattr__")
 
-    def get(name: str) -> Any:
+    def get(name: str, _: ModuleType = module) -> Any:  # a property also passes the module
         old = f"{module.__name__}.{name}"
         match entries.get(name):
             case Alias(target):
@@ -86,7 +110,7 @@ class _Member:
 
     def __init__(self, class_name: str, name: str, entry: _Served) -> None:
         self.name = name
-        self.path = f"{class_name}.{name}"
+        self.path = f"{class_name}.{name}".removesuffix(".__call__")
         self.entry = entry
         self.successor = f"{class_name}.{entry.target}" if isinstance(entry, Alias) else entry.successor
         self.__doc__ = f"Deprecated; use {self.successor}."
@@ -119,27 +143,48 @@ class _Member:
         return not isinstance(vars(subclass).get(self.name, self), _Member)
 
 
+class _Field(_Member):
+    """An old field of a dataclass. An assignment changes today's field."""
+
+    def __set__(self, instance: Any, value: Any) -> None:
+        assert isinstance(self.entry, Alias)
+        _warn(self.path, self.successor)
+        setattr(instance, self.entry.target, value)
+
+
 def _watch_subclasses(owner: type, members: Mapping[str, _Member]) -> None:
     """Let accord call a user's override of a renamed method, or warn that it does not."""
     original = vars(owner).get("__init_subclass__")
 
     def init_subclass(subclass: Any, /, **options: Any) -> None:
         for name, member in members.items():
-            if not member.is_overridden_in(subclass) or subclass.__module__.startswith("accord."):
+            source = next(base for base in subclass.__mro__ if name in vars(base))
+            if not member.is_overridden_in(source) or source.__module__.startswith("accord."):
                 continue
-            if isinstance(member.entry, Alias) and member.entry.target not in vars(subclass):
-                _warn(member.path, member.successor)
-                setattr(subclass, member.entry.target, vars(subclass)[name])
+            if any({source, owner} <= {*base.__mro__} for base in subclass.__bases__):
+                continue  # a base class already had this override; otherwise it is new, or comes from a mixin
+            target = member.entry.target if isinstance(member.entry, Alias) else ""
+            if hasattr(owner, target) and target not in vars(subclass) | vars(source):
+                _warn(member.path, member.successor, stacklevel=_class_statement() + 1)
+                setattr(subclass, target, vars(source)[name])
             else:  # the results can differ from those that the user expects, so the warning is always shown
                 warnings.warn(
                     f"accord no longer calls {subclass.__name__}.{name}; use {member.successor}",
                     FutureWarning,
-                    stacklevel=2,
+                    stacklevel=_class_statement(),
                 )
         inherited: Any = super(owner, subclass)
         (original.__get__(None, subclass) if original else inherited.__init_subclass__)(**options)
 
     owner.__init_subclass__ = classmethod(init_subclass)  # type: ignore[assignment, method-assign]
+
+
+def _class_statement() -> int:
+    """Return the stack level of the statement that creates a subclass. Metaclasses and other hooks are skipped."""
+    level = 2
+    while sys._getframe(level).f_code.co_name in ("__new__", "__init_subclass__", "init_subclass"):
+        level += 1
+    return level
 
 
 def _accept_old_calls(owner: Any, name: str, path: str, entry: Keywords | Arguments) -> None:
@@ -159,10 +204,12 @@ def _translating(function: Callable[..., Any], path: str, entry: Keywords | Argu
     signature = inspect.signature(function)
     parameters = list(signature.parameters.values())
     positions = sum(parameter.kind <= parameter.POSITIONAL_OR_KEYWORD for parameter in parameters)
+    mark = entry.mark if isinstance(entry, Arguments) else None
 
     @wraps(function)
     def call(*args: Any, **kwargs: Any) -> Any:
-        if len(args) <= positions and (not kwargs or old.isdisjoint(kwargs)):
+        is_marked = mark and len(args) > mark[0] and mark[1](args[mark[0]])
+        if not is_marked and len(args) <= positions and (not kwargs or old.isdisjoint(kwargs)):
             return function(*args, **kwargs)
         if isinstance(entry, Keywords):
             for name in filter(kwargs.__contains__, old_names):

@@ -1,0 +1,24 @@
+"""Old functions of negotiations."""
+
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from types import ModuleType
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...agents.bargaining.opponents.frequency import Frequency
+from ...agents.bargaining.outcomes import Space
+
+
+def frequency(
+    _: ModuleType, space: Space, heard: Sequence[int], outcomes: NDArray[np.intp]
+) -> NDArray[np.float64]:
+    """Return how much a rival seems to like some outcomes, from 0 to 1."""
+    return Frequency().estimate(space, heard, outcomes)
+
+
+def save(function: Callable[..., Any], bargain: Any, path: str | Path, rounds: int | None = None) -> Any:
+    """Write a bargain to a file, or to several files for Genius."""
+    return function(bargain.name, bargain.space, bargain.profiles, path, rounds)

@@ -1,0 +1,40 @@
+"""Old ways to compose the records of runs."""
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from typing import Any
+
+from ...models.records import Record
+from ...models.verdict import Judgement, Verdict
+
+
+def _compose_many(
+    cls: Any,
+    judged: Sequence[Sequence[Judgement]],
+    steps: Sequence[int],
+    outcomes: Mapping[str, Sequence[Any]],
+    step_columns: Iterable[Mapping[str, Any]],
+) -> list[Record]:
+    runs = zip(judged, steps, step_columns, *outcomes.values(), strict=True)
+    return [
+        cls.compose(
+            Verdict(cls.properties, tuple(judgements)),
+            clock,
+            dict(zip(outcomes, row, strict=True)),
+            columns,
+            {},
+        )
+        for judgements, clock, columns, *row in runs
+    ]
+
+
+compose_many = classmethod(_compose_many)
+
+
+def collected(
+    initialise: Callable[..., None], self: Any, model: Any, simulator: Any, column: Callable[[str], str]
+) -> None:
+    """Create the collected data of a Mesa model. The function `column` returns the column of a reporter."""
+    kind = type(self)
+    names = property(lambda data: {name: column(name) for name in kind._names.fget(data)})
+    self.__class__ = type(kind.__name__, (kind,), {"_names": names})
+    initialise(self, model, simulator, ())
