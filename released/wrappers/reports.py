@@ -1,0 +1,31 @@
+"""Released functions that write parts of reports and pages."""
+
+import re
+import shlex
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+from ...analysis.reports import methods
+from ...analysis.reports.plain_text import code_block
+from ...experiments.frames.column_page import pages
+from ...experiments.result import Result
+
+
+def provenance(_: Callable[..., Iterator[str]], result: Result, session: int) -> Iterator[str]:
+    """Yield the command of one session, and the versions that computed the runs."""
+    program, *arguments = shlex.split(result.sessions[session]["command"])
+    yield code_block(shlex.join([Path(program).name, *arguments]))
+    lines = list(methods.provenance(result))
+    last_blank = max(place for place, line in enumerate(lines) if not line)
+    yield from lines[last_blank:]
+
+
+def reproduction_lines(today: Callable[..., list[str]], result: Result, session: int) -> list[str]:
+    """Return the section with the command of one session, and with the versions."""
+    return [*today(result)[:2], *provenance(methods.provenance, result, session)]
+
+
+def page() -> str:
+    """Return the columns of all models as one page of Markdown."""
+    text = re.sub(r"## Models\n\n(- .*\n)+\n", "", "\n".join(pages().values()))
+    return re.sub(r"# Columns of the model (.*)\n\n.*", r"## \1", text)

@@ -1,0 +1,57 @@
+"""Released functions for confidence intervals, and for the levels in a frame of runs."""
+
+import math
+from collections.abc import Iterable, Sequence
+
+import numpy as np
+from numpy.typing import ArrayLike, NDArray
+from pandas import DataFrame
+from scipy import stats
+
+from ...analysis.statistics.intervals import _check, share_interval
+
+
+def wilson(
+    successes: ArrayLike, trials: ArrayLike, confidence: float = 0.95
+) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
+    """Return Wilson's score intervals for shares. Without trials, the interval is (0, 1)."""
+    share_interval(successes, trials, confidence)  # it refuses the same inputs
+    k, n = np.broadcast_arrays(np.asarray(successes, dtype=float), np.asarray(trials, dtype=float))
+    z = stats.norm.ppf((1 + confidence) / 2)
+    centre = (k + z**2 / 2) / (n + z**2)
+    half = z / (n + z**2) * np.sqrt(k * (n - k) / np.maximum(n, 1) + z**2 / 4)
+    return np.where(k == 0, 0.0, centre - half), np.where(k == n, 1.0, centre + half)
+
+
+def bootstrap(values: ArrayLike, confidence: float = 0.95, *, seed: int = 0) -> tuple[float, float]:
+    """Return the bias-corrected and accelerated bootstrap interval for a mean, from 2,000 resamples."""
+    _check(confidence)
+    sample = np.sort(np.asarray(values, dtype=float).ravel())
+    if len(sample) < 2 or not np.isfinite(sample).all():
+        return math.nan, math.nan
+    # the method needs third powers, which can be too large or too small for floats
+    middle = float(sample[len(sample) // 2])
+    scale = float(np.abs(sample - middle).max())
+    if not scale:
+        return middle, middle
+    low, high = stats.bootstrap(
+        ((sample - middle) / scale,),
+        np.mean,
+        n_resamples=2000,
+        confidence_level=confidence,
+        random_state=np.random.default_rng(seed),
+    ).confidence_interval
+    return float(middle + scale * low), float(middle + scale * high)
+
+
+def varying(runs: DataFrame, columns: Sequence[str], *always: str) -> list[str]:
+    """Return the columns in `always`, and then those of `columns` that have several levels."""
+    several = [name for name in columns if name in runs.columns and runs[name].nunique(dropna=False) > 1]
+    return list(dict.fromkeys([*always, *several]))
+
+
+def like_the_first(runs: DataFrame, columns: Iterable[str]) -> DataFrame:
+    """Return the rows that have the same levels as the first row. A missing value counts as a level."""
+    for column in columns:
+        runs = runs[runs[column].isin(runs[column].iloc[:1])]
+    return runs

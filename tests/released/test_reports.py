@@ -1,0 +1,26 @@
+from pathlib import Path
+
+import pytest
+from accord.analysis.questions.report_parts import reproduction_lines
+from accord.analysis.reports.methods import provenance
+from accord.experiments import sweep
+from accord.experiments.frames import column_page
+from accord.models import Averaging
+
+pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
+
+
+def test_provenance_has_the_command_of_the_given_session(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    result = sweep(Averaging, {"network": ["ring(n=5)"]}, out=tmp_path / "runs", workers=1)
+    sessions = [{**result.sessions[0], "command": f"/bin/accord run {study}"} for study in ("a", "b", "c")]
+    monkeypatch.setattr(type(result), "sessions", property(lambda _: sessions), raising=False)
+    expected = ["```\naccord run b\n```", *list(provenance(result))[1:]]
+    assert list(provenance(result, 1)) == expected
+    assert reproduction_lines(result, session=1) == ["## How to reproduce", "", *expected]
+
+
+def test_one_page_has_the_columns_of_all_models() -> None:
+    headings = [line for line in column_page.page().splitlines() if line.startswith("#")]
+    assert headings[:4] == ["# Columns", "## Every model", "## Averaging", "## Biased averaging"]
