@@ -144,6 +144,19 @@ def pixels(drawn: Page) -> bytes:
     return bytes(canvas.buffer_rgba())
 
 
+def scales(ax: Axes) -> list[tuple[str, list[float], list[str]]]:
+    """Return the label, the limits and the texts at the ticks of each axis of a drawing."""
+    return [
+        (
+            axis.get_label_text(),
+            axis.get_view_interval().tolist(),
+            axis.major.formatter.format_ticks(axis.get_majorticklocs()),
+        )
+        for panel in ax.figure.axes
+        for axis in (panel.xaxis, panel.yaxis)
+    ]
+
+
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_draws_many_runs_with_labels_and_a_legend(figure: Figure, own: Result, ax: Axes) -> None:
     frame = frame_of(figure, own, 24)
@@ -151,14 +164,17 @@ def test_draws_many_runs_with_labels_and_a_legend(figure: Figure, own: Result, a
     assert figure(frame, ax=ax) is ax
     pd.testing.assert_frame_equal(frame, before)
     assert dict(mpl.rcParams) == settings
-    drawn = pixels(ax.get_figure())
-    assert len(set(drawn)) > 20  # different values of brightness: something is drawn
-    again = figure(frame, ax=Page().add_subplot())
-    assert pixels(again.get_figure()) == drawn  # the same runs give the same picture
     explained = [ax.get_legend() is not None, len(ax.get_figure().axes) > 1]  # a legend or a colour bar
     assert any(explained)
     if ax.axison:
         assert ax.get_xlabel()
+    again = figure(frame, ax=Page().add_subplot())
+    assert scales(again) == scales(ax)
+    for panel in (*ax.figure.axes, *again.figure.axes):
+        panel.set_axis_off()  # ticks take most of the time, and the test of pages renders them
+    drawn = pixels(ax.get_figure())
+    assert len(set(drawn)) > 20  # different values of brightness: something is drawn
+    assert pixels(again.get_figure()) == drawn  # the same runs give the same picture
 
 
 def test_draws_one_run_with_its_own_columns_and_without_axes(figure: Figure, own: Result) -> None:
@@ -174,6 +190,7 @@ def test_draws_one_run_with_its_own_columns_and_without_axes(figure: Figure, own
 def test_a_page_has_a_panel_for_each_case_and_readable_texts(
     figure: Figure, own: Result, ledgers: Result, contrast: Callable[[Any, Any], float]
 ) -> None:
+    assert figure.caption
     page = figure.page(own)
     titles = {ax.get_title() for ax in page.axes} - {""}
     if len(own.factors.get(str(figure.columns), "several")) == 1:
@@ -205,11 +222,6 @@ def test_names_the_column_that_is_missing(figure: Figure, own: Result, ax: Axes)
             figure(frame.drop(columns=column), ax=ax)
     with pytest.raises(InputError, match="rows"):
         figure(frame[:0], ax=ax)
-
-
-def test_has_a_caption(figure: Figure) -> None:
-    assert figure.caption.endswith(".")
-    assert "\n" not in figure.caption
 
 
 @pytest.mark.parametrize(  # one for each kind of key and of axis

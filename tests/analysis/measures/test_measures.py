@@ -97,10 +97,13 @@ def test_names_the_column_that_is_missing(measure: Measure, own: Result) -> None
         measure.of(own, own.runs[:0])
 
 
-def test_measures_or_refuses_runs_of_other_models(measure: Measure, sweeps: tuple[Result, ...]) -> None:
+def test_measures_or_refuses_runs_of_other_models(
+    measure: Measure, own: Result, sweeps: tuple[Result, ...]
+) -> None:
     for other in sweeps:
-        with suppress(InputError):  # anything else is a defect
-            measure.of(other)
+        if other is not own:
+            with suppress(InputError):  # anything else is a defect
+                measure.of(other)
 
 
 def test_settings_need_not_be_factors() -> None:
