@@ -1,19 +1,22 @@
-"""Fixtures: one server and one browser for all tests in a process."""
+"""Fixtures: one server, one browser and two tabs for all tests in a process."""
 
 from collections.abc import Iterator
 from typing import Any
 
+import accord
 import pytest
 
-from .visitor import WATCH, Visitor, browsing, missing, serving
+from .visitor import STILL, WATCH, Visitor, browsing, missing, serving
 
 
 @pytest.fixture(scope="session")
-def address() -> Iterator[str]:
-    """Start a server as a user does, with all models and one model of Mesa. Return its address."""
+def address(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+    """Start a server as a user does, with all models, one model of Mesa and a sweep. Return its address."""
     if reason := missing():
         pytest.skip(reason)
-    with serving((*WATCH, "mesa.examples:Schelling")) as (where, _):
+    folder = tmp_path_factory.mktemp("served") / "runs"
+    accord.sweep("averaging", {"traitors": [0, 1], "rule": ["linear", "w-msr"]}, out=folder)
+    with serving((*WATCH, "mesa.examples:Schelling", "--results", str(folder))) as (where, _):
         yield where
 
 
@@ -24,31 +27,28 @@ def browser(address: str) -> Iterator[Any]:
 
 
 @pytest.fixture(scope="session")
-def tab(browser: Any, address: str) -> Iterator[Visitor]:
-    visitor = Visitor(browser, address)
-    yield visitor
-    visitor.close()
+def tabs(browser: Any, address: str) -> list[Visitor]:
+    """Return the tabs of two users."""
+    visitors = [Visitor(browser, address) for _ in range(2)]
+    for visitor in visitors:
+        visitor.context.add_init_script(STILL)
+    return visitors
 
 
-@pytest.fixture(scope="module")
-def tab_of_file(tab: Visitor) -> Iterator[Visitor]:
-    """Leave the last page of a file. A run that still plays would keep a core busy during all later tests."""
+def _lent(tab: Visitor) -> Iterator[Visitor]:
+    tab.troubles.clear()
     yield tab
-    tab.page.goto("about:blank")
+    tab.leave()  # a run that still plays would keep a core busy during later tests
+    assert not tab.troubles
 
 
 @pytest.fixture
-def visitor(tab_of_file: Visitor) -> Iterator[Visitor]:
+def visitor(tabs: list[Visitor]) -> Iterator[Visitor]:
     """Return the tab that all tests share. Check that the test caused no console errors."""
-    tab_of_file.troubles.clear()
-    yield tab_of_file
-    assert not tab_of_file.troubles
+    yield from _lent(tabs[0])
 
 
 @pytest.fixture
-def another(browser: Any, address: str) -> Iterator[Visitor]:
-    """Return a tab of a second user."""
-    visitor = Visitor(browser, address)
-    yield visitor
-    visitor.close()
-    assert not visitor.troubles
+def another(tabs: list[Visitor]) -> Iterator[Visitor]:
+    """Return the tab of a second user."""
+    yield from _lent(tabs[1])

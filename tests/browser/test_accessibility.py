@@ -1,12 +1,8 @@
 """Pages for everybody: the rules of WCAG 2.2 AA that axe-core can check, the keyboard, screen readers, and phones."""
 
-from pathlib import Path
-from typing import Any
-
-import accord
 import pytest
 
-from .visitor import WATCH, Visitor, serving
+from .visitor import Visitor
 
 PAGES = {
     "first-page": "/",
@@ -23,8 +19,10 @@ def violations(visitor: Visitor) -> dict[str, list[str]]:
 
     # axe-core checks all elements, but describes only those that violate a rule
     options = {"runOnly": {"type": "tag", "values": RULES}, "resultTypes": ["violations"]}
-    found = Axe().run(visitor.page, options=options)
-    return {each["id"]: [node["html"] for node in each["nodes"]] for each in found.response["violations"]}
+    if not visitor.page.evaluate("() => 'axe' in window"):
+        visitor.page.evaluate(Axe().axe_script)
+    found = visitor.page.evaluate("async options => (await axe.run(options)).violations", options)
+    return {rule["id"]: [node["html"] for node in rule["nodes"]] for rule in found}
 
 
 @pytest.mark.parametrize("path", PAGES.values(), ids=PAGES)
@@ -79,19 +77,13 @@ def test_screen_readers_get_steps_verdicts_and_tables(visitor: Visitor) -> None:
     assert rows.count() == 5  # the heading and the steps from 0 to 3
     visitor.type("traitors", "99")
     visitor.button("Discard changes").wait_for()
-    visitor.page.wait_for_timeout(400)  # the message fades in
+    visitor.wait_for(lambda: "traitors=99" in visitor.message("traitors"))
     assert violations(visitor) == {}
-    visitor.button("table of Disagreement").click()
 
 
-def test_the_page_of_results_is_accessible(browser: Any, tmp_path: Path) -> None:
-    accord.sweep("averaging", {"traitors": [0, 1], "rule": ["linear", "w-msr"]}, out=tmp_path / "runs")
-    with serving((*WATCH, "--results", str(tmp_path / "runs"))) as (address, _):
-        visitor = Visitor(browser, address)
-        visitor.goto("/?results")
-        visitor.wait("() => document.querySelector('.accord-chart canvas')")
-        assert violations(visitor) == {}
-        visitor.page.get_by_label("outcome").select_option("Validity held")
-        visitor.page.get_by_role("heading", name="Validity held").wait_for()
-        assert not visitor.troubles
-        visitor.close()
+def test_the_page_of_results_is_accessible(visitor: Visitor) -> None:
+    visitor.goto("/?results")
+    visitor.wait("() => document.querySelector('.accord-chart canvas')")
+    assert violations(visitor) == {}
+    visitor.page.get_by_label("outcome").select_option("Validity held")
+    visitor.page.get_by_role("heading", name="Validity held").wait_for()

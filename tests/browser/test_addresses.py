@@ -8,7 +8,7 @@ from .visitor import Visitor
 
 
 def test_a_permanent_link_reopens_the_step(visitor: Visitor, another: Visitor) -> None:
-    visitor.open("/?model=averaging&network=ring(n=12)&traitors=2&seed=3")
+    visitor.switch_to("/?model=averaging&network=ring(n=12)&traitors=2&seed=3")
     for _ in range(3):
         visitor.press("Step")
     lasting = visitor.page.get_by_role("link", name="Link").get_attribute("href")

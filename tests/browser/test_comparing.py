@@ -6,7 +6,7 @@ RUN = "/?model=averaging&network=florentine-families&traitors=1&conduct=stubborn
 
 
 def test_a_pinned_run_shares_the_controls(visitor: Visitor) -> None:
-    visitor.open(RUN)
+    visitor.switch_to(RUN)
     before = visitor.charts
     visitor.button("Pin").click()
     visitor.type("traitors", "0")
@@ -22,7 +22,7 @@ def test_a_pinned_run_shares_the_controls(visitor: Visitor) -> None:
 
 
 def test_a_heat_map_of_many_runs_opens_a_run(visitor: Visitor) -> None:
-    visitor.open(f"{RUN}&max_steps=40")
+    visitor.switch_to(f"{RUN}&max_steps=40")
     visitor.page.get_by_text("Compare many runs").click()
     visitor.page.get_by_label("levels of traitors").fill("0,1")
     visitor.page.get_by_label("levels of traitors").press("Enter")

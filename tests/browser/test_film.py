@@ -7,7 +7,7 @@ from .visitor import Visitor
 
 
 def test_a_film_plays_without_a_server(visitor: Visitor, browser: Any, tmp_path: Path) -> None:
-    visitor.open("/?model=averaging&network=petersen&max_steps=8&seed=1")
+    visitor.switch_to("/?model=averaging&network=petersen&max_steps=8&seed=1")
     with visitor.page.expect_download() as saved:
         visitor.button("Film").click()
     saved.value.save_as(tmp_path / "film.html")

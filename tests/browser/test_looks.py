@@ -13,8 +13,8 @@ RUN = "/?model=averaging&traitors=3&seed=1"
 TRANSPORT = ("Reset", "Back", "Play", "Step", "To the end")
 
 
-def test_everything_fits_in_the_window(visitor: Visitor) -> None:
-    visitor.open(RUN)
+def test_everything_fits_in_the_window_and_has_light_and_dark_colours(visitor: Visitor) -> None:
+    visitor.switch_to(RUN)
     for width, height in ((1280, 800), (820, 1180)):  # a laptop and a tablet
         with visitor.window(width, height):
             visitor.page.wait_for_timeout(300)
@@ -31,10 +31,16 @@ def test_everything_fits_in_the_window(visitor: Visitor) -> None:
                 assert box["x"] + box["width"] <= width
             visitor.control("traitors").scroll_into_view_if_needed()
             visitor.page.evaluate("scrollTo(0, 0)")
+    looks = set()
+    for _ in range(3):  # light, dark, and the system's setting
+        visitor.page.locator("header button").click()
+        looks.add(visitor.page.evaluate("() => !!document.querySelector('.v-application.theme--dark')"))
+    assert looks == {True, False}
+    visitor.press("Step")
 
 
 def test_the_page_does_not_move_during_a_run(visitor: Visitor) -> None:
-    visitor.open(RUN)
+    visitor.switch_to(RUN)
     still = ".accord-chart, .accord-transport, .accord-transport button, .accord-step"
     before = visitor.boxes(still)
     for _ in range(10):
@@ -42,19 +48,8 @@ def test_the_page_does_not_move_during_a_run(visitor: Visitor) -> None:
         assert visitor.boxes(still) == before
 
 
-def test_light_and_dark(visitor: Visitor) -> None:
-    dark = "() => !!document.querySelector('.v-application.theme--dark')"
-    visitor.open(RUN)
-    looks = set()
-    for _ in range(3):  # light, dark, and the system's setting
-        visitor.page.locator("header button").click()
-        looks.add(visitor.page.evaluate(dark))
-    assert looks == {True, False}
-    visitor.press("Step")
-
-
-def test_a_run_can_be_downloaded(visitor: Visitor) -> None:
-    visitor.open(f"{RUN}&step=5")
+def test_a_run_and_its_pictures_can_be_downloaded(visitor: Visitor) -> None:
+    visitor.switch_to(f"{RUN}&step=5")
     with visitor.page.expect_download() as frames:
         visitor.button("Data").click()
     assert frames.value.suggested_filename == "averaging.zip"
@@ -64,10 +59,6 @@ def test_a_run_can_be_downloaded(visitor: Visitor) -> None:
     assert len(read["run.csv"]) == 1
     assert read["steps.csv"]["step"].max() == 5
     assert len(read["parties.csv"]) == 2 * 34  # all parties at the first and at the present step
-
-
-def test_pictures_can_be_downloaded(visitor: Visitor) -> None:
-    visitor.open(RUN)
     for kind, begins in (("PNG", b"\x89PNG"), ("SVG", b"<svg")):
         button = visitor.page.get_by_role("button", name=re.compile(f"save .* as {kind}")).first
         with visitor.page.expect_download() as picture:

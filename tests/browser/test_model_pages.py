@@ -42,7 +42,7 @@ def test_the_drawn_models_have_all_views() -> None:
 
 @pytest.mark.parametrize("model", DRAWN)
 def test_a_model_is_drawn(visitor: Visitor, model: str) -> None:
-    visitor.open(f"/?model={model}&seed=1&step=5")
+    visitor.switch_to(f"/?model={model}&seed=1&step=5")
     assert visitor.step
     assert visitor.verdicts
     assert visitor.charts
@@ -57,7 +57,7 @@ def test_a_model_is_drawn(visitor: Visitor, model: str) -> None:
 
 
 def test_settings_can_be_changed(visitor: Visitor) -> None:
-    visitor.open("/?model=averaging&seed=1")
+    visitor.switch_to("/?model=averaging&seed=1")
     first = visitor.charts
     labels = visitor.page.locator(
         ".accord-controls .v-input:not(.accord-part) label:visible"
@@ -101,7 +101,7 @@ def test_settings_can_be_changed(visitor: Visitor) -> None:
 
 
 def test_a_crowd_has_colours_and_tooltips(visitor: Visitor) -> None:
-    visitor.open("/?model=averaging&network=ring(n=401)&initial=ramp")
+    visitor.switch_to("/?model=averaging&network=ring(n=401)&initial=ramp")
     visitor.press("Step")
     place, colour = visitor.page.evaluate(
         """() => {

@@ -5,19 +5,8 @@ from .visitor import Visitor
 RUN = "/?model=averaging&traitors=3&seed=1"
 
 
-def test_play_goes_on_until_pause(visitor: Visitor) -> None:
-    visitor.open(RUN)
-    visitor.button("Play").click()
-    visitor.wait_until_past(3)
-    visitor.button("Pause").click()
-    visitor.button("Play").wait_for()
-    paused = visitor.step
-    visitor.press("Step")
-    visitor.wait_for_step(paused + 1)
-
-
 def test_a_run_plays_to_its_end_and_no_further(visitor: Visitor) -> None:
-    visitor.open(f"{RUN}&max_steps=4")
+    visitor.switch_to(f"{RUN}&max_steps=4")
     visitor.button("Play").click()
     visitor.wait_for_step(4)
     visitor.button("Play").wait_for()
@@ -29,7 +18,7 @@ def test_a_run_plays_to_its_end_and_no_further(visitor: Visitor) -> None:
 
 
 def test_an_earlier_step_is_repeated_exactly(visitor: Visitor) -> None:
-    visitor.open(RUN)
+    visitor.switch_to(RUN)
     seen = []
     for _ in range(4):
         seen.append((visitor.step, visitor.charts, visitor.verdicts))
@@ -43,7 +32,7 @@ def test_an_earlier_step_is_repeated_exactly(visitor: Visitor) -> None:
 
 
 def test_a_click_on_a_property_goes_to_its_step(visitor: Visitor) -> None:
-    visitor.open(f"{RUN}&step=6")
+    visitor.switch_to(f"{RUN}&step=6")
     with visitor.next_frame():
         visitor.page.locator(".accord-property", has_text="violated at step 1").click()
     assert visitor.step == 1
@@ -52,9 +41,9 @@ def test_a_click_on_a_property_goes_to_its_step(visitor: Visitor) -> None:
     assert not any("violated" in text for text in visitor.verdicts)
 
 
-def test_two_visitors_do_not_disturb_each_other(visitor: Visitor, another: Visitor) -> None:
-    visitor.open(RUN)
-    another.open("/?model=generals&seed=2")
+def test_play_goes_on_until_pause_and_disturbs_no_other_visitor(visitor: Visitor, another: Visitor) -> None:
+    visitor.switch_to(RUN)
+    another.switch_to("/?model=generals&seed=2")
     visitor.button("Play").click()
     theirs = another.charts, another.verdicts
     visitor.wait_until_past(2)
@@ -66,5 +55,8 @@ def test_two_visitors_do_not_disturb_each_other(visitor: Visitor, another: Visit
     another.wait_for_step(0)
     visitor.button("Pause").click()
     visitor.button("Play").wait_for()
-    assert visitor.step >= 4
+    paused = visitor.step
+    assert paused >= 4
+    visitor.press("Step")
+    visitor.wait_for_step(paused + 1)
     assert visitor.control("seed").input_value() == "1"

@@ -29,7 +29,7 @@ def test_the_first_page_leads_to_a_scene_that_plays(visitor: Visitor) -> None:
 
 
 def test_a_model_opens_with_its_first_scene(visitor: Visitor) -> None:
-    visitor.open("/?model=locks")
+    visitor.switch_to("/?model=locks")
     assert named("two-threads-one-room").title in visitor.text
     visitor.wait_until_past(1)
     assert "lock=check-then-set" in visitor.page.url
@@ -48,12 +48,12 @@ def test_a_model_opens_with_its_first_scene(visitor: Visitor) -> None:
     ],
 )
 def test_special_views_are_drawn(visitor: Visitor, scene: str, title: str) -> None:
-    visitor.open(f"{named(scene).side.address.at(named(scene).step)}")
+    visitor.switch_to(f"{named(scene).side.address.at(named(scene).step)}")
     assert next(iter(visitor.charts)) == title
 
 
 def test_a_short_run_plays_message_by_message(visitor: Visitor) -> None:
-    visitor.open(f"{named('three-generals').side.address.at(1)}")
+    visitor.switch_to(f"{named('three-generals').side.address.at(1)}")
     first = visitor.charts["Messages in flight"]
     with visitor.next_frame():
         visitor.button("Play").click()

@@ -30,7 +30,7 @@ def test_the_first_screen_has_the_question_the_main_picture_and_the_controls(vis
 
 
 def test_a_visitor_types_while_a_scene_plays_and_the_new_run_plays_too(visitor: Visitor) -> None:
-    visitor.open(SCENE.path)
+    visitor.switch_to(SCENE.path)
     for path, first, second in (("network", "ri", "ng"), ("seed", "4", "2")):
         visitor.control(path).click()
         visitor.page.keyboard.press("Control+a")

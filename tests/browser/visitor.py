@@ -36,6 +36,7 @@ FLAGS = (
     "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost",  # no other machine can be reached
 )
 WATCH = ("-m", "accord", "watch", "--port", "0", "--no-open")
+NOWHERE = "/?results&page=none"  # an invalid address, whose page is quickly drawn
 SHOW = """
 import solara.server.app as app, solara.server.settings as settings, socket, uvicorn
 settings.main.mode = "production"
@@ -49,6 +50,11 @@ uvicorn.Server(uvicorn.Config(site, log_level="error")).run(sockets=[listener])
 NOT_OURS = (
     "Failed to evaluate Vue script and find module.exports",  # from templates of Solara
 )
+# Transitions and ripples take half of the time of a click, because the browser has no graphics card.
+STILL = """addEventListener("DOMContentLoaded", () => document.head.insertAdjacentHTML("beforeend", `<style>
+  *, ::before, ::after { transition: none !important; animation: none !important; }
+  .v-ripple__container { display: none !important; }
+</style>`))"""
 PATIENCE = int(
     os.environ.get("PATIENCE", 20_000)
 )  # ms; long, because other programs may slow the machine down
@@ -168,6 +174,26 @@ class Visitor:
         """Open the page of a model, and wait until its views are drawn."""
         self.goto(path)
         self.wait_until_drawn()
+
+    def switch_to(self, path: str) -> None:
+        """Like `open`, but after `leave` keep the loaded scripts, as a link does. This takes half of the time."""
+        if self.page.url != self.address + NOWHERE:
+            self.open(path)
+            return
+        self._route(path)
+        self.wait_until_drawn()
+
+    def leave(self) -> None:
+        """Go to a page of the site that has only an error message. This discards the run and all its settings."""
+        if self.page.url.startswith(self.address):
+            self._route(NOWHERE)
+            self.page.wait_for_selector(".accord-results .v-alert")
+
+    def _route(self, path: str) -> None:
+        self.page.evaluate(
+            "path => { history.pushState(null, '', path); dispatchEvent(new PopStateEvent('popstate')); }",
+            path,
+        )
 
     def wait_until_drawn(self) -> None:
         """Wait until every view is on the screen."""
