@@ -82,6 +82,7 @@ def test_show_has_parameters_bounds_defaults_and_references(
     assert "  draft: passable | selfish | utilitarian, default passable" in capsys.readouterr().out
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_the_network_of_a_file_is_described(
     called: Called, tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:

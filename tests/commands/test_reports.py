@@ -116,6 +116,7 @@ def test_a_figure_that_was_asked_for_and_cannot_be_drawn_is_an_error(
     assert re.search(r"^accord: tolerance is not available: ", shown.err, re.MULTILINE)
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_opinions_under_a_trust_matrix_are_drawn(called: Called, capsys: pytest.CaptureFixture[str]) -> None:
     Path("trust.csv").write_text("0.5,0.5,0\n0.2,0.3,0.5\n0.6,0,0.4\n")
     assert called("sweep", "averaging", "weights=trust.csv", "--out", "trust") == 0

@@ -38,11 +38,6 @@ def test_points_can_be_left_out(called: Called, tmp_path: Path) -> None:
     assert Result.open("some").counts == {"ok": 9}
 
 
-def test_settings_can_be_given_one_by_one_too(called: Called) -> None:
-    assert called("sweep", "averaging", "--set", QUICK[0], "--set", QUICK[1], "--out", "one") == 0
-    assert len(Result.open("one").runs) == 1
-
-
 def test_levels_may_be_texts_with_commas_inside(called: Called) -> None:
     assert (
         called("sweep", "averaging", "--set", "network=watts-strogatz(n=20, k=6, p=0.2),karate", "--out", "a")
@@ -126,8 +121,9 @@ def test_a_stopped_sweep_says_how_to_go_on_and_resume_does(tmp_path: Path) -> No
 
 
 def test_resume_of_a_finished_sweep_runs_nothing(called: Called, capsys: pytest.CaptureFixture[str]) -> None:
-    called("sweep", "averaging", "--set", *QUICK, "--out", "first")
+    assert called("sweep", "averaging", "--set", QUICK[0], "--set", QUICK[1], "--out", "first") == 0
     before = Result.open("first").runs
+    assert len(before) == 1
     assert called("resume", "first") == 0
     assert Result.open("first").runs.equals(before)
 
