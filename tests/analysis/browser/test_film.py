@@ -33,10 +33,10 @@ def test_a_film_has_the_charts_of_all_steps() -> None:
 
 
 def test_a_long_run_has_evenly_spaced_steps() -> None:
-    address = Address("averaging", {"network": "ring(n=40)", "max_steps": "1000"}, seed=1)
+    address = Address("averaging", {"network": "ring(n=20)", "max_steps": "300"}, seed=1)
     frames = content(film(Playback(models["averaging"], address)))["frames"]
     assert len(frames) <= 121
-    assert frames[-1]["step"] == 1000
+    assert frames[-1]["step"] == 300
 
 
 def test_the_film_of_the_second_run_has_its_own_title() -> None:

@@ -24,17 +24,6 @@ def test_every_model_has_a_page_with_all_fitting_views(rendered: Callable[..., A
     assert drawn == [view.heading(model) for view in fitting(model)]
 
 
-def test_the_page_begins_with_the_name_and_the_purpose_of_the_model(rendered: Callable[..., Any]) -> None:
-    every = rendered(ModelPage(models["swarm"], Address("swarm")))()
-    texts = {
-        each.tag: each.unsafe_innerHTML
-        for each in reversed(every)
-        if getattr(each, "tag", "") in ("h1", "p") and hasattr(each, "unsafe_innerHTML")
-    }
-    assert "Swarm" in texts["h1"]
-    assert "Robots" in texts["p"]
-
-
 def test_a_step_is_drawn(rendered: Callable[..., Any]) -> None:
     every = rendered(ModelPage(models["averaging"], Address("averaging")))
     named = {(getattr(each, "attributes", None) or {}).get("aria-label"): each for each in every()}

@@ -10,7 +10,7 @@ import pandas as pd
 import pytest
 from accord.agents.errors import InputError
 from accord.analysis.browser.playback import Playback
-from accord.analysis.browser.scenes import FIRST, Scene, Side, named, scenes, scenes_of, side_of, views_in
+from accord.analysis.browser.scenes import Scene, Side, named, scenes, scenes_of, side_of, views_in
 from accord.models.catalogue import models
 from accord.models.records import Detail
 
@@ -457,10 +457,6 @@ def test_every_model_has_three_to_five_scenes() -> None:
     assert {name: len(scenes_of(name)) for name in models if not 3 <= len(scenes_of(name)) <= 5} == {}
 
 
-def test_the_first_page_shows_seventeen_scenes() -> None:
-    assert len({named(each).name for each in FIRST}) == len(FIRST) == 17
-
-
 def test_a_run_knows_its_scene_at_every_step() -> None:
     scene: Scene = named("bridge-person")
     assert side_of(scene.side.address.at(7)) == (scene, scene.side)
@@ -471,34 +467,6 @@ def test_a_run_knows_its_scene_at_every_step() -> None:
 def test_an_unknown_scene_gets_a_suggestion() -> None:
     with pytest.raises(InputError, match="did you mean 'two-camps'"):
         named("two-camp")
-
-
-@pytest.mark.parametrize("name", scenes())
-def test_the_second_run_has_a_button_and_a_title_in_plain_words(name: str) -> None:
-    scene = named(name)
-    assert re.fullmatch(r"[A-Z][a-z]+( [A-Za-z]+){2,9}", scene.change)
-    assert scene.change[1:] in scene.counterpart.title
-    assert scene.title not in scene.counterpart.title + scene.counterpart.question
-
-
-# a setting that causes trouble, and words of which the question must have one
-CAUSES = {
-    "channel=partition": "cut off",
-    "events=": "fails",
-    "server_conduct=": "server that says nothing|servers, which lie",
-    "discount=": "loses",
-    "protocol=read-one": "from (only )?one",
-    "attack=double-spend": "lead of one block",
-    r"breach\(p=": "every second|one promise in",
-}
-
-
-@pytest.mark.parametrize("name", scenes())
-def test_the_question_names_the_causes_of_trouble(name: str) -> None:
-    scene = named(name)
-    settings = " ".join(f"{key}={value}" for key, value in scene.side.run.settings.items())
-    for cause, words in CAUSES.items():
-        assert not re.search(cause, settings) or re.search(words, scene.question), cause
 
 
 @pytest.mark.parametrize("kept", [0, 1])

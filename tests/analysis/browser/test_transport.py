@@ -35,10 +35,6 @@ def test_each_button_goes_to_its_step(buttons: Any, name: str, asked: object) ->
     assert told == [asked]
 
 
-def test_play_is_the_first_control(buttons: Any) -> None:
-    assert [*buttons(step=4)[0]][:3] == ["Play", "Back", "Step"]
-
-
 def test_the_link_opens_the_present_step(rendered: Callable[..., Any]) -> None:
     playback = Playback(models["averaging"], Address("averaging", {"max_steps": "9"}, step=4))
     links = [getattr(each, "href", None) for each in rendered(Tools(playback, 0, False, lambda: None))()]

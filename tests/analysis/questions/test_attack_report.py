@@ -55,6 +55,7 @@ SHORT = {"network": "path(n=5)", "traitors": 1, "conduct": "stubborn(value=0..9)
 SMALL = {"budget": 3, "replicates": 1, "checks": 2}
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_cut_runs_do_not_show_that_agreement_is_safe(tmp_path: Path) -> None:
     found = attack("averaging", SHORT, "agreement", **SMALL, out=tmp_path)
     assert found.strategies["value_inconclusive"].tolist() == [1] * 4

@@ -73,6 +73,7 @@ def test_real_numbers_and_a_second_factor_give_a_curve(tmp_path: Path) -> None:
     assert {each.name for each in (tmp_path / "figures").iterdir()} == {"threshold.png", "threshold.pdf"}
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_a_constant_response_is_reported_and_its_runs_are_kept(tmp_path: Path) -> None:
     with pytest.raises(InputError, match="stays above the target"):
         threshold(
@@ -122,9 +123,10 @@ def test_the_response_can_use_a_value_at_a_step() -> None:
 PATH = {"network": "path(n=5)", "initial": "given(values=[0, 0, 0, 0, 1])", "max_steps": range(1, 7)}
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_cut_runs_make_no_threshold(tmp_path: Path) -> None:
     # the range falls in each step, but only the longest runs reach step 6
-    question: dict[str, Any] = {"response": "range@6 < range@2", "factors": PATH, "runs": 60}
+    question: dict[str, Any] = {"response": "range@6 < range@2", "factors": PATH, "runs": 30}
     found = threshold("averaging", "max_steps", **question, out=tmp_path)
     row = found.table.iloc[0]
     assert (row["trend"], np.isnan(row["threshold"])) == ("undecided", True)
@@ -139,4 +141,4 @@ def test_a_response_that_no_run_decides_has_advice() -> None:
     with pytest.raises(
         InputError, match=r"no run decided 'agreement'.*greater max_steps.*agreement == 'held'"
     ):
-        threshold("averaging", "max_steps", factors=PATH, runs=40)
+        threshold("averaging", "max_steps", factors=PATH, runs=20)

@@ -24,7 +24,7 @@ def test_the_strongest_effect_is_named_first(tmp_path: Path, capsys) -> None:
         assert (tmp_path / "wealth" / file).stat().st_size > 0
 
 
-@pytest.mark.usefixtures("blank_figures")
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_the_report_of_a_market_is_about_its_headlines(tmp_path: Path) -> None:
     result = accord.sweep("market", {"conduct": "breach", "traitors": [0, 8]}, replicates=5, record=())
     report = result.report(tmp_path).read_text()

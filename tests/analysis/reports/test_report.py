@@ -146,6 +146,7 @@ def test_one_that_fails_does_not_cost_the_rest(
     assert "W-MSR in 12 of 12 runs" in text
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_frames_that_were_not_recorded_are_told(tmp_path: Path) -> None:
     found = sweep("averaging", {"network": "petersen"}, record=())
     names = {"measures": ("contraction", "conservation"), "figures": ("disagreement", "opinion-network")}
@@ -154,6 +155,7 @@ def test_frames_that_were_not_recorded_are_told(tmp_path: Path) -> None:
     assert "![Opinion network]" in text  # made again
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_failed_runs_are_told(tmp_path: Path) -> None:
     factors = {"network": "erdos-renyi(n=12, p=0.05)", "traitors": [0, 1]}
     found = sweep("averaging", factors, replicates=2, out=tmp_path / "sweep")

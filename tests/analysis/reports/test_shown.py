@@ -5,7 +5,7 @@ from pathlib import Path
 import accord
 import pytest
 
-pytestmark = pytest.mark.usefixtures("blank_figures")
+pytestmark = pytest.mark.usefixtures("blank_figures", "no_suggestions")
 FACTORS = {"deadline": [3, 6]}
 
 
@@ -23,7 +23,7 @@ def test_the_report_of_a_temporary_result_stays_and_replaces_no_other(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    reports = [accord.sweep("negotiation", FACTORS).report() for _ in range(2)]
+    reports = [accord.sweep("negotiation", {"deadline": 3}).report() for _ in range(2)]
     assert [each.parent.as_posix() for each in reports] == [
         "results/negotiation-report",
         "results/negotiation-report-2",

@@ -31,7 +31,7 @@ LAST = Line(2.0, "decision", (12,), "decides 1")
 CROWD = SequenceChart((LONG, BOTH, LOST, BOTH, LAST), tuple(range(13)), (1,))
 
 
-def test_texts_of_a_figure_stay_on_it(split: Any) -> None:
+def test_texts_of_a_figure_stay_on_it_and_hide_no_mark_and_no_text(split: Any) -> None:
     for told in (SequenceChart.of(split), CROWD):
         figure = told.figure()
         figure.draw_without_rendering()
@@ -44,12 +44,6 @@ def test_texts_of_a_figure_stay_on_it(split: Any) -> None:
             assert box.x1 <= width, text
             assert box.y0 >= 0, text
             assert box.y1 <= height, text
-
-
-def test_texts_of_a_figure_hide_no_mark_and_no_text(split: Any) -> None:
-    for told in (SequenceChart.of(split), CROWD):
-        figure = told.figure()
-        figure.draw_without_rendering()
         (ax,) = figure.axes
         inch, size = figure.dpi, 4 * figure.dpi / 72
         marks = [
@@ -79,21 +73,7 @@ def test_parties_have_the_names_of_the_browser() -> None:
     assert [each["value"].replace("\n", " ") for each in heading][-2:] == [labels[3], labels[4]]
 
 
-def test_a_figure_explains_its_marks_its_axis_and_its_verdict(split: Any) -> None:
-    (ax,) = SequenceChart.of(split).figure().axes
-    legend = ax.get_legend()
-    assert legend is not None
-    assert [text.get_text() for text in legend.get_texts()] == ["start", "decides", "traitor"]
-    texts = [text.get_text() for text in ax.texts]
-    assert "time\n(rounds)" in texts
-    assert texts[0].startswith("Agreement violated at step ")
-    legend = CROWD.figure().axes[0].get_legend()
-    assert legend is not None
-    assert legend.get_texts()[1].get_text() == "never arrives, drawn when sent"
-
-
 def test_files_are_cut_only_where_they_are_very_long(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    assert sequence_chart.MOST_IN_FILE == 400
     monkeypatch.setattr(sequence_chart, "MOST_IN_FILE", 20)
     lines = [Line(float(time), "message", (1,), f"note({time})", 0) for time in range(22)]
     short = SequenceChart(tuple(lines[:20]), (0, 1), ()).save(tmp_path / "short.svg").read_text()

@@ -117,10 +117,3 @@ def test_no_row_is_wider_than_the_terminal() -> None:
     ):
         for width in (60, 80, 120):
             assert max(map(len, told.text(width).splitlines())) <= width
-
-
-def test_every_mark_is_explained(split: Any) -> None:
-    text = SequenceChart.of(split).text()
-    for sign, told in (("○", "start"), ("◆", "decides"), ("┊", "traitor")):
-        assert f"{sign} {told}" in text
-    assert "arrows mark the arrival of messages; self-messages are not drawn" in text

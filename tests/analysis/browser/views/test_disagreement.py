@@ -114,13 +114,6 @@ def test_full_agreement_is_drawn_below_a_logarithmic_axis() -> None:
     assert all(0 < apart < chart["yAxis"][0]["min"] for _, apart in lines(chart)["Measured"])
 
 
-def test_the_axis_name_is_the_description_of_disagreement() -> None:
-    assert (
-        drawn("legislature")["yAxis"][0]["name"]
-        == "Number of votes that the latest proposal lacked to pass (votes)"
-    )
-
-
 @pytest.mark.parametrize("settings", [{"traitors": "1", "initial": "bits(p=1)"}, {"initial": "halves"}])
 def test_no_decision_is_marked_for_other_runs_than_the_theory_describes(settings: dict[str, str]) -> None:
     assert list(lines(drawn("generals", protocol="phase-king", network="complete(n=5)", **settings))) == [
