@@ -40,8 +40,9 @@ PACKAGES = [
 _INTRODUCTION = """\
 # Python API
 
-This page lists all public names by task. `help(accord.sweep)` shows the whole description of a name. Other modules are
-internal and can move. `python -m generate` writes this page from the code.
+This page lists all public names by task. `help(accord.sweep)` shows the whole description of a name. Later versions keep
+these names and their parameters. All other names are internal and can move. `python -m generate` writes this page from
+the code.
 
 All parameters of a model are optional and are given by name. Every model also has the parameters and methods of
 `AgreementModel`. Most parts need no import, because a text stands for them: `rule="w-msr(f=2)"`.

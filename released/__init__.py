@@ -32,7 +32,7 @@ def table(module: str) -> Mapping[str, "Entry"]:
     """Return the entries for the old names of a module, which is given by its current path."""
     package, _, path = module.partition(".")
     layer = path.partition(".")[0]
-    if package != "accord" or layer not in LAYERS:
+    if f"{package}.released" != __name__ or layer not in LAYERS:
         return {}
     entries: Mapping[str, Entry] = import_module(f"{__name__}.tables.{layer}").NAMES.get(path, {})
     return entries

@@ -37,7 +37,8 @@ class Keywords(NamedTuple):
 class Arguments(NamedTuple):
     """A function, method or class still exists, but old calls need a translation.
 
-    A call is old if it has one of the keywords, more positional arguments than today's function takes, or the `mark`.
+    A call is old if it has one of the keywords, more positional arguments than today's function takes, the `mark` or
+    the `size`.
     """
 
     keywords: str
@@ -51,6 +52,8 @@ class Arguments(NamedTuple):
     successor: str
     mark: tuple[int, Callable[[Any], bool]] | None = None
     """The position of an argument, and a test that only its old values pass. In a method, ``self`` has position 0."""
+    size: int = 0
+    """The number of arguments of an old call, with ``self``, if today's function needs more."""
 
 
 class Removed(NamedTuple):

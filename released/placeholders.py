@@ -73,8 +73,7 @@ def _load(address: str, package: str = "accord") -> Any:
 
 
 def _wrapper(address: str) -> Any:
-    # not `__package__`, because pytest also imports this package under the name of the repository's folder
-    return _load(address, "accord.released.wrappers")
+    return _load(address, f"{__package__}.wrappers")
 
 
 def _warn(old: str, successor: str, *, stacklevel: int = 3) -> None:
@@ -194,6 +193,11 @@ def _accept_old_calls(owner: Any, name: str, path: str, entry: Keywords | Argume
     found = inspect.getattr_static(owner, name)
     if isinstance(found, classmethod | staticmethod):
         setattr(owner, name, type(found)(_translating(found.__func__, path, entry)))
+    elif not inspect.isroutine(found):
+        # a component or a prediction must keep its attributes and methods, so only its call is replaced
+        call = _translating(wraps(found, updated=())(partial(type(found).__call__, found)), path, entry)
+        found.__signature__ = inspect.signature(call)
+        found.__class__ = type(type(found).__name__, (type(found),), {"__call__": staticmethod(call)})
     else:
         setattr(owner, name, _translating(found, path, entry))
 
@@ -204,11 +208,12 @@ def _translating(function: Callable[..., Any], path: str, entry: Keywords | Argu
     signature = inspect.signature(function)
     parameters = list(signature.parameters.values())
     positions = sum(parameter.kind <= parameter.POSITIONAL_OR_KEYWORD for parameter in parameters)
-    mark = entry.mark if isinstance(entry, Arguments) else None
+    mark, size = (entry.mark, entry.size) if isinstance(entry, Arguments) else (None, 0)
 
     @wraps(function)
     def call(*args: Any, **kwargs: Any) -> Any:
         is_marked = mark and len(args) > mark[0] and mark[1](args[mark[0]])
+        is_marked = is_marked or (size and size == len(args) + len(kwargs))
         if not is_marked and len(args) <= positions and (not kwargs or old.isdisjoint(kwargs)):
             return function(*args, **kwargs)
         if isinstance(entry, Keywords):

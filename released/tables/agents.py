@@ -21,6 +21,7 @@ NAMES: dict[str, dict[str, Entry]] = {
             for name in ("also_known_as", "listed_words", "named_like", "summary")
         },
     },
+    "agents.conducts": {"View": Arguments("", "opinions:view", "View with honest_mean", size=11)},
     "agents.exchange.exchanges": {"ExchangeRule.transfer": _MEETING},
     "agents.exchange.exchanges.barter": {"Barter.transfer": _MEETING},
     "agents.exchange.exchanges.coin": {"Coin.transfer": _MEETING},

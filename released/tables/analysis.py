@@ -16,7 +16,21 @@ def _prediction(name: str, successor: str) -> dict[str, Entry]:
 
 NAMES: dict[str, dict[str, Entry]] = {
     "analysis.browser.cells": {"Cell": Keywords({"telling": "valued"}), "Cell.telling": Alias("valued")},
+    "analysis.browser.control_panel": {
+        "ControlPanel": Arguments(
+            "go_to", "browser:control_panel", "the parameter show, which gets a Playback"
+        ),
+    },
     "analysis.browser.error_messages": {"told": Alias("message_of")},
+    "analysis.browser.model_page": {
+        "Run": Arguments("go_to open_model plays", "browser:run", "ModelPage", (1, callable)),
+    },
+    "analysis.browser.transport": {
+        "Transport": Arguments(
+            "playing", "browser:transport", "the parameters runs and pause", (1, _is_number)
+        ),
+    },
+    "analysis.browser.verdict_panel": {"Judged": Keywords({"told": "text"})},
     "analysis.drawing.labels": {
         "spelled_out": Wrapper("runs:spelled_out", "accord.analysis.runs.scenarios.spelled_out"),
     },
@@ -74,6 +88,11 @@ NAMES: dict[str, dict[str, Entry]] = {
         **_prediction("proposer_share_of", "bargaining.proposer_share"),
         **_prediction("ratified_of", "treaties.ratified"),
         **_prediction("wealth_of", "exchange.wealth"),
+    },
+    "analysis.subjects.bargaining": {
+        "is_equilibrium": Arguments(
+            "break_off", "predictions:is_equilibrium", "the parameter break_off of division", (3, _is_number)
+        ),
     },
     "analysis.subjects.negotiation": {
         "table_of": Wrapper("runs:table_of", "accord.analysis.runs.rebuilding.rebuild(row).run().tables[0]"),

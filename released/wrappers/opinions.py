@@ -6,6 +6,7 @@ from typing import Any
 
 import numpy as np
 
+from ...agents.conducts import View
 from ...agents.errors import InputError
 from ...models.networks.convergence import spectral_rate
 from ...models.opinions.batch import Batch
@@ -19,6 +20,7 @@ _FIELDS = (
     "steps end tolerance first_range last_range opinions traitors moved lied outside conserves shifted mean_error "
     "expected_steps"
 )
+_VIEW = "step own opening listener low high honest_low honest_high turn luck"
 
 hull = property(attrgetter("_hull_low", "_hull_high"))
 disagreement_vector = property(lambda model: model.opinions - model._batch.opinions.mean[0])
@@ -49,6 +51,12 @@ def account(initialise: Callable[..., None], self: Account, *args: Any, **kwargs
     if fields["shifted"] is not None:
         fields["shifted"] = fields["shifted"], distance
     initialise(self, **fields)
+
+
+def view(initialise: Callable[..., None], self: View, *args: Any, **kwargs: Any) -> None:
+    """Create the view of a conduct from fields that lack `honest_mean`. This mean is then NaN."""
+    fields = dict(zip(_VIEW.split()[: len(args)], args, strict=True), **kwargs)
+    initialise(self, **{"honest_mean": np.full(np.shape(fields.get("own", ())), np.nan), **fields})
 
 
 def spectral_gap(weights: Values, scheme: str, network: str) -> float:

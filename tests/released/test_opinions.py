@@ -53,3 +53,14 @@ def test_the_spectral_gap_counts_negative_eigenvalues(old):
     assert spectral_gap(np.array([[0.1, 0.9], [0.9, 0.1]]), "weights", "a pair") == pytest.approx(0.2)
     with pytest.raises(InputError, match="weights: averaging on a pair"):
         spectral_gap(np.array([[0.0, 1.0], [1.0, 0.0]]), "weights", "a pair")
+
+
+def test_the_view_of_a_conduct_needs_no_honest_mean(old):
+    own, opening, listener, low, high, lowest, highest, turn, luck = np.arange(9.0)[:, None]
+    view = old("agents.conducts").View
+    for made in (
+        view(3, own, opening, listener, low, high, lowest, highest, turn, luck),
+        view(3, own, opening, listener, low, high, lowest, highest, luck=luck, turn=turn),
+    ):
+        assert (made.honest_high, made.turn, made.luck) == (6, 7, 8)
+        assert np.isnan(made.honest_mean).all()

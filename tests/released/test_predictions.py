@@ -4,8 +4,11 @@ from math import nan
 from typing import Any
 
 import pytest
+from accord.agents.bargaining.tactics.equilibrium import Equilibrium
 from accord.analysis import subjects
 from accord.analysis.runs import verdicts
+from accord.analysis.subjects.bargaining import is_equilibrium
+from accord.models.bargaining.procedures.alternating_offers import AlternatingOffers
 
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
 
@@ -68,3 +71,12 @@ def test_predictions_return_named_tuples() -> None:
 def test_a_prediction_of_two_numbers_is_a_pair() -> None:
     pair = subjects.Prediction(2.0, 0.3)
     assert (pair.initial, pair.rate) == (*pair,) == subjects.Prediction(rate=0.3, initial=2) == (2, 0.3)
+
+
+def test_a_negotiation_that_can_break_off_is_no_equilibrium() -> None:
+    play = Equilibrium(), Equilibrium(), AlternatingOffers()
+    assert is_equilibrium(*play)
+    assert is_equilibrium(*play, 0.0)
+    assert not is_equilibrium(*play, 0.1)
+    assert not is_equilibrium(*play, break_off=0.1)
+    assert isinstance(is_equilibrium, subjects.Prediction)
