@@ -46,6 +46,7 @@ def seeded(kind: Any) -> type:
     return type(f"Seeded{kind.__name__}", (kind,), {"__call__": call})
 
 
+@pytest.mark.slow
 def test_guests_reach_their_native_deals_in_56_of_56_sessions(sao: Any) -> None:
     from negmas import MappingUtilityFunction, make_issue, make_os
 
@@ -171,6 +172,7 @@ def test_a_guest_learns_its_outside_option(sao: Any) -> None:
     assert 1 <= model.outcome()["deals"] <= 2
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_guests_can_have_every_conduct(sao: Any) -> None:
     settings = {

@@ -103,6 +103,7 @@ def test_egalitarian_depends_on_scale_and_the_others_do_not() -> None:
 # ---------------------------------------------------------------- the frontier
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=200)
 @given(tables((1, 4)))
 def test_the_frontier_is_what_nothing_dominates(table: Table) -> None:
@@ -218,6 +219,7 @@ def test_nash_and_kalai_smorodinsky_do_not_see_scales(table: Table, data: st.Dat
         assert moved == pytest.approx(opposition(table), abs=1e-6)
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=100)
 @given(tables(), st.randoms(use_true_random=False))
 def test_results_do_not_depend_on_numbers(table: Table, random: object) -> None:
@@ -236,6 +238,7 @@ def test_results_do_not_depend_on_numbers(table: Table, random: object) -> None:
             assert sorted(shares[order][other]) == pytest.approx(sorted(shares[one]))
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=100)
 @given(tables())
 def test_parties_are_treated_alike(table: Table) -> None:

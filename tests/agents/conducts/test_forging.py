@@ -52,6 +52,7 @@ def test_it_does_not_provoke_itself(chatter: Callable, transcript: Callable, let
     assert lines[len(FORGED) + 2 :] == ["0.5: letter(word(0, 0)) -> 1"] * 100
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("f", [1, 2, 3])
 def test_it_parts_the_camps_below_the_bound_of_phase_king_whenever_the_last_king_is_a_traitor(f: int) -> None:
     # recomputed: Byzantine kings last, n = 4f always disagrees and n = 4f + 1 never; kings first, neither does
@@ -74,6 +75,7 @@ def test_it_parts_the_camps_below_the_bound_of_phase_king_whenever_the_last_king
     assert [disagreements(4 * f, first), disagreements(4 * f + 1, first)] == [0, 0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("weakened", "broken"),
     [

@@ -23,6 +23,7 @@ _DEALING: dict[str, dict[str, Any]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", _DEALING)
 def test_every_party_gains_the_same_as_without_traitors(model: str) -> None:
     without, honest = (

@@ -25,6 +25,7 @@ def test_plays(effects: list[Any], tempted: bool) -> None:
     assert conducts.choose("hunting").tempted(0, 5, effects, ()) is tempted
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "n"), [("raft", 5), ("pbft", 7), ("hotstuff", 7)])
 @pytest.mark.parametrize("loses", ["nothing", "memory"])
 def test_leaders_fall_and_others_go_on(protocol: str, n: int, loses: str) -> None:

@@ -35,6 +35,7 @@ def report(server, model):
     server.answer = answer
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("workers", [1, 2])
 def test_a_budget_stops_a_sweep_and_loses_no_answer(server, tmp_path, workers):
     with pytest.raises(HaltError, match=r"requests=7 is used up.* of 6 runs"):

@@ -117,6 +117,7 @@ def test_a_conduct_changes_the_offers_of_a_tactic_without_bid() -> None:
     assert Negotiation(**PIE, **lying, tactic=Responder()).run().deals[0].ending == "left"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("settings", SETTINGS, ids=str)
 def test_moves_from_outside_give_the_records_of_a_tactic(settings: dict[str, Any]) -> None:
     for seed in range(5):

@@ -102,6 +102,7 @@ def test_votes_of_servers_are_no_evidence_against_traders() -> None:
     assert not vote.is_genuine(model.book.keys)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "conduct",
     [

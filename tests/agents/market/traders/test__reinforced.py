@@ -35,6 +35,7 @@ def test_buyers_and_sellers_trade_and_learn_with_a_fine_tick(name: str, institut
     assert all(len(set(each)) > 1 for each in scores.values())
 
 
+@pytest.mark.slow
 def test_works_in_a_mix_on_a_network_with_theft_and_a_tax(name: str) -> None:
     market = Market(
         mix={name: 0.5, "zip": 0.5}, network="complete(n=22)", traitors=4, conduct="breach", escrow=False,
@@ -45,6 +46,7 @@ def test_works_in_a_mix_on_a_network_with_theft_and_a_tax(name: str) -> None:
     assert set(mind.scores) <= {node for node, kind in enumerate(market.types) if kind == name} != set()
 
 
+@pytest.mark.slow
 def test_runs_of_a_sweep_learn_like_single_runs(name: str) -> None:
     result = sweep("market", {"trader": name, "periods": 4, "shouts": 40}, replicates=30, seed=1)
     assert result.runs["surplus"].iloc[29] == result.replay(29).run().outcome()["surplus"]

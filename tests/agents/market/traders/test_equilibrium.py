@@ -27,6 +27,7 @@ def is_near(sample: list[float], expected: float) -> bool:
     return bool(abs(np.mean(sample) - expected) < 3.3 * np.std(sample) / np.sqrt(len(sample)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "institution", ["first-price", "dutch", "second-price", "english", "all-pay", "uniform-price"]
 )
@@ -60,6 +61,7 @@ def test_naive_winners_are_cursed() -> None:
     assert all(model.verdict.violated == () for model in models)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("institution", ["first-price", "second-price", "english"])
 def test_equilibrium_winners_are_not_cursed(institution: str) -> None:
     models = auctions(150, valuation="common-values(buyers=4, high=5000)", institution=institution)

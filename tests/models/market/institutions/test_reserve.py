@@ -30,6 +30,7 @@ def test_the_theory_has_the_known_answers() -> None:
     assert (surplus(3, units=2), surplus(2, units=5, reserve=0.5)) == pytest.approx((3 / 4 + 2 / 4, 3 / 4))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", AUCTIONS)
 def test_two_uniform_values_bring_five_twelfths_and_seven_eighths(name: str) -> None:
     # In an all-pay auction, a buyer with the value 50 wins with the chance 1/2, so it bids at most 25.
@@ -76,6 +77,7 @@ def test_a_reserve_price_below_the_ask_changes_nothing(name: str) -> None:
     assert auction(f"{name}(reserve=1)", **settings).deals == auction(name, **settings).deals
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", AUCTIONS)
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")  # it tries all conducts
 def test_no_traitor_deals_below_the_reserve_price(name: str) -> None:
