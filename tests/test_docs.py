@@ -30,11 +30,24 @@ def blocks(page: str, language: str) -> list[str]:
 
 PAGES = [page.relative_to(ROOT).as_posix() for page in (ROOT / "README.md", *sorted(ROOT.glob("docs/*.md")))]
 DESIGNS = "docs/designs.md"  # the last test runs its code, and compares the results with those of other forms
+SMALLER = {
+    "README.md": {"replicates=30": "replicates=3"},
+    "docs/agents.md": {"replicates=8": "replicates=2", "replicates=20": "replicates=2"},
+    "docs/learning.md": {"range(1500)": "range(100)", "replicates=60": "replicates=2"},
+    "docs/legislatures.md": {"replicates=100": "replicates=5"},
+    "docs/sensitivity.md": {"replicates=5": "replicates=2"},
+    "docs/summaries.md": {"replicates=10": "replicates=3"},
+}
+"""Fewer repetitions for slow examples. No assertion of the page or of a test reads their results."""
 
 
 @pytest.mark.parametrize("page", [page for page in PAGES if blocks(page, "python") and page != DESIGNS])
 def test_the_python_on_a_page_runs(page, tmp_path, monkeypatch, capsys):
-    (tmp_path / "page.py").write_text("\n".join(blocks(page, "python")))
+    code = "\n".join(blocks(page, "python"))
+    for size, smaller in SMALLER.get(page, {}).items():
+        assert size in code
+        code = code.replace(size, smaller)
+    (tmp_path / "page.py").write_text(code)
     if page == "docs/negotiators.md":  # its code reads the file that the page shows
         (tmp_path / "suppliers.toml").write_text(*blocks(page, "toml"))
     monkeypatch.chdir(tmp_path)
