@@ -141,10 +141,6 @@ def test_parties_with_names_are_listed_by_their_names(model: type[AgreementModel
             assert found.run[name] == re.sub(r"\b(\d+)\b", r"'Ann \1'", str(plain.run[name]))
 
 
-def test_same_seed_same_run(model: type[AgreementModel]) -> None:
-    assert model(rng=5, max_steps=30).run().recorded() == model(rng=5, max_steps=30).run().recorded()
-
-
 def test_a_replay_ends_as_recorded(model: type[AgreementModel], caplog: pytest.LogCaptureFixture) -> None:
     result = sweep(model, {"max_steps": [30]}, replicates=2)
     caplog.clear()

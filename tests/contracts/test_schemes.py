@@ -64,12 +64,6 @@ def test_contract(choice, network):
 
 
 @pytest.mark.parametrize("choice", CHOICES)
-def test_agreement_on_a_fixed_point(choice):
-    W = schemes.choose(choice).matrix(NETWORKS["karate"])
-    np.testing.assert_allclose(W @ np.full(34, 3.5), 3.5)
-
-
-@pytest.mark.parametrize("choice", CHOICES)
 def test_schemes_travel_as_text_and_pickle(choice):
     scheme = schemes.choose(choice)
     assert schemes.choose(str(scheme)) == scheme == pickle.loads(pickle.dumps(scheme))

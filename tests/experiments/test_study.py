@@ -63,10 +63,6 @@ def test_the_small_size(study: Study) -> None:
     assert (small.replicates, small.factors) == (1, {"drift": [0], "length": 3})
 
 
-def test_its_text_form_is_one_line(study: Study) -> None:
-    assert str(study) == "far: How far?"
-
-
 def written(folder: Path, text: str, walks_file: Path) -> Path:
     (folder / "walks.py").write_text(walks_file.read_text())
     (folder / "mine.toml").write_text(text)

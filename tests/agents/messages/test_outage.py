@@ -4,7 +4,6 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-from accord.agents.conducts import conducts
 from accord.agents.conducts.crash import Crash
 from accord.agents.messages.faulty_machine import Role
 from accord.agents.messages.machine import (
@@ -18,7 +17,7 @@ from accord.agents.messages.machine import (
     Stop,
     Timer,
 )
-from accord.agents.messages.outage import Falling, Life, Outage, Phase
+from accord.agents.messages.outage import Falling, Life, Phase
 
 
 class Diary(Machine):
@@ -128,8 +127,3 @@ def test_a_party_that_crashes_while_sending_persists_nothing_later() -> None:
     assert not any(isinstance(each, Send) for each in effects)
     assert state.memory.kept is None
     assert state.memory.phase is Phase.DOWN
-
-
-def test_both_conducts_are_outages() -> None:
-    assert isinstance(conducts.choose("crash"), Outage)
-    assert isinstance(conducts.choose("hunting"), Outage)

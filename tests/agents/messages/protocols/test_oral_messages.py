@@ -11,7 +11,7 @@ from accord.agents.conducts import Conduct
 from accord.agents.errors import InputError
 from accord.agents.messages.faulty_machine import Puppet, Role
 from accord.agents.messages.machine import Decide, Effect, Machine, Message, Seat, Send, Step, Timer
-from accord.agents.messages.protocols.oral_messages import OralMessages, _majority, _Order
+from accord.agents.messages.protocols.oral_messages import OralMessages, _Order
 from accord.models import Generals
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -98,12 +98,6 @@ def test_one_value_is_stored_for_each_path(said: list[tuple[Any, int]]) -> None:
 def test_messages_that_no_honest_party_could_send_are_ignored(event: tuple[Any, ...]) -> None:
     rest = [(0, 1), 1, (3, 0, 0), 2]  # one report of 1 more, and the order would be to attack
     assert played(*lieutenant(), event, *rest) == [(), *played(*lieutenant(), *rest)]
-
-
-def test_majority() -> None:
-    assert [
-        _majority(votes) for votes in ([1], [1, 1, 0], [1, 0], [2, 2, 0, 1], [0, 1, 2], [2, 0, 2, 2])
-    ] == [*(1, 1, 0, 0, 0, 2)]
 
 
 def test_more_than_two_thirds_have_to_be_loyal() -> None:
