@@ -5,6 +5,7 @@ import subprocess
 import sys
 
 import pytest
+from accord.models import Averaging
 
 PROGRAM = """
 from itertools import accumulate
@@ -81,17 +82,16 @@ is_copied = {}
 if is_copied:
     from accord import compiled
     compiled._IMPORT = 0
-print(sweep("averaging" if is_copied else Mine, {{"rule": "w-msr"}}, replicates=6, workers=3, progress=False).counts)
+print(sweep("averaging" if is_copied else Mine, {{"rule": "w-msr"}}, replicates=6, workers=2, progress=False).counts)
 """
 
 
 def test_runs_do_not_need_a_numba_that_works(folder) -> None:
     (folder / "program.py").write_text(ONE_RUN)
-    expected = run(folder, ACCORD_COMPILE="0")
-    assert not expected.stderr
+    expected = Averaging(rule="w-msr", network="ring(n=9)", traitors=1, rng=1).run().opinions.tolist()
     (folder / "numba.py").write_text(BROKEN)
     found = run(folder)
-    assert found.stdout == expected.stdout
+    assert found.stdout == f"{expected}\n"
     assert found.stderr.count("its import fails (ImportError: Numba needs NumPy 2.3 or less)") == 1
     assert "repair numba with: pip install --upgrade numba" in found.stderr
 

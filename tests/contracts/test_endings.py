@@ -70,14 +70,15 @@ def test_a_measure_counts_cut_and_failed_runs(name: str) -> None:
 def test_undecided_properties_decide_no_share_of_a_measure(name: str) -> None:
     measure, (model, point) = measures[name], _POINTS[name]
     result = _sweep(model, **point)
-    good, bad = (measure.of(result, _judged(result.runs, each)) for each in ("held", "violated"))
-    shares = [
-        each
-        for each in good.columns
-        if f"{each}_low" in good.columns
-        and {*good[each], *bad[each]} == {0, 1}
-        and not good[each].equals(bad[each])
-    ]
+    good = measure.of(result, _judged(result.runs, "held"))
+    shares = [share for share in good.columns if f"{share}_low" in good.columns and {*good[share]} <= {0, 1}]
+    if shares:
+        bad = measure.of(result, _judged(result.runs, "violated"))
+        shares = [
+            share
+            for share in shares
+            if {*good[share], *bad[share]} == {0, 1} and not good[share].equals(bad[share])
+        ]
     for status in ("untested", "inconclusive"):
         try:
             table = measure.of(result, _judged(result.runs, status))

@@ -207,8 +207,10 @@ def test_replicate_k_draws_the_same_numbers_everywhere(case: Any) -> None:
 
 
 @pytest.mark.parametrize("case", ["rule", "tactic", "model"], indirect=True)
-def test_workers_draw_the_same_numbers_too(case: Any) -> None:
+def test_workers_draw_the_same_numbers_too(case: Any, request: pytest.FixtureRequest) -> None:
     model, settings = case
+    if "rule" not in settings:  # one case is enough for new processes, which need seconds to start
+        request.getfixturevalue("copied_workers")
     one, two = (sweep(model, settings, replicates=RUNS, workers=workers) for workers in (1, 2))
     pd.testing.assert_frame_equal(numbers(one.runs), numbers(two.runs))
 

@@ -180,6 +180,7 @@ NOTED = {"title": "Our data", "total": "Total", "mean": "Mean", "Qualtrics": "he
 def saved(content: Any, place: Path, name: str = "table.csv") -> Any:
     if not isinstance(content, bytes):
         return content
+    (place / name).unlink(missing_ok=True)  # to overwrite a file takes longer, because it waits for the disk
     (place / name).write_bytes(content)
     return str(place / name)
 

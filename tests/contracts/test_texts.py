@@ -38,6 +38,7 @@ from accord.experiments.sharing.bundling import bundle
 from accord.models.catalogue import models
 from markdown_it import MarkdownIt
 from matplotlib import pyplot as plt
+from matplotlib.backends.backend_pdf import FigureCanvasPdf
 from matplotlib.cbook import is_math_text
 from matplotlib.text import Text
 
@@ -106,7 +107,13 @@ def result(request: pytest.FixtureRequest, place: Path) -> Result:
 
 @pytest.fixture(scope="module")
 def report(result: Result) -> Path:
-    return result.report()
+    """Return a report. Only that of `Shop` has real PDF files, because each one needs a second for the Chinese font."""
+    with pytest.MonkeyPatch.context() as patch:
+        # the suggestions of other measures and figures have no names of the user, and take seconds
+        patch.setattr("accord.analysis.reports.report.fitting", lambda result: {"measure": (), "figure": ()})
+        if not result.runs["model"][0].endswith("Shop"):
+            patch.setattr(FigureCanvasPdf, "print_pdf", lambda self, path, **_: Path(path).touch())
+        return result.report()
 
 
 @pytest.fixture(scope="module", params=["averaging", "generals", "negotiation"])

@@ -49,12 +49,16 @@ def test_every_view_says_what_it_shows(view: View) -> None:
     assert 200 <= view.height <= 800
 
 
-def test_some_model_gets_every_view(view: View) -> None:
+@pytest.fixture(scope="module")
+def examples() -> list[Any]:
+    """Return a model of Mesa, and each model of the catalogue."""
+    cases = (*SETTINGS.items(), *((name, {}) for name in models))
     own = load_model("mesa.examples:BoltzmannWealth")(rng=1)
-    assert view.fits(own) or any(
-        view.fits(opened(name, 0, **settings).model)
-        for name, settings in (*SETTINGS.items(), *((each, {}) for each in models))
-    )
+    return [own, *(opened(name, 0, **settings).model for name, settings in cases)]
+
+
+def test_some_model_gets_every_view(view: View, examples: list[Any]) -> None:
+    assert any(map(view.fits, examples))
 
 
 def test_every_model_gets_a_picture_of_its_parties_and_its_disagreement(name: str) -> None:

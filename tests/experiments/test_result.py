@@ -18,6 +18,7 @@ from accord.models.networks.topologies.ring import Ring
 
 
 def test_a_temporary_folder_lives_as_long_as_its_result(walk: Any) -> None:
+    gc.freeze()  # the collector then visits only the objects of this test
     result = sweep(walk, {})
     folder = result.folder
     assert folder.exists()
@@ -78,6 +79,7 @@ def test_the_steps_of_a_part_are_read_without_those_of_other_runs(
 
 
 def test_a_part_keeps_a_temporary_folder(walk: Any) -> None:
+    gc.freeze()  # the collector then visits only the objects of this test
     part = sweep(walk, {}, replicates=2).only([1])
     gc.collect()
     assert len(part.runs) == 1

@@ -194,6 +194,7 @@ def test_parties_come_to_be_when_somebody_looks() -> None:
 
 def test_models_are_let_go() -> None:
     # Mesa 3.3 keeps every model that ever had an agent
+    gc.freeze()  # the collector then visits only the objects of this test
     model = Peopled(rng=1)
     list(model.agents)
     gone = weakref.ref(model.run())

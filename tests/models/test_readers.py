@@ -68,6 +68,7 @@ def test_a_damaged_file_is_read_or_refused(name: str, tmp_path: Path) -> None:
     chance, file = random.Random(name), tmp_path / name  # noqa: S311
     read_at_all = 0
     for number in range(150):
+        file.unlink(missing_ok=True)  # to overwrite a file takes longer, because it waits for the disk
         file.write_text(damaged(sample, chance) if number else sample, encoding="utf-8")
         start = time.process_time()
         try:

@@ -28,6 +28,7 @@ def test_the_default_liar_of_a_negotiation_gets_one_warning() -> None:
     ]
 
 
+@pytest.mark.usefixtures("copied_workers")
 def test_workers_do_not_repeat_the_warning(capfd: pytest.CaptureFixture[str]) -> None:
     assert len(warned("negotiation", {**LIAR, "placement": "worst(draws=2)"}, replicates=2, workers=2)) == 1
     assert "no effect" not in capfd.readouterr().err
@@ -86,7 +87,7 @@ def test_a_model_warns_once_at_the_line_of_its_user() -> None:
         Negotiation(Negotiation.Scenario(traitors=1), rng=1)
 
 
-@pytest.mark.usefixtures("blank_figures")
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_such_a_folder_resumes_and_replays_and_its_report_has_the_warning(tmp_path: Path) -> None:
     [sentence] = warned("negotiation", LIAR, out=tmp_path)
     with pytest.warns(NoEffectWarning):

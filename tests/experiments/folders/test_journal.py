@@ -32,6 +32,7 @@ def test_a_tail_cut_at_any_byte_costs_only_its_own_entry(tmp_path: Path) -> None
     ends = [16 + 5, 2 * 16 + 5, 3 * 16 + 505]
     assert len(whole) == ends[-1]
     for cut in range(len(whole) + 1):
+        path.unlink()  # to overwrite a file takes longer, because it waits for the disk
         path.write_bytes(whole[:cut])
         assert list(read_journal(path)) == ENTRIES[: sum(end <= cut for end in ends)]
 
@@ -46,6 +47,7 @@ def test_one_flipped_bit_costs_only_its_own_entry(tmp_path: Path, number: int) -
         damaged = bytearray(whole)
         damaged[place // 8] ^= 1 << place % 8
         for end in (b"", b"acc1", entry(b"cut" * 9)[:-1]):  # a kill can leave an incomplete entry
+            path.unlink()
             path.write_bytes(damaged + end)
             found = list(examined(path))
             assert [payload for payload, is_intact in found if is_intact] == others

@@ -71,6 +71,7 @@ def test_no_replacement_comes_through_a_link(folder: Path) -> None:
         resume(folder)
 
 
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_the_folder_itself_can_be_a_link(folder: Path) -> None:
     link = folder.with_name("link")
     link.symlink_to(folder)
@@ -80,6 +81,7 @@ def test_the_folder_itself_can_be_a_link(folder: Path) -> None:
     assert bundle(link, folder.with_name("link.zip")).exists()
 
 
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_links_in_other_folders_are_the_users_business(folder: Path, tmp_path: Path) -> None:
     paper = tmp_path / "paper"
     paper.mkdir()

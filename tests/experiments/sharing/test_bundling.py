@@ -155,7 +155,7 @@ def test_a_folder_of_unknown_origin_cannot_add_other_files(walks_file: Path, tmp
         bundle(out)
 
 
-@pytest.mark.usefixtures("blank_figures")
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_the_report_of_a_smaller_sweep_gets_a_warning(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:

@@ -199,7 +199,8 @@ def test_a_rule_of_reputation_works_in_workers_and_in_a_replay(place: Path) -> N
         "conduct": "breach(lure=true)",
     }
     levels = import_parts(["own", "rules.py:Strikes(strikes=1)", "rules.py:Strikes"])
-    result = sweep("market", {**market, "reputation": levels}, seed=1, workers=2, out=place / "out")
+    # the time limit needs a worker process
+    result = sweep("market", {**market, "reputation": levels}, seed=1, time_limit=100, out=place / "out")
     own, once, twice = result.runs["honest_gain"]
     assert own == once != twice
     as_object = OWN["rules.py:Strikes"]()

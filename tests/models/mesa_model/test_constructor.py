@@ -75,7 +75,8 @@ def test_parameters_of_parent_classes_reach_them() -> None:
 
 def test_a_constructor_that_keeps_all_parameters_accepts_any(tmp_path: Any) -> None:
     factors = {"colour": ["red", "blue"], "max_steps": 1}
-    result = sweep(Attic, factors, replicates=2, workers=2, out=tmp_path / "out")
+    # the time limit needs a worker process
+    result = sweep(Attic, factors, replicates=2, time_limit=100, out=tmp_path / "out")
     assert [result.replay(run).mesa_model.colour for run in (0, 2)] == ["red", "blue"]
     assert len(result.select(colour="blue").runs) == 2
     (tmp_path / "out" / "runs-00000.parquet").unlink()

@@ -112,6 +112,7 @@ def test_a_sweep_leaves_no_model_in_memory() -> None:
         # `isinstance` would fail for a dead weak proxy, which other tests can leave behind
         return sum(issubclass(type(each), examples.BoltzmannWealth) for each in gc.get_objects())
 
+    gc.freeze()  # the collector then visits only the objects of this test
     before = kept()
     sweep(examples.BoltzmannWealth, {"max_steps": 2}, replicates=3)
     assert kept() <= before

@@ -50,6 +50,7 @@ def test_damaged_files(tmp_path: Path, suffix: str) -> None:
     draw = random.Random(suffix)  # noqa: S311
     file, found, messages = tmp_path / f"a{suffix}", 0, []
     for _ in range(150):
+        file.unlink(missing_ok=True)  # to overwrite a file takes longer, because it waits for the disk
         file.write_text(damaged(SAMPLES[suffix], draw) or "x")
         try:
             found += isinstance(read(str(file)), Network)

@@ -68,11 +68,12 @@ def test_by_default_a_run_that_never_ends_has_1000_steps(settings: dict[str, Any
 
 
 def test_runs_in_a_batch_have_their_own_default_limits() -> None:
-    scenario = Averaging.Scenario(network="watts-strogatz(n=40, k=2, p=0.05)")
+    scenario = Averaging.Scenario(network="watts-strogatz(n=28, k=2, p=0.05)")
     seeds = [Seed(1, replicate) for replicate in range(2)]
     together = Averaging.run_many(scenario, seeds)
     assert together == [Averaging(scenario, rng=seed).run().recorded() for seed in seeds]
-    assert len({record.run["steps"] for record in together}) == 2
+    fewer, more = sorted(record.run["steps"] for record in together)
+    assert 1000 < fewer < more
 
 
 def test_two_camps_that_answer_each_other_never_rest() -> None:

@@ -1,6 +1,7 @@
 """The array engine, compared with a loop over parties, and with itself for other batches."""
 
 from collections.abc import Sequence
+from functools import cache
 
 import networkx as nx
 import numpy as np
@@ -20,6 +21,7 @@ RULES = [
 KARATE = Network.from_networkx(nx.Graph(nx.karate_club_graph().edges))
 
 
+@cache
 def random_network(seed: int) -> Network:
     # of unlike density, so that neighbourhoods are padded more in company than alone
     return Network.from_networkx(nx.gnp_random_graph(40, 0.4 + 0.1 * (seed % 5), seed=seed))

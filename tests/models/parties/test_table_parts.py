@@ -22,7 +22,7 @@ KINDS: dict[str, Any] = {
     "data": (
         Optimisation,
         pd.DataFrame({"y": [1, 2, 6]}),
-        {"network": "complete(n=3)", "data.target": "y"},
+        {"network": "complete(n=3)", "data.target": "y", "max_steps": 5},
         "nodes",
         3,
     ),
