@@ -75,6 +75,14 @@ def blank_figures(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Figure, "savefig", lambda self, path, **_: path.write_bytes(pages[path.suffix]))
 
 
+@pytest.fixture
+def no_suggestions(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let a report suggest no other measures and figures. It would try all of them, which takes a second."""
+    monkeypatch.setattr(
+        "accord.analysis.reports.report.fitting", lambda result: {"measure": (), "figure": ()}
+    )
+
+
 @cache
 def _blank(suffix: str) -> bytes:
     from matplotlib.figure import Figure

@@ -14,14 +14,6 @@ from accord.models.messages.shrinking import shrink
 from matplotlib.colors import to_rgb
 
 
-@pytest.fixture
-def no_suggestions(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Let a report suggest no other measures and figures. It would try all of them, which takes a second."""
-    monkeypatch.setattr(
-        "accord.analysis.reports.report.fitting", lambda result: {"measure": (), "figure": ()}
-    )
-
-
 @pytest.fixture(scope="session")
 def contrast() -> Callable[[Any, Any], float]:
     """Return the contrast ratio of two colours, as WCAG 2.2 defines it."""

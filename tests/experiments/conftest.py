@@ -25,11 +25,3 @@ def walk() -> type[AgreementModel]:
 def walks() -> type[AgreementModel]:
     """Return the same model with a method that simulates all replicates."""
     return load_model(f"{WALKS}:Walks")
-
-
-@pytest.fixture
-def no_suggestions(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Let a report suggest no other measures and figures. It would try all of them, which takes a second."""
-    monkeypatch.setattr(
-        "accord.analysis.reports.report.fitting", lambda result: {"measure": (), "figure": ()}
-    )
