@@ -19,3 +19,19 @@ def test_a_lapse_frees_the_quota_and_ends_the_ban():
     assert tally.banned == {7}
     tally.lapse(2)
     assert (tally.banned, tally.left(0), tally.left(1)) == (set(), 1, 0)
+
+
+def test_a_ban_lasts_while_enough_accusations_stand():
+    tally = Tally(q=2, quota=None)
+    for period, accuser in [(1, 9), (2, 0), (3, 1)]:
+        assert tally.add(Accusation(period, accuser, 7))
+    assert not tally.add(Accusation(3, 7, 7))
+    assert (tally.missing(7), tally.missing(8), tally.left(0), tally.due()) == (0, 2, float("inf"), [7])
+    tally.banned.add(7)
+    tally.add(Accusation(3, 2, 7))
+    assert tally.due() == []  # it is banned already
+    tally.lapse(2)
+    assert (tally.banned, list(tally.against[7])) == ({7}, [1, 2])
+    tally.add(Accusation(3, 3, 7))
+    tally.lapse(3)
+    assert (tally.banned, tally.due()) == (set(), [])

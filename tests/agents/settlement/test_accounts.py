@@ -136,13 +136,55 @@ def test_sums_that_would_overflow_are_rejected() -> None:
 
 
 @pytest.mark.parametrize(
-    ("goods", "money"), [([-1], [0]), ([0.5], [0]), ([2**62, 2**62], [0, 0]), ([[1]], [[1]])]
+    ("goods", "money"), [([-1], [0]), ([0.5], [0]), ([2**62, 2**62], [0, 0]), ([[1]], [[1]]), (1, 1)]
 )
 def test_invalid_balances_are_rejected(goods: Any, money: Any) -> None:
     with pytest.raises(InputError, match="balances"):
         Accounts(goods, money)
 
 
-def test_a_transfer_needs_five_integers() -> None:
+@pytest.mark.parametrize("row", [(0, 1, MONEY, 1.5, 0), (0, 1, MONEY, 1), (0, 1, MONEY, 1, 0, 0)])
+def test_a_transfer_needs_five_integers(row: Any) -> None:
     with pytest.raises(InputError, match="must be five integers"):
-        transfers([(0, 1, MONEY, 1.5, 0)])
+        transfers([row])
+
+
+@pytest.mark.parametrize(
+    ("last", "genuine", "result"),
+    [
+        ((1, 2, GOODS, 2, 0), True, Result.SETTLED),
+        ((1, 2, GOODS, 2, 0), False, Result.FORGED),
+        ((1, 2, GOODS, 3, 0), True, Result.OVERDRAFT),
+        ((0, 2, MONEY, 21, 80), True, Result.OVERDRAFT),  # 100 - 80 are left
+        ((1, 2, GOODS, -1, 0), True, Result.MALFORMED),
+        ((1, 2, GOODS, 1, 1), True, Result.EARLY),
+        ((0, 2, MONEY, 1, 79), True, Result.REPLAYED),
+        *(
+            ((*ids, 0, 0), True, Result.MALFORMED)
+            for ids in [(3, 0, 0), (1, 3, 0), (1, 0, 2), (1, -1, 0), (1, 0, -1)]
+        ),
+    ],
+)
+def test_the_last_of_many_transfers_is_checked(last: Any, genuine: bool, result: Result) -> None:
+    accounts = Accounts(goods=[5, 2, 7], money=[100, 9, 4])
+    rows = [(0, 1, MONEY, 1, number) for number in range(80)]
+    assert settle(accounts, *rows, last, genuine=[True] * 80 + [genuine]) == [Result.SETTLED] * 80 + [result]
+    goods = [5, 0, 9] if result is Result.SETTLED else [5, 2, 7]
+    assert accounts.balances.tolist() == [goods, [20, 89, 4]]
+
+
+def test_numbers_can_fill_eight_bytes() -> None:
+    most = 2**63 - 1
+    rows = [(-most, most, 1, 5, 0), (most + 1, most, -most, 5, -most - 1)]
+    assert transfers(rows).tolist() == [[-most, most, 1, 5, 0], [-1, most, -most, -1, -1]]
+    assert Accounts([most - 1, 1], [0, 3]).totals == (most, 3)
+
+
+def test_results_have_the_codes_that_settle_returns() -> None:
+    names = ["SETTLED", "MALFORMED", "FORGED", "REPLAYED", "EARLY", "OVERDRAFT", "CANCELLED"]
+    assert [Result(code).name for code in range(7)] == names
+
+
+def test_the_first_transfer_has_nothing_to_be_linked_to() -> None:
+    rows = (0, 1, MONEY, 3, 0), (1, 0, GOODS, 1, 0)
+    assert settle(Accounts([0, 0], [5, 0]), *rows, linked=True) == [Result.CANCELLED, Result.OVERDRAFT]

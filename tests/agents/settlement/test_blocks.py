@@ -1,5 +1,6 @@
 """Blocks: receipts prove exactly the transfers of their block, and a changed chain is detected."""
 
+from hashlib import sha256
 from typing import Any
 
 import pytest
@@ -69,3 +70,16 @@ def test_exchanged_or_missing_blocks_break_the_chain() -> None:
     first, second, third = (block.header for block in chain())
     assert broken_link([second, first, third]) == 0
     assert broken_link([first, third]) == 1
+
+
+def test_a_header_is_hashed_as_a_leaf_of_rfc_6962() -> None:
+    first, second, _ = (block.header for block in chain())
+    assert (first.height, first.previous, second.height, second.previous) == (0, bytes(32), 1, first.digest)
+    fields = b"\x01" + bytes(7) + first.digest + second.root + b"\x03" + bytes(7)
+    assert second.digest == sha256(b"\x00" + fields).digest()
+
+
+def test_a_receipt_must_name_the_height_and_the_size_of_its_block() -> None:
+    block = chain()[1]
+    for change in ({"height": 0}, {"height": 2}, {"size": 2}, {"size": 4}):
+        assert block.receipt(0).failure(block.header._replace(**change))

@@ -56,3 +56,12 @@ def test_an_invented_statement_does_not_hide_a_contradiction() -> None:
     again = Statement.signed(MINE, 1, "transfer", 3, ("unit", "to 6"))
     invented = SOLD._replace(content=("unit", "to 7"))
     assert contradictions([invented, SOLD, again], ANYBODY) == {1: (SOLD, again)}
+
+
+def test_the_first_contradiction_of_every_signer_is_kept() -> None:
+    second, third = (Statement.signed(MINE, 1, "transfer", 3, payee) for payee in (6, 7))
+    yours = [Statement.signed(YOURS, 2, "transfer", 3, payee) for payee in (4, 4, 5)]
+    found = contradictions([SOLD, second, third, *yours], ANYBODY)
+    assert found == {1: (SOLD, second), 2: (yours[0], yours[2])}
+    assert convicted(yours[0], SOLD, ANYBODY) is None
+    assert convicted(SOLD._replace(content=9), SOLD, ANYBODY) is None

@@ -1,8 +1,10 @@
 """Settlement: the guarantees without traitors and with few of them, and what each defence prevents."""
 
+from functools import cache
 from pathlib import Path
 from typing import Any
 
+import networkx as nx
 import numpy as np
 import pytest
 from accord.agents.conducts import conducts
@@ -10,6 +12,7 @@ from accord.agents.errors import InputError
 from accord.agents.settlement.blocks import broken_link
 from accord.agents.settlement.evidence import Evidence, Statement, convicted
 from accord.models import Settlement
+from accord.models.market.supply_demand import Schedules
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -102,6 +105,14 @@ def test_votes_of_servers_are_no_evidence_against_traders() -> None:
     assert not vote.is_genuine(model.book.keys)
 
 
+@cache
+def honest_gains(conduct: str) -> float:
+    """Return the total gain of the honest traders in 16 runs, in all of which the bound on the imbalance must hold."""
+    models = [run(traitors=3, conduct=conduct, faulty_servers=0, periods=1, rng=rng) for rng in range(16)]
+    assert all(model.verdict.balance == "held" for model in models)
+    return sum(model.gains()[model.honest].sum() for model in models)
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "conduct",
@@ -116,13 +127,7 @@ def test_votes_of_servers_are_no_evidence_against_traders() -> None:
     ],
 )
 def test_honest_traders_keep_most_gains_if_three_of_22_lie(conduct: str) -> None:
-    gains = np.zeros(2)
-    for rng in range(16):
-        for place, each in enumerate((conduct, "honest")):
-            model = run(traitors=3, conduct=each, faulty_servers=0, periods=1, rng=rng)
-            gains[place] += model.gains()[model.honest].sum()
-            assert model.verdict.balance == "held"
-    assert gains[0] >= 0.9 * gains[1]
+    assert honest_gains(conduct) >= 0.9 * honest_gains("honest")
 
 
 def test_a_trader_with_two_bids_for_a_unit_is_convicted() -> None:
@@ -211,3 +216,141 @@ def test_whatever_liars_do_no_ledger_creates_money_and_no_honest_party_is_convic
 def test_a_network_with_several_components_is_rejected() -> None:
     with pytest.raises(InputError, match="components, whose traders cannot agree"):
         Settlement(network="stochastic-block(sizes=[11, 11], within=1, between=0, connected=any)", rng=1)
+
+
+# A market that is worked out by hand ------------------------------------------------------------------
+
+# The bids are 1 3 4 6 7 8 9, and three units are wanted: they clear from 4 to 6, with the surplus 8 + 4.
+SMALL = Schedules(values=((9, 7), (4,)), costs=((1,), (3, 8), (6,)), low=1, high=11, labels=tuple("abcde"))
+DUES = np.array([4 + 2, 0, 4, 2, 0])
+
+
+def small(liar: str = "", **parameters: Any) -> Settlement:
+    fixed = {"valuation": SMALL, "network": nx.complete_graph("abcde"), "tick": 0.5, "periods": 2}
+    liars = {"traitors": 1, "placement": f"given(nodes=['{liar}'])"} if liar else {}
+    return run(**{**fixed, **liars, "quorum": False, "servers": 3, "faulty_servers": 0, **parameters})
+
+
+# Quotes: 4 for each bid, 20 hashes of bids, and 80 prices in each period.
+# Messages: 4 for each block, and 2 for each question; an honest party asks once after each deal that was not broken.
+# Hashes: 9 + 4 * 18 for ownership, 2 for each transfer, and 3 for each receipt.
+WORKED: dict[str, Any] = {
+    "nobody lies": (
+        {},
+        {"price": [5.5, 5, 5], "disagreement": [7, 0, 0], "surplus": [12, 12], "gain": [12, 0, 8, 4, 0]},
+        [(1, "a c", 5), (1, "a d", 5), (2, "a c", 5), (2, "a d", 5)],
+        {"imbalance_bound": 0, "quotes": 208, "messages": 24, "hashes": 121, "lies": 0},
+    ),
+    "a seller breaks a deal, and the other bids then clear from 6 to 7": (
+        {"liar": "c", "conduct": "breach"},
+        {"price": [5.5, 5, 6.5], "disagreement": [4, 0, 0], "surplus": [6, 7], "gain": [4 + 3, 0, 0, 2 + 3.5, 0.5]},
+        [(1, "a c", 5), (1, "a d", 5), (2, "a d", 6.5), (2, "a e", 6.5)],
+        {"imbalance_bound": 1, "quotes": 208, "messages": 20, "hashes": 113, "lies": 1, "lies_caught": 1,
+         "caught_partner": 1, "caught_by": "settlement", "convicted": 1, "breached": 1, "trades": 3, "imbalance": 1,
+         "price_bias": 0.5},
+    ),
+    "a buyer bids 4.5 and 3.5, and cannot prove four units": (
+        {"liar": "a", "conduct": GREEDY},
+        {"price": [5.5, 3.75, 3.75], "disagreement": [5, 0, 0], "surplus": [12, 12], "gain": [16, 0, 6, 2, 0]},
+        [(1, "a c", 4), (1, "a d", 4), (2, "a c", 4), (2, "a d", 4)],
+        {"imbalance_bound": 2, "quotes": 208, "messages": 16, "hashes": 109, "lies": 2, "lies_caught": 2,
+         "caught_ownership": 2, "caught_by": "proof", "imbalance": 1, "price_bias": -0.25},
+    ),
+    "a seller bids 3 twice for its one unit, and loses its first buyer": (
+        {"liar": "c", "conduct": "misreport(factor=3)", "proofs": False},
+        {"price": [5.5, 3.5, 3.5], "disagreement": [4, 0, 0], "surplus": [9, 9], "gain": [11, 1, 5, 1, 0]},
+        [(1, "a c", 3.5), (1, "a c", 3.5), (1, "b d", 3.5), (2, "a d", 3.5), (2, "b c", 3.5)],
+        {"imbalance_bound": None, "quotes": 192, "messages": 22, "hashes": 16, "lies": 3, "lies_caught": 1,
+         "caught_ledger": 1, "caught_by": "settlement", "imbalance": 2, "price_bias": -0.5},
+    ),
+    "a silent seller counts with two bids of 11": (
+        {"liar": "d", "conduct": "silent"},
+        {"price": [5.5, 6.5, 6.5], "disagreement": [7, 0, 0], "surplus": [12, 12], "gain": [6, 0, 11, 7, 0]},
+        [(1, "a c", 6.5), (1, "a d", 6.5), (2, "a c", 6.5), (2, "a d", 6.5)],
+        {"imbalance_bound": 2, "quotes": 208, "messages": 20, "hashes": 115, "lies": 0, "caught_by": "silence",
+         "price_bias": 0.5},
+    ),
+}  # fmt: skip
+
+
+@pytest.mark.parametrize("story", WORKED)
+def test_every_column_of_a_small_market(story: str) -> None:
+    parameters, course, deals, row = WORKED[story]
+    model = small(**parameters)
+    outcome, steps, parties = model.outcome(), model.step_columns(), model.party_columns()
+    lies = np.array([name == parameters.get("liar") for name in "abcde"])
+    gains, surplus = np.array(course["gain"]), sum(course["surplus"])
+    expected = {
+        **dict.fromkeys(Settlement.outcomes.keys() & outcome.keys(), 0),
+        **{"nodes": 5, "edges": 10, "equilibrium_price": 5, "trades": 4, "covered": True, "caught_by": ""},
+        **{
+            "price": course["price"][-1],
+            "surplus": surplus,
+            "efficiency": surplus / 24,
+            "caught": lies.sum(),
+        },
+        **{"honest_gain": gains[~lies].mean(), "honest_due": 2 * DUES[~lies].mean()},
+        "traitor_gain": gains[lies][0] if lies.any() else np.nan,
+        "traitor_due": 2 * DUES[lies][0] if lies.any() else np.nan,
+        "traitor_nodes": parameters.get("liar", ""),
+        **row,
+    }
+    assert {name: outcome[name] for name in expected} == pytest.approx(expected, nan_ok=True)
+    columns = [[0, 1, 2], course["price"], course["disagreement"], [np.nan, *course["surplus"]], [0, 0, 0]]
+    found = steps["step"], steps["price"], steps["disagreement"], 12 * steps["efficiency"], steps["stolen"]
+    np.testing.assert_allclose(found, columns)
+    frame = model.frame_columns("deals")
+    assert list(zip(frame["step"], frame["parties"], frame["outcome"], strict=True)) == deals
+    goods, money = np.array([0, 0, 1, 2, 1]), np.array([16.0, 4, 0, 0, 0])
+    for _, names, price in deals[-2:]:
+        pair = ["abcde".index(name) for name in names.split()]
+        goods[pair] += 1, -1
+        money[pair] += -price, price
+    found = [parties[name] for name in ("gain", "due", "traitor", "buys", "goods", "money", "price")]
+    np.testing.assert_allclose(
+        found, [gains, 2 * DUES, lies, [1, 1, 0, 0, 0], goods, money, [expected["price"]] * 5]
+    )
+
+
+def test_traders_that_hear_different_bids_hold_different_prices() -> None:
+    # seller e tells the traders 1, 3.5, 6, 8.5 and 11; the other bids are 1 3 4 7 8 9
+    model = small("e", conduct="equivocating", rule="w-msr(f=4)", periods=1)
+    assert model.opinions.tolist() == [3.5, 3.75, 5, 5.5, 5.5]
+    assert [model.outcome()[name] for name in ("price", "price_range", "imbalance")] == [5, 2, 1]
+    assert [deal.outcome for deal in model.deals] == [4, 4.5]  # 4.25 is rounded to an even number of ticks
+    assert model.mean_quotes[4] == (1 + 3.5 + 6 + 8.5) / 4
+    evidence = model.frame_columns("evidence")
+    assert [evidence[name][0] for name in ("party", "label", "number", "first", "second")] == [
+        4,
+        "e",
+        0,
+        "1.0",
+        "8.5",
+    ]
+    assert (evidence["party"].dtype, evidence["label"].dtype) == (np.int64, object)
+
+
+@pytest.mark.parametrize(("tolerance", "deals"), [(0.1, [((0, 4), 6), ((1, 3), 4)]), (0.095, [])])
+def test_a_deal_can_miss_the_price_by_the_tolerance(tolerance: float, deals: Any) -> None:
+    # at the price 5, the cost of e and the value of b each miss by a tenth of the range
+    model = small(network=nx.path_graph("aecdb"), tolerance=tolerance, periods=1)
+    assert [(deal.parties, deal.outcome) for deal in model.deals] == deals
+
+
+@pytest.mark.parametrize(("rule", "bound"), [("w-msr", 2), ("w-msr(f=2)", 2), ("linear", None)])
+def test_the_bound_needs_a_rule_that_ignores_all_liars(rule: str, bound: int | None) -> None:
+    outcome = small("a", conduct="stubborn(value=2)", rule=rule).outcome()
+    assert outcome["imbalance_bound"] == bound
+    assert outcome["lies"] > outcome["lies_caught"] == outcome["caught"] == 0
+
+
+def test_a_run_has_results_before_its_first_period_and_without_a_possible_surplus() -> None:
+    model = Settlement(valuation=Schedules(((2,),), ((5,), (7,)), 0, 10), proofs=False, periods=1, rng=1)
+    assert (model.outcome()["imbalance"], model.outcome()["imbalance_bound"]) == (0, 0)
+    assert np.isnan([model.run().outcome()["efficiency"], *model.step_columns()["efficiency"]]).all()
+
+
+def test_a_convicted_server_excludes_no_trader() -> None:
+    model = small("a", conduct=GREEDY, faulty_servers=2, server_placement="first", periods=8)
+    assert model.frame_columns("evidence")["label"].tolist() == ["server 0", "server 1"]
+    assert (model.outcome()["faulty"], model.outcome()["covered"], model.price) == (2, False, 3.75)

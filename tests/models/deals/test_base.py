@@ -1,9 +1,11 @@
 """What models have in common whose parties deal with each other."""
 
+import numpy as np
 import pytest
 from accord.agents.errors import InputError
-from accord.models import Negotiation
-from accord.models.deals.deal import Catch
+from accord.models import Dispatch, Negotiation
+from accord.models.deals.deal import Catch, Deal, Ending
+from accord.models.networks import network
 
 SOME = {"network": "path(n=4)", "domain": "pie(steps=10)"}
 
@@ -59,3 +61,17 @@ def test_a_row_has_gains_and_due_gains() -> None:
     assert row["traitor_gain"] != row["traitor_gain"]  # there is none
     assert (row["traitor_nodes"], row["caught"], row["caught_by"], row["breached"]) == ("", 0, "", 0)
     assert (row["nodes"], row["edges"]) == (4, 3)
+
+
+@pytest.mark.parametrize(("placement", "most"), [("random", 7 + 5), ("last", 7 + 1)])
+def test_the_greatest_sum_that_traitors_can_have(placement: str, most: int) -> None:
+    scenario = Negotiation.Scenario(**SOME, traitors=2, conduct="breach", placement=placement)
+    assert scenario.most_of_traitors(np.array([5, 2, 7, 1]), network("path(n=4)")) == most
+
+
+@pytest.mark.parametrize(
+    ("outcome", "text"),
+    [((1.5, 2.25), "2: 1.5, 1: 2.25"), (None, "no deal"), (1 / 3, "0.3333"), ("red", "red")],
+)
+def test_the_text_of_a_deal_has_its_outcome(outcome: object, text: str) -> None:
+    assert text in Dispatch(rng=1).deal_text(Deal((2, 1), outcome, 2, Ending.AGREED))

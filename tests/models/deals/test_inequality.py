@@ -33,3 +33,8 @@ def test_gini_is_half_the_mean_difference_by_the_mean_and_twice_the_area_above_l
     area = (curve[1:] + curve[:-1]).mean() / 2
     assert gini(values) == pytest.approx(1 - 2 * area)
     assert gini(values) == gini(values[::-1]) == pytest.approx(gini(3 * array))
+
+
+def test_small_totals_have_a_coefficient_and_debts_alone_have_none() -> None:
+    assert gini([0, 0.25]) == 0.5
+    assert np.isnan(gini([-0.75, 0.25]))

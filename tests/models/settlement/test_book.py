@@ -113,3 +113,24 @@ def test_the_name_of_a_block_depends_on_all_its_transfers(book: Book) -> None:
     names = {book.execute(draft, checked=True).name for draft in drafts}
     assert len(names) == 4
     assert max(names) < 2**53  # frames store numbers as float64
+
+
+def test_a_trader_with_too_many_deals_repeats_the_number_of_its_last_unit(book: Book) -> None:
+    book.add(book.execute(book.draft(DEALS[:1]), checked=True))  # traders 0 and 2 have used the number 0
+    book.open()
+    assert book.draft([*DEALS, DEALS[0]]).transfers[:, 4].tolist() == [1, 1, 0, 2, 1, 2]
+
+
+def test_a_transfer_needs_the_genuine_signature_of_its_payer(book: Book) -> None:
+    draft = book.draft(DEALS[:1])
+    payment, delivery = draft.statements
+    for false in (delivery, payment._replace(number=5)):
+        results = book.execute(draft._replace(statements=(false, delivery)), checked=True).results
+        assert results.tolist() == [Result.FORGED, Result.CANCELLED]
+
+
+def test_an_empty_block_needs_two_hashes_and_proves_nothing(book: Book) -> None:
+    assert not book.proves(0)
+    book.add(book.execute(book.draft([]), checked=True))
+    assert (book.proves(0), book.hashes, len(book.servers)) == (False, 2, 0)  # the root and the header
+    assert (book.repeated(2).places.tolist(), book.repeated(2).broken) == ([-1, -1], 0)

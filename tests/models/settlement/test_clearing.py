@@ -1,6 +1,6 @@
 """Clearing: the losses and the knowledge of honest traders, with servers written by hand."""
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 import numpy as np
@@ -30,10 +30,12 @@ class Servers:
     lie: bool = False
     votes: bool = True
     expelled: list[int] = field(default_factory=list)
+    lying: int = 1  # number of the servers that lie, if any do
+    asked: int = 0  # the server that answers all questions
 
     @property
     def liars(self) -> frozenset[int]:
-        return frozenset({0} if self.lie else ())
+        return frozenset(range(self.lying) if self.lie else ())
 
     @property
     def may_lie(self) -> bool:
@@ -44,11 +46,12 @@ class Servers:
         return None if self.votes else 0
 
     def commit(self, proposed: int, lies: Any) -> int | None:
+        assert len(set(lies) - {proposed}) == len(lies) == (2 if self.lie else 0)
         choice = self.entered.pop(0)
         return None if choice is None else [proposed, *lies][choice]
 
     def draw(self, questions: int) -> list[int]:
-        return [0] * questions
+        return [self.asked] * questions
 
     def expel(self, server: int) -> None:
         self.expelled.append(server)
@@ -68,7 +71,7 @@ class Played:
         deals: Any = DEALS,
     ) -> None:
         endowments = Endowments([(100.0,), (100.0,), (1.0,) * units], BUYS, tick=1)
-        self.book, self.lies, self.caught = Book(endowments, b"run", servers=1), Lies(), dict[int, Catch]()
+        self.book, self.lies, self.caught = Book(endowments, b"run", servers=3), Lies(), dict[int, Catch]()
         committee: Any = servers
         self.clearing = Clearing(self.book, committee, self.lies, proofs, traitors, self.caught.__setitem__)
         for period in range(1, len(servers.entered) + 1):
@@ -143,3 +146,57 @@ def test_only_a_server_that_signs_two_blocks_for_one_place_is_convicted(lie: boo
     for first, second in played.clearing.evidence.values():
         assert (first.kind, first.number) == ("block", 0)
         assert convicted(first, second, Keys((), b"run")) == 3
+
+
+BOTH = {(0, 2), (1, 2)}
+ALONE, HONEST = {"lie": True, "votes": False}, {"asked": 2}  # server 2 never lies
+
+
+@pytest.mark.parametrize(
+    ("servers", "options", "counts", "caught_lies", "believed", "apart", "caught"),
+    [
+        # counts: trades, stolen units, questions, lies. Two false votes and four false answers, each asked again:
+        (Servers([PROPOSED], lie=True, lying=2), {}, (2, 0, 8, 6), {"quorum": 2, "receipt": 4}, [], set(), []),
+        (Servers([None], lie=True, lying=2), {}, (0, 0, 0, 2), {"quorum": 2}, [], set(), []),
+        (Servers([PROPOSED], **ALONE), {}, (2, 0, 8, 4), {"receipt": 4}, [], set(), []),
+        (Servers([PROPOSED], **ALONE), {"proofs": False}, (2, 0, 4, 4), {}, [(0,), (2,), (1,), (2,)], BOTH, []),
+        # a hash that belongs to no block
+        (Servers([2], **ALONE), {}, (0, 0, 0, 1), {}, [()], set(), []),
+        # buyer 0 does not pay: two false votes and half of a deal
+        (Servers([FORGED], lie=True, lying=2, **HONEST), {"traitors": [0], "proofs": False},
+         (1, 1, 3, 3), {}, [(), (0,)], {(0, 2)}, [0]),
+        # seller 2 does not deliver: a false block and two halves of deals
+        (Servers([FORGED], **ALONE, **HONEST), {"traitors": [2], "proofs": False},
+         (0, 2, 2, 3), {}, [(), (2,), (2,)], BOTH, [2]),
+        # the ledger rejects the delivery to buyer 1, but the seller is shown the proposed block
+        (Servers([FORGED], **ALONE), {"traitors": [1]}, (1, 0, 3, 3), {"ledger": 1}, [(), (2,)], set(), []),
+        (Servers([FORGED], lie=True), {"traitors": [1]}, (1, 0, 6, 5), {"ledger": 1, "receipt": 3}, [()], set(), []),
+        (Servers([PROPOSED]), {"traitors": [0], "breaker": [0]}, (1, 0, 2, 1), {"partner": 1}, [], {(0, 2)}, []),
+        # buyer 0 promises 130, and has 100
+        (Servers([PROPOSED]), {"traitors": [0], "deals": [Agreed(0, 2, 130), DEALS[1]]},
+         (1, 0, 3, 1), {"ledger": 1}, [], {(0, 2)}, [0]),
+    ],
+)  # fmt: skip
+def test_every_count_of_a_period(
+    servers: Servers, options: Any, counts: Any, caught_lies: Any, believed: Any, apart: Any, caught: Any
+) -> None:
+    played = Played(replace(servers, entered=[*servers.entered], expelled=[]), **options)
+    clearing, lies = played.clearing, played.lies
+    assert (clearing.trades, *clearing.stolen, clearing.questions, lies.told) == counts
+    assert {check: count for check, count in lies.caught.items() if count} == caught_lies
+    assert [nodes for _, nodes, _ in lies.believed] == believed
+    assert (clearing.apart, list(played.caught), clearing.created, clearing.doubled) == (
+        apart,
+        caught,
+        [],
+        [],
+    )
+
+
+def test_a_false_receipt_costs_hashes_only_if_the_old_block_has_its_place() -> None:
+    played = Played(Servers([PROPOSED], lie=True), traitors=[1], breaker=[1], deals=DEALS[1:])
+    assert played.book.hashes == 2  # the root of one transfer, from trader 1 to itself, and the header
+    servers: Any = Servers([PROPOSED], lie=True)
+    played.book.open()
+    Clearing(played.book, servers, Lies(), True, [1], played.caught.__setitem__).settle(2, DEALS[:1])
+    assert played.book.hashes == 2 + 4 + 1  # the new block, and a receipt for place 0 but none for place 1

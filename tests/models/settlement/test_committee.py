@@ -71,3 +71,23 @@ def test_a_convicted_server_commits_no_more_blocks() -> None:
 
 def test_servers_that_crash_do_not_lie() -> None:
     assert committee(faulty_servers=1, server_conduct="crash").liars == frozenset()
+
+
+def test_a_vote_of_four_servers_needs_five_rounds_and_29_messages() -> None:
+    servers = committee(patience=5)
+    assert (servers.commit(70), servers.may_lie, servers.proposals) == (70, False, [(70, None)])
+    assert servers.messages == 1 + 3 + 3 * 3 + 4 * 3 + 4  # request, pre-prepare, prepare, commit, reply
+    patient = committee()
+    patient.commit(70)
+    assert patient.servers.clock == servers.servers.clock
+
+
+def test_a_server_alone_answers_and_sends_copies_until_all_are_expelled() -> None:
+    servers = committee(quorum=False, servers=3)
+    for server in (0, 2):
+        servers.expel(server)
+    assert [servers.commit(70, lies=[30]), servers.commit(50)] == [70, 50]
+    servers.expel(1)
+    assert servers.commit(60) is None
+    assert servers.proposals == [(70, 1), (50, 1), (60, None)]
+    assert (servers.messages, servers.uncovered) == (2 * (1 + 1 + 2), "")  # request, answer, copies

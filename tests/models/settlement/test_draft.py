@@ -31,3 +31,9 @@ def test_half_of_a_deal_is_not_intact(draft: Draft) -> None:
 def test_a_draft_without_a_whole_deal_has_only_intact_transfers(draft: Draft) -> None:
     rest = draft.only([2, 3])
     assert (rest.places.tolist(), rest.intact) == ([-1, 0], [True, True])
+
+
+def test_a_payment_without_its_delivery_is_no_deal(draft: Draft) -> None:
+    rest = draft.only([0, 2, 3])
+    assert (rest.places.tolist(), rest.intact, rest.broken) == ([-1, 1], [False, True, True], 0)
+    assert draft.only([0, 1, 3]).linked.tolist() == [False, True, False]

@@ -2,9 +2,11 @@
 
 from typing import Any
 
+import networkx as nx
 import numpy as np
 import pytest
-from accord.agents.conducts import conducts
+from accord.agents.conducts import Conduct, conducts
+from accord.models.networks import network
 from accord.models.networks.topologies import topologies
 from accord.models.settlement.forwarding import Forwarding
 
@@ -56,3 +58,31 @@ def test_liars_that_lie_only_about_deals_forward_the_truth() -> None:
     forwarding, found = heard("path(n=4)", "breach", [1], signed=False)
     assert (found == SAID[:, None]).all()
     assert len(forwarding.liars) == 0
+
+
+class Marking(Conduct):
+    """Quote a number whose digits show the speaker and the listener."""
+
+    def quote(self, view: Any) -> Any:
+        return 100 * view.own + 10 * view.listener
+
+
+@pytest.mark.parametrize("signed", [True, False])
+@pytest.mark.parametrize(("liars", "camps"), [([1], 1), ([6], 1), ([0, 5], 2), ([2, 4], 2), ([0, 1, 3], 3)])
+def test_who_hears_whom_on_a_ring_with_a_tail(liars: list[int], camps: int, signed: bool) -> None:
+    graph = nx.cycle_graph(5)  # all shortest paths are unique
+    nx.add_path(graph, [0, 5, 6])
+    said, rng = np.arange(1.0, 8), np.random.default_rng(1)
+    forwarding = Forwarding(network(graph), np.array(liars), Marking(), (0, 999), rng, signed)
+    expected = np.full((7, 7), np.nan)
+    for speaker, listener in np.ndindex(7, 7):
+        forwarders = [node for node in nx.shortest_path(graph, speaker, listener)[1:-1] if node in liars]
+        source = forwarders[-1] if forwarders and not signed else speaker
+        honest = graph.subgraph(set(graph) - set(liars) | {speaker})
+        if not signed or listener in liars or nx.has_path(honest, speaker, listener):
+            expected[speaker, listener] = (
+                100 * said[source] + 10 * said[listener] if source in liars else said[source]
+            )
+    np.testing.assert_array_equal(forwarding.heard(1, said, said), expected)
+    assert (forwarding.camp[liars] == -1).all()
+    assert (set(forwarding.camp), forwarding.copies) == ({*range(-1, camps)}, 2 * 7)

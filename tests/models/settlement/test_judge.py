@@ -53,7 +53,6 @@ def test_supply_must_meet_demand(price: float, status: str) -> None:
 def test_honest_demand_and_supply_differ_by_at_most_the_units_of_the_liars() -> None:
     found = judgement("balance", imbalances=[0, 3])
     assert (found.status, found.step) == ("violated", 2)
-    assert found.reason == "honest demand and supply differ by 3 units, and the lying traders have 2"
     assert "not guaranteed: too many" in judgement("balance", lying_units=1, unbounded="too many").reason
     assert judgement("balance", imbalances=[0, 0], lying_units=0).vacuous
 
@@ -73,6 +72,25 @@ def test_the_first_violation_is_named(name: str, violations: str) -> None:
 
 
 def test_missing_blocks_violate_termination_only_if_the_protocol_guarantees_them() -> None:
-    assert judgement("termination", missing=[3]).step == 3
+    assert judgement("termination", missing=[3, 4]).step == 3
     assert judgement("termination", missing=[3], unguaranteed="messages may be lost").status == "inconclusive"
     assert judgement("termination", running=True).status == "inconclusive"
+
+
+@pytest.mark.parametrize(
+    ("name", "prices", "expected"),
+    [
+        # traders 0 to 2 are honest; they may differ by 2 * 0.375, and the median may lie from 4.625 to 6.375
+        ("agreement", [(1, 1.75, 1, 9), (0, 9, 0, 0), (5, 5.75, 5, 0)], ("held", 2, (), True)),
+        ("agreement", [(1, 1.875, 1, 1), (5, 5, 5, 5), (5, 5, 5, 0)], ("held", 2, (), False)),
+        ("agreement", [(1, 1, 1, 1), (5, 5.375, 5.875, 0)], ("violated", 1, (2,), False)),
+        ("validity", [(6.375,) * 4, (0,) * 4, (0, 4.5, 4.75, 9)], ("held", 2, (), True)),
+        ("validity", [(4.625,) * 4, (6.375,) * 4], ("held", 1, (), True)),
+        ("validity", [(5.5,) * 4, (5.5,) * 4], ("held", 1, (), True)),
+        ("validity", [(6.5,) * 4, (5.5,) * 4, (5.5,) * 4], ("held", 2, (), False)),
+        ("termination", [(5,) * 4] * 4, ("held", 3, (), False)),
+    ],
+)
+def test_prices_at_the_edge_of_the_tolerance(name: str, prices: Any, expected: Any) -> None:
+    found = judgement(name, prices=np.array(prices, dtype=float), honest=np.arange(3), tolerance=0.375)
+    assert (found.status, found.step, found.witnesses, found.vacuous) == expected

@@ -10,7 +10,7 @@ from accord.models.market.supply_demand import Schedules, equilibrium
 from accord.models.market.valuations import valuations
 from accord.models.networks.topologies import topologies
 from accord.models.settlement.forwarding import Forwarding
-from accord.models.settlement.price_search import PriceSearch
+from accord.models.settlement.price_search import PriceSearch, ignored, tolerated
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -25,7 +25,13 @@ MARKETS = [
 
 
 def search(
-    schedules: Schedules, topology: str, traitors: Any = (), conduct: str = "honest", signed: bool = True
+    schedules: Schedules,
+    topology: str,
+    traitors: Any = (),
+    conduct: str = "honest",
+    signed: bool = True,
+    *,
+    rule: str = "w-msr",
 ) -> PriceSearch:
     """Return a search whose traders have sent their bids. The traders sit on the nodes in their order."""
     rng = np.random.default_rng(0)
@@ -34,7 +40,7 @@ def search(
     found = PriceSearch(
         np.arange(schedules.n) < schedules.buyers,
         ends,
-        rules.choose("w-msr").facing((schedules.n - 1) // 3),
+        rules.choose(rule).facing((schedules.n - 1) // 3),
         Forwarding(network, nodes, conducts.choose(conduct), ends, rng, signed),
         np.full(schedules.n, schedules.low),
     )
@@ -100,3 +106,53 @@ def test_traders_send_their_bids_to_everybody_and_forward_them_only_if_they_must
         ("complete", "equivocating"): 22 * 21 + 22 * 21 + 22 * 22 * 21,
         ("ring", "honest"): 22 * 44,
     }
+
+
+SMALL = Schedules(values=((9, 7), (4,)), costs=((1,), (3, 8)), low=1, high=13)  # bids clear from 4 to 7
+
+
+@pytest.mark.parametrize(
+    ("silent", "excluded", "price"),
+    [
+        ([0], [], (1 + 3) / 2),  # the bids are 1 1 1 3 4 8, and three units are wanted
+        ([3], [], (7 + 9) / 2),  # 1 4 7 9 13 13
+        ([], [1], (3 + 7) / 2),  # 1 3 7 8 9, and two units
+        ([], [0, 1, 2], (1 + 3) / 2),  # from the lowest permitted price to the lowest cost
+        ([], [2, 3], (9 + 13) / 2),
+    ],
+)
+def test_missing_bids_count_as_the_worst_and_excluded_ones_not_at_all(
+    silent: Any, excluded: Any, price: float
+) -> None:
+    found = search(SMALL, "complete(n=4)", silent, "silent")
+    found.run(excluded)
+    assert found.prices.tolist() == [price] * 4
+    assert {bidder for bidder, *_ in found.heard} == {0, 1, 2, 3} - set(silent)
+
+
+def test_a_period_has_four_rounds_of_averaging() -> None:
+    found = search(SMALL, "complete(n=4)", [1], "drift(rate=2)", rule="linear")
+    price = (6 + 7) / 2  # in round 1, buyer 1 bids 4 + 2
+    for first in (2, 6):
+        found.run(())
+        for step in range(first, first + 4):
+            quote = min(1 + 2 * step, 13)
+            price = (3 * price + quote) / 4
+        assert found.stated == pytest.approx([price, quote, price, price])
+
+
+def test_only_traders_that_hear_each_other_can_compare_bids() -> None:
+    # listeners 0 to 3 are told 1, 5, 9 and 13
+    found = search(SMALL, "complete(n=4)", [0], "equivocating")
+    honest = [(1, 0, 4, 4), (2, 0, 1, 1), (3, 0, 3, 3), (3, 1, 8, 8)]
+    assert sorted(found.heard) == [(0, 0, 5, 13), (0, 1, 5, 13), *honest]
+    assert (found.contradictions, found.connected, found.silent) == ({0: (0, 5, 13)}, True, [])
+    for liar, contradiction in ((1, (0, 9, 13)), (2, (0, 1, 5))):
+        found = search(SMALL, "path(n=4)", [liar], "equivocating")
+        assert (found.contradictions, found.connected, found.silent) == ({liar: contradiction}, False, [])
+    assert search(SMALL, "star(n=4)", [0], "equivocating").contradictions == {}
+
+
+def test_how_many_liars_a_rule_tolerates() -> None:
+    assert [tolerated(n) for n in (3, 4, 6, 7, 22)] == [0, 1, 1, 2, 7]
+    assert [ignored(rules.choose(rule)) for rule in ("linear", "w-msr(f=0)", "w-msr(f=3)")] == [0, 0, 3]

@@ -20,6 +20,13 @@ LINKED = {0: [2, 3], 1: [2, 3]}  # buyers 0 and 1 know the sellers 2 and 3
         (LINKED, [[5], [], [5], []], [5, 5, 5, 5], [(0, 2, 5)]),
         ({0: [3], 1: [3]}, [[9], [8], [1], [2]], [5, 5, 5, 5], [(0, 3, 5)]),  # seller 3 has one unit
         (LINKED, [[9], [], [1], []], [4, 0, 7, 0], [(0, 2, 6)]),  # 5.5 rounds to the even number
+        (LINKED, [[9], [], [2], [2]], [5, 5, 5, 5], [(0, 2, 5)]),  # the first of equal sellers
+        (LINKED, [[9], [], [3], [2]], [5, 5, 5, 7], [(0, 3, 6)]),
+        (LINKED, [[9], [], [10], [2]], [5, 5, 5, 5], [(0, 3, 5)]),
+        (LINKED, [[9], [8], [1, 4], [2]], [5, 5, 5, 5], [(0, 2, 5), (1, 3, 5)]),  # the second unit costs more
+        (LINKED, [[5.8], [], [5.2], []], [5, 5, 5, 5], []),  # no whole price lies between them
+        (LINKED, [[0.3 / 0.1], [], [1], []], [3, 3, 3, 3], [(0, 2, 3)]),  # a rounding error below 3
+        (LINKED, [[7], [], [0.07 / 0.01], []], [7, 7, 7, 7], [(0, 2, 7)]),  # a rounding error above 7
     ],
 )
 def test_deals(sellers: Any, worths: Any, prices: Any, deals: Any) -> None:

@@ -1,3 +1,7 @@
+import re
+from math import inf
+
+import pytest
 from accord.agents.reputation.rules import accusers
 from accord.agents.reputation.rules.accusers import Accusers
 from accord.agents.reputation.tally import Accusation, Dealt
@@ -50,3 +54,29 @@ def test_without_the_record_each_listener_counts_for_itself():
     assert [rule.take(each) for each in told] == [True, True, False]
     assert rule.close(1) == [(1, 4), (2, 5)]
     assert [rule.accepts(i, j) for i in (1, 2) for j in (4, 5)] == [False, True, True, False]
+
+
+@pytest.mark.parametrize(
+    ("q", "quota", "traitors", "accidents", "banned", "cheated"),
+    [
+        (3, 5, 2, 0, 0, 8),  # fewer traitors than q; 6 + 2 * (6 // 5)
+        (3, 5, 3, 0, 5, 12),  # 15 // 3; 9 + 3 * (9 // 5)
+        (3, 5, 2, 4, 4, 10),  # (10 + 4) // 3; 6 + 2 * (10 // 5)
+        (2, 3, 5, 4, 9, 30),  # (15 + 4) // 2; 10 + 5 * (14 // 3)
+        (3, None, 2, 0, 0, 6),
+        (3, None, 4, 0, inf, 12),
+        (3, None, 0, 7, 2, 0),
+    ],
+)
+def test_the_bounds_on_bans_and_broken_deals(q, quota, traitors, accidents, banned, cheated):
+    rule = Accusers(q=q, quota=quota)
+    assert (rule.most_banned(traitors, accidents), rule.most_cheated(traitors, accidents)) == (
+        banned,
+        cheated,
+    )
+
+
+def test_language_models_are_told_the_numbers_of_the_rule():
+    assert re.findall(r"\d+", Accusers(q=4, quota=7, forget=9).wording) == ["4", "7", "9"]
+    public, private = (Accusers(quota=None, record=record).wording for record in (True, False))
+    assert ("None" in public, "neighbour" in public, "neighbour" in private) == (False, False, True)
