@@ -11,6 +11,7 @@ import pandas as pd
 import pytest
 from accord.agents import InputError, NoEffectWarning
 from accord.agents.bargaining.speaking import Speaking
+from accord.agents.bargaining.tactics.stubborn import Stubborn
 from accord.agents.bargaining.view import Answer
 from accord.models import Negotiation
 from accord.models.bargaining.alternatives import Alternatives
@@ -75,9 +76,12 @@ def test_the_judge_sees_a_party_with_too_many_deals(monkeypatch):
     assert run().verdict.violated == ("within_capacity",)
 
 
-def test_the_outside_option_is_the_offer_that_a_deal_would_replace(monkeypatch):
+@pytest.mark.parametrize("domain", [PIE["domain"], "pie(steps=24, reservation=[0.3, 0.1])"])
+def test_the_outside_option_is_the_offer_that_a_deal_would_replace(monkeypatch, domain):
     model, checked = (
-        Negotiation(network="complete(n=6)", rng=1, **PIE | {"capacity": 2, "tactic": "random"}),
+        Negotiation(
+            network="complete(n=6)", rng=1, **PIE | {"capacity": 2, "tactic": "random", "domain": domain}
+        ),
         [],
     )
     consider = Table.consider
@@ -89,7 +93,11 @@ def test_the_outside_option_is_the_offer_that_a_deal_would_replace(monkeypatch):
                 each for each in model.tables if node in each.nodes and each is not table and not each.deal
             ]
             seats = [(each, each.nodes.index(node)) for each in others]
-            gains = [each.worth(seat, each.heard[seat][-1]) for each, seat in seats if each.heard[seat]]
+            gains = [
+                other.worth(seat, other.heard[seat][-1]) - other.profiles[seat].reservation
+                for other, seat in seats
+                if other.heard[seat]
+            ]
             assert option == sorted([*gains, 0, 0], reverse=True)[free - 1]
             checked.append(option)
         consider(table, outside, told)
@@ -109,7 +117,8 @@ def test_the_hub_of_a_star_gains_from_its_alternatives():
 @pytest.mark.slow
 def test_each_leaf_wins_equally_often():
     given = {"network": "star(n=4)", "deadline": 8}
-    winners = Counter(int(run(rng=seed, **given).gains()[1:].argmax()) for seed in range(240))
+    scenario = Negotiation.Scenario(**PIE | given)
+    winners = Counter(int(Negotiation(scenario, rng=seed).run().gains()[1:].argmax()) for seed in range(240))
     assert all(55 < winners[leaf] < 105 for leaf in range(3))  # 80, with a standard deviation of 7.3
 
 
@@ -141,14 +150,6 @@ def test_the_order_in_the_last_round_does_not_decide_who_is_outbid():
         model = flat([100, 60], 20, deadline=2, rng=seed, **given).run()
         assert sorted(deal.ending for deal in model.deals) == ["agreed", "outbid"]
         assert (model.outcome()["tables"], model.verdict.agreement.value) == (1, "held")
-
-
-def test_a_party_beats_a_told_offer_if_it_can_and_does_not_go_back():
-    (table,) = Negotiation(domain=PIE["domain"], tactic="stubborn").tables
-    for number, (told, kept) in enumerate([(0, 24), (10, 13), (30, 13), (5, 18)]):
-        table.consider((0.0, 0.0), (0.0, told))
-        table.offered(number, 0, offer := table.respond(0, None, number))
-        assert table.worth(0, offer) == kept
 
 
 def test_signatures_stop_invented_offers():
@@ -274,3 +275,41 @@ def test_what_has_no_meaning_is_refused(given, fix):
 def test_rival_offers_without_a_capacity_get_a_warning():
     with pytest.warns(NoEffectWarning, match="use capacity=1"):
         Negotiation(rival_offers="told")
+
+
+def told_to_each_seat(**given):
+    """Return the first rival offer that each seat hears of if all parties ask for 16 of 20, and the model."""
+    told = [0, 0]
+
+    class Hearing(Stubborn):
+        def bid(self, view):
+            told[view.seat] = told[view.seat] or view.told
+            return int(view.profile.above(16))
+
+    domain = "pie(size=20, steps=20, reservation=[2, 3])"
+    return told, run(domain=domain, tactic=Hearing(), rivals=Hearing(), deadline=6, **given)
+
+
+@pytest.mark.parametrize(("liar", "told"), [(0, [0, (20 - 2) / 4]), (1, [(20 - 3) / 4, 0])])
+def test_an_invented_offer_is_a_share_of_the_greatest_gain(liar, told):
+    given = {"network": "path(n=2)", "capacity": None, "traitors": 1, "placement": f"given(nodes=[{liar}])"}
+    assert told_to_each_seat(**given, conduct="inventing(share=0.25)", rival_offers="told")[0] == told
+    heard, model = told_to_each_seat(**given, conduct="inventing(share=0.25)", rival_offers="signed")
+    assert (heard, model.caught) == ([0, 0], {liar: "proof"})
+    assert "limited number" not in model.tables[0].rules
+
+
+@pytest.mark.parametrize(
+    ("hub", "leaf", "told"), [("first", "second", [0, 4 - 2]), ("second", "first", [4 - 3, 0])]
+)
+def test_only_hidden_rival_offers_stay_unknown(hub, leaf, told):
+    given = {"network": "star(n=3)", "roles": {0: hub, "*": leaf}}
+    assert told_to_each_seat(**given)[0] == [0, 0]
+    assert told_to_each_seat(**given, rival_offers="signed")[0] == told
+
+
+def test_a_coin_sets_the_seats_and_chance_sets_the_order_of_sessions():
+    hub_first = sum(table.nodes[0] == 0 for table in run("star(n=101)", deadline=1).tables)
+    assert 28 < hub_first < 72  # 50, with a standard deviation of 5
+    given = {"roles": {0: "first", "*": "second"}, "deadline": 2, "rivals": LINEAR}
+    assert len({run(rng=seed, **given).deals[0].parties for seed in range(6)}) > 1

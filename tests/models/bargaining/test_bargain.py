@@ -27,6 +27,8 @@ def test_a_bargain_has_the_arrays_that_solutions_need() -> None:
 def test_a_price_is_the_only_issue_and_is_never_best_in_between() -> None:
     assert bargain().is_about_price
     assert not bargain(profiles=[Profile([2, 1, 0]), Profile([0, 2, 1])]).is_about_price
+    assert bargain(profiles=[Profile([0.5, 0.5, 0]), Profile([0, 0, 0.5])]).is_about_price
+    assert not bargain(profiles=[Profile([2, 1, 0]), Profile([0, 0.5, 0.2])]).is_about_price
     two_issues = Space([Integer("price", 0, 2), Integer("weeks", 1, 1)])
     assert not bargain(space=two_issues).is_about_price
 

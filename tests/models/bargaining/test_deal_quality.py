@@ -114,3 +114,27 @@ def test_the_realised_efficiency_is_about_gains_that_all_parties_accept() -> Non
     table = Negotiation(domain=Bargain(Space([Integer("x", 0, 2)]), profiles)).tables[0]
     table.closed(Ending.AGREED, 0, 1)
     assert realised_efficiency([table]) == 0.5
+
+
+@pytest.mark.parametrize(
+    ("utilities", "reservation", "wanted"),
+    [
+        # the best outcome that both accept leaves nothing to the second party: gains of 0.2 + 0.1 against 0.5 + 0
+        ([[0.3, 0.2], [0.6, 0.1], [0.8, 0]], 0.1, (0.3 / 0.5, 0.5 / 0.8, 0.2 / 0.7, 0.2 / 0.3)),
+        ([[0.3, 0.3], [0.1, 0.2]], 0.3, (nan, 1, 0, nan)),  # nobody can gain
+        ([[-2, -1], [-1, -3]], -4, (1, nan, 2 / 3, 2 / 5)),  # no sum is positive
+        (
+            [[0.1, 0.2], [0.3, 0.9]],
+            0.3,
+            (-0.3 / 0.6, 0.3 / 1.2, 0, nan),
+        ),  # both lose, and the first could not gain
+    ],
+)
+def test_shares_at_the_edges(utilities: Any, reservation: float, wanted: tuple[float, ...]) -> None:
+    session = table(0, utilities=utilities, reservation=reservation)
+    found = [realised_efficiency([session]), *map(gained(session).get, ("efficiency", "advantage", "share"))]
+    assert found == pytest.approx(wanted, nan_ok=True)
+
+
+def test_opposition_needs_a_positive_utility_for_each_party() -> None:
+    assert isnan(standing(bargain(utilities=[[1, -1], [0, 0]])).opposition)

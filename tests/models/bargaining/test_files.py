@@ -2,11 +2,10 @@
 
 from pathlib import Path
 
-import numpy as np
 import pytest
 from accord.agents.bargaining.outcomes import Categorical, Continuous, Integer, Ordinal
 from accord.agents.errors import InputError
-from accord.models.bargaining.files import SUFFIXES, digest, read
+from accord.models.bargaining.files import digest, read
 
 FLAT = Path(__file__).parent / "bargains" / "flat.toml"
 
@@ -149,11 +148,6 @@ def test_text_that_is_not_utf8(tmp_path: Path) -> None:
     (tmp_path / "a.toml").write_bytes(b"name = '\x81'\n")
     with pytest.raises(InputError, match="line 1: byte 9 is not UTF-8"):
         read(str(tmp_path / "a.toml"))
-
-
-def test_suffixes() -> None:
-    assert frozenset({".toml", ".xml", ".json"}) == SUFFIXES
-    assert np.isfinite(read(str(FLAT)).utilities).all()
 
 
 SUPPLIERS = Path(__file__).parent / "bargains" / "suppliers.toml"

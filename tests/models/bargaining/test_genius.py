@@ -3,6 +3,7 @@
 import re
 from pathlib import Path
 
+import numpy as np
 import pytest
 from accord.agents.bargaining.outcomes import Categorical, Continuous, Integer
 from accord.agents.bargaining.solutions import opposition
@@ -252,6 +253,7 @@ def test_invalid_profiles(tmp_path: Path, old: str, new: str, message: str) -> N
             'upperbound="6.5"',
             "line 8: the bounds 2 and 6.5 of an integer issue must be whole numbers",
         ),
+        ('lowerbound="2"', 'lowerbound="2.5"', "must be whole numbers"),
         ('upperbound="6"', "", "line 8: <issue> has no upperbound"),
         ('upperbound="6"', 'upperbound="1e300"', "outcomes"),
         (
@@ -325,4 +327,54 @@ def test_notes_name_what_genius_ignores(tmp_path: Path) -> None:
     assert boat(captain=file).notes == (
         "discount factor 1.5 of boat_captain.xml not used",
         "boat_captain.xml does not evaluate the issue berths",
+    )
+
+
+@pytest.mark.parametrize(
+    ("evaluator", "evaluations"),  # of 2 to 6 berths
+    [
+        ('<evaluator ftype="linear" parameter0="-1.1" parameter1="0.4"/>', [0, 0.1, 0.5, 0.9, 1]),
+        ('<evaluator ftype="linear" offset="1.3" slope="-0.4"/>', [1, 0.9, 0.5, 0.1, 0]),
+        (
+            '<evaluator ftype="triangular" parameter0="2.5" parameter1="5.5" parameter2="4.5"/>',
+            [0, 0.25, 0.75, 0.5, 0],
+        ),
+        (
+            '<evaluator ftype="triangular" parameter0="3" parameter1="7" parameter2="3"/>',
+            [0, 1, 0.75, 0.5, 0.25],
+        ),
+        (
+            '<evaluator ftype="triangular" parameter0="1" parameter1="5" parameter2="5"/>',
+            [0.25, 0.5, 0.75, 0, 0],
+        ),
+        (items(0.3, 1.5, 0.6, 0, 1.2), [0.2, 1, 0.4, 0, 0.8]),
+    ],
+)
+@pytest.mark.parametrize("bounds", [' lowerbound="2" upperbound="6"', ""])
+def test_the_evaluations_of_all_levels(
+    tmp_path: Path, evaluator: str, evaluations: list[float], bounds: str
+) -> None:
+    file = edited(tmp_path, CAPTAIN, (EVALUATOR, evaluator), (' lowerbound="2" upperbound="6"', bounds))
+    red_and_short = boat(captain=file).profiles[0].utilities.reshape(2, 5, 11)[0, :, 0]
+    assert red_and_short == pytest.approx(0.25 * 10 / 40 + 0.25 * np.array(evaluations))
+
+
+@pytest.mark.parametrize(("best", "utility"), [("1e-5", 0.25 * 0.1), ("9e-6", 0)])
+def test_tiny_evaluations_count_as_0(tmp_path: Path, best: str, utility: float) -> None:
+    file = edited(tmp_path, CAPTAIN, ('evaluation="10"', 'evaluation="1e-6"'), ('"40"', f'"{best}"'))
+    assert boat(captain=file).profiles[0].utilities[0] == pytest.approx(utility + 0.25 * 0.2)
+
+
+def test_a_rectangle_can_bound_the_first_issue_and_exceed_its_range(tmp_path: Path) -> None:
+    domain = tmp_path / "domain.xml"
+    domain.write_text(
+        '<objective><issue index="7" name="a" type="integer" lowerbound="3" upperbound="6"/></objective>'
+    )
+    rectangles = "".join(
+        f'<hyperRectangle utility="{utility}"><INCLUDES index="7" min="{low}" max="{high}"/></hyperRectangle>'
+        for utility, low, high in [(0.1, 5, 9), (0.2, 6, 6), (0.05, 0, 3), (0.4, 7, 8)]
+    )
+    file = nonlinear(tmp_path, rectangles, 'maxutility="0.5"')
+    assert genius.read(domain, [file, file], levels=2, rounds=None).utilities[:, 0] == pytest.approx(
+        [0.1, 0, 0.2, 0.6]
     )

@@ -71,6 +71,9 @@ def changed(path: str, value: Any) -> Any:
         ([], TENANT, r"domain.json: this is no file of GeniusWeb, which has one JSON object"),
         ({}, TENANT, r"domain.json: issuesValues is missing, or is no JSON object"),
         ({"issuesValues": {"a": {"range": [2, 1, 1]}}}, TENANT, "the issue 'a' needs a list of values, or"),
+        ({"issuesValues": {"a": {"range": [1, 2, 0]}}}, TENANT, "the issue 'a' needs"),
+        ({"issuesValues": {"a": {"range": [1, 2, -0.5]}}}, TENANT, "the issue 'a' needs"),
+        ({"issuesValues": {"a": {"range": [2, 3, 1.5]}}}, TENANT, "the issue 'a' needs"),
         ({"issuesValues": {"a": {"values": ["b", "b"]}}}, TENANT, r"domain.json: .*'b' twice"),
         (
             DOMAIN,
@@ -96,3 +99,19 @@ def test_invalid_bargains_are_refused(tmp_path: Path, domain: Any, profile: Any,
 def test_profiles_are_needed(tmp_path: Path) -> None:
     with pytest.raises(InputError, match=r"give profiles=\[...\], or write all parties in a .toml file"):
         bargain(tmp_path, DOMAIN)
+
+
+@pytest.mark.parametrize(
+    ("numbers", "ends", "utilities"),
+    [
+        ([1.5, 2, 0.5], [1, 3], [0.35, 0.5]),  # 0.2 + 0.6 (x - 1) / 2
+        ([1, 2.1, 0.5], [1, 1.5], [0.2, 0.8, 1.4]),
+        ([1, 2, 1], [1, 1], [0.2, 0.8]),  # equal ends count as one apart
+    ],
+)
+def test_utilities_of_a_range(tmp_path: Path, numbers: Any, ends: Any, utilities: list[float]) -> None:
+    domain = {"issuesValues": {"x": {"range": numbers}}}
+    line = {"lowValue": ends[0], "highValue": ends[1], "lowUtility": 0.2, "highUtility": 0.8}
+    parts = {"domain": domain, "issueWeights": {"x": 1}, "issueUtilities": {"x": {"numberutils": line}}}
+    party = bargain(tmp_path, domain, *[{"LinearAdditiveUtilitySpace": parts}] * 2).profiles[0]
+    assert (party.utilities, party.reservation) == (pytest.approx(utilities), 0)

@@ -97,3 +97,11 @@ def test_deals_are_compared_with_no_deal_at_that_time() -> None:
 def test_a_deal_is_an_outcome_of_the_space() -> None:
     found = verdict(table(0, 1, outcome=2))["validity"]
     assert (found.status, found.reason) == ("violated", "there is no outcome 2")
+
+
+def test_a_party_can_sign_as_many_deals_as_its_capacity() -> None:
+    tables = table(0, 1), table(1, 2, ending=Ending.BREACHED), table(0, 2, ending=Ending.OUTBID, outcome=None)
+    for capacities, status, witnesses in (([1, 2, 1], "held", ()), ([2, 1, 1], "violated", (1,))):
+        found = verdict(*tables, capacities=capacities)["within_capacity"]
+        assert (found.status, found.witnesses, found.vacuous) == (status, witnesses, False)
+    assert verdict(table(0, 1, outcome=-1)).validity == "violated"

@@ -4,7 +4,8 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.bargaining.view import View
+from accord.agents.bargaining.tactics import Tactic
+from accord.agents.bargaining.view import Answer, View
 from accord.agents.conducts import Conduct, conducts
 from accord.models import Negotiation
 from accord.models.bargaining.liars import Lying
@@ -217,3 +218,65 @@ def test_the_gain_of_a_misreport_comes_from_the_true_value() -> None:
 def test_the_claim_in_a_trade(domain: str, node: int, conduct: str, limit: float) -> None:
     model = run(domain=domain, conduct=conduct, placement=f"given(nodes=[{node}])")
     assert model.scenario.domain.limit(model.tables[0].profiles[node]) == pytest.approx(limit)
+
+
+class Naming(Tactic):
+    """Makes one move, always."""
+
+    act: Any = 6
+
+    def respond(self, view: View, offer: int | None) -> Any:
+        return self.act
+
+
+@pytest.mark.parametrize(
+    ("act", "offer", "conduct", "changed"),
+    [
+        (6, None, "stubborn(value=7.5)", 8),
+        (6, 3, "stubborn(value=1)", 1),  # below the reservation value
+        (6, 3, "stubborn(value=6)", 6),
+        (6, None, "silent", Answer.LEAVE),
+        (Answer.ACCEPT, 3, "stubborn(value=8)", Answer.ACCEPT),
+        (Answer.ACCEPT, 3, "silent", Answer.LEAVE),
+        (Answer.LEAVE, 3, "stubborn(value=8)", Answer.LEAVE),
+        (Answer.LEAVE, None, "stubborn(value=8)", Answer.LEAVE),
+    ],
+)
+def test_a_conduct_changes_only_the_offers_of_a_tactic_without_bid(
+    act: Any, offer: int | None, conduct: str, changed: Any
+) -> None:
+    (table,) = Negotiation(domain="pie(size=10, steps=10, reservation=2)").tables
+    liar = Lying(honest=Naming(act=act), conduct=conducts.choose(conduct))
+    assert liar.respond(View(table.space, table.profiles[0], 0, 9), offer) == changed
+
+
+def test_a_conduct_changes_a_move_from_outside() -> None:
+    model = Negotiation(**PIE, traitors=1, placement="first", conduct="stubborn(value=0.8)")
+    model.wait_for([0])
+    model.move(6)
+    assert model.tables[0].mine[0] == [8]
+
+
+def test_what_a_conduct_knows_when_it_quotes() -> None:
+    seen = []
+
+    class Reading(Conduct):
+        def quote(self, view: Any) -> Any:
+            seen.append([view.step, *view.own, *view.listener, *view.low, *view.high, *view.turn])
+            return view.own
+
+    domain = "pie(size=10, steps=10, reservation=[2, 0])"
+    run(domain=domain, network="star(n=3)", conduct=Reading(), deadline=4, rivals="time-dependent(beta=0.5)")
+    # It asks for 10 - 8 t, and is offered 10 t^2, rounded down: 0 in round 1, and 5 in round 3.
+    rounds = [[1, 10, 2, 2, 10], [3, 6, 0, 2, 10], [5, 2, 5, 2, 10]]
+    assert seen == [[*known, turn] for known in rounds for turn in (0, 1)]
+    seen.clear()
+    run(domain=domain, conduct=Reading(), deadline=1)
+    assert seen == [[*rounds[0], 0]]
+
+
+def test_a_claim_changes_only_the_profiles_of_the_traitor() -> None:
+    domain = "pie(size=10, steps=10, reservation=[2, 4])"
+    model = run(domain=domain, network="path(n=3)", placement="given(nodes=[1])", conduct="bluff(share=0.25)")
+    claimed = [[party.reservation for party in table.profiles] for table in model.tables]
+    assert claimed == [[2, 4 + 6 / 4], [2 + 8 / 4, 4]]

@@ -115,3 +115,32 @@ def test_a_contract_with_many_outcomes_and_rounded_prices(tmp_path: Path) -> Non
     sides = [QuasiLinear("buyer", 0.61, needed=333, **shared), QuasiLinear("seller", 0.13, **shared)]
     bargain = Bargain(space, [Profile(each(space)) for each in sides])
     assert np.abs(read_again(bargain, tmp_path / "saved.toml").utilities - bargain.utilities).max() < 1e-11
+
+
+def test_a_profile_of_genius_has_indices_from_1_and_evaluations_up_to_1(tmp_path: Path) -> None:
+    # 0.1 + (0.2, 0, 0.5) + (0.3, 0); each issue gets half of the constant
+    parties = [Profile([0.6, 0.3, 0.4, 0.1, 0.9, 0.6]), Profile(np.zeros(6))]
+    _, first, second = Bargain(SPACE, parties).save(tmp_path / "it.xml")
+    assert (first.name, second.name) == ("it-1-party-1.xml", "it-2-party-2.xml")
+    root = ElementTree.parse(first).getroot()
+    indices = [[element.get("index") for element in root.iter(tag)] for tag in ("issue", "weight", "item")]
+    assert indices == [["1", "2"], ["1", "2"], ["1", "2", "3", "1", "2"]]
+    assert [float(weight.get("value")) for weight in root.iter("weight")] == pytest.approx([0.55, 0.35])
+    evaluations = [float(item.get("evaluation")) for item in root.iter("item")]
+    assert evaluations == pytest.approx([5 / 11, 1 / 11, 1, 1, 1 / 7])
+
+
+@pytest.mark.parametrize("utilities", [[-0.1, 0.5], [0.5, 1.1]])
+def test_genius_cannot_have_utilities_beyond_0_and_1(tmp_path: Path, utilities: list[float]) -> None:
+    with pytest.raises(InputError, match="from 0 to 1"):
+        Bargain(Space([Integer("n", 0, 1)]), [Profile(utilities)] * 2).save(tmp_path / "it.xml")
+
+
+@pytest.mark.parametrize("unit", [1e-12, 1e6])
+def test_rounding_is_relative_to_the_utilities(tmp_path: Path, unit: float) -> None:
+    nearly_a_sum, with_a_small_issue = [0, 1, 2, 3, 4, 5.000001], [0, 1e-6, 2, 2 + 1e-6, 4, 4 + 1e-6]
+    bargain = Bargain(
+        SPACE, [Profile(unit * np.array(values)) for values in (nearly_a_sum, with_a_small_issue)]
+    )
+    again = read_again(bargain, tmp_path / "saved.toml")
+    assert again.utilities / unit == pytest.approx(bargain.utilities / unit, abs=1e-12)

@@ -6,6 +6,7 @@ from typing import Any
 
 import mesa
 import numpy as np
+import pandas as pd
 import pytest
 from accord.agents.bargaining.tactics.stubborn import Stubborn
 from accord.agents.conducts import conducts
@@ -362,3 +363,55 @@ class Counting(Stubborn):
 def test_only_brief_runs_without_code_of_the_user_share_a_block(factors: Any, sizes: list[int]) -> None:
     plan = Plan.of(Negotiation, {"domain": "random(issues=3, levels=5)", **factors}, 70, 0, ())
     assert [len(each.runs) for each in plan.blocks(np.zeros(70, dtype=bool), 1)] == sizes
+
+
+@pytest.mark.parametrize(
+    ("liar", "conduct", "reservation", "caught"),
+    [
+        (0, "silent", 0, {0: "silence"}),
+        (1, "silent", 0, {1: "silence"}),
+        (1, "silent", [2, 0], {}),  # the first party leaves before the traitor has a turn
+        (0, "stubborn", 0, {}),  # it makes offers, although they fail
+        (1, "stubborn", 0, {}),
+        (1, "breach", 0, {1: "settlement"}),
+    ],
+)
+def test_a_traitor_is_caught_only_by_what_it_did(
+    liar: int, conduct: str, reservation: Any, caught: Any
+) -> None:
+    lying = {"traitors": 1, "placement": f"given(nodes=[{liar}])", "conduct": conduct}
+    assert run(domain=f"pie(steps=10, reservation={reservation})", deadline=6, **lying).caught == caught
+
+
+@pytest.mark.parametrize(
+    ("information", "known"), [("private", (0, 0)), ("utilities", (1, 0)), ("complete", (1, 1))]
+)
+def test_information_decides_what_a_party_sees(information: str, known: tuple[int, int]) -> None:
+    view = Negotiation(domain=EQUAL, information=information).wait_for([1]).view
+    assert (len(view.rival_utilities), len(view.rivals)) == known
+
+
+def test_parties_are_recorded_at_the_first_and_the_last_step() -> None:
+    model = run(domain=EQUAL, tactic="stubborn", rivals="stubborn", deadline=5, record=["parties"])
+    assert model.party_columns()["step"].tolist() == [0, 0, 5, 5]
+
+
+@pytest.mark.parametrize(
+    ("columns", "shown"),
+    [
+        ({"first_role_gain": [1, 2], "roles": ["a", "a"]}, {"first_role_gain", "other_roles_gain"}),
+        ({"first_role_gain": [1, 2], "capacity": [1, 1]}, {"first_role_gain", "other_roles_gain"}),
+        ({"first_role_gain": [np.nan] * 2, "capacity": [1, 1]}, {"honest_gain"}),
+        ({"first_role_gain": [1, 2]}, {"honest_gain"}),
+        ({"advantage": [1, 2], "tactic": ["a", "b"]}, {"advantage", "honest_gain"}),
+        ({"advantage": [1, 2], "rivals.beta": [1, 2]}, {"advantage", "honest_gain"}),
+        (
+            {"advantage": [1, 2], "tactic": ["a", "a"], "traitors": [0, 1], "deadline": [1, 2]},
+            {"honest_gain"},
+        ),
+        ({"tactic": ["a", "b"]}, {"honest_gain"}),
+    ],
+)
+def test_the_headlines_show_who_gains(columns: dict[str, Any], shown: set[str]) -> None:
+    always = {"realised_efficiency", "deal_share", "traitor_gain"}
+    assert set(Negotiation.headlines_of(pd.DataFrame(columns))) == always | shown

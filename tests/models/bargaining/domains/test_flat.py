@@ -1,15 +1,9 @@
 """A flat to let."""
 
+from itertools import product
+
+import numpy as np
 from accord.models.bargaining.domains.flat import Flat
-
-
-def test_the_gains_of_a_deal() -> None:
-    bargain = Flat().build()
-    assert bargain.names == ("tenant", "landlord")
-    assert bargain.utilities[bargain.space.index([960, 3, "dog"])].tolist() == [
-        1100 - 960 - 80 + 80,
-        960 - 900 + 80 - 100,
-    ]
 
 
 def test_the_deals_with_the_greatest_total_gain() -> None:
@@ -17,3 +11,18 @@ def test_the_deals_with_the_greatest_total_gain() -> None:
     total = bargain.utilities.sum(axis=1)
     best = [tuple(bargain.space.outcome(each).values()) for each in (total == total.max()).nonzero()[0]]
     assert (total.max(), {deal[1:] for deal in best}) == (280, {(2, "cat")})
+
+
+def test_the_gains_of_all_deals() -> None:
+    bargain = Flat().build()
+    deals = list(product([800 + 20 * step for step in range(21)], [1, 2, 3], ["none", "cat", "dog"]))
+    assert [tuple(bargain.space.outcome(number).values()) for number in range(bargain.space.size)] == deals
+    gains = [
+        [
+            1100 - rent - {1: 0, 2: 20, 3: 80}[years] + {"none": 0, "cat": 60, "dog": 80}[pet],
+            rent - 900 + {1: 0, 2: 60, 3: 80}[years] - {"none": 0, "cat": 20, "dog": 100}[pet],
+        ]
+        for rent, years, pet in deals
+    ]
+    np.testing.assert_allclose(bargain.utilities, gains, atol=1e-9)
+    assert (bargain.names, bargain.disagreement.tolist()) == (("tenant", "landlord"), [0, 0])

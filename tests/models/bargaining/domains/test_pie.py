@@ -40,3 +40,9 @@ def test_one_party_gets_the_rest_of_the_others_share() -> None:
 def test_invalid_input_is_refused(parameters: dict[str, object], told: str) -> None:
     with pytest.raises(InputError, match=told):
         Pie(**parameters).build()
+
+
+def test_each_party_has_its_own_power() -> None:
+    domain = Pie(size=9, steps=3, powers=[2, 0.5])
+    assert domain.build().utilities.T.ravel() == pytest.approx([0, 9, 36, 81, 3, 6**0.5, 3**0.5, 0])
+    assert (domain.number_of_utilities, domain.is_random) == (8, False)

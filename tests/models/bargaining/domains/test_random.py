@@ -83,3 +83,32 @@ def test_reservations_and_discounts_go_to_the_parties() -> None:
 def test_invalid_input_is_refused(parameters: dict[str, object], told: str) -> None:
     with pytest.raises(InputError, match=told):
         Random(**parameters).build(np.random.default_rng(1))
+
+
+@pytest.mark.parametrize("wanted", [None, 0.15, 0.8])
+def test_utilities_follow_the_documented_formula(wanted: float | None) -> None:
+    def rescaled(values: np.ndarray) -> np.ndarray:
+        return (values - values.min(axis=-1, keepdims=True)) / np.ptp(values, axis=-1, keepdims=True)
+
+    rng = np.random.default_rng(2)
+    weights, values = rng.dirichlet([1, 1], 3), rescaled(rng.random((3, 2, 4)))  # party, issue, level
+    angles = np.array([np.pi / 4]) if wanted is None else np.linspace(0, np.pi / 2, 2049)
+    t = angles[:, None, None, None]
+    turned = values.mean(axis=0) * np.cos(t) + (values - values.mean(axis=0)) * np.sin(t)
+    weights = weights[..., None]
+    weights = (weights.mean(axis=0) + (weights - weights.mean(axis=0)) * np.sin(2 * t)) * np.ptp(
+        turned, axis=-1, keepdims=True
+    )
+    parts = rescaled(turned) * weights / weights.sum(axis=2, keepdims=True)
+    utilities = (parts[:, :, 0, :, None] + parts[:, :, 1, None, :]).reshape(len(angles), 3, 16)
+    bargain = Random(issues=2, levels=4, parties=3, opposition=wanted).build(np.random.default_rng(2))
+    assert np.abs(utilities - bargain.utilities.T).max(axis=(1, 2)).min() < 1e-3  # at some angle
+    assert bargain.space.outcome(3) == {"issue 1": 1, "issue 2": 4}
+
+
+def test_the_limits_of_opposition_and_size_grow_with_the_parties() -> None:
+    Random(parties=3, opposition=1.154)  # equal thirds are 2/3 sqrt(3) = 1.1547 from the ideal point
+    Random(issues=7, parties=20)  # 200 million utilities
+    for beyond in ({"parties": 3, "opposition": 1.155}, {"issues": 7, "parties": 21}):
+        with pytest.raises(InputError):
+            Random(**beyond)

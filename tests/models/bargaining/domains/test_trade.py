@@ -54,3 +54,27 @@ def test_invalid_input_is_refused() -> None:
         Trade(value=float("nan"))
     with pytest.raises(InputError, match="discount has 1 entries for 2 parties"):
         Trade(value=1, cost=0, discount=[0.5]).build()
+
+
+def test_each_side_has_its_own_limit_and_discount() -> None:
+    domain = Trade(low=10, high=40, steps=3, value=33, cost=14, discount=[0.9, 0.8])
+    buyer, seller = (
+        ([23, 13, 3, -7], 0, 0.9, 33),
+        ([-4, 6, 16, 26], 0, 0.8, 14),
+    )  # at the prices 10, 20, 30, 40
+    profiles = [*domain.build().profiles, *domain.for_nodes([1, 0, 1], np.random.default_rng(0))]
+    found = [
+        (list(party.utilities), party.reservation, party.discount, domain.limit(party)) for party in profiles
+    ]
+    assert found == [buyer, seller, seller, buyer, seller]
+    assert [domain.limit(party.reserving(2)) for party in profiles[:2]] == [31, 16]
+
+
+def test_limits_are_drawn_from_the_range_in_the_order_of_the_parties() -> None:
+    domain, drawn = Trade(low=10, high=40), 10 + 30 * np.random.default_rng(3).random(3)
+    assert list(map(domain.limit, domain.build(np.random.default_rng(3)).profiles)) == pytest.approx(
+        drawn[:2]
+    )
+    assert list(map(domain.limit, domain.for_nodes([1, 0, 1], np.random.default_rng(3)))) == pytest.approx(
+        drawn
+    )

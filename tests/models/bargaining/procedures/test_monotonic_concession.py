@@ -99,3 +99,11 @@ def test_it_is_for_two() -> None:
         Negotiation(
             network="complete(n=3)", domain="random(parties=3)", procedure="monotonic-concession"
         ).run()
+
+
+def test_an_offer_that_has_become_a_loss_is_withdrawn() -> None:
+    # No deal is worth 3 / 0.8^k = 3, 3.75, 4.69, 5.86, 7.32 to the first party, which concedes all it can.
+    domain = "pie(size=10, steps=10, reservation=[3, 0], discount=[0.8, 1])"
+    tactics = {"tactic": "time-dependent(k=1)", "rivals": "stubborn"}
+    model = Negotiation(domain=domain, procedure="monotonic-concession", discounting="deals", **tactics).run()
+    assert model.tables[0].mine[0][:5] == [3, 4, 5, 6, 8]

@@ -9,6 +9,7 @@ from accord.agents.errors import InputError
 from accord.analysis.theory import bilateral_trade
 from accord.models import Negotiation
 from accord.models.agreement import AgreementModel
+from accord.models.bargaining.procedures.sealed_offers import SealedOffers
 from accord.models.seeds import Seed
 
 
@@ -27,6 +28,8 @@ class Naming(Stubborn):
         (60, 40, 0.5, "price=50.0"),
         (60, 40, 1.0, "price=60.0"),
         (60, 40, 0.25, "price=45.0"),
+        (63, 40, 0.2, "price=45.0"),  # 44.6
+        (62, 40, 0.2, "price=44.0"),  # 44.4
         (50, 50, 0.5, "price=50.0"),
         (40, 60, 0.5, ""),  # the bid is below the ask
     ],
@@ -62,9 +65,8 @@ def test_step_by_step_is_the_same() -> None:
 def test_the_equilibrium_trades_as_often_and_gains_as_much_as_theory_says() -> None:
     # 2,000 draws: 4.5 standard errors, so that a right program fails once in 100,000 times; the grid costs 2e-3
     scenario = Negotiation.Scenario(**AUCTION)
-    runs = Negotiation.run_many(scenario, [Seed(1, replicate) for replicate in range(2000)], record=())
-    traded = np.array([each.run["deals"] for each in runs])
-    gains = np.array([each.run["welfare"] for each in runs])
+    runs = (Negotiation(scenario, rng=Seed(1, replicate), record=()).run() for replicate in range(2000))
+    traded, gains = np.array([(run.tables[0].agreed is not None, run.gains().sum()) for run in runs]).T
     for measured, expected in ((traded, 9 / 32), (gains, 9 / 64)):
         error = measured.std() / np.sqrt(len(measured))
         assert abs(measured.mean() - expected) < 4.5 * error + 2e-3
@@ -86,3 +88,29 @@ def test_it_is_for_two_parties() -> None:
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_with_several_issues_no_difference_can_be_split() -> None:
     assert Negotiation(domain="random", procedure="sealed-offers", rng=1).run().outcome()["ended"] == "left"
+
+
+@pytest.mark.parametrize(
+    ("utilities", "outcome"),
+    [
+        (
+            [[3, 1, 2], [2, 1, 3]],
+            1,
+        ),  # each party prefers the other's offer, and the middle is as good as no deal
+        ([[3, 0, 2], [2, 1, 3]], None),
+        ([[3, 1, 2], [2, 0, 3]], None),
+        ([[2, 1, 3], [2, 1, 3]], None),  # only the second party prefers the other's offer
+        ([[3, 1, 2], [3, 1, 2]], None),
+    ],
+)
+def test_both_parties_must_agree_to_the_middle(played: Any, utilities: Any, outcome: int | None) -> None:
+    assert played("sealed-offers", {0: 2}, {0: 0}, utilities=utilities, reservation=1).agreed == outcome
+
+
+def test_a_party_that_speaks_learns_both_weights_and_needs_one_issue() -> None:
+    procedure = SealedOffers(k=0.2)
+    assert 0 < procedure.rules.index(" 0.2 ") < procedure.rules.index(" 0.8 ")
+    one, two = (Negotiation(domain=f"random(issues={issues})").tables[0].space for issues in (1, 2))
+    procedure.check_speaker("it", one)
+    with pytest.raises(InputError, match="for one issue"):
+        procedure.check_speaker("it", two)

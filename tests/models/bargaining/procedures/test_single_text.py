@@ -144,3 +144,13 @@ def test_whether_to_anneal_is_a_prisoners_dilemma() -> None:
     assert exceeds(tempted, rewarded)
     assert exceeds(rewarded, punished)
     assert exceeds(punished, sucker)
+
+
+def test_the_first_text_and_each_change_are_drawn_from_all_possible_ones(played: Played) -> None:
+    space = Space([Integer("a", 0, 2), Integer("b", 0, 3)])  # outcome 4 a + b
+    # 0.55 * 12 gives (1, 2); b becomes the last of 0, 1, 3; a the first of 0, 2; b the second of 0, 1, 2
+    luck = lucks(0.55, *(0.6, 0.7, 0, 0), *(0.4, 0.4, 0, 0), *(0.9, 0.5, 0, 0))
+    table = played(
+        "single-text", CLIMBER, CLIMBER, utilities=[[0] * 12] * 2, space=space, luck=luck, deadline=3
+    )
+    assert [offer.outcome for offer in table.offers] == [7, 3, 1]
