@@ -10,7 +10,10 @@ import numpy as np
 import pytest
 from accord import sweep
 from accord.agents import InputError, catalogue
+from accord.agents.bargaining.outcomes import Integer, Space
+from accord.agents.bargaining.profile import Profile
 from accord.agents.bargaining.tactics import negmas as tactic_module
+from accord.agents.bargaining.view import Answer, SessionResult, View
 from accord.models import Negotiation
 
 DOMAIN = "random(issues=2, levels=4, opposition=0.4, reservation=0.2)"
@@ -192,3 +195,50 @@ def test_guests_can_have_every_conduct(sao: Any) -> None:
             ]:
                 changed.add(name)
     assert changed >= {"bluff", "silent", "breach"}
+
+
+@pytest.mark.parametrize(
+    ("seat", "deadline", "ending", "outcome"),
+    [(0, 5, "deadline", None), (0, 6, "agreed", 5), (1, 6, "left", None), (1, 7, "agreed", 5)],
+)
+def test_a_guest_sees_the_offers_the_clock_and_the_end_of_its_session(
+    sao: Any, seat: int, deadline: int, ending: str, outcome: int | None
+) -> None:
+    seen, ends = [], []
+
+    class Spy(sao.SAOCallNegotiator):
+        def __call__(self, state: Any, dest: Any = None) -> Any:
+            seen.append(
+                (self.nmi.n_steps, state.step, state.time, state.current_offer, self.ufun.reserved_value)
+            )
+            return sao.SAOResponse(sao.ResponseType.REJECT_OFFER, (1, state.step))
+
+        def on_negotiation_start(self, state: Any) -> None:
+            ends.append(self.ufun.reserved_value)
+
+        def on_negotiation_end(self, state: Any) -> None:
+            ends.append((state.agreement, state.timedout, state.broken, state.running, state.waiting))
+
+    space, tactic = Space([Integer("a", 1, 2), Integer("b", 1, 3)]), guest(Spy)
+    view = View(space, Profile(range(6), reservation=1.5), 0, deadline, seat=seat, outside=0.25)
+    assert tactic.respond(view, 1 if seat else None) == 3
+    assert tactic.respond(view._replace(outside=2), 2) == 4
+    tactic.end_session(SessionResult((), ending, outcome, 3, 0))
+    steps = 4 if deadline == 7 else 3  # one step is two rounds
+    assert seen == [(steps, 0, 0, (0, 1) if seat else None, 1.75), (steps, 1, 0.002, (0, 2), 3.5)]
+    assert ends == [1.75, (outcome and (1, 2), ending == "deadline", ending == "left", False, False)]
+
+
+def test_a_guest_can_accept_or_leave_until_its_last_step(sao: Any) -> None:
+    class Moody(sao.SAOCallNegotiator):
+        def __call__(self, state: Any, dest: Any = None) -> Any:
+            kinds = {(0,): sao.ResponseType.END_NEGOTIATION, (1,): sao.ResponseType.ACCEPT_OFFER}
+            return sao.SAOResponse(kinds.get(state.current_offer, sao.ResponseType.REJECT_OFFER), (1,))
+
+    view = View(Space([Integer("a", 1, 3)]), Profile(range(3)), 0, 2, mine=[0, 0, 2])
+    assert [guest(Moody).respond(view._replace(seat=1), offer) for offer in (0, 1)] == [
+        Answer.LEAVE,
+        Answer.ACCEPT,
+    ]
+    tactic = guest(Moody)
+    assert [tactic.respond(view, offer) for offer in (None, 1)] == [1, 2]  # then it repeats its last offer

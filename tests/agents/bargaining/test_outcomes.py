@@ -100,6 +100,10 @@ def test_a_description_goes_to_text_and_back_to_pickle() -> None:
         (lambda: Categorical("c", [1, 2]).quantities, "'c': its values are not quantities"),
         (lambda: Ordinal("c", ["a"]).quantities, "'c': its values are not quantities"),
         (lambda: Integer("n").level(3.5), "whole numbers from 0 to 10"),
+        (lambda: Integer("n", 3, 5).level(2), "from 3 to 5"),
+        (lambda: Continuous("x", 2, 1), "must be less than"),
+        (lambda: Space([Integer("n")]).outcome(-1), "no outcome -1.* 0 to 10$"),
+        (lambda: Space([Integer("n"), Integer("m")]).index([1]), "1 values for 2 issues"),
         (lambda: Integer("n").level("3"), "no value '3'"),
         (lambda: Integer("n").level(float("inf")), "no value inf"),
         (lambda: Continuous("x", 0, 1, levels=3).level(0.4), r"the nearest is 0\.5"),
@@ -133,3 +137,12 @@ def test_hostile_sizes_take_no_memory() -> None:
     assert Space([Integer("n", 1, MOST_OUTCOMES)]).require_room().size == MOST_OUTCOMES
     with pytest.raises(InputError, match=r"50,000,001 outcomes"):
         Space([Integer("n", 0, MOST_OUTCOMES)]).require_room()
+
+
+def test_a_grid_that_does_not_start_at_0() -> None:
+    issue, values = Continuous("x", 200, 800, levels=5), [200, 350, 500, 650, 800]
+    assert issue.quantities.tolist() == [issue.value(level) for level in range(5)] == values
+    assert [issue.level(value) for value in (*values, 350 + 5e-7)] == [0, 1, 2, 3, 4, 1]  # within 600e-9
+    for wrong in (50, 350 + 7e-7, 950):
+        with pytest.raises(InputError, match="its values are 5 evenly"):
+            issue.level(wrong)

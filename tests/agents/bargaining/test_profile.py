@@ -1,6 +1,5 @@
 """Profiles: sorted once, asked often."""
 
-import gc
 import pickle
 import weakref
 
@@ -123,7 +122,6 @@ def test_a_pair_is_worked_out_once_and_forgotten_with_either() -> None:
     assert together(one, third) == 4
     gone = weakref.ref(third)
     del third
-    gc.collect()
     assert gone() is None
 
 
@@ -142,3 +140,21 @@ def test_a_copy_keeps_utilities_next_to_a_raised_reservation_value() -> None:
     other = pickle.loads(pickle.dumps(raised))
     assert (other.utilities.tolist(), other.acceptable.tolist()) == ([0.3, 1.0], [1])
     assert not other.utilities.flags.writeable
+
+
+def test_an_outside_option_raises_the_reservation_value() -> None:
+    profile = Profile([-4, 0.1, 0.3], reservation=0.1)
+    # 0.1 + 0.2 exceeds the best outcome only by a rounding error
+    assert [profile.raised(gain).reservation for gain in (0, 0.15, 0.2, 0.5, 0.15)] == [
+        0.1,
+        0.25,
+        0.3,
+        0.6,
+        0.25,
+    ]
+
+
+@pytest.mark.parametrize("utilities", [[-400, 1, 3], [400, 1, -3]])
+def test_rounding_errors_are_relative_to_the_greatest_absolute_utility(utilities: list[int]) -> None:
+    assert Profile(utilities).rounding / 1e-12 == pytest.approx(400)
+    assert [Profile(utilities, 1 + error).utilities[1] for error in (3e-10, 5e-10)] == [1 + 3e-10, 1]

@@ -105,3 +105,9 @@ def test_a_long_issue_has_a_range_and_an_error_names_a_valid_value() -> None:
     with pytest.raises(ValueError, match=r"the nearest is 0\.333333\)"):
         question.check({"move": "offer", "offer": {"x": 0.333}})
     assert question.check({"move": "offer", "offer": {"x": 0.333333}}) == (100, "")
+
+
+def test_six_digits_stand_for_a_value_also_at_the_ends() -> None:
+    view = VIEW._replace(space=Space([Continuous("x", 1 / 3, 8 / 3, levels=8)]))
+    typed = [float(f"{thirds / 3:.6g}") for thirds in range(1, 9)]
+    assert [Question(view, None).check({"move": "offer", "offer": {"x": x}})[0] for x in typed] == [*range(8)]

@@ -1,6 +1,9 @@
 """Solutions: known answers, axioms, and a plain reading of the definitions as the oracle."""
 
 from collections.abc import Callable
+from fractions import Fraction
+from math import prod
+from typing import Any
 
 import numpy as np
 import pytest
@@ -305,3 +308,33 @@ def test_no_zone_of_agreement_is_a_result() -> None:
 def test_invalid_input_is_refused(ask: Callable[[], object], told: str) -> None:
     with pytest.raises(InputError, match=told):
         ask()
+
+
+def first_best(table: Any, amounts: dict[int, list[Any]], criterion: Any) -> int | None:
+    """Return the undominated outcome with the greatest criterion, then by leximin, then with the lowest number."""
+    numbers = [number for number in amounts if not dominated(table, table[number])]
+    return max(
+        numbers, key=lambda number: (criterion(amounts[number]), sorted(amounts[number])), default=None
+    )
+
+
+@pytest.mark.parametrize("parties", [1, 2, 3, 4])
+def test_solutions_and_their_ties_are_those_of_exact_numbers(parties: int) -> None:
+    rng = np.random.default_rng(parties)
+    for _ in range(25):
+        table, point = rng.integers(-3, 3, (12, parties)), rng.integers(-4, 0, parties)
+        gains = {number: row.tolist() for number, row in enumerate(table - point) if row.min() >= 0}
+        most = [max(column) or 1 for column in zip(*gains.values(), strict=True)]
+        shares = {number: [*map(Fraction, row, most)] for number, row in gains.items()}
+        frontier = [number for number, row in enumerate(table) if not dominated(table, row)]
+        found = solve(table / 8, point / 8)
+        assert found.frontier.tolist() == sorted(frontier, key=lambda number: (-table[number]).tolist())
+        assert found.nash == first_best(table, shares, prod)
+        assert found.kalai_smorodinsky == first_best(table, shares, min)
+        assert found.egalitarian == first_best(table, gains, min)
+        assert found.utilitarian == first_best(table, dict(enumerate(table.tolist())), sum)
+
+
+def test_opposition_with_two_different_reservation_values() -> None:
+    # the middle outcome lacks 3 / 10 and 2 / 5 of the greatest gains
+    assert opposition([[12, -1], [9, 2], [2, 4]], [2, -1]) == pytest.approx(0.5)

@@ -36,7 +36,11 @@ def test_typed_values_are_numbers_or_listed_words() -> None:
     ("short", "number", "reason"),
     [
         ("accept", 0, "no offer to accept"),
-        ("22", 0, "no outcome 22"),
+        ("22", 0, "no outcome 22.* 0 to 21$"),
+        ("23", 0, "no outcome 23"),
+        ("9" * 10, 0, "not a move"),
+        ("²", 0, "not a move"),
+        ("3", 5, "no round is left"),
         ("-1", 0, "not a move"),
         ("3", 4, "no round is left"),
         ("3:" + "x" * 201, 0, "201 characters"),
@@ -51,3 +55,9 @@ def test_a_player_ends_with_its_block() -> None:
     with played_by(str):
         assert player.get() is str
     assert player.get() is recorded
+
+
+def test_the_limits_of_a_reply_are_valid() -> None:
+    assert json.loads(turn(number=3).answer(Reply(21, "x" * 200)))["offer"] == {"share": 1, "size": "large"}
+    assert Reply.read("9" * 9) == Reply(999_999_999)
+    assert Turn(Question(turn().view._replace(round=9, deadline=None), None), {}).can_offer

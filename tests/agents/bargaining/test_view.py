@@ -3,6 +3,7 @@
 import pytest
 from accord.agents.bargaining.outcomes import Integer, Space
 from accord.agents.bargaining.profile import Profile
+from accord.agents.bargaining.transcript import Transcript
 from accord.agents.bargaining.view import Offered, View, frequencies
 
 
@@ -39,3 +40,10 @@ def test_each_offer_is_counted_once() -> None:
         offers.append(Outcome(outcome))
         assert len(frequencies(offers)) == outcome + 1
     assert len(hashed) <= 2 * len(offers)
+
+
+def test_the_partners_are_the_other_nodes_of_the_session() -> None:
+    view = View(Space([Integer("price", 0, 1)]), Profile([0, 1]), 0, 5)
+    assert (view.partners, view.luck) == ((), 0)
+    view = view._replace(transcript=Transcript("abcd", nodes=(7, 4, 9, 2)))
+    assert [view._replace(seat=seat).partners for seat in (0, 2, 3)] == [(4, 9, 2), (7, 4, 2), (7, 4, 9)]

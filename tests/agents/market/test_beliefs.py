@@ -4,6 +4,7 @@ import numpy as np
 import pytest
 from accord.agents.market.beliefs import Common, Format, Private
 from accord.analysis.theory.auctions import all_pay_bid, first_price_bid
+from scipy.integrate import solve_ivp
 
 
 def test_private_values_of_the_textbook() -> None:
@@ -73,3 +74,27 @@ def test_the_first_exit_reveals_the_lowest_signal() -> None:
     assert exits.tolist() == [50, 22, 92.5]
     # the middle of the values that both signals allow: [50, 60], [20, 24] and [98, 100]
     assert beliefs.later_bids(own, exits) == pytest.approx([55, 22, 99])
+
+
+def test_values_and_signals_at_and_beyond_the_ends() -> None:
+    private, values = Private(3, 20, 100), np.array([10.0, 20, 100, 130])
+    assert private.bids(Format.FIRST_PRICE, values) == pytest.approx([10, 20, 100 - 80 / 3, 100 - 80 / 3])
+    assert private.bids(Format.ALL_PAY, values) == pytest.approx([0, 0, 100 - 80 / 3, 100 - 80 / 3])
+    assert Private(3, 20, 100, reserve=11.25).least_bidder(Format.FIRST_PRICE) == 11.25
+    assert Private(3, 20, 100, reserve=2.5).least_bidder(Format.ALL_PAY) == pytest.approx(40)  # 40 (1/4)^2
+    common, signals = Common(3, 20, 100, 10), np.array([0.0, 10, 16, 110, 120])
+    assert common.bids(Format.SECOND_PRICE, signals) == pytest.approx([20, 20, 22, 100, 100])  # 20 + 6 / 3
+    assert common.bids(Format.FIRST_PRICE, signals[:3]) == pytest.approx([20, 20, 21.5])  # 20 + 6 / 4
+    assert common.later_bids(signals[[0, 4]], np.array([20.0, 100])) == pytest.approx([20, 100])
+
+
+def test_the_highest_signals_follow_the_differential_equation_of_milgrom_and_weber() -> None:
+    def slope(signal: float, bid: float) -> float:
+        least = (signal + 10 - 45) / 20  # the least probability that another signal is lower
+        tied = signal + 10 - 20 * 3 / 4 * (1 - least**4) / (1 - least**3)
+        return (tied - bid) * 4 / 20 * (1 - least**3) / (1 - least**4)
+
+    signals = np.array([35, 35.5, 41, 48, 54.9])
+    start = 35 - 10 + 20 / 5 * np.exp(-4 / 20 * (35 - 30))  # Kagel and Levin 1986
+    exact = solve_ivp(slope, (35, 54.9), [start], t_eval=signals, rtol=1e-10, atol=1e-10).y[0]
+    assert Common(4, 20, 45, 10).bids(Format.FIRST_PRICE, signals) == pytest.approx(exact, abs=1e-5)

@@ -23,7 +23,8 @@ def test_numbers_are_those_of_numpy(seed: int) -> None:
     assert [uniform(numbers, place) for place in (50, 1, 7)] == found[[49, 0, 6]].tolist()
     skip(numbers, 30)
     assert [uniform(numbers, place) for place in range(1, 51)] == found[30:].tolist()
-    skip(numbers, 50)
+    skip(numbers, 49)
+    assert compiled(stream.following)(numbers) == found[-1]
     stream.write(numbers, taken)
     assert taken.bit_generator.state == drawn.bit_generator.state
 

@@ -60,3 +60,33 @@ def test_a_rival_that_changes_its_mind_is_still_believed() -> None:
     model = Bayesian(sigma=0.02)  # each offer makes most hypotheses impossible, up to rounding
     liked = model.estimate(PRICE, [0, 2, 1, 0, 2], np.arange(3))
     assert np.isfinite(liked).all()
+
+
+@pytest.mark.parametrize("concession", [0.07, 0.4])
+def test_three_issues_follow_the_scalable_rule_of_hindriks_and_tykhonov(concession: float) -> None:
+    space = Space([Integer("price", 10, 30), Categorical("colour", ["red", "green"]), Integer("weeks", 1, 4)])
+
+    def triangle(peak: int, last: int) -> list[float]:
+        return [
+            1 if k == peak else k / peak if k < peak else (last - k) / (last - peak) for k in range(last + 1)
+        ]
+
+    def learned(prior: np.ndarray, errors: np.ndarray) -> np.ndarray:
+        likely = prior * np.exp(-(errors**2) / (2 * 0.3**2))
+        return likely / likely.sum()
+
+    shapes = [np.array([triangle(peak, 20) for peak in range(0, 21, 2)]), np.eye(2)]
+    shapes.append(np.array([triangle(peak, 3) for peak in range(4)]))
+    weights, ranked = np.array([1, 2, 3]) / 6, [np.ones(3) / 3] * 3
+    shaped = [np.ones(len(shape)) / len(shape) for shape in shapes]
+    for count, offer in enumerate([150, 37, 99, 4, 61]):
+        worth = [shapes[k][:, level] for k, level in enumerate(space.levels(offer))]
+        values, means = [shaped[k] @ worth[k] for k in range(3)], [ranked[k] @ weights for k in range(3)]
+        for k in range(3):
+            rest = max(1 - concession * count, 0) - sum(means[j] * values[j] for j in range(3) if j != k)
+            ranked[k] = learned(ranked[k], rest - weights * values[k])
+            shaped[k] = learned(shaped[k], rest - means[k] * worth[k])
+    means = [ranked[k] @ weights for k in range(3)]
+    expected = sum(np.ix_(*(means[k] * shaped[k] @ shapes[k] for k in range(3)))).ravel() / sum(means)
+    model = Bayesian(concession=concession, sigma=0.3)
+    assert model.estimate(space, [150, 37, 150, 99, 4, 61], np.arange(space.size)) == pytest.approx(expected)

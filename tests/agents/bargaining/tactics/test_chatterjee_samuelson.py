@@ -1,7 +1,8 @@
 """Chatterjee and Samuelson's traders: how much they shade."""
 
+import numpy as np
 import pytest
-from accord.agents.bargaining.outcomes import Continuous, Space
+from accord.agents.bargaining.outcomes import Continuous, Integer, Space
 from accord.agents.bargaining.profile import Profile
 from accord.agents.bargaining.tactics.chatterjee_samuelson import ChatterjeeSamuelson
 from accord.agents.bargaining.view import View
@@ -44,3 +45,25 @@ def test_units_and_scale_do_not_matter() -> None:
 
 def test_an_indifferent_party_proposes_any_outcome() -> None:
     assert 0 <= named(Profile([1.0] * 1201)) <= 1
+
+
+@pytest.mark.parametrize(
+    ("limit", "bid", "ask"),
+    [
+        (23, 23, 26),  # 0.3 / 1.8 + 0.4 = 0.567; a bid of 0.3 / 1.2 + 0.16 / 2.4 = 0.317 would be a loss
+        (28, 27, 29),  # 0.8 / 1.2 + 0.16 / 2.4 = 0.733, and 0.8 / 1.8 + 0.4 = 0.844
+        (50, 30, 30),
+        (0, 20, 20),
+    ],
+)
+def test_whole_prices_from_20_to_30(limit: int, bid: int, ask: int) -> None:
+    space, prices, tactic = Space([Integer("price", 20, 30)]), np.arange(20, 31), ChatterjeeSamuelson(k=0.2)
+    profiles = Profile(limit - prices + 2, reservation=2), Profile(prices - limit - 3, reservation=-3)
+    assert [prices[tactic.bid(View(space, profile, 0, 1))] for profile in profiles] == [bid, ask]
+
+
+@pytest.mark.parametrize(("third", "bid"), [(-1, 1), (0, 2)])
+def test_an_unacceptable_price_is_replaced_if_utilities_are_not_linear(third: int, bid: int) -> None:
+    # the party seems to gain nothing at 0.8, so it bids 0.8 / 1.5 + 1 / 12 = 0.617, rounded down to 2 / 4
+    view = View(Space([Integer("price", 0, 4)]), Profile([8, third + 1, third, -1.5, -2]), 0, 1)
+    assert ChatterjeeSamuelson().bid(view) == bid

@@ -8,7 +8,7 @@ from typing import Any
 import numpy as np
 import pytest
 from accord.agents.bargaining.profile import Profile
-from accord.agents.bargaining.tactics.equilibrium import Equilibrium, _induced
+from accord.agents.bargaining.tactics.equilibrium import Equilibrium
 from accord.agents.bargaining.view import Answer, View
 from accord.agents.errors import InputError
 from accord.analysis.theory.bargaining import rubinstein, stahl
@@ -108,6 +108,8 @@ def test_agreement_is_immediate_however_the_pie_is_cut_and_liked(
         ({"deadline": 1}, None, 10),  # the last word: everything
         ({"deadline": 1, "round": 1}, 0, Answer.ACCEPT),  # no word left: takes nothing
         ({"deadline": 2}, None, 5),  # the rival would get all in the next round, half of that is .5
+        ({"deadline": 2, "round": 1, "reservation": 0.5}, 2, 10),  # waiting is as good as leaving
+        ({"deadline": 1, "reservation": 0.6}, None, 10),  # the rival accepts its reservation value
         ({"deadline": 3}, None, 7),  # .75, down to a tenth
         ({"deadline": 3, "round": 1}, 2, 5),  # by waiting it gets .25
         ({"deadline": 3, "round": 1}, 3, Answer.ACCEPT),
@@ -141,22 +143,31 @@ def test_without_a_cost_of_waiting_the_last_proposer_gets_everything() -> None:
     assert play((1, 1), 1_000_001).deals[0].outcome / STEPS == 1
 
 
-@pytest.mark.parametrize("discounts", [("0.7", "0.5"), ("0.8", "0.5"), ("0.9", "0.7"), ("0.6", "0.9")])
-@pytest.mark.parametrize("steps", [10, 50])
-def test_offers_are_those_of_exact_numbers(discounts: tuple[str, str], steps: int) -> None:
-    one, other = map(Fraction, discounts)
+@pytest.mark.parametrize("discounts", [("0.7", "0.5"), ("0.9", "0.7"), ("0.6", "0.9"), ("1", "1")])
+@pytest.mark.parametrize(
+    ("steps", "no_deal", "risk"),
+    [(10, (0, 0), "0"), (10, (4, 6), "0"), (50, (0, 0), "0"), (50, (7, 3), "0.2")],
+)
+def test_offers_are_those_of_exact_numbers(
+    see: Callable[..., View], discounts: tuple[str, str], steps: int, no_deal: tuple[int, int], risk: str
+) -> None:
+    def needed(party: int, later: int) -> int:  # steps of the pie
+        waiting = Fraction(risk) * no_deal[party] + (1 - Fraction(risk)) * Fraction(discounts[party]) * later
+        return max(ceil(waiting), no_deal[party])
 
-    def needed(least: Fraction) -> int:  # steps of the pie
-        return ceil(least * steps)
-
-    first, second = [steps], [steps]  # what each party keeps if 1, 2, ... rounds remain
-    for _ in range(60):
-        keeps = (
-            steps - needed(other * Fraction(second[-1], steps)),
-            steps - needed(one * Fraction(first[-1], steps)),
-        )
-        first, second = [*first, keeps[0]], [*second, keeps[1]]
+    keeps = [(steps - no_deal[1], steps - no_deal[0])]  # what each party keeps if 1, 2, ... rounds remain
+    for _ in range(39):
+        own, other = keeps[-1]
+        keeps.append((steps - needed(1, other), steps - needed(0, own)))
     shares = np.arange(steps + 1) / steps
-    profiles = Profile(shares, discount=float(one)), Profile(1 - shares, discount=float(other))
-    offers = _induced(*profiles)
-    assert offers == tuple(first[: len(offers)])
+    profile = Profile(shares, no_deal[0] / steps, float(discounts[0]))
+    rival = Profile(1 - shares, no_deal[1] / steps, float(discounts[1]))
+    view = see(round=3)._replace(profile=profile, rivals=(rival, profile), break_off=float(risk))
+    offers = [Equilibrium().bid(view._replace(deadline=deadline)) for deadline in (*range(3, 44), None)]
+    assert offers == [own for own, _ in (keeps[0], *keeps, keeps[-1])]
+
+
+def test_waiting_is_worth_the_next_offer_or_no_deal(see: Callable[..., View]) -> None:
+    view = see(deadline=4, discount=0.9, reservation=0.3)._replace(break_off=0.2)
+    least = [Equilibrium().least(view._replace(round=number), 7) for number in (3, 4, 5)]
+    assert least == pytest.approx([0.2 * 0.3 + 0.8 * 0.9 * 0.7, 0.3, 0.3])

@@ -127,6 +127,7 @@ def test_a_conduct_changes_the_offers_of_a_model_and_nothing_else() -> None:
 @pytest.mark.parametrize(
     ("settings", "fix"),
     [
+        ({"tactic": "language-model(model=scripted, talk=false, prompts=first)"}, "use prompts=second"),
         ({"procedure": "single-text"}, "use procedure=alternating-offers"),
         ({"procedure": "sealed-offers", "domain": "random"}, "is for one issue"),
         ({"tactic": "language-model(model=scripted, accept=time)"}, "omit accept"),

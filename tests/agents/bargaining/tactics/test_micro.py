@@ -104,3 +104,22 @@ def test_against_itself_it_ends_on_the_frontier_or_next_to_it() -> None:
         (table,), (deal,) = model.tables, model.deals
         frontier = table.bargain.utilities[pareto(table.bargain.utilities)]
         assert np.linalg.norm(frontier - table.bargain.utilities[deal.outcome], axis=1).min() < 0.05
+
+
+def test_repeats_only_offers_that_are_still_acceptable(see: Callable[..., View]) -> None:
+    assert Micro().bid(see(mine=[10, 6], reservation=0.6, luck=0.9)) == 6
+    assert Micro().bid(see(mine=[3], reservation=0.5)) == 10
+    assert Micro().bid(see(mine=[10, 3], reservation=0.5, luck=0.9)) == 10
+    assert Micro().bid(see(mine=range(10, -1, -1), heard=range(11), luck=0.99)) == 0  # nothing new is left
+    assert (
+        Micro().overruled().bid(see(mine=[7, 6], reservation=0.95, luck=0.9)) == 9
+    )  # its conduct corrects it
+
+
+def test_forgets_its_offers_if_it_gets_other_offers_or_preferences(see: Callable[..., View]) -> None:
+    tactic, view = Micro(), see(heard=range(5), mine=[10, 9])
+    assert tactic.bid(view) == 8
+    view.mine[1] = 7
+    assert tactic.bid(view) == 9
+    view = view._replace(mine=Offered([10, 9, 8]))
+    assert [tactic.bid(view), tactic.bid(view._replace(profile=view.rivals[0]))] == [7, 0]

@@ -41,3 +41,12 @@ def test_without_a_player_and_records_the_message_names_both_ways_to_play() -> N
 def test_parameters_without_an_effect_are_refused(parameter: str) -> None:
     with pytest.raises(InputError, match=parameter.partition("=")[0]):
         tactics.choose(f"person({parameter})")
+
+
+def test_a_person_is_asked_once_and_reads_nothing_about_json() -> None:
+    turns = []
+    with played_by(lambda turn: turns.append(turn) or "?"):
+        assert game().outcome()["ended"] == "invalid"
+    (turn,) = turns
+    assert "JSON" not in turn.question.rules
+    assert turn.request["temperature"] == 0  # records are stored under the checksum of the request

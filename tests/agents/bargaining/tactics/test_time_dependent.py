@@ -141,3 +141,15 @@ def test_rounding_errors_do_not_raise_the_demand(steps: int) -> None:
     plan = TimeDependent(beta=1).plan(profile, np.arange(steps + 1) / steps)
     assert plan is not None
     assert plan.tolist() == [*range(steps, -1, -1)]
+
+
+@pytest.mark.parametrize(
+    ("floor", "reservation", "wanted"), [("reservation", -2, 7), ("worst", -2, 9), ("worst", 5, 9.8)]
+)
+def test_utilities_from_3_to_13(
+    see: Callable[..., View], floor: str, reservation: float, wanted: float
+) -> None:
+    tactic = TimeDependent(beta=0.5, k=0.2, floor=floor)  # it has conceded 0.2 + 0.8 / 4 of the way from 13
+    view = see(round=5)._replace(profile=Profile(np.arange(3, 14), reservation))
+    assert tactic.aspiration(view) == pytest.approx(wanted)
+    assert tactic.but(trade_off=1).plan(view.profile, QUARTERS) is None

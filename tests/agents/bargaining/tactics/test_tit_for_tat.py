@@ -21,6 +21,8 @@ from accord.models import Negotiation
         ("relative", 2, [2, 4, 5], [8], 0.4),  # of the step before the last
         ("relative", 2, [1, 2, 4, 5], [9, 8], 0.4),
         ("relative", 1, [0, 4], [8], 0.8),  # no ratio of nothing
+        ("relative", 1, [4, 0], [8], 0.8),
+        ("relative", 1, [1, 2, 3, 4], [10, 9, 8], 0.6),
         # absolute: x[n+1] = x[n-1] - (y[n-2 lag+2] - y[n-2 lag])
         ("absolute", 1, [2, 4], [8], 0.6),
         ("absolute", 1, [0, 1], [8], 0.7),

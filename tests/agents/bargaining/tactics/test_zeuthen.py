@@ -1,6 +1,8 @@
 """Zeuthen's strategy against Harsanyi (1956): it ends where the product of gains is greatest."""
 
 from collections.abc import Callable
+from fractions import Fraction
+from itertools import product
 
 import numpy as np
 import pytest
@@ -100,3 +102,24 @@ def test_rounding_does_not_make_equal_risks_different() -> None:
     model = Negotiation(domain=pie, **both, procedure="monotonic-concession", deadline=30, rng=1).run()
     # both parties concede one step in each round, although 1 - 0.7 is not exactly 0.3
     assert [offer.outcome for offer in model.tables[0].offers] == [10, 0, 9, 1, 8, 2, 7, 3, 6, 4, 5, 5]
+
+
+@pytest.mark.parametrize("no_deal", [(2, 5), (4, -3), (0, 11)])
+def test_bids_after_all_pairs_of_offers_on_a_curved_frontier(
+    see: Callable[..., View], no_deal: tuple[int, int]
+) -> None:
+    worth = [20, 19, 17, 14, 10, 7, 4, 3, 0], [0, 5, 6, 11, 12, 16, 18, 19, 20]
+    good = [k for k in range(9) if worth[0][k] >= no_deal[0] and worth[1][k] >= no_deal[1]]
+
+    def risk(party: int, own: int, theirs: int) -> Fraction | int:
+        gain = worth[party][own] - no_deal[party]
+        return min(Fraction(worth[party][own] - worth[party][theirs], gain), 1) if gain > 0 else 0
+
+    profile, rival = (Profile(np.divide(worth[party], 16), no_deal[party] / 16) for party in (0, 1))
+    view = see()._replace(profile=profile, rivals=(rival,))
+    assert Zeuthen().bid(view._replace(mine=[3])) == Zeuthen().bid(view._replace(heard=[8])) == good[0]
+    for own, theirs in product(range(9), repeat=2):
+        choices = [own, *(k for k in good if own < k < theirs)]
+        firm = [k for k in choices if risk(0, k, theirs) > risk(1, theirs, k)]
+        expected = [*firm, theirs if worth[0][theirs] >= no_deal[0] else own][0]
+        assert Zeuthen().bid(view._replace(mine=[0, 0, own], heard=[8, 8, theirs])) == expected

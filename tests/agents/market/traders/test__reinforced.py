@@ -61,3 +61,16 @@ def test_the_unit_of_money_does_not_matter(name: str) -> None:
         return [round(deal.outcome / tick) for deal in market.run().deals]
 
     assert prices(1) == prices(1024) != []
+
+
+def test_a_single_allowed_price_is_named_by_all_who_lose_nothing(name: str) -> None:
+    seats = Seats(np.array([True, False, False]), 7, 7, tick=0.5)
+    minds: list[Any] = [
+        traders.choose(name).mind(market, np.random.default_rng(1))
+        for market in (seats, Seats(seats.buys, 7, 8, tick=0.5))
+    ]
+    for mind in minds:
+        asked = Asked(np.arange(3), seats.buys, np.array([7.0, 7, -90]), 7, 7, np.full(3, 0.9))
+        assert mind.prices(asked).tolist() == [7, 7, 7]
+        mind.period_ends(Report(1, {0: 0.1, 1: 0.2, 2: 0.3}, []))
+    assert minds[0].scores == minds[1].scores  # gains are shares of at least one tick

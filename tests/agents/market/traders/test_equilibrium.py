@@ -5,7 +5,7 @@ from typing import Any
 import numpy as np
 import pytest
 from accord.agents.errors import InputError
-from accord.agents.market.traders import Seats
+from accord.agents.market.traders import Asked, Seats, Shout
 from accord.agents.market.traders.equilibrium import Equilibrium
 from accord.analysis.theory.auctions import (
     all_pay_bid,
@@ -15,6 +15,8 @@ from accord.analysis.theory.auctions import (
     winners_curse,
 )
 from accord.models import Market
+from accord.models.market.institutions import institutions
+from accord.models.market.valuations import valuations
 
 
 def auctions(count: int, **settings: Any) -> list[Market]:
@@ -113,3 +115,54 @@ def test_among_other_traders_it_keeps_its_strategy() -> None:
     assert set(types) == {"equilibrium", "truthful"}
     bids = np.where(types == "truthful", values, 100 * all_pay_bid(values / 100, 4))
     assert model.outcome()["revenue"] == pytest.approx(bids.sum(), abs=1e-3)
+
+
+def bidder(institution: str, valuation: str) -> Any:
+    return Equilibrium().facing(institutions.choose(institution), valuations.choose(valuation), None)
+
+
+SEATS = Seats(np.array([True, True, True, False]), 0, 1000, tick=0.2)
+
+
+def quotes(mind: Any, *limits: float) -> Any:
+    """Return the prices of three buyers and a seller, in money."""
+    return 0.2 * mind.prices(
+        Asked(np.arange(4), SEATS.buys, np.round(5 * np.array(limits)), 0, 1000, np.zeros(4))
+    )
+
+
+@pytest.mark.parametrize(("reserve", "cost"), [(50, 30), (49.9, 30), (30, 50)])
+def test_the_higher_of_the_reserve_price_and_the_cost_raises_bids(reserve: float, cost: float) -> None:
+    trader = bidder(f"first-price(reserve={reserve})", f"private-values(buyers=3, low=20, cost={cost})")
+    mind = trader.mind(SEATS, np.random.default_rng(1))
+    # Riley and Samuelson 1981: 80 - (60^3 - 30^3) / (3 * 60^2) = 62.5, rounded down to a tick
+    assert quotes(mind, 49.8, 50, 80, cost) == pytest.approx([np.nan, 50, 62.4, cost], nan_ok=True)
+    assert (trader.is_constrained, trader.learns) == (True, False)
+
+
+def test_english_bidders_learn_from_the_first_exit_that_they_see() -> None:
+    values = "common-values(buyers=3, low=20, high=100, error=10)"
+    trader = bidder("english", values)
+    mind = trader.mind(SEATS, np.random.default_rng(1))
+    assert (trader.is_constrained, trader.learns, bidder("second-price", values).learns) == (
+        False,
+        True,
+        False,
+    )
+    assert not bidder("english", "private-values").learns
+    for bid, price, taken, hearers, expected in [
+        (True, 50, False, [1], [22, 55, 64]),  # the signal 14 means a value from 20 to 24; (50 + 60) / 2
+        (True, 56, False, [1, 2], [22, 55, 60]),  # (56 + 64) / 2
+        (True, 56, True, [1, 2], [22, 60, 64]),  # a deal ends the auction
+        (True, 52, False, [2], [22, 60, 58]),
+        (False, 8, False, [1, 2], [22, 60, 64]),  # a reserve price starts the next one
+    ]:
+        mind.hear(Shout(0, bid, 5.0 * price, taken, np.array(hearers), np.zeros(4)))
+        assert quotes(mind, 14, 60, 64, 8) == pytest.approx([*expected, 8])
+
+
+def test_a_reserve_price_must_not_exceed_the_lowest_common_value() -> None:
+    for reserve in (19, 20):
+        bidder(f"first-price(reserve={reserve})", "common-values(low=20)")
+    with pytest.raises(InputError, match="<= 20"):
+        bidder("first-price(reserve=20.5)", "common-values(low=20)")

@@ -1,84 +1,15 @@
 """Beliefs: the paper's formula on small histories, and the price that promises most."""
 
+from itertools import pairwise
+from math import ceil, inf, nan
 from typing import Any
 
 import numpy as np
 import pytest
 from accord.agents.market.traders import Asked, Seats, Shout
-from accord.agents.market.traders.gjerstad_dickhaut import GjerstadDickhaut, _Memory
-from hypothesis import given, settings
-from hypothesis import strategies as st
+from accord.agents.market.traders.gjerstad_dickhaut import GjerstadDickhaut
 
 LIMITS = np.array([90.0, 10.0])
-
-
-def chance(memory: Any, price: float, *, bids: bool) -> float:
-    prices, chances = memory._bids if bids else memory._asks
-    return float(chances[np.flatnonzero(prices == price)[0]])
-
-
-def remembered(*shouts: tuple[int, bool, float, bool], deals: int = 5) -> _Memory:
-    memory = _Memory(deals, 0.0, 100.0)
-    for shout in shouts:
-        memory.note(*shout)
-    return memory
-
-
-def test_an_ask_by_what_was_taken_offered_and_left() -> None:
-    # Gjerstad, Dickhaut 1998: (TA(>=a) + B(>=a)) / (TA(>=a) + B(>=a) + RA(<=a))
-    memory = remembered(
-        *((1, False, 60.0, False), (2, False, 50.0, False), (2, False, 50.0, True)),  # 60 left, 50 taken
-        *((1, False, 40.0, False), (3, True, 20.0, False), (3, True, 40.0, False), (1, False, 40.0, True)),
-    )
-    assert chance(memory, 40.0, bids=False) == 1.0  # taken at 40 and 50, bid 40
-    assert chance(memory, 50.0, bids=False) == 1.0
-    assert chance(memory, 60.0, bids=False) == 0.0  # one ask at 60 was left, nothing for it
-    assert chance(memory, 20.0, bids=True) == 0.0  # a bid at 20 was left, and no ask was so low
-    assert chance(memory, 40.0, bids=True) == pytest.approx(1 / 2)  # an ask at 40; a bid at 40 was left
-
-
-def test_a_standing_quote_is_a_sure_deal_and_must_be_improved_on() -> None:
-    memory = remembered((1, False, 60.0, False), (2, True, 30.0, False))
-    assert chance(memory, 60.0, bids=True) == 1.0
-    assert chance(memory, 30.0, bids=False) == 1.0
-    assert chance(memory, 60.0, bids=False) == 0.0
-    assert chance(memory, 30.0, bids=True) == 0.0
-
-
-def test_standing_quotes_count_more_than_earlier_ones() -> None:
-    # before the last deal an ask at 20 was left and one at 60 taken: by the formula alone the chances were 1/2
-    before = (1, False, 20.0, False), (2, False, 60.0, True)
-    assert chance(remembered(*before, (3, True, 40.0, False)), 40.0, bids=False) == 1.0
-    assert chance(remembered(before[1], (1, False, 50.0, False)), 50.0, bids=False) == 0.0
-
-
-def test_old_deals_are_forgotten() -> None:
-    old, new = [(1, False, 80.0, True)], [(1, False, 50.0, True)] * 3
-    assert chance(remembered(*old, *new, deals=4), 80.0, bids=False) == 1.0
-    assert 80.0 not in remembered(*old, *new, deals=3)._asks[0]
-
-
-@settings(deadline=None, max_examples=50)
-@given(
-    st.lists(st.tuples(st.integers(0, 3), st.integers(0, 100).map(float), st.booleans()), max_size=20),
-    st.integers(0, 100),
-    st.booleans(),
-)
-def test_a_seller_is_a_buyer_in_the_mirror(
-    shouts: list[tuple[int, float, bool]], limit: int, buys: bool
-) -> None:
-    one, other = _Memory(5, 0.0, 100.0), _Memory(5, 0.0, 100.0)
-    for party, price, taken in shouts:
-        one.note(party, party < 2, price, taken)
-        other.note(party, party >= 2, 100.0 - price, taken)
-    for memory in (one, other):
-        for _, chances in (memory._bids, memory._asks):
-            assert (chances >= 0).all()
-            assert (chances <= 1).all()
-    prices, chances = one._bids
-    mirrored, same = other._asks
-    assert np.allclose(np.sort(prices), np.sort(100.0 - mirrored))
-    assert np.allclose(np.sort(chances), np.sort(same))
 
 
 def test_named_prices_gain() -> None:
@@ -102,3 +33,60 @@ def test_each_remembers_what_it_was_told() -> None:
     after = mind.prices(asked)
     assert (before != after).tolist() == [True, False, True]
     assert after[0] <= 20
+    assert mind.form() is None  # compiled loops have one memory for all
+
+
+def best_asks(quotes: list[Any], low: int, high: int, costs: list[int]) -> list[float]:
+    """Return the best ask for each cost after the quotes (party, bid, price, taken), by the formula of the paper."""
+    standing = quotes[max((place + 1 for place, (*_, taken) in enumerate(quotes) if taken), default=0) :]
+    best_bid = max((price for _, bid, price, _ in standing if bid), default=-inf)
+    best_ask = min((price for _, bid, price, _ in standing if not bid), default=inf)
+    chances = {}
+    for ask in sorted({low, high, *(price for _, _, price, _ in quotes)}):
+        good = sum(price >= ask for _, bid, price, taken in quotes if bid or taken)
+        bad = sum(price <= ask for _, bid, price, taken in quotes if not bid and not taken)
+        is_sure = ask == low or ask <= best_bid
+        chances[ask] = 1 if is_sure else good / (good + bad) if good and ask < high else 0
+    curve = [
+        (left + (right - left) * x, first + (last - first) * (3 * x**2 - 2 * x**3))
+        for (left, first), (right, last) in pairwise(chances.items())
+        for x in (eighths / 8 for eighths in range(8))
+        if left + (right - left) * x < best_ask
+    ]
+    best = [max((((ask - cost) * chance, -ask) for ask, chance in curve), default=(0, 0)) for cost in costs]
+    return [ceil(-negated) if gain > 0 else nan for gain, negated in best]
+
+
+@pytest.mark.parametrize(("memory", "deals", "kinds"), [(1, 0.3, 5), (3, 0.3, 12), (2, 0.05, 60)])
+def test_quotes_have_the_greatest_expected_gain_after_any_history(
+    memory: int, deals: float, kinds: int
+) -> None:
+    rng, low, high = np.random.default_rng(memory), 13, 811
+    limits, buys = [low, low + 3, 101, 307, 503, 701, high - 3, high], np.arange(16) < 8
+    asked = Asked(np.arange(16), buys, np.array(limits * 2, float), low, high, np.zeros(16))
+    mind = GjerstadDickhaut(memory=memory).mind(Seats(buys, low, high), rng)
+    prices, quotes = [low, high, *rng.integers(200, 600, kinds).tolist()], []
+    for _ in range(70):
+        mirrored = [(party, not bid, -price, taken) for party, bid, price, taken in quotes]
+        bids = np.negative(best_asks(mirrored, -high, -low, [-limit for limit in limits]))
+        np.testing.assert_array_equal(mind.prices(asked), [*bids, *best_asks(quotes, low, high, limits)])
+        party, bid, taken = int(rng.integers(3)), bool(rng.random() < 0.5), bool(rng.random() < deals)
+        price = int(rng.choice(prices))
+        mind.hear(Shout(party, bid, price, taken, slice(None), asked.limits))
+        ends = [0, *(place + 1 for place, (*_, was_taken) in enumerate(quotes) if was_taken)]
+        own = [place for place in range(ends[-1], len(quotes)) if quotes[place][:2] == (party, bid)]
+        if taken and own:  # the deal replaces the party's latest quote
+            del quotes[own[-1]]
+        quotes.append((party, bid, price, taken))
+        if taken and len(ends) > memory:
+            del quotes[: ends[1]]
+
+
+def test_standing_quotes_are_sure_deals_and_must_be_improved_on() -> None:
+    mind = GjerstadDickhaut().mind(Seats(np.array([True, False]), 20, 100), np.random.default_rng(1))
+    mind.hear(Shout(1, False, 62.0, False, slice(None), LIMITS))
+    mind.hear(Shout(0, True, 54.0, False, slice(None), LIMITS))
+    # With the value 900, the sure deal at 62 is best. With 56, only the bid 55 improves on 54 and has a gain.
+    buys, limits = np.arange(6) < 3, np.array([900.0, 56, 55, -900, 60, 61])
+    named = mind.prices(Asked(np.where(buys, 0, 1), buys, limits, 20, 100, np.zeros(6)))
+    np.testing.assert_array_equal(named, [62, 55, nan, 54, 61, nan])

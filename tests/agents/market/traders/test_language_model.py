@@ -2,13 +2,17 @@
 
 import json
 import re
+from types import SimpleNamespace
 from typing import Any
 
+import numpy as np
 import pytest
 from accord.agents.errors import InputError
+from accord.agents.language.asking import answered_by
 from accord.agents.language.records import kept_in
 from accord.agents.language.scripted import scripted_server
 from accord.agents.language.speaker import InvalidAnswers
+from accord.agents.market.traders import Asked, Seats, Shout, traders
 from accord.models import Market
 from accord.models.market.institutions import institutions
 from accord.models.market.supply_demand import Schedules
@@ -73,3 +77,34 @@ def test_an_invalid_price_is_not_replaced() -> None:
 def test_clocks_are_refused(institution: str) -> None:
     with pytest.raises(InputError, match="has no rules in words"):
         Market.Scenario(trader=TRADER, institution=institution)
+
+
+@pytest.mark.parametrize("prompts", ["first", "second"])
+def test_a_seller_is_told_its_costs_and_the_quotes_in_money(prompts: str) -> None:
+    briefing: Any = SimpleNamespace(
+        round=3,
+        facts=lambda party, is_first: {"market": "", "state": ""},
+        standing=lambda party: "77",
+        left=lambda party: [4, 4.4, 5.8],
+    )
+    trader = traders.choose(f"language-model(model=m, prompts={prompts})")
+    mind = trader.mind(
+        Seats(np.array([True, False]), 10, 40, tick=0.2, briefing=briefing), np.random.default_rng(1)
+    )
+    for party, price, taken in [*[(0, 15.0, False)] * 20, (1, 35.0, False), (1, 30.0, True)]:
+        mind.hear(Shout(party, party == 0, price, taken, slice(None), np.zeros(2)))
+    asked = Asked(np.array([0, 1, 1]), np.arange(3) < 1, np.array([np.nan, 20, 22]), 10, 40, np.zeros(3))
+    requests: list[Any] = []
+    with kept_in({}), answered_by(lambda request: requests.append(request) or '{"prices": [5.2, null]}'):
+        np.testing.assert_array_equal(mind.prices(asked), [np.nan, 26, np.nan])
+    (request,) = requests
+    told = request["messages"][1]["content"]
+    # the first set has the period, the trader and the price of the last 20 quotes, and the second has later units
+    expected = [*[3, 0, 3] * 19, 3, 7, 4, 4.4] if prompts == "first" else [77, 4, 4.4, 5.8]
+    assert [float(number) for number in re.findall(r"\d+(?:\.\d+)?", told)][: len(expected)] == expected
+    assert ("Cost" in told, "you asked" in told, trader.is_constrained) == (True, prompts == "first", False)
+    price = request["response_format"]["json_schema"]["schema"]["properties"]["prices"]["items"]["anyOf"][0]
+    steps = {"minimum": 2, "maximum": 8, "multipleOf": 0.2}
+    assert price == {"type": "number"} | (
+        steps if prompts == "first" else {"enum": [k / 5 for k in range(10, 41)]}
+    )

@@ -76,3 +76,27 @@ def test_the_highest_bid_is_dominant_in_a_second_price_auction() -> None:
     gains = [(sum(range(21 - bid, 21)) + (20 - bid) / 2) / 21 / 20 for bid in (5, 10, 15)]
     assert mind.scores[0] == pytest.approx(gains, abs=0.12)
     assert np.argmax(mind.scores[0]) == 2
+
+
+def test_choices_and_estimates_at_other_rates() -> None:
+    trader = QLearning(prices=3, rate=0.2, discount=0.75, explore=0.4, decay=log(2), optimism=0.6)
+    mind: Any = trader.mind(SEATS, np.random.default_rng(1))  # estimates start at 0.6 / 0.25 = 2.4
+    for period, luck, gain, bid, estimates in [
+        (
+            1,
+            0.79,
+            1,
+            40,
+            [2.4, 2.3, 2.4],
+        ),  # (0.79 - 0.4) / 0.6 is in the middle third; 2.4 + 0.2 (0.1 + 1.8 - 2.4)
+        (1, 0.71, 6, 60, [2.4, 2.3, 2.4]),  # the second of two best choices
+        (1, 0.69, 6, 20, [2.4, 2.3, 2.4]),
+        (1, 0.4, 6, 20, [2.4, 2.3, 2.4]),  # just no random choice
+        (1, 0.999, 6, 60, [2.4, 2.3, 2.4]),
+        (4, 0.03, 10, 40, [2.4, 2.4, 2.4]),  # random below 0.4 / 8; 2.3 + 0.2 (1 + 1.8 - 2.3)
+        (4, 0.01, 15, 20, [3.72, 3.6, 3.6]),  # all rise by 0.5 * 2.4; 3.6 + 0.2 (1.5 + 2.7 - 3.6)
+        (4, 0.9, 12, 20, [3.774, 3.6, 3.6]),  # no new record; 3.72 + 0.2 (1.2 + 2.79 - 3.72)
+        (4, 0.9, 20, 20, [5.1253, 4.8, 4.8]),  # all rise by 0.5 * 2.4; 4.974 + 0.2 (2 - 4.974 / 4)
+    ]:
+        assert played(mind, luck, gain, period) == bid
+        assert mind.scores[0] == pytest.approx(estimates)

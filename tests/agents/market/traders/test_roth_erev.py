@@ -4,7 +4,7 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.market.traders import Seats
+from accord.agents.market.traders import Asked, Report, Seats
 from accord.agents.market.traders.roth_erev import RothErev
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
@@ -49,3 +49,18 @@ def test_a_single_buyer_finds_the_only_bid_that_wins() -> None:
         market.session.minds.all[0].scores[0]
     ) == pytest.approx([0.1, 0.1, 0.8])
     assert len(market.deals) == pytest.approx(800, abs=50)  # four standard deviations
+
+
+def test_a_seller_learns_from_its_gains_as_shares_of_the_range() -> None:
+    seats = Seats(np.array([True, False]), 20, 120, tick=0.2)  # the range of prices is 20
+    trader = RothErev(prices=4, forgetting=0.25, experimentation=0.3, strength=0.8)
+    mind: Any = trader.mind(seats, np.random.default_rng(1))  # propensities start at 0.8 / 4
+    for luck, gain, ask, propensities in [
+        (0.6, 10, 90, [0.2, 0.2, 0.5, 0.2]),  # 0.15 + 0.5 * 0.3 / 3, and 0.15 + 0.5 * 0.7
+        (0.83, -4, 80, [0.15, 0.15, 0.375, 0.15]),  # 0.83 > 0.9 / 1.1; the greatest loss has the reward 0
+        (0.18, 2, 110, [0.3225, 0.1425, 0.31125, 0.1425]),  # 0.18 < 0.15 / 0.825; the reward is 0.1 + 0.2
+    ]:
+        asked = Asked(np.array([1]), np.array([False]), np.array([70.0]), 20, 120, np.array([luck]))
+        assert mind.prices(asked).tolist() == [ask]
+        mind.period_ends(Report(1, {1: gain}, []))
+        assert mind.scores[1] == pytest.approx(propensities)

@@ -1,5 +1,7 @@
 """Margins: each rule of Cliff's table by itself, and that they never turn into losses."""
 
+from math import ceil, floor
+
 import numpy as np
 import pytest
 from accord.agents.errors import InputError
@@ -137,3 +139,38 @@ def test_compiled_code_learns_the_same(seed: int) -> None:
         plain.hear(Shout(*quote, EVERYBODY, limits))
         memory = learned(hear, memory, luck, *quote, limits)
     assert memory[:8].tolist() == plain._memory[:8].tolist()
+
+
+def test_prices_follow_the_rules_of_cliff_through_many_shouts() -> None:
+    trader = Zip(rate=(0.6, 1), momentum=(0.1, 0.4), margin=(0, 0.3), spread=0.2, nudge=300)
+    learner = trader.mind(Seats(BUYS, 0, 10**9), np.random.default_rng(5))
+    same, rng = np.random.default_rng(5), np.random.default_rng(6)
+    rates, momenta, margins = (
+        same.uniform(*ends, 4) for ends in (trader.rate, trader.momentum, trader.margin)
+    )
+    factors, moving, limits = np.where(BUYS, 1 - margins, 1 + margins), np.zeros(4), LIMITS * 9
+
+    def quoted(limits: NDArray[np.float64]) -> list[int]:
+        return [(floor if buys else ceil)(price) for buys, price in zip(BUYS, limits * factors, strict=True)]
+
+    for _ in range(300):
+        changed = rng.integers(4)
+        limits[changed] = rng.choice([0, 1 if BUYS[changed] else 300, 400, 500, 700, 900])
+        has_unit, bid, taken = rng.random(4) < 0.8, bool(rng.random() < 0.5), bool(rng.random() < 0.5)
+        own = quoted(limits)
+        price = float(max(rng.choice(own) + rng.integers(-1, 2), 0))  # many ties, and prices next to them
+        learner.hear(Shout(0, bid, price, taken, np.arange(0), limits))  # nobody hears it, but limits change
+        learner.hear(Shout(0, bid, price, taken, EVERYBODY, np.where(has_unit, limits, np.nan)))
+        for party, (relative, absolute) in enumerate(same.random((2, 4)).T):
+            better = -1 if BUYS[party] else 1
+            is_rival = (bid != BUYS[party]) if taken else (bid == BUYS[party])
+            grows = taken and better * own[party] <= better * price
+            shrinks = is_rival and has_unit[party] and better * own[party] >= better * price
+            if limits[party] and (grows or shrinks):
+                target = price + (better if grows else -better) * (0.2 * price * relative + 300 * absolute)
+                step = rates[party] * (target - limits[party] * factors[party])
+                moving[party] = momenta[party] * moving[party] + (1 - momenta[party]) * step
+                factor = factors[party] + moving[party] / limits[party]
+                factors[party] = min(max(factor, 0), 1) if BUYS[party] else max(factor, 1)
+        asked = Asked(np.arange(4), BUYS, LIMITS * 100, -(10**9), 10**9, np.zeros(4))
+        assert learner.prices(asked) == pytest.approx(quoted(asked.limits), abs=1)
