@@ -267,3 +267,120 @@ def test_two_prices_are_enough_whatever_rounding_says() -> None:
     schedules = Schedules(values=((0.3,),), costs=((0.2,),), low=0.2, high=0.3)
     assert 0.3 / 0.1 < 3
     assert market(valuation=schedules, tick=0.1, trader="truthful").outcome()["trades"] > 0
+
+
+# All columns, recomputed from the deals ---------------------------------------------------------------
+
+CALM = Schedules(((9, 6), (8,), (3,)), ((1, 5), (2.5, 7.5)), 0.5, 12)  # demand 9 8 6 3, supply 1 2.5 5 7.5
+BOOM = Schedules(((10, 7), (9.5,), (8.5,)), CALM.costs, 0.5, 12)  # demand 10 9.5 8.5 7
+THEORY = {  # price, quantity and surplus, by valuation and tax; the tax raises supply to 2.5 4 6.5 9
+    (CALM, 0): ((5 + 6) / 2, 3, 8 + 5.5 + 1),
+    (BOOM, 0): ((7 + 7.5) / 2, 3, 9 + 7 + 3.5),
+    (CALM, 1.5): ((6 + 6.5) / 2, 2, 8 + 5.5),
+    (BOOM, 1.5): ((7 + 8.5) / 2, 3, 9 + 7 + 3.5),
+}
+THIEVES = {"traitors": 2, "placement": "given(nodes=[0, 4])", "conduct": "breach(p=0.4)", "accidents": 0.15}
+
+
+def agree(columns: Any, expected: dict[str, Any]) -> None:
+    for name, values in expected.items():
+        assert np.asarray(columns[name]).tolist() == pytest.approx(np.asarray(values).tolist()), name
+
+
+@pytest.mark.parametrize(
+    ("later", "tax", "more"),
+    [(CALM, 0, {}), (BOOM, 1.5, {}), (CALM, 1.5, THIEVES), (BOOM, 1.5, {**THIEVES, "escrow": False})],
+)
+def test_all_columns_follow_from_the_deals_and_the_schedules(later: Schedules, tax: float, more: Any) -> None:
+    plan = [CALM] * 3 + [later] * 8
+    model = market(
+        valuation=CALM if later is CALM else plan, tax=tax, tick=0.25, periods=11, shouts=150, **more
+    )
+    frame, traitors = model.frame_columns("deals"), set(model.traitors.tolist())
+    gains, due, money, units = np.zeros((11, 5)), np.zeros((11, 5)), np.zeros(5), np.zeros(5)
+    paid: list[list[float]] = [[] for _ in plan]
+    rows, stolen, cheated, mishaps = [], 0.0, 0, 0
+    for period, schedules in enumerate(plan):
+        fair = THEORY[schedules, tax][0]
+        due[period, :3] = [sum(max(value - fair, 0) for value in own) for own in schedules.values]
+        due[period, 3:] = [sum(max(fair - tax - cost, 0) for cost in own) for own in schedules.costs]
+        left = [list(own) for own in (*schedules.values, *schedules.costs)]
+        for (buyer, seller), price, *_ in model.period(period + 1):
+            value, cost, fault = left[buyer].pop(0), left[seller].pop(0), frame["broken_by"][len(rows)]
+            failing = {"": set(), "buyer": {buyer}, "seller": {seller}, "both": {buyer, seller}}[fault]
+            moves = not failing or not more.get("escrow", True)
+            payment, sent = price * (moves and buyer not in failing), int(moves and seller not in failing)
+            received = payment if failing else price - tax
+            rows.append((period + 1, value, cost, price, value * sent - payment, received - cost * sent))
+            gains[period, [buyer, seller]] += rows[-1][4:]
+            money[[buyer, seller]] += -payment, received
+            units[[buyer, seller]] += sent
+            paid[period] += [] if failing else [price]
+            mishaps += len(failing - traitors)
+            if failing & traitors and {buyer, seller} - traitors:
+                cheated, stolen = cheated + 1, stolen + payment + cost * sent
+    names = "period", "value", "cost", "price", "buyer_surplus", "seller_surplus"
+    agree(frame, dict(zip(names, np.transpose(rows), strict=True)))
+    agree(model.party_columns(), {"money": money, "units": units})
+    assert model.gains() == pytest.approx(gains.sum(axis=0))
+    assert model.dues() == pytest.approx(due.sum(axis=0))
+
+    fair, quantity, best = np.transpose([THEORY[schedules, tax] for schedules in plan])
+    greatest = np.array([THEORY[schedules, 0][2] for schedules in plan])
+    trades = np.array([len(prices) for prices in paid])
+    surplus, traded = gains.sum(axis=1) + tax * trades, np.flatnonzero(trades)
+    errors = [(100 * (np.array(prices) / price - 1)) ** 2 for prices, price in zip(paid, fair, strict=True)]
+    steps = model.step_columns()
+    summed = {"trades": trades, "deadweight_loss": greatest - best, "realised_loss": greatest - surplus}
+    theory = {"equilibrium_price": fair, "equilibrium_quantity": quantity, "equilibrium_surplus": best}
+    agree(
+        {name: column[1:] for name, column in steps.items()},
+        {**summed, **theory, "efficiency": surplus / greatest},
+    )
+    assert steps["step"].tolist() == list(range(12))
+    assert not any(steps[name][0] for name in (*summed, "equilibrium_quantity", "equilibrium_surplus"))
+    for period in traded:
+        expected = np.mean(paid[period]), np.ptp(paid[period]), np.sqrt(errors[period].mean())
+        assert [steps[name][period + 1] for name in ("price", "disagreement", "alpha")] == pytest.approx(
+            expected
+        )
+    run = {
+        **{name: column.sum() for name, column in summed.items()},
+        "surplus": surplus.sum(),
+        "efficiency": surplus.sum() / greatest.sum(),
+        "price": np.concatenate(paid).mean(),
+        "price_at_end": np.mean(paid[9] + paid[10]),  # a tenth of 11 periods, rounded up
+        "equilibrium_price": np.average(fair, weights=quantity),
+        "alpha": np.sqrt(np.concatenate(errors).mean()),
+        "profit_dispersion": np.sqrt(((gains - due) ** 2).mean(axis=1)).mean(),
+        "revenue": money[3:].sum(),
+        "tax_revenue": tax * trades.sum(),
+        "breached": len(rows) - trades.sum(),
+    }
+    agree(model.outcome(), {**run, "stolen": stolen, "cheated": cheated, "mishaps": mishaps})
+    assert (model.verdict.violated, len(set(frame["broken_by"]))) == ((), 4 if more else 1)
+
+
+@pytest.mark.parametrize(
+    ("values", "price", "alpha"),
+    [((0.5, 0.75), 13 / 32, 100 * np.hypot(1 / 3, 5 / 7) / 2**0.5), ((0, 0), 0.25, None)],
+)
+def test_small_equilibrium_prices_that_change(values: tuple[float, float], price: float, alpha: Any) -> None:
+    costs = (0.25, 0.125) if alpha else (0.25, 0.75)
+    plan = [Schedules(((value,),), ((cost,),), 0, 1) for value, cost in zip(values, costs, strict=True)]
+    row = market(
+        valuation=plan, institution="first-price", trader="truthful", tick=0.125, periods=2
+    ).outcome()
+    # the equilibrium prices are 3/8 and 7/16, and the bids 1/3 and 5/7 higher; without trade, they are 1/8 and 3/8
+    assert row["equilibrium_price"] == price
+    assert row["alpha"] == pytest.approx(alpha or np.nan, nan_ok=True)
+
+
+def test_steps_one_by_one_make_the_whole_run() -> None:
+    model = Market(valuation=CALM, periods=3, rng=1)
+    assert not model.dues().any()
+    for running in (True, True, False):
+        model.step()
+        assert model.running == running
+    assert model.recorded() == market(valuation=CALM, periods=3).recorded() == model.run().recorded()
+    assert (model.has_names, Market(valuation=NAMED).has_names) == (False, True)

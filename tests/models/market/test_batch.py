@@ -85,13 +85,6 @@ def test_own_random_valuations(monkeypatch: pytest.MonkeyPatch, valuation: Any, 
     assert are_played_together(monkeypatch, valuation=valuation) == together
 
 
-def test_large_seeds(monkeypatch: pytest.MonkeyPatch) -> None:
-    scenario = Market.Scenario(valuation="uniform")
-    monkeypatch.setattr(batch, "is_worthwhile", lambda _: True)
-    seeds = [Seed(2**70, 1), Seed(2**63 - 1, 2**40)]
-    assert Market.run_many(scenario, seeds) == [Market(scenario, rng=seed).run().recorded() for seed in seeds]
-
-
 class Generous(Truthful):
     """Names the worst price that the market allows."""
 
@@ -142,3 +135,34 @@ def test_a_sweep_stores_the_columns_exactly_like_the_records_of_single_runs(
     ]
     assert packet.runs == (4, 5, 7, 8)
     assert packet == Packet.of(alone)
+
+
+@pytest.mark.parametrize(
+    "parameters",
+    [
+        # deals at the lowest and at the highest price, and at the limits of both sides
+        {"valuation": Schedules(((3, 2), (3,)), ((1, 1), (2, 3)), 1, 3), "tick": 1, "trader": "truthful"},
+        {"valuation": "uniform(buyers=1, units=4, low=-20)", "periods": 11, "shouts": 9, "tolerance": 0.4},
+        {"trader": "zero-intelligence(constrained=false)", "sellers": "zero-intelligence", "shouts": 9},
+        {"sellers": "zero-intelligence(constrained=false)", "shouts": 9},
+        {"trader": "truthful", "sellers": "zip", "shouts": 20},
+    ],
+)
+def test_awkward_runs_together_equal_single_runs(monkeypatch: pytest.MonkeyPatch, parameters: Any) -> None:
+    assert are_played_together(monkeypatch, **parameters)
+
+
+@pytest.mark.parametrize("side", ["trader", "sellers"])
+def test_invalid_deals_of_one_side_are_found(monkeypatch: pytest.MonkeyPatch, side: str) -> None:
+    monkeypatch.setattr(
+        "accord.agents.market.traders.zero_intelligence.ZeroIntelligence.is_constrained", True
+    )
+    strategies = {"trader": "zero-intelligence", "sellers": "zero-intelligence"}
+    assert not are_played_together(monkeypatch, **strategies | {side: "zero-intelligence(constrained=false)"})
+
+
+@pytest.mark.parametrize("seed", [Seed(2**64, 1), Seed(2**64 - 1, 2**32 - 1), Seed(5, 2**32)])
+def test_seeds_at_the_limits_of_a_batch(monkeypatch: pytest.MonkeyPatch, seed: Seed) -> None:
+    scenario = Market.Scenario(valuation="uniform", periods=1)
+    monkeypatch.setattr(batch, "is_worthwhile", lambda _: True)
+    assert Market.run_many(scenario, [Seed(1), seed])[1] == Market(scenario, rng=seed).run().recorded()

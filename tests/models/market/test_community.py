@@ -1,6 +1,8 @@
 """Refusals, bans and the plans of traitors, among five buyers and five sellers who all gain from every deal."""
 
 import copy
+from itertools import combinations
+from math import inf
 
 import pytest
 from accord.agents import Conduct, InputError, Reputation
@@ -142,3 +144,107 @@ def test_a_choice_of_partners_is_not_ignored_without_a_network():
 
     with pytest.raises(InputError, match="needs a network"):
         market(network=None, conduct=Picky(), escrow=True).run()
+
+
+TRIO = {
+    "valuation": Schedules(((10,), (9,), (8,)), ((4, 4, 4), (15,)), 0, 20, labels=tuple("abcde")),
+    "network": [*combinations("abcde", 2)],
+    "placement": "given(nodes=[d])",
+    "periods": 4,
+}
+
+
+def test_a_traitor_knows_its_name_its_partners_and_its_breaches():
+    seen = {}
+
+    class Spy(Conduct):
+        def plan(self, outlook, plan):
+            seen[outlook.period] = outlook
+            return plan._replace(
+                partners=[1, 2], away=1 if outlook.period == 2 and outlook.name == 3 else None
+            )
+
+        def keeps(self, outlook, partner, price, luck):
+            return (partner, price) != (1, 6.5)
+
+    model = market(**TRIO, conduct=Spy(), reputation="own").run()
+    # It cheats b at (9 + 4) / 2, leaves in period 2, and returns in period 3 as the stranger 5.
+    known = {period: (view.name, view.willing, view.has_broken, view.dealt) for period, view in seen.items()}
+    assert known == {
+        1: (3, [0, 1, 2], False, [1, 2]),
+        2: (3, [0, 2], True, []),
+        3: (5, [0, 1, 2], False, [1, 2]),
+        4: (5, [0, 2], True, [2]),
+    }
+    assert (model.outcome()["traitor_names"], model.outcome()["stolen"]) == (2, 13)
+
+
+def test_each_neighbour_hears_its_own_accusations():
+    class Gossip(Conduct):
+        def accuses(self, outlook, true, listener):
+            return {(2, 0): [4], (3, 1): [0, 0]}.get((outlook.period, listener), [])
+
+    model = market(**TRIO, conduct=Gossip(), reputation="accusers(q=1, record=false)", escrow=True).run()
+    rows = zip(*model.frame_columns("accusations").values(), strict=True)
+    assert list(rows) == [
+        (2, "d", "e", "a", False, True, True),
+        (3, "d", "a", "b", False, True, True),
+        (3, "d", "a", "b", False, False, False),
+    ]
+    assert model.party_columns()["banned"].tolist() == [True, False, False, False, True]
+    assert (model.outcome()["banned_honest"], model.outcome()["banned_traitors"]) == (2, 0)
+    found = model.verdict["innocence"]
+    assert (found.status, found.step, found.witnesses) == ("violated", 2, (4,))
+    assert ("false" in found.reason, "accidents" in found.reason) == (True, False)
+
+
+@pytest.mark.parametrize("accused", [-1, 5])
+def test_only_traders_can_be_accused(accused):
+    class Wild(Conduct):
+        def accuses(self, outlook, true, listener):
+            return [accused]
+
+    with pytest.raises(InputError, match="from 0 to 4"):
+        market(**TRIO, conduct=Wild(), reputation="accusers", escrow=True).run()
+
+
+def test_traitors_do_not_accuse_each_other_and_a_victim_accuses_once():
+    valuation = Schedules(((10, 10), (9,)), ((4, 4, 4),), 0, 20, labels=tuple("abc"))
+    thieves = {"traitors": 2, "placement": "given(nodes=[b, c])", "conduct": "breach", "periods": 1}
+    model = market(
+        valuation=valuation, network=[("a", "c"), ("b", "c")], reputation="accusers", **thieves
+    ).run()
+    frame = model.frame_columns("accusations")
+    assert (*frame["accuser"], *frame["accused"], model.outcome()["cheated"]) == ("a", "c", 2)
+
+
+def test_accidents_can_ban_honest_traders():
+    model = market(traitors=0, conduct="honest", accidents=1, reputation="accusers(q=1)", periods=2).run()
+    found = model.verdict["innocence"]
+    assert (found.status, found.step, model.outcome()["banned_honest"]) == ("violated", 1, 10)
+    assert ("false" in found.reason, "accidents" in found.reason) == (False, True)
+
+
+@pytest.mark.parametrize(
+    ("bound", "expected"),
+    [
+        (2, ("violated", 1, False)),
+        (3, ("violated", 2, False)),
+        (11, ("violated", 4, False)),
+        (12, ("held", None, False)),
+        (inf, ("held", None, True)),
+    ],
+)
+def test_the_first_theft_beyond_the_bound_violates_containment(bound, expected):
+    class Trusting(Reputation):
+        def accepts(self, party, partner):
+            return True
+
+        def most_cheated(self, traitors, accidents):
+            return bound
+
+    # three thefts in each period
+    verdict = market(**TRIO, conduct="breach", reputation=Trusting()).run().verdict
+    found = verdict["containment"]
+    assert (found.status, found.step, found.vacuous) == expected
+    assert verdict["innocence"].vacuous

@@ -4,8 +4,12 @@ from typing import Any
 
 import pytest
 from accord.models import Market
+from accord.models.market.supply_demand import Schedules
 
 AUCTION = {"valuation": "private-values(buyers=4)", "institution": "first-price", "traitors": 1}
+FREE = {"traitors": 1, "trader": "zero-intelligence(constrained=false)"}
+STUBBORN = {"traitors": 1, "conduct": "stubborn", "periods": 1}
+UNEVEN = Schedules(((9,), (8, 7)), ((1,), (2,)), 0, 10)
 
 
 @pytest.mark.parametrize(
@@ -24,6 +28,21 @@ AUCTION = {"valuation": "private-values(buyers=4)", "institution": "first-price"
         ({**AUCTION, "conduct": "stubborn(value=5)", "periods": 1}, False),
         ({"traitors": 1, "trader": "zero-intelligence(constrained=false)"}, True),
         ({"traitors": 1, "trader": "zero-intelligence(constrained=false)", "sellers": "zip"}, False),
+        ({**FREE, "conduct": "misreport + breach"}, True),
+        ({**FREE, "conduct": "shill"}, False),
+        ({"traitors": 1, "conduct": "breach(start=5, above=4)"}, False),
+        ({"traitors": 1, "conduct": "breach(start=4)", "max_steps": 3}, True),
+        ({"traitors": 1, "conduct": "breach(above=4.01)"}, True),
+        ({**STUBBORN, "institution": "call-auction"}, True),
+        ({**STUBBORN, "institution": "call-auction", "valuation": "uniform(units=2)"}, False),
+        ({**STUBBORN, "institution": "first-price"}, False),
+        ({**STUBBORN, **AUCTION, "institution": "english"}, False),
+        ({**STUBBORN, **AUCTION, "valuation": "private-values(units=2)", "placement": "first"}, False),
+        ({**STUBBORN, "trader": "shaded", "periods": 2}, True),
+        ({**STUBBORN, "trader": "shaded", "periods": 2, "valuation": ["smith", "shift(demand=1)"]}, False),
+        ({"traitors": 1, "conduct": "ring", "valuation": UNEVEN}, False),
+        ({"traitors": 1, "conduct": "ring", "valuation": UNEVEN, "placement": "first"}, True),
+        ({"traitors": 2, "conduct": "ring", "valuation": UNEVEN, "placement": "given(nodes=[0, 2])"}, True),
     ],
 )
 def test_a_conduct_is_idle_only_if_no_traitor_can_use_it(given: dict[str, Any], is_idle: bool) -> None:

@@ -3,6 +3,7 @@
 from typing import Any
 
 import accord
+import pandas as pd
 import pytest
 from accord.agents import NoEffectWarning
 from accord.models import Market
@@ -70,3 +71,32 @@ def test_a_sweep_accepts_a_fixed_setting_that_some_point_uses() -> None:
         with pytest.warns(NoEffectWarning, match="shouts has no effect") as said:
             accord.sweep("market", factors)
         assert len(said) == 1
+
+
+NAMES = [f"{side} {number}" for side in ("buyer", "seller") for number in (1, 2)]
+FOUR = {"valuation": "uniform(buyers=2, sellers=2, low=5)"}
+
+
+@pytest.mark.parametrize(
+    ("settings", "idle"),
+    [
+        ({**FOUR, "tolerance": 0, "floor": 5, "ceiling": 100}, []),
+        ({**FOUR, "floor": 4.5}, ["floor"]),
+        ({"valuation": "uniform(buyers=1)", "tolerance": 0}, ["tolerance"]),
+        ({**FOUR, "trader": "shaded", "traders": dict.fromkeys(NAMES[:3], "zip")}, []),
+        ({**FOUR, "trader": "shaded", "traders": dict.fromkeys(NAMES, "zip")}, ["trader"]),
+        ({**FOUR, "trader": "shaded", "mix": {"zip": 0.8}, "traders": {"buyer 1": "shaded"}}, []),
+        ({**FOUR, "mix": {"zip": 0.2}, "traders": {"buyer 1": "zip"}}, []),
+        ({**FOUR, "mix": {"zip": 0.4}, "mix_side": "sellers"}, []),
+        ({"valuation": "uniform(buyers=1)", "trader": "shaded", "mix": {"zip": 0.3}}, []),
+    ],
+)
+def test_the_limits_of_idle_settings(settings: dict[str, Any], idle: list[str]) -> None:
+    assert [sentence.split()[0] for sentence in Market.Scenario(**settings).idle_settings()] == idle
+
+
+def test_a_table_of_parties_can_have_the_names_of_a_network() -> None:
+    parties = pd.DataFrame({"name": list("abcd"), "age": [30, 40, 50, 60]})
+    path = [("a", "b"), ("b", "c"), ("c", "d")]
+    scenario = Market.Scenario(**FOUR, network=path, parties=parties, mix={"zip": 0.1})
+    assert any(sentence.startswith("a share of mix") for sentence in scenario.idle_settings())

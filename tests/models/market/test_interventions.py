@@ -1,5 +1,6 @@
 """Ceilings, floors and taxes: the textbook results, and the rules that hold in every institution."""
 
+from dataclasses import astuple
 from typing import Any
 
 import numpy as np
@@ -53,6 +54,7 @@ def test_controls_that_do_not_bind_change_no_prediction() -> None:
     free, loose = (each.applied(lines(1, 1), 0.01) for each in (Interventions(), Interventions(101, 99)))
     assert (free.equilibrium, loose.deadweight_loss, loose.rationed) == (loose.equilibrium, 0, False)
     assert np.array_equal(free.dues, loose.dues)
+    assert not free.rationed
 
 
 def test_controls_that_do_not_bind_still_move_the_prices_of_a_double_auction() -> None:
@@ -110,3 +112,47 @@ def test_deals_that_the_rules_prevent_do_not_count_against_clearing(rules: dict[
 def test_impossible_rules_are_refused(rules: dict[str, Any], told: str) -> None:
     with pytest.raises(InputError, match=told):
         Market.Scenario(**rules)
+
+
+@pytest.mark.parametrize(
+    ("rules", "found", "dues", "rationed"),
+    [
+        # demand is 9 7 5, and supply 1 3 5 8; the fields are low, high, quantity, gainful and surplus
+        ({"ceiling": 5}, (5, 5, 3, 2, 12), [4, 2, 4, 2], False),
+        ({"floor": 5}, (5, 5, 3, 2, 12), [4, 2, 4, 2], False),
+        ({"ceiling": 3}, (3, 3, 2, 2, 12), [6, 4, 2, 0], True),
+        ({"floor": 7}, (7, 7, 2, 2, 12), [2, 0, 6, 4], True),
+        ({"reserve": 7.2}, (7.5, 7.5, 1, 1, 8), [1.5, 0, 6.5, 0], True),
+        ({"floor": 9.5}, (9.5, 9.5, 0, 0, 0), [0, 0, 0, 0], True),
+        ({"tax": 1.5}, (5, 6.5, 2, 2, 12), [3.25, 1.25, 3.25, 1.25], False),
+        ({"tax": 1.5, "ceiling": 6}, (5, 6, 2, 2, 12), [3.5, 1.5, 3, 1], False),
+        ({"tax": 9.5}, (9, 10, 0, 0, 0), [0, 0, 0, 0], False),
+    ],
+)
+def test_predictions_by_hand(rules: Any, found: Any, dues: list[float], rationed: bool) -> None:
+    predicted = Interventions(**rules).applied(Schedules(((9, 5), (7,)), ((1, 8), (3, 5)), 0.5, 10), 0.5)
+    assert (astuple(predicted.equilibrium), predicted.dues.tolist()) == (found, dues)
+    assert (predicted.rationed, predicted.deadweight_loss) == (rationed, 12 - found[-1])
+
+
+def test_tied_units_share_what_better_ones_leave() -> None:
+    found = Interventions(ceiling=4).applied(Schedules(((9,), (7,), (7, 7)), ((1, 2, 3), (6,)), 0, 10), 1)
+    assert found.dues.tolist() == pytest.approx([5, 3 * 2 / 3, 6 * 2 / 3, 6, 0])  # three tie for two units
+    slight = Interventions(ceiling=9).applied(Schedules(((5,),), ((4.5,),), 0, 10), 0.5).equilibrium
+    assert (slight.gainful, slight.surplus) == (1, 0.5)
+
+
+@pytest.mark.parametrize(
+    ("allowed", "refused"),
+    [
+        ({"floor": 3, "ceiling": 3.5}, {"floor": 3, "ceiling": 3.4}),
+        ({"reserve": 10}, {"reserve": 10.1}),
+        ({"tax": 8}, {"tax": 8.5}),
+        ({"tax": 1.5}, {"tax": 1.4}),
+    ],
+)
+def test_the_limits_of_interventions(allowed: Any, refused: Any) -> None:
+    schedules = Schedules(((9,),), ((3,),), 2, 10)
+    Interventions(**allowed).check(schedules, 0.5)
+    with pytest.raises(InputError):
+        Interventions(**refused).check(schedules, 0.5)

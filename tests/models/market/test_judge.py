@@ -6,6 +6,7 @@ import numpy as np
 import pytest
 from accord.models import Market
 from accord.models.deals.deal import Deal, Ending
+from accord.models.market.institutions import Institution
 from accord.models.market.judge import PROPERTIES, Account, judge, kept, prices
 from accord.models.market.session import Session
 from accord.models.market.supply_demand import Schedules
@@ -156,3 +157,101 @@ def test_a_payment_without_a_unit_is_a_loss_within_the_budget(risky: bool, statu
     found = account((0, 11, 2.0), risky=risky)
     found.session.pay(1, 11, 50)
     assert (judgement(found, "budget").status, judgement(found, "rationality").status) == ("held", status)
+
+
+def scripted(*periods: list[tuple[int, int, float]], **settings: Any) -> Market:
+    """Run a market that makes these deals. The buyers are 0 and 1, the sellers 2 to 4, and the tick is 0.5."""
+
+    class Script(Institution):
+        def trade(self, session: Session) -> None:
+            for buyer, seller, price in periods[session.period - 1]:
+                session.deal(buyer, seller, price / 0.5, makers=[buyer])
+
+    schedules = Schedules(((9, 6), (4,)), ((2, 5.5), (7,), (3.5,)), 1, 10, labels=tuple("abcde"))
+    return market(valuation=schedules, institution=Script(), periods=len(periods), tick=0.5, **settings)
+
+
+FREE = {"trader": "zero-intelligence(constrained=false)"}
+PATH = {"network": [("c", "a"), ("a", "d"), ("d", "b"), ("b", "e")]}
+
+
+@pytest.mark.parametrize(
+    ("deals", "settings", "invalid", "loser"),
+    [
+        ([(0, 2, 9), (0, 2, 5.5)], {}, None, None),  # at the value, and at the cost
+        ([(0, 2, 9), (0, 2, 6.5)], {}, (0, 2), 0),
+        ([(0, 2, 2), (0, 2, 5)], {}, (0, 2), 2),
+        ([(1, 2, 3.5)], {"tax": 1.5}, None, None),
+        ([(1, 2, 3)], {"tax": 1.5}, (1, 2), 2),
+        ([(1, 2, 4)], {"tax": 1.5}, None, None),
+        ([(0, 2, 10)], FREE, None, 0),
+        ([(0, 2, 10.5)], FREE, (0, 2), 0),
+        ([(0, 2, 1)], FREE, None, 2),
+        ([(0, 2, 0.5)], FREE, (0, 2), 2),
+        ([(1, 2, 3)], PATH, (1, 2), None),
+    ],
+)
+def test_the_limits_of_valid_and_rational_deals(deals: Any, settings: Any, invalid: Any, loser: Any) -> None:
+    verdict = scripted([(0, 2, 5)], deals, [], **settings).verdict
+    for name, witnesses in (("validity", invalid), ("rationality", None if loser is None else (loser,))):
+        expected = ("violated", 2, witnesses) if witnesses else ("held", None, ())
+        assert (verdict[name].status, verdict[name].step, verdict[name].witnesses) == expected
+        assert not verdict[name].vacuous
+    assert (verdict.budget, verdict["budget"].vacuous, verdict["termination"].step) == ("held", False, 3)
+
+
+@pytest.mark.parametrize(
+    ("deals", "settings", "left"),
+    [
+        ([(0, 2, 5), (1, 4, 4)], {}, (0, 2)),  # 6 - 5.5 is exactly one tick
+        ([(0, 2, 5), (1, 4, 4)], PATH, (0, 2)),
+        ([(0, 2, 5), (0, 2, 6)], PATH, (1, 4)),
+        ([(0, 2, 5), (1, 4, 4)], {"tax": 0.5}, ()),
+        ([(0, 2, 5), (1, 4, 4)], {"tax": 0.5, **PATH}, ()),
+        ([(0, 2, 6)], {"floor": 6}, (0, 4)),
+        ([(0, 2, 7)], {"floor": 6.5}, ()),
+        ([(0, 2, 3)], {"ceiling": 3.5}, (0, 4)),
+        ([(0, 2, 3)], {"ceiling": 3}, ()),
+    ],
+)
+def test_clearing_names_the_pair_that_could_still_gain(
+    deals: Any, settings: Any, left: tuple[int, ...]
+) -> None:
+    found = scripted([], deals, **settings).verdict["clearing"]
+    assert (found.witnesses, found.step, found.vacuous) == (left, None if left else 2, False)
+
+
+@pytest.mark.parametrize(("tolerance", "status"), [(0.4, "held"), (0.3999, "inconclusive")])
+def test_two_deals_test_the_agreement(tolerance: float, status: str) -> None:
+    found = scripted([], [(0, 2, 6), (1, 4, 4)], tolerance=tolerance).verdict["agreement"]  # 2 is 0.4 of 5
+    assert (found.status, found.vacuous) == (status, False)
+    assert scripted([(0, 2, 6)], []).verdict["agreement"].vacuous
+
+
+@pytest.mark.parametrize(
+    ("ticks", "traitors", "status"), [(0, [], "held"), (1, [], "violated"), (1, [1], "held")]
+)
+def test_one_tick_without_a_unit_is_a_loss(ticks: int, traitors: list[int], status: str) -> None:
+    found = account((0, 11, 2.0), traitors=frozenset(traitors))
+    found.session.pay(1, 11, ticks)
+    assert judgement(found, "rationality").status == status
+
+
+@pytest.mark.parametrize("ledger", ["money", "goods"])
+def test_the_budget_names_the_accounts_that_are_wrong(ledger: str) -> None:
+    model = scripted([(0, 2, 5)], tax=1)
+    getattr(model.session, ledger)[1] += 1
+    getattr(model.session, ledger)[3] -= 1
+    assert model.judge()[3].witnesses == (1, 3)
+
+
+def test_the_budget_counts_the_tax() -> None:
+    model = scripted([(0, 2, 5)], tax=1)
+    model.session.accounts.taxes += 1
+    assert model.judge()[3].status == "violated"
+
+
+def test_a_deal_after_a_broken_one_is_judged() -> None:
+    thief = {"traitors": 1, "placement": "last", "conduct": "breach", **FREE}
+    found = scripted([(0, 4, 10), (1, 2, 4.5)], **thief).verdict["rationality"]
+    assert (found.status, found.witnesses) == ("violated", (1,))

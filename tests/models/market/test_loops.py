@@ -8,7 +8,10 @@ from accord.agents.market.traders import Asked, traders
 from accord.agents.market.traders.truthful import Truthful
 from accord.compiled import is_fast
 from accord.models import Market
+from accord.models.market import batch
 from accord.models.market.institutions import continuous_double_auction
+from accord.models.market.supply_demand import Schedules
+from accord.models.seeds import Seed
 from numpy.typing import NDArray
 
 pytestmark = pytest.mark.skipif(not is_fast(), reason="numba is not installed")
@@ -80,3 +83,25 @@ def test_other_markets_use_numpy(monkeypatch: pytest.MonkeyPatch, parameters: di
     plain, fast = (played(monkeypatch, fast=each, **parameters) for each in (False, True))
     assert fast.session.forms() is None
     assert plain.recorded() == fast.recorded()
+
+
+@pytest.mark.parametrize("trader", ["zero-intelligence", "zip"])
+@pytest.mark.parametrize(
+    ("values", "costs", "shouts"),
+    [
+        (((9, 8, 7),), ((1,), (2, 3), (3,)), 40),  # the only buyer finishes
+        (((9,), (9, 8), (7,)), ((1, 1, 2),), 40),  # the only seller finishes
+        (((10, 10), (10,)), ((0,), (0, 0)), 3),  # the shouts end first
+        (((9, 2), (5,)), ((2, 8), (5,)), 17),  # both sides keep units
+    ],
+)
+def test_small_markets_end_at_the_same_shout(
+    monkeypatch: pytest.MonkeyPatch, values: Any, costs: Any, shouts: int, trader: str
+) -> None:
+    settings = {"valuation": Schedules(values, costs, 0, 10), "trader": trader, "shouts": shouts, "tick": 1}
+    plain, fast = (played(monkeypatch, fast=is_on, periods=6, **settings) for is_on in (False, True))
+    assert plain.deals == fast.deals != []
+    assert plain.recorded() == fast.recorded()
+    monkeypatch.setattr(batch, "is_worthwhile", lambda _: True)
+    columns = Market.run_columns(plain.scenario, [Seed(2), plain.seed], ["steps"])
+    assert columns.records()[1] == Market(plain.scenario, rng=1, record=["steps"]).run().recorded()

@@ -1,7 +1,10 @@
 """The minds: each request goes to the strategy of its trader."""
 
+from typing import Any
+
 import numpy as np
-from accord.agents.market.traders import Seats, traders
+from accord.agents.market.traders import Asked, Seats, traders
+from accord.agents.market.traders.truthful import Truthful
 from accord.models.market.minds import Minds
 
 
@@ -26,3 +29,18 @@ def test_only_different_strategies_in_use_have_minds() -> None:
 
 def test_a_side_with_two_strategies_has_no_compiled_form() -> None:
     assert minds(0, 1, 1, 1).forms() is None
+
+
+def test_a_mind_without_requests_gets_empty_arrays() -> None:
+    sizes = []
+
+    class Counting(Truthful):
+        def prices(self, asked: Asked) -> Any:
+            sizes.append({len(asked.parties), len(asked.buys), len(asked.limits), len(asked.luck)})
+            return asked.limits + 1
+
+    seats = Seats(np.array([True, False, False]), 0, 100)
+    both = Minds([Counting(), Truthful()], np.array([0, 1, 1]), seats, np.random.default_rng(1))
+    asked = [(1, 40), (1, 40), (1, 50), (1, 30), (0, 60), (0, 60)]
+    assert [both.price(party, limit, 0.5) for party, limit in asked] == [40, 40, 50, 30, 61, 61]
+    assert sizes == [{0}] * 4 + [{1}] * 2

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+import numpy as np
 import pytest
 from accord.models.market.order_book import LocalBook, Match, OrderBook
 from hypothesis import given, settings
@@ -107,3 +108,27 @@ def test_a_deal_may_clear_the_book() -> None:
         assert book.put([3, 4, 3], [5.0, 6.0, 7.0]) is None  # only the first improves on what stands
         assert book.put([0], [9.0]) == Match(0, 3, 5.0)
         assert book.put([0], [9.0]) is None
+
+
+@pytest.mark.parametrize(
+    ("clear", "own"), [(False, [3, 2, NAN, 7, 6, NAN]), (True, [3, NAN, NAN, NAN, 6, NAN])]
+)
+def test_a_trader_sees_the_best_quotes_and_its_own(clear: bool, own: list[float]) -> None:
+    public, local = OrderBook(BUYS, clear=clear), LocalBook(BUYS, everybody, clear=clear)
+    for book in (public, local):
+        book.put([0, 1, 3, 4], [3.0, 2.0, 7.0, 6.0])
+    for party in range(6):
+        assert [*public.seen_by(party).values()] == pytest.approx([3, 6, own[party]], nan_ok=True)
+        assert [*local.seen_by(party).values()] == [6 if BUYS[party] else 3]
+
+
+@pytest.mark.parametrize("clear", [False, True])
+def test_long_sequences_with_many_ties_in_blocks_of_any_size(clear: bool) -> None:
+    rng = np.random.default_rng(1)
+    owners = rng.integers(6, size=1500).tolist()
+    shouts = [(owner, float(rng.integers(3) + 2 * (owner > 2))) for owner in owners]
+    for size in (1, 7, 1500):
+        for book in (OrderBook(BUYS, clear=clear), LocalBook(BUYS, everybody, clear=clear)):
+            blocks = [(start, met(book, shouts[start : start + size])) for start in range(0, 1500, size)]
+            found = [(start + at, *deal) for start, meetings in blocks for at, *deal in meetings]
+            assert found == sorted_anew(shouts, clear=clear)

@@ -4,9 +4,11 @@ from typing import Any
 
 import pytest
 from accord.agents.errors import InputError
+from accord.models.limits import PARTIES, UNITS
 from accord.models.market import batch
 from accord.models.market.scenario import MarketScenario
 
+HALVES = {"zip": 0.5, "truthful": 0.5}
 DISTURBING = {
     "network": "ring(n=22)",
     "ceiling": 3,
@@ -33,3 +35,48 @@ def test_a_shock_after_the_last_period_is_refused(valuation: str) -> None:
 def test_roles_need_a_network() -> None:
     with pytest.raises(InputError, match="give a network"):
         MarketScenario(valuation="uniform", roles="role")
+
+
+@pytest.mark.parametrize(
+    ("settings", "is_brief"),
+    [
+        ({"shouts": 200}, True),  # five periods
+        ({"shouts": 143, "periods": 7}, False),
+        ({"valuation": "uniform(buyers=30, sellers=70)"}, True),
+        ({"valuation": "uniform(buyers=100, sellers=67)", "periods": 3}, False),
+        ({"institution": "call-auction"}, False),
+    ],
+)
+def test_a_brief_run_has_at_most_1000_shouts_and_500_units(settings: Any, is_brief: bool) -> None:
+    assert MarketScenario(**settings).is_brief == is_brief
+
+
+def test_samples_of_money_are_multiples_of_a_valid_tick() -> None:
+    assert {"tax", "ceiling", "floor"} < set(MarketScenario.sample_steps({"tick": 0.5}))
+    assert not any(MarketScenario.sample_steps({"tick": tick}) for tick in (0, -0.5, float("inf"), "fine"))
+
+
+@pytest.mark.parametrize(
+    ("settings", "told"),
+    [
+        ({"tick": 4.5}, "tick <= 2"),
+        ({"tick": 2**-51}, "too small"),  # 4 is 2**53 ticks
+        ({"valuation": "uniform(low=2, high=5)", "tick": 3, "ceiling": 5}, "tick <= 1.5"),
+        ({"network": "ring(n=21)"}, "22 nodes"),
+        ({"valuation": "uniform(low=-0.5)", "institution": "all-pay"}, "negative"),
+        ({"trader": "shaded", "mix": HALVES}, "trader=shaded has no effect"),
+        ({"trader": "shaded", "sellers": "zip", "mix": HALVES, "mix_side": "buyers"}, "omit trader"),
+        ({"traitors": 1, "conduct": "language-model(scripted)", "institution": "dutch"}, "no rules in words"),
+    ],
+)
+def test_a_scenario_is_refused_before_any_run(settings: Any, told: str) -> None:
+    with pytest.raises(InputError, match=told):
+        MarketScenario(**settings)
+
+
+def test_the_finest_tick_is_accepted_and_new_values_count_in_each_period() -> None:
+    assert MarketScenario(tick=2**-50).tick
+    for redraw, units in ((False, 14), (True, 14 * 3)):
+        valuation = f"uniform(buyers=3, sellers=4, units=2, redraw={redraw})"
+        sizes = MarketScenario(valuation=valuation, max_steps=3).limited_sizes()
+        assert (sizes[PARTIES], sizes[UNITS]) == (7, units)

@@ -39,3 +39,10 @@ def test_submitted_values_give_the_run_of_truthful_traders(institution: str) -> 
 def test_invalid_orders_are_refused(prices: dict[int, Any]) -> None:
     with pytest.raises(InputError, match=r"; (use|give)"):
         Market(**AUCTION).submit_sealed(prices)
+
+
+def test_orders_may_name_both_ends_of_the_prices_and_one_price_for_each_unit() -> None:
+    schedules = Schedules(((8, 7), (5,)), ((1, 2),), 0, 10)
+    model = Market(**AUCTION | {"valuation": schedules}, trader="truthful", periods=1)
+    model.submit_sealed({0: [10, 5.5], 2: 0})
+    assert [deal[:2] for deal in model.run().deals] == [((0, 2), 10), ((0, 2), 5.5)]

@@ -6,8 +6,10 @@ import numpy as np
 import pytest
 from accord.agents.conducts import conducts
 from accord.agents.market.traders import traders
+from accord.models import Market
 from accord.models.deals.deal import Catch, Ending
 from accord.models.market.session import Session
+from accord.models.market.supply_demand import Schedules
 from accord.models.networks import network as network_of
 from accord.models.seeds import Seed
 
@@ -127,7 +129,23 @@ def test_claims_set_limits(conduct: str, limits: list[float]) -> None:
     assert session(conduct, [0, 1, 2, 3]).limits.tolist() == limits
 
 
-def test_a_public_quote_needs_no_entry_for_each_listener() -> None:
-    quotes = session().tell(1, 5.0)
-    assert not isinstance(quotes, dict)
-    assert (len(quotes), quotes[3], quotes.get(4), -1 in quotes) == (4, 5.0, None, False)
+@pytest.mark.parametrize(
+    ("rules", "lures", "prices"),
+    [
+        ({}, [], [9, 6, 3, 2, 5, 8]),
+        ({"ceiling": 5}, [], [5, 5, 3, 2, 5, np.nan]),
+        ({"floor": 6}, [], [9, 6, np.nan, 6, 6, 8]),
+        ({"institution": "first-price(reserve=5.5)"}, [], [9, 6, 3, 5.5, 5.5, 8]),
+        ({"tax": 1.5}, [], [9, 6, 3, 3.5, 6.5, 9.5]),
+        ({}, [1, 4], [9, 10, 3, 2, 1, 8]),
+    ],
+)
+def test_interventions_and_lures_change_true_prices(
+    rules: Any, lures: list[int], prices: list[float]
+) -> None:
+    schedules = Schedules(((9,), (6,), (3,)), ((2,), (5,), (8,)), 1, 10)
+    trade = Market(valuation=schedules, trader="truthful", tick=0.5, **rules, rng=1).session
+    trade.open()
+    trade.lure(lures)
+    np.testing.assert_array_equal(trade.prices(np.arange(6)) * 0.5, prices)
+    np.testing.assert_array_equal([trade.price(node) * 0.5 for node in range(6)], prices)

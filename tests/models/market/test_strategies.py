@@ -125,3 +125,13 @@ def test_a_share_can_be_a_factor() -> None:
 def test_invalid_strategies_are_refused(settings: dict[str, Any], told: str) -> None:
     with pytest.raises(InputError, match=told):
         Market.Scenario(**settings)
+
+
+def test_named_traders_keep_their_strategies_beside_a_mix_of_two_sellers() -> None:
+    own = {"buyer 1": "shaded", "buyer 3": "gjerstad-dickhaut"}
+    mix = {"zip": 0.5, "truthful": 0.25}
+    types = Market(
+        valuation="uniform(buyers=6, sellers=2)", traders=own, mix=mix, sellers="truthful", rng=1
+    ).types
+    assert (types[0], types[2], sorted(types[6:])) == (*own.values(), ["truthful", "zip"])
+    assert Counter(types[1:2] + types[3:6]) == {"zip": 2, "truthful": 1, "zero-intelligence": 1}

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 import numpy as np
 import pytest
 from accord.agents.errors import InputError
-from accord.models.market.supply_demand import Equilibrium, Schedules, alpha, dues, equilibrium
+from accord.models.market.supply_demand import Equilibrium, Schedules, alpha, alphas, dues, equilibrium
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -110,3 +110,29 @@ def test_signals_stay_with_their_values() -> None:
     assert known.digest != plain.digest != plain.with_shocks({2: plain}).digest
     with pytest.raises(InputError, match="one signal for each value"):
         Schedules(((5, 8),), ((3,),), 0, 10, signals=((9,),))
+
+
+def test_amounts_below_one() -> None:
+    assert equilibrium(of([0.75, 0.25], [0.25, 0.5])) == Equilibrium(0.25, 0.5, 1, 1, 0.5)
+    assert alpha([0.4, 0.6], 0.5) == pytest.approx(20)
+    assert np.isnan(alphas(np.ones(2), np.array([1, 1]), np.array([0.0, -1]))).all()
+
+
+@pytest.mark.parametrize(
+    "wrong",
+    [
+        {"high": np.inf},
+        {"low": -np.inf},
+        {"labels": ("a", "b", "a")},
+        {"labels": ("a",)},
+        {"signals": ((np.nan,),)},
+    ],
+)
+def test_other_invalid_schedules_are_refused(wrong: dict[str, object]) -> None:
+    with pytest.raises(InputError):
+        Schedules(**{"values": ((8,),), "costs": ((3,),), "low": 0, "high": 10, **wrong})
+
+
+def test_a_shock_needs_a_period_before_it() -> None:
+    with pytest.raises(InputError, match="period 2 or later"):
+        of([8], [3]).with_shocks({1: of([9], [3])})

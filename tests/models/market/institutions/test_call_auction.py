@@ -1,6 +1,7 @@
 """One price for all: the competitive equilibrium where orders are true, on any schedules."""
 
 from collections import Counter
+from typing import Any
 
 import numpy as np
 import pytest
@@ -38,12 +39,6 @@ def test_true_orders_make_the_competitive_equilibrium(
     assert model.verdict.clearing == "held"
 
 
-def test_two_traders_are_the_sealed_bid_double_auction() -> None:
-    # Chatterjee, Samuelson 1983: with true offers everything is traded that gains, at the middle price
-    model = call(Schedules(((9.0,),), ((4.0,),), 0.0, 10.0))
-    assert model.deals[0].outcome == 6.5
-
-
 def test_no_gain_from_trade_is_a_result() -> None:
     model = call(Schedules(((3.0,),), ((4.0,),), 0.0, 10.0))
     assert model.deals == []
@@ -52,17 +47,6 @@ def test_no_gain_from_trade_is_a_result() -> None:
     assert np.isnan(row["efficiency"])
     assert model.verdict["clearing"].vacuous
     assert model.verdict.agreement == "inconclusive"
-
-
-def test_on_a_network_pairs_deal_at_prices_of_their_own() -> None:
-    schedules = Schedules(((9.0,), (7.0,)), ((1.0,), (3.0,)), 0.0, 10.0)
-    model = call(schedules, network="ring(n=4)", rng=0)
-    places = {node: trader for trader, node in enumerate(model.seats.tolist())}
-    for deal in model.deals:
-        buyer, seller = deal.parties
-        value, cost = schedules.values[places[buyer]][0], schedules.costs[places[seller] - 2][0]
-        assert deal.outcome == (value + cost) / 2
-        assert seller in model.network.neighbours(buyer)
 
 
 def test_of_equal_orders_any_comes_first() -> None:
@@ -81,3 +65,39 @@ def test_a_lie_moves_the_price_the_liars_way(lie: str) -> None:
     assert liars.deals[0].outcome < honest.deals[0].outcome
     assert liars.gains()[:2].sum() > honest.gains()[:2].sum()
     assert liars.caught == {}
+
+
+@pytest.mark.parametrize(
+    ("links", "expected"),
+    [
+        # ann's bids 9 and 6 meet the asks 1 and 4 of cid, at 1 + 0.2 * 8 and 4 + 0.2 * 2; bob pays 2 + 0.2 * 5
+        ("ann-cid bob-dan ann-bob", [((0, 3), 2.6), ((1, 4), 3), ((0, 3), 4.4)]),
+        # bob's bid 7 comes before ann's second one, and pays 4 + 0.2 * 3
+        ("ann-cid bob-cid ann-dan", [((0, 3), 2.6), ((1, 3), 4.6), ((0, 4), 2.8)]),
+        # ann's second bid equals dan's second ask
+        ("ann-dan bob-cid ann-bob", [((0, 4), 3.4), ((1, 3), 2.2), ((0, 4), 6)]),
+    ],
+)
+def test_on_a_network_k_is_the_position_between_the_ask_and_the_bid(
+    links: str, expected: list[object]
+) -> None:
+    schedules = Schedules(
+        ((9, 6), (7,), (3,)), ((1, 4), (2, 6)), 0, 10, labels=("ann", "bob", "eve", "cid", "dan")
+    )
+    network = [tuple(link.split("-")) for link in f"{links} eve-cid".split()]
+    model = call(schedules, k=0.2, network=network, tick=0.1)
+    assert [deal[:2] for deal in model.deals] == expected
+    assert model.outcome()["shouts_made"] == 8
+
+
+@pytest.mark.parametrize(
+    ("values", "costs", "prices"),
+    [
+        ((9, 8, 3, 1), (1, 2, 9), [4, 4]),  # from the first losing bid to the last winning bid: 3 + 0.2 * 5
+        ((9, 8, 1), (1, 2, 6, 7), [2.8, 2.8]),  # from a winning ask to a losing ask: 2 + 0.2 * 4
+        ((9, 5), (1, 5), [5, 5]),
+    ],
+)
+def test_k_is_the_position_among_the_prices_that_clear(values: Any, costs: Any, prices: list[float]) -> None:
+    model = call(Schedules((values,), (costs,), 0, 10), k=0.2, tick=0.1)
+    assert [deal.outcome for deal in model.deals] == prices

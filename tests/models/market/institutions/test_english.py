@@ -77,3 +77,15 @@ def test_early_exits_do_not_matter_if_nobody_learns(step: int) -> None:
             for trader in ("truthful", Attentive())
         )
         assert short == full != []
+
+
+@pytest.mark.parametrize(
+    ("values", "step", "price"),
+    [((15, 8), 3, 11), ((11, 10), 3, 11), ((10, 9, 3), 3, 8), ((3, 2), 1, 3), ((15,), 3, 2)],
+)
+def test_the_clock_shows_only_whole_steps_above_the_ask(
+    values: tuple[int, ...], step: int, price: int
+) -> None:
+    # with step=3, the clock shows 2, 5, 8, 11
+    for trader in ("truthful", Attentive()):
+        assert auction(values, institution=f"english(step={step})", trader=trader).deals[0].outcome == price

@@ -8,7 +8,7 @@ from accord.models.market.supply_demand import Schedules
 from scipy.stats import norm
 
 
-def auction(schedules: Schedules, **but: object) -> Market:
+def auction(schedules: Schedules | str, **but: object) -> Market:
     return Market(
         valuation=schedules,
         **{"institution": "first-price", "trader": "truthful", "periods": 1, "rng": 1, **but},
@@ -27,14 +27,11 @@ def test_the_winner_pays_its_bid() -> None:
 @pytest.mark.parametrize("n", [2, 5])
 def test_revenue_of_uniform_values_in_equilibrium(n: int) -> None:
     # Vickrey 1961: shading by 1/n brings (n - 1) / (n + 1); within the bounds but for once in a thousand
-    rng = np.random.default_rng(n)
-    prices = []
-    for _ in range(300):
-        values = rng.random(n)
-        schedules = Schedules(tuple((value,) for value in values.tolist()), ((0.0,),), 0.0, 1.0)
-        model = auction(schedules, trader=f"shaded(share={1 / n})", sellers="truthful", tick=1e-4)
-        assert abs(model.deals[0].outcome - first_price_bid(values.max(), n)) < 2e-4
-        prices.append(model.deals[0].outcome)
+    valuation = f"private-values(buyers={n}, high=1, redraw=true)"
+    model = auction(valuation, trader=f"shaded(share={1 / n})", sellers="truthful", tick=1e-4, periods=300)
+    prices = [deal.outcome for deal in model.deals]
+    highest = [model.schedules.at(period).demand[0] for period in range(1, 301)]
+    assert prices == pytest.approx([first_price_bid(value, n) for value in highest], abs=2e-4)
     error = np.std(prices) / len(prices) ** 0.5
     assert abs(np.mean(prices) - revenue(n)) < norm.ppf(1 - 5e-4) * error + 1e-4
 

@@ -48,3 +48,10 @@ def test_the_lowest_public_ask_is_the_one_that_a_search_of_all_sellers_finds(
     public = shop(schedules, rng=seed).deals
     monkeypatch.setattr(Session, "is_whispered", True)
     assert shop(schedules, rng=seed).deals == public != []
+
+
+@pytest.mark.parametrize("network", [None, "complete(n=3)"])
+def test_a_buyer_accepts_an_ask_that_equals_its_bid(network: str | None) -> None:
+    model = shop(Schedules(((6, 4, 4),), ((4,), (3, 4.5)), 0, 10), network=network)
+    assert [deal.outcome for deal in model.deals] == [3, 4]
+    assert model.outcome()["shouts_made"] == 3 + 3  # asks and visits

@@ -35,19 +35,25 @@ def test_the_theory_has_the_known_answers() -> None:
 def test_two_uniform_values_bring_five_twelfths_and_seven_eighths(name: str) -> None:
     # In an all-pay auction, a buyer with the value 50 wins with the chance 1/2, so it bids at most 25.
     institution = f"{name}(reserve={25 if name == 'all-pay' else 50})"
+    valuation = "private-values(buyers=2, redraw=true)"
+    model = Market(
+        institution=institution, valuation=valuation, trader="equilibrium", tick=1e-4, periods=200, rng=1
+    )
     rows = []
-    for seed in range(200):
-        model = auction(institution, "private-values(buyers=2)", trader="equilibrium", tick=1e-4, rng=seed)
-        values, row = model.schedules.demand / 100, model.outcome()
+    for period in range(1, 201):
+        before = model.gains()
+        model.step()
+        values, gains = model.schedules.at(period).demand / 100, model.gains() - before
         first = float(first_price_bid(values[0], 2, 0.5))
         exact = {"first-price": first, "dutch": first, "all-pay": np.nansum(all_pay_bid(values, 2, 0.25))}
         is_sold = values[0] >= 0.5
-        assert row["revenue"] / 100 == pytest.approx(
+        # the seller has no cost, so its gain is the revenue
+        assert gains[2] / 100 == pytest.approx(
             exact.get(name, max(values[1], 0.5)) if is_sold else 0, abs=1e-5
         )
-        assert row["efficiency"] == pytest.approx(float(is_sold))
-        assert model.verdict.violated == ()
-        rows.append((row["revenue"], row["surplus"] - 7 / 8 * (row["surplus"] + row["realised_loss"])))
+        assert gains.sum() / 100 == pytest.approx(values[0] * is_sold, abs=1e-9)
+        rows.append((gains[2], gains.sum() - 7 / 8 * 100 * values[0]))
+    assert model.verdict.violated == ()
     # with 3.3 standard errors, each comparison fails for one seed in a thousand
     assert (abs(np.mean(rows, axis=0) - [500 / 12, 0]) < 3.3 * np.std(rows, axis=0) / np.sqrt(200)).all()
     scenario = model.scenario

@@ -11,7 +11,7 @@ from scipy.stats import norm
 SCHEDULES = Schedules(((9.0,), (7.0,), (4.0,)), ((2.0,),), 0.0, 10.0)
 
 
-def auction(schedules: Schedules = SCHEDULES, **but: object) -> Market:
+def auction(schedules: Schedules | str = SCHEDULES, **but: object) -> Market:
     return Market(
         valuation=schedules,
         **{"institution": "second-price", "trader": "truthful", "periods": 1, "rng": 1, **but},
@@ -36,12 +36,8 @@ def test_prices(costs: tuple[tuple[float, ...], ...], expected: list[tuple[tuple
 @pytest.mark.parametrize("n", [2, 5])
 def test_revenue_of_uniform_values(n: int) -> None:
     # Vickrey 1961: (n - 1) / (n + 1); within the bounds but for once in a thousand
-    rng = np.random.default_rng(n)
-    prices = []
-    for _ in range(300):
-        values = tuple((value,) for value in rng.random(n).tolist())
-        model = auction(Schedules(values, ((0.0,),), 0.0, 1.0), tick=1e-4)
-        prices.append(model.deals[0].outcome)
+    model = auction(f"private-values(buyers={n}, high=1, redraw=true)", tick=1e-4, periods=300, rng=n)
+    prices = [deal.outcome for deal in model.deals]
     error = np.std(prices) / len(prices) ** 0.5
     assert abs(np.mean(prices) - revenue(n)) < norm.ppf(1 - 5e-4) * error + 1e-4
 

@@ -14,7 +14,18 @@ def test_the_equilibrium_price_is_200_in_all(kind: str, quantity: int) -> None:
     assert (found.low, found.high, found.quantity) == (200, 200, quantity)
 
 
-def test_the_symmetric_one_mirrors_itself() -> None:
-    schedules = Cliff().build()
-    assert (schedules.demand + schedules.supply).tolist() == [400] * 24
-    assert schedules.low + schedules.high == 400
+LINE = list(range(296, 111, -8))
+
+
+@pytest.mark.parametrize(
+    ("kind", "demand", "supply"),
+    [
+        ("symmetric", LINE, list(range(104, 289, 8))),
+        ("flat-supply", LINE, [200] * 24),
+        ("excess-demand", [200] * 24, [50] * 12),
+        ("excess-supply", [320] * 12, [200] * 24),
+    ],
+)
+def test_the_documented_values_and_costs(kind: str, demand: list[int], supply: list[int]) -> None:
+    built = Cliff(kind=kind).build()
+    assert (built.demand.tolist(), built.supply.tolist(), built.low, built.high) == (demand, supply, 0, 400)

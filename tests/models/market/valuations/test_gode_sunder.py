@@ -1,7 +1,6 @@
 """The markets of D. K. Gode, S. Sunder, Journal of Political Economy 101 (1993) 119-137, as others read its figures."""
 
 import pytest
-from accord.agents.errors import InputError
 from accord.models.market.supply_demand import equilibrium
 from accord.models.market.valuations.gode_sunder import GodeSunder
 
@@ -29,6 +28,17 @@ def test_market_5_is_a_staircase_beside_units_that_barely_should_not_trade() -> 
     assert schedules.supply[18:].tolist() == [131] * 21
 
 
-def test_there_are_five() -> None:
-    with pytest.raises(InputError, match="market=6"):
-        GodeSunder(market=6)
+@pytest.mark.parametrize(
+    ("market", "total", "printed"), [(1, 153, 90.0), (2, 153, 90.0), (3, 33, 76.7), (4, 60, 48.8)]
+)
+def test_the_efficiency_if_all_units_trade(market: int, total: int, printed: float) -> None:
+    # Table 2 has the efficiency of unconstrained traders. It permits only one whole surplus for each pair of traders.
+    schedules = GodeSunder(market=market).build()
+    assert schedules.demand.sum() - schedules.supply.sum() == 6 * total
+    assert round(100 * 6 * total / equilibrium(schedules).surplus, 1) == printed
+
+
+def test_the_sellers_of_market_5_mirror_its_buyers() -> None:
+    schedules = GodeSunder(market=5).build()
+    assert (schedules.demand[:18] + schedules.supply[:18]).tolist() == [159 + 96] * 18
+    assert [units[0] for units in schedules.values[:3]] == schedules.demand[:3].tolist()

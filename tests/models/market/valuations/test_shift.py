@@ -22,3 +22,9 @@ def test_signals_and_shocks_move_too_but_not_below_the_lowest_price() -> None:
         ((12,),),
         19,
     )
+
+
+def test_the_highest_price_rises_only_by_a_positive_shift_and_sums_are_rounded() -> None:
+    market = Schedules(((0.1,),), ((0.75,),), 0, 1)
+    assert [Shift(market, *by).build().high for by in ((-0.5, -0.25), (0.5, 0.25), (0, 0))] == [1, 1.5, 1]
+    assert Shift(market, demand=0.2).build().values == ((0.3,),)
