@@ -79,3 +79,9 @@ def test_a_run_that_recorded_node_ids_ends_as_recorded() -> None:
         replayed(lambda: model, "run 0", then, now, lambda: row)
     with pytest.warns(VersionWarning, match="these columns differ: witnesses"):
         replayed(lambda: model, "run 0", then, now, lambda: {**row, "witnesses": f"{witnesses} 0"})
+
+
+def test_the_order_in_which_a_graph_lists_its_nodes_does_not_matter() -> None:
+    market = Schedules(((8,),), ((3,), (5,)), 0, 10, labels=("ann", "bob", "cat"))
+    model = Settlement(valuation=market, network=nx.path_graph(["cat", "ann", "bob"]), rng=1)
+    assert list(model.network.node_labels) == ["ann", "bob", "cat"]

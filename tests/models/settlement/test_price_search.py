@@ -156,3 +156,12 @@ def test_only_traders_that_hear_each_other_can_compare_bids() -> None:
 def test_how_many_liars_a_rule_tolerates() -> None:
     assert [tolerated(n) for n in (3, 4, 6, 7, 22)] == [0, 1, 1, 2, 7]
     assert [ignored(rules.choose(rule)) for rule in ("linear", "w-msr(f=0)", "w-msr(f=3)")] == [0, 0, 3]
+
+
+def test_the_reports_include_all_groups_of_honest_traders() -> None:
+    found = search(
+        SMALL, "path(n=4)", [1], "equivocating"
+    )  # trader 0 is told 1; traders 2 and 3 are told 9 and 13
+    found.run(())
+    assert [bid for bid in found.heard if bid[0] in (1, 2)] == [(1, 0, 1, 13), (2, 0, 1, 1)]
+    assert found.stated[1] == pytest.approx((1 + 9 + 13) / 3)
