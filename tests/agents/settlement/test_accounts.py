@@ -188,3 +188,9 @@ def test_results_have_the_codes_that_settle_returns() -> None:
 def test_the_first_transfer_has_nothing_to_be_linked_to() -> None:
     rows = (0, 1, MONEY, 3, 0), (1, 0, GOODS, 1, 0)
     assert settle(Accounts([0, 0], [5, 0]), *rows, linked=True) == [Result.CANCELLED, Result.OVERDRAFT]
+
+
+@pytest.mark.parametrize("step", [0, -1])
+def test_many_transfers_need_rising_numbers(step: int) -> None:
+    rows = [(0, 1, MONEY, 1, step * place) for place in range(80)]
+    assert settle(Accounts([0, 0], [100, 0]), *rows) == [Result.SETTLED] + [Result.REPLAYED] * 79
