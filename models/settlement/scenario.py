@@ -59,7 +59,7 @@ class SettlementScenario(DealingScenario):
         True,
         description="whether parties check proofs of ownership, signatures of transfers, and receipts of servers",
     )
-    servers: int = Field(4, ge=1, le=1000, description="number of servers")
+    servers: int = Field(4, ge=2, le=1000, description="number of servers")
     faulty_servers: int | None = Field(
         None,
         ge=0,

@@ -76,7 +76,7 @@ RELEASED = {
     "market.Zip": "rate=(0.1, 0.5); momentum=(0.0, 0.1); margin=(0.05, 0.35); spread=0.05 >=0 <1; "
     "nudge=0.05 >=0",
     "reputation.Accusers": "q=3 >=1; quota=2 >=1; record=True; forget=None >=1",
-    "settlement.SettlementScenario": "quorum=True; proofs=True; servers=4 >=1 <=1000; "
+    "settlement.SettlementScenario": "quorum=True; proofs=True; servers=4 >=2 <=1000; "
     "faulty_servers=None >=0; periods=5 >=1 <=100000; patience=50 >=1; tick=0.01 >0; "
     "tolerance=0.001 >0 <=0.1; ranked=False",
 }
