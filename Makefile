@@ -1,9 +1,10 @@
 # make run    install accord in .venv, run the studies traitors and reputation (small version), and write results/
 # make watch  install the packages for the browser, and open the page with all models
-# make quick  install the packages for the tests, and run a choice of tests (less than two minutes)
-# make test   run all tests
+# make quick  install the packages for the tests, and run those without the marker `slow` (at most four minutes)
+# make test   run all tests (at most twelve minutes)
 # make lint   check style and types
 # make bench  run the benchmarks (more than an hour)
+# make mutations ARGS="--seed 5"  plant faults in the economic code, and count those that the quick tests catch
 # make clean  remove the environment and build files
 
 # By default, use the first interpreter that is new enough. To choose another one: make test PYTHON=python3.12
@@ -13,9 +14,6 @@ VENV ?= .venv
 STUDY ?= traitors
 OUT ?= results/$(STUDY)
 WORKERS ?= 2
-QUICK = $(addprefix tests/,test_layout.py contracts/test_catalogues.py contracts/test_models.py agents/opinions \
-	agents/conducts models/test_agreement.py experiments/test_sweeps.py experiments/test_result.py \
-	experiments/designs commands/test_listing.py analysis/runs)
 ARGS ?=
 
 export PIP_DISABLE_PIP_VERSION_CHECK = 1
@@ -23,7 +21,7 @@ unexport PYTHONDONTWRITEBYTECODE # let Python store compiled modules, because th
 # without --no-compile, pip would compile many modules that accord never imports, which takes minutes
 INSTALL = $(VENV)/bin/python -m pip install --quiet --no-compile --constraint constraints.txt --editable
 
-.PHONY: run watch quick test lint bench clean
+.PHONY: run watch quick test lint bench mutations clean
 run: $(VENV)/with-run
 	$(VENV)/bin/accord run $(STUDY) --out $(OUT) --workers $(WORKERS) $(ARGS)
 ifeq ($(origin STUDY) $(origin OUT),file file) # neither was given
@@ -34,16 +32,20 @@ watch: $(VENV)/with-browser
 	$(VENV)/bin/accord watch $(ARGS)
 
 # The tests keep all cores busy, so further threads for matrices would only wait for each other.
-test quick: export OPENBLAS_NUM_THREADS = 1
+test quick mutations: export OPENBLAS_NUM_THREADS = 1
 # glibc keeps freed memory (64 and 256 MB), instead of asking the kernel again for each array or figure.
-test quick: export MALLOC_TOP_PAD_ = 67108864
-test quick: export MALLOC_TRIM_THRESHOLD_ = 268435456
+test quick mutations: export MALLOC_TOP_PAD_ = 67108864
+test quick mutations: export MALLOC_TRIM_THRESHOLD_ = 268435456
+# The tests write many small files, which is faster in memory. Linux has this folder, but containers give it little room.
+ifneq ($(shell df -Pk /dev/shm 2>/dev/null | awk 'NR == 2 && $$4 > 8000000'),)
+test quick mutations: export TMPDIR ?= /dev/shm
+endif
 
 test: $(VENV)/with-test
 	$(VENV)/bin/python -m pytest -n logical $(ARGS)
 
 quick: $(VENV)/with-test
-	$(VENV)/bin/python -m pytest -n logical --assert=plain $(QUICK) $(ARGS)
+	$(VENV)/bin/python -m pytest -n logical --assert=plain -m "not slow" $(ARGS)
 
 lint: $(VENV)/with-lint .types/accord
 	$(VENV)/bin/ruff check .
@@ -52,6 +54,9 @@ lint: $(VENV)/with-lint .types/accord
 
 bench: $(VENV)/with-bench
 	$(VENV)/bin/python -m benchmarks
+
+mutations: $(VENV)/with-mutations
+	$(VENV)/bin/python -m benchmarks.mutations $(ARGS)
 
 clean:
 	rm -rf $(VENV) .types build *.egg-info

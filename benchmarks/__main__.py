@@ -1,6 +1,6 @@
 """Run the benchmarks. Most of them compare accord with another program on the same machine.
 
-python -m benchmarks          run all benchmarks except that of the tests (more than an hour)
+python -m benchmarks          run all benchmarks except those of the tests (more than an hour)
 python -m benchmarks sweep    run the benchmarks whose names contain "sweep"
 
 Each benchmark has its own process, so that it inherits no memory and no cache from another one.
@@ -21,7 +21,7 @@ for line in module.measure():
 
 
 def main(words: list[str]) -> None:
-    names = sorted(file.stem for file in Path(__file__).parent.glob("[a-z]*.py"))
+    names = sorted(file.stem for file in Path(__file__).parent.glob("[a-z]*.py") if file.stem != "mutations")
     for word in words:
         if not any(word in name for name in names):
             sys.exit(f"no benchmark has {word!r} in its name; use one of: {', '.join(names)}")

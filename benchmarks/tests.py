@@ -22,7 +22,7 @@ from typing import Any
 import psutil
 
 ROOT = Path(__file__).resolve().parents[1]
-TARGET = 7  # minutes
+TARGET = 24  # processor minutes, which are 12 minutes on two cores
 PR_SET_CHILD_SUBREAPER = 36
 
 _seconds: dict[str, float] = defaultdict(float)

@@ -1,7 +1,7 @@
 """Run the tests of a file in one process, and those of a folder too, because they share expensive fixtures.
 
 Otherwise each of several processes would create its own sweeps of all models, or start its own server and browser.
-These folders take longest, so they begin first.
+These folders take longest, so they begin first. Files with slow tests follow, so that all processes end together.
 """
 
 import gc
@@ -31,7 +31,10 @@ def pytest_collection_modifyitems(items):
         if hasattr(getattr(item, "obj", None), "hypothesis"):
             item.add_marker(pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning"))
     yield
-    items.sort(key=lambda item: [not item.nodeid.startswith(folder) for folder in SHARED])
+    slow = {item.path for item in items if item.get_closest_marker("slow")}
+    items.sort(
+        key=lambda item: [*(not item.nodeid.startswith(folder) for folder in SHARED), item.path not in slow]
+    )
 
 
 def pytest_collection_finish() -> None:

@@ -1,7 +1,7 @@
 """What holds for the judge of every subject: it has the same form."""
 
 from importlib import import_module
-from inspect import signature
+from inspect import signature, unwrap
 from pathlib import Path
 from typing import Any
 
@@ -20,7 +20,7 @@ def judge(request: pytest.FixtureRequest) -> Any:
 
 def test_it_judges_properties_by_an_account(judge: Any) -> None:
     assert all(isinstance(each, Property) for each in judge.PROPERTIES)
-    assert {name: each.annotation for name, each in signature(judge.judge).parameters.items()} == {
+    assert {name: each.annotation for name, each in signature(unwrap(judge.judge)).parameters.items()} == {
         "account": judge.Account
     }
     assert judge.Account.__dataclass_params__.frozen

@@ -175,3 +175,10 @@ def test_sweeps_and_replays_keep_roles_and_limits(tmp_path: Path) -> None:
     result = Result.open(tmp_path / "out")
     assert limits(result.replay(0)) == [[60, 20], [80, 20]]
     assert limits(result.replay(1)) == [[80, 20], [80, 60]]
+
+
+def test_the_warning_about_roles_begins_with_the_sessions_of_the_misleading_node() -> None:
+    network = nx.empty_graph(["ann", "bob", "seller", "cy"])
+    network.add_edges_from([("ann", "bob"), ("ann", "seller"), ("seller", "cy")])
+    with pytest.warns(NoEffectWarning, match=r"seller plays buyer.*; ann .* seller plays seller; ann .* bob"):
+        Negotiation(domain="trade", network=network)

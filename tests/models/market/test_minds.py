@@ -1,10 +1,12 @@
 """The minds: each request goes to the strategy of its trader."""
 
-from typing import Any
+from typing import Any, ClassVar
 
 import numpy as np
+import pytest
 from accord.agents.market.traders import Asked, Seats, traders
 from accord.agents.market.traders.truthful import Truthful
+from accord.models import Market
 from accord.models.market.minds import Minds
 
 
@@ -44,3 +46,17 @@ def test_a_mind_without_requests_gets_empty_arrays() -> None:
     asked = [(1, 40), (1, 40), (1, 50), (1, 30), (0, 60), (0, 60)]
     assert [both.price(party, limit, 0.5) for party, limit in asked] == [40, 40, 50, 30, 61, 61]
     assert sizes == [{0}] * 4 + [{1}] * 2
+
+
+@pytest.mark.parametrize("is_learning", [True, False])
+def test_only_a_strategy_that_learns_hears_deals(is_learning) -> None:
+    heard = []
+
+    class Listening(Truthful):
+        learns: ClassVar[bool] = is_learning
+
+        def hear(self, shout) -> None:
+            heard.append(shout)
+
+    Market(institution="call-auction", trader=Listening(), periods=1, rng=1).run()
+    assert len(heard) == (12 if is_learning else 0)  # Smith's market has 6 deals, each with two makers

@@ -80,3 +80,11 @@ def test_the_finest_tick_is_accepted_and_new_values_count_in_each_period() -> No
         valuation = f"uniform(buyers=3, sellers=4, units=2, redraw={redraw})"
         sizes = MarketScenario(valuation=valuation, max_steps=3).limited_sizes()
         assert (sizes[PARTIES], sizes[UNITS]) == (7, units)
+
+
+@pytest.mark.parametrize(
+    ("conduct", "is_accepted"),
+    [("breach", True), ("slander", True), ("language-model", True), ("replaying", False)],
+)
+def test_a_market_accepts_conducts_for_deals_slander_and_language_models(conduct, is_accepted) -> None:
+    assert MarketScenario.accepts("conduct", conduct) == is_accepted
