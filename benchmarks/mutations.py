@@ -132,12 +132,13 @@ def _in_process(root: Path, task: Callable[[], int], seconds: int | None = None)
 
     process = get_context("fork").Process(target=work)
     process.start()
-    process.join(seconds and 10 * seconds)
-    code = process.exitcode
-    if code is None:
-        os.killpg(process.pid, signal.SIGKILL)
-        process.join()
-    return code
+    try:
+        process.join(seconds and 10 * seconds)
+        return process.exitcode
+    finally:  # also after Ctrl-C, which does not reach the new process group
+        if process.is_alive():
+            os.killpg(process.pid, signal.SIGKILL)
+            process.join()
 
 
 def _pytest(paths: list[str], plugin: object, *options: str) -> int:
@@ -201,7 +202,8 @@ def tests_of(change: Change, code: str, usual: Record) -> list[str]:
     return sorted(tests, key=lambda test: (not test.startswith(own), usual.seconds[test]))
 
 
-def is_caught(root: Path, change: Change, usual: Record) -> bool:
+def catcher(root: Path, change: Change, usual: Record) -> str:
+    """Return the test or the error that catches a change; empty if all tests pass."""
     code = (root / change.file).read_text()
     tests = tests_of(change, code, usual)
     ranks = {test: rank for rank, test in enumerate(tests)}
@@ -214,19 +216,27 @@ def is_caught(root: Path, change: Change, usual: Record) -> bool:
                 (item for item in items if item.nodeid in ranks), key=lambda item: ranks[item.nodeid]
             )
 
+        def pytest_exception_interact(self, node: Any) -> None:
+            failure.write_text(node.nodeid)
+
     def task() -> int:
         for stream in (1, 2):
             os.dup2(os.open(os.devnull, os.O_WRONLY), stream)
         return _pytest(sorted({test.partition("::")[0] for test in tests}), Plugin(), "--tb=no")
 
     if not tests:
-        return False
+        return ""
     with tempfile.TemporaryDirectory() as folder:
         copy = Path(shutil.copytree(root, Path(folder, "accord"), copy_function=os.link))
+        failure = Path(folder, "failure.txt")
         (copy / change.file).unlink()  # it is a link to the original
         (copy / change.file).write_text(change.applied(code))
         status = _in_process(copy, task, _PATIENCE + round(2 * sum(usual.seconds[test] for test in tests)))
-    return status not in (pytest.ExitCode.OK, pytest.ExitCode.NO_TESTS_COLLECTED)
+        if failure.exists():
+            return failure.read_text()
+    if status in (pytest.ExitCode.OK, pytest.ExitCode.NO_TESTS_COLLECTED):
+        return ""
+    return f"no test, but the exit code {status}; check that the change breaks an import or never ends"
 
 
 def main() -> None:
@@ -238,6 +248,8 @@ def main() -> None:
         "--record", type=Path, help="keeps the lines of each test; delete it if you edit any file"
     )
     options = parser.parse_args()
+    if min(options.only or [options.size]) < 1:
+        parser.error("the numbers of the changes begin with 1")
     for name in _PRELOADED:  # each change would otherwise spend seconds on these imports
         import_module(name)
     with tempfile.TemporaryDirectory() as folder:
@@ -250,9 +262,12 @@ def main() -> None:
         caught = 0
         for number in numbers:
             change = changes[number - 1]
-            found = is_caught(root, change, usual)
-            caught += found
-            print(f"{number}: {'caught' if found else 'MISSED'} {change.file}:{change.line}", flush=True)
+            found = catcher(root, change, usual)
+            caught += bool(found)
+            print(
+                f"{number}: {change.file}:{change.line} {f'caught by {found}' if found else 'MISSED'}",
+                flush=True,
+            )
             if not found:
                 code = (root / change.file).read_text()
                 lines = unified_diff(code.splitlines(), change.applied(code).splitlines(), n=0)

@@ -21,7 +21,7 @@ from accord.agents.party.acting import Acting
 from accord.lazy import public_names
 from accord.models.agreement import AgreementModel
 from accord.models.catalogue import models
-from accord.released.placeholders import OLD_KEYWORD
+from accord.released.calls import OLD_KEYWORD
 
 __all__ = ["PACKAGES", "api_page", "exports"]
 
@@ -40,9 +40,9 @@ PACKAGES = [
 _INTRODUCTION = """\
 # Python API
 
-This page lists all public names by task. `help(accord.sweep)` shows the whole description of a name. Later versions keep
-these names and their parameters. All other names are internal and can move. `python -m generate` writes this page from
-the code.
+This page lists all public names by task. `help(accord.sweep)` shows the whole description of a name. Later versions
+keep these names and their parameters. All other names are internal and can move. `python -m generate` writes this page
+from the code.
 
 All parameters of a model are optional and are given by name. Every model also has the parameters and methods of
 `AgreementModel`. Most parts need no import, because a text stands for them: `rule="w-msr(f=2)"`.

@@ -1,12 +1,12 @@
 """Released names: the functions, classes, methods and keywords of version 0.1.0 that today's code no longer has.
 
-Today's code does not know this package. An import hook waits until Python has executed a module that had such names,
+No layer imports this package. An import hook waits until Python has executed a module that had such names,
 and then adds a placeholder for each one. A placeholder issues a DeprecationWarning that names the successor, and only
 then imports the code that serves the old name.
 
 - `tables/` lists the names, with one file for each layer. `entries.py` explains the kinds of entries.
 - `wrappers/` has the code of the names that need more than an alias.
-- `placeholders.py` adds the names to a module.
+- `modules.py`, `members.py` and `calls.py` add the placeholders to modules, classes and functions.
 
 `accord.moved` does the same for whole modules.
 """
@@ -49,12 +49,12 @@ class _Restoring(Loader):
 
     def exec_module(self, module: ModuleType) -> None:
         """Execute the module, and add its old names."""
-        from .placeholders import add_placeholders
+        from .modules import add_old_names
 
         assert module.__spec__ is not None
         module.__loader__ = module.__spec__.loader = self._loader
         self._loader.exec_module(module)
-        add_placeholders(module, table(module.__name__))
+        add_old_names(module, table(module.__name__))
 
 
 class _Finder(MetaPathFinder):

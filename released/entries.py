@@ -8,7 +8,7 @@ name of today's submodule, the table of the package lists it as ``submodule.__ca
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
-__all__ = ["Alias", "Arguments", "Entry", "Keywords", "Removed", "Wrapper"]
+__all__ = ["Alias", "Arguments", "Entry", "Keywords", "Removed", "Served", "Wrapper"]
 
 
 class Alias(NamedTuple):
@@ -37,8 +37,8 @@ class Keywords(NamedTuple):
 class Arguments(NamedTuple):
     """A function, method or class still exists, but old calls need a translation.
 
-    A call is old if it has one of the keywords, more positional arguments than today's function takes, the `mark` or
-    the `size`.
+    A call is old if it has one of the keywords, or more positional arguments than today's function takes. `old_value`
+    and `old_count` recognise other old calls.
     """
 
     keywords: str
@@ -50,9 +50,9 @@ class Arguments(NamedTuple):
     raises an error, and docs/upgrading.md lists the name.
     """
     successor: str
-    mark: tuple[int, Callable[[Any], bool]] | None = None
+    old_value: tuple[int, Callable[[Any], bool]] | None = None
     """The position of an argument, and a test that only its old values pass. In a method, ``self`` has position 0."""
-    size: int = 0
+    old_count: int = 0
     """The number of arguments of an old call, with ``self``, if today's function needs more."""
 
 
@@ -62,4 +62,6 @@ class Removed(NamedTuple):
     successor: str
 
 
-Entry = Alias | Wrapper | Keywords | Arguments | Removed
+Served = Alias | Wrapper | Removed
+"""An entry for a name that today's code lacks."""
+Entry = Served | Keywords | Arguments

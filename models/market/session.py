@@ -23,9 +23,9 @@ from ...agents.market.traders import Form, OwnDeal, Seats, Shout, Trader
 from ..deals.deal import Catch, Deal, Ending
 from ..networks.network import Network
 from ..seeds import Purpose, Seed
+from . import floor
 from .accounts import Accounts, Payment
 from .briefing import MarketBriefing
-from .floor import Floor
 from .interventions import Interventions
 from .minds import Minds
 from .order_book import LocalBook, OrderBook
@@ -40,7 +40,7 @@ BLOCK = 1024
 """Number of shouts that are drawn together in a continuous double auction if no trader learns from them."""
 
 
-class Session(Floor):
+class Session(floor.Floor):
     """The session of a market. It also has the attributes and the methods of `Floor`.
 
     Parameters

@@ -200,9 +200,13 @@ class MessageModel(AgreementModel):
 
     # Methods of all message models ----------------------------------------------------------------
 
+    def draw_setup(self) -> MessageSetup:
+        """Return the network, the candidate placements of the traitors, and the inputs of this run."""
+        return self.scenario.setup_class.of(self.scenario, self.seed)
+
     def setup(self) -> None:
         """Place the parties. If there are several candidate placements of the traitors, use the most harmful one."""
-        setup = self.scenario.setup_class.of(self.scenario, self.seed)
+        setup = self.draw_setup()
         if len(setup.placements) > 1:
             setup = replace(setup, placements=(self._worst(setup),))
         self.party_setup = setup

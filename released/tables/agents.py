@@ -16,12 +16,12 @@ NAMES: dict[str, dict[str, Entry]] = {
                 "entries",
                 "lookup:of_catalogue",
                 f"{name} with catalogue.modules",
-                mark=(0, lambda entries: hasattr(entries, "modules")),
+                old_value=(0, lambda entries: hasattr(entries, "modules")),
             )
             for name in ("also_known_as", "listed_words", "named_like", "summary")
         },
     },
-    "agents.conducts": {"View": Arguments("", "opinions:view", "View with honest_mean", size=11)},
+    "agents.conducts": {"View": Arguments("", "opinions:view", "View(..., honest_mean=...)", old_count=11)},
     "agents.exchange.exchanges": {"ExchangeRule.transfer": _MEETING},
     "agents.exchange.exchanges.barter": {"Barter.transfer": _MEETING},
     "agents.exchange.exchanges.coin": {"Coin.transfer": _MEETING},

@@ -23,11 +23,11 @@ NAMES: dict[str, dict[str, Entry]] = {
     },
     "analysis.browser.error_messages": {"told": Alias("message_of")},
     "analysis.browser.model_page": {
-        "Run": Arguments("go_to open_model plays", "browser:run", "ModelPage", (1, callable)),
+        "Run": Arguments("go_to open_model plays", "browser:run", "ModelPage", old_value=(1, callable)),
     },
     "analysis.browser.transport": {
         "Transport": Arguments(
-            "playing", "browser:transport", "the parameters runs and pause", (1, _is_number)
+            "playing", "browser:transport", "the parameters runs and pause", old_value=(1, _is_number)
         ),
     },
     "analysis.browser.verdict_panel": {"Judged": Keywords({"told": "text"})},
@@ -45,7 +45,11 @@ NAMES: dict[str, dict[str, Entry]] = {
     "analysis.reports.methods": {
         "provenance": Arguments("session", "reports:provenance", "provenance(result)")
     },
-    "analysis.runs.frames": {"like_the_first": Wrapper("statistics:like_the_first", "DataFrame.groupby")},
+    "analysis.runs.frames": {
+        "like_the_first": Wrapper(
+            "statistics:like_the_first", "runs.groupby(columns), and take the first group"
+        )
+    },
     "analysis.runs.scenarios": {
         "chosen": Wrapper("runs:chosen", "Catalogue.choose"),
         "is_linear": Wrapper("runs:is_linear", "rules.choose(rule).is_linear"),
@@ -69,7 +73,10 @@ NAMES: dict[str, dict[str, Entry]] = {
         "Division": Alias("analysis.subjects.bargaining:Division"),
         "Forecast": Alias("analysis.subjects.market:Forecast"),
         "Prediction": Arguments(
-            "initial rate", "predictions:init_prediction", f"{_SUBJECTS}.opinions.Decay", (1, _is_number)
+            "initial rate",
+            "predictions:init_prediction",
+            f"{_SUBJECTS}.opinions.Decay",
+            old_value=(1, _is_number),
         ),
         "Rounds": Alias("analysis.subjects.messages:Rounds"),
         "Wealth": Alias("analysis.subjects.exchange:Wealth"),
@@ -91,7 +98,10 @@ NAMES: dict[str, dict[str, Entry]] = {
     },
     "analysis.subjects.bargaining": {
         "is_equilibrium": Arguments(
-            "break_off", "predictions:is_equilibrium", "the parameter break_off of division", (3, _is_number)
+            "break_off",
+            "predictions:is_equilibrium",
+            "the parameter break_off of division",
+            old_value=(3, _is_number),
         ),
     },
     "analysis.subjects.negotiation": {

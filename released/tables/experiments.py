@@ -5,7 +5,6 @@ from collections.abc import Mapping
 from ..entries import Alias, Arguments, Entry, Keywords, Wrapper
 
 NAMES: dict[str, dict[str, Entry]] = {
-    "experiments.designs.levels": {"checksum": Keywords({"level": "thing"})},
     "experiments.designs.plan": {
         "field_of": Alias("experiments.designs.factors:field_of"),
         "part_of": Alias("experiments.designs.factors:part_of"),
@@ -16,7 +15,7 @@ NAMES: dict[str, dict[str, Entry]] = {
             "rows",
             "executors:init_unpacked",
             "Unpacked(runs, outcomes, series)",
-            (1, lambda rows: isinstance(rows, list)),
+            old_value=(1, lambda rows: isinstance(rows, list)),
         ),
         "Unpacked.rows": Wrapper("executors:rows", "Unpacked.row"),
     },
@@ -34,10 +33,14 @@ NAMES: dict[str, dict[str, Entry]] = {
     "experiments.maintenance.rewriting": {"recover": Alias("experiments.folders.manifest:recover")},
     "experiments.maintenance.verifying": {
         "faults": Arguments(
-            "record", "folders:faults", "verify", (1, lambda record: not isinstance(record, Mapping))
+            "record",
+            "folders:faults",
+            "accord.experiments.verify(folder)",
+            old_value=(1, lambda record: not isinstance(record, Mapping)),
         ),
         "remove": Wrapper(
             "folders:remove", "accord.experiments.resume, which repeats the runs of faulty shards"
         ),
     },
+    "experiments.user_code.level_contents": {"checksum": Keywords({"level": "thing"})},
 }

@@ -5,7 +5,6 @@ from numbers import Integral
 from ..entries import Alias, Arguments, Entry, Keywords, Removed, Wrapper
 from . import networks
 
-_DRAW_SETUP = Wrapper("messages:draw_setup", "the class in Scenario.setup_class, and its method of")
 _FLOOR = Keywords({"floor": "session"})
 
 NAMES: dict[str, dict[str, Entry]] = {
@@ -15,7 +14,10 @@ NAMES: dict[str, dict[str, Entry]] = {
     },
     "models.bargaining.saving": {
         "save": Arguments(
-            "bargain", "bargaining:save", "Bargain.save", mark=(0, lambda first: hasattr(first, "profiles"))
+            "bargain",
+            "bargaining:save",
+            "Bargain.save",
+            old_value=(0, lambda first: hasattr(first, "profiles")),
         ),
     },
     "models.catalogue.averaging": {
@@ -50,7 +52,7 @@ NAMES: dict[str, dict[str, Entry]] = {
             "model",
             "exchange:group_size",
             "group_size(model.units)",
-            mark=(0, lambda first: hasattr(first, "scenario")),
+            old_value=(0, lambda first: hasattr(first, "scenario")),
         ),
     },
     "models.exchange.encounters": {
@@ -58,7 +60,7 @@ NAMES: dict[str, dict[str, Entry]] = {
             "hull",
             "exchange:encounters",
             "Encounters(first, second, honest_rates)",
-            mark=(3, lambda rates: len(rates) == 2),
+            old_value=(3, lambda rates: len(rates) == 2),
         ),
         "Encounters.hull": Wrapper("exchange:step_hull", "Encounters.honest_rates[:2]"),
         "Encounters.whims": Alias("draws"),
@@ -83,25 +85,24 @@ NAMES: dict[str, dict[str, Entry]] = {
             "due price surplus",
             "market:results",
             "Results with a Benchmark",
-            mark=(4, lambda benchmark: hasattr(benchmark, "shape")),
+            old_value=(4, lambda benchmark: hasattr(benchmark, "shape")),
         ),
         **{
             f"Results.{name}": Wrapper(f"market:{name}", f"Results.benchmark.{name}")
             for name in ("due", "price", "surplus")
         },
     },
-    # today's `Floor` is only a base class of `Session`, and has its own module
+    # `floor.Floor` is another class: the base of `Session`
     "models.market.session": {"Floor": Alias("Session")},
     "models.matching.balanced": {"offers": Keywords({"told": "claimed"})},
     "models.mesa_model.collected": {
         "Collected": Arguments(
-            "column", "records:collected", "Collected(model, simulator, taken)", mark=(3, callable)
+            "column", "records:collected", "Collected(model, simulator, taken)", old_value=(3, callable)
         ),
     },
     "models.messages.base": {
-        "MessageModel.convened": _DRAW_SETUP,
+        "MessageModel.convened": Alias("draw_setup"),
         "MessageModel.council": Alias("party_setup"),
-        "MessageModel.draw_setup": _DRAW_SETUP,
         "MessageScenario.borne": Wrapper("messages:borne", "MessageScenario.tolerated(nodes)"),
     },
     "models.messages.batch": {
@@ -109,7 +110,7 @@ NAMES: dict[str, dict[str, Entry]] = {
             "",
             "messages:minutes",
             "BatchResult with accusations as a keyword",
-            mark=(7, lambda claims: isinstance(claims, tuple)),
+            old_value=(7, lambda claims: isinstance(claims, tuple)),
         ),
         "Minutes": Alias("BatchResult"),
         "batch_results": Keywords({"councils": "setups"}),
@@ -153,7 +154,7 @@ NAMES: dict[str, dict[str, Entry]] = {
             "mean_error",
             "opinions:account",
             "Account with shifted=(step, distance)",
-            mark=(12, lambda shifted: isinstance(shifted, Integral)),
+            old_value=(12, lambda shifted: isinstance(shifted, Integral)),
         ),
     },
     "models.opinions.layout": {"Layout.joined": Keywords({"matrices": "weights"})},

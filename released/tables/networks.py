@@ -6,8 +6,12 @@ from ..entries import Alias, Arguments, Entry, Wrapper
 
 NAMES: dict[str, dict[str, Entry]] = {
     "models.networks.conversions": {
-        "from_adjacency": Arguments("kind", "networks:converted", "Network.from_adjacency", (0, isclass)),
-        "from_networkx": Arguments("kind", "networks:converted", "Network.from_networkx", (0, isclass)),
+        "from_adjacency": Arguments(
+            "kind", "networks:converted", "accord.models.Network.from_adjacency", old_value=(0, isclass)
+        ),
+        "from_networkx": Arguments(
+            "kind", "networks:converted", "accord.models.Network.from_networkx", old_value=(0, isclass)
+        ),
         "to_networkx": Wrapper("networks:to_networkx", "Network.to_networkx(ids=True)"),
     },
     "models.networks.files": {
@@ -35,7 +39,7 @@ NAMES: dict[str, dict[str, Entry]] = {
             "rows",
             "networks:init_sheet",
             "Sheet(file, text, comments, separator)",
-            (5, lambda rows: isinstance(rows, list)),
+            old_value=(5, lambda rows: isinstance(rows, list)),
         ),
     },
 }

@@ -4,16 +4,11 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Any
 
-from ...models.messages.base import MessageModel, MessageScenario
+from ...models.messages.base import MessageScenario
 from ...models.messages.batch import BatchResult
 from ...models.messages.judge import Account, judge
 from ...models.networks.built import size_of
 from ...models.verdict import Judgement
-
-
-def draw_setup(self: MessageModel) -> Any:
-    """Return the setup of the run: network, traitors and inputs."""
-    return self.scenario.setup_class.of(self.scenario, self.seed)
 
 
 def _borne(self: MessageScenario) -> int:

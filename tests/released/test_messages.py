@@ -2,8 +2,10 @@
 
 import pickle
 import warnings
+from dataclasses import replace
 
 import pytest
+from accord import sweep
 
 
 def generals(old, **parameters):
@@ -63,14 +65,17 @@ def test_accord_calls_the_old_overrides_of_a_puppet(old):
     assert puppets.taken_over(mine.puppet(traitor, (traitor,)), "state", ()) == ("mine", "state")
 
 
-def test_an_override_of_the_setup_warns_at_the_class_statement(old):
+def test_an_override_of_the_setup_is_called_and_warns_at_the_class_statement(old):
     with warnings.catch_warnings(record=True, action="always") as told:
 
         class Mine(old("models").Generals):
             def convened(self):
-                return super().convened()
+                return replace(super().convened(), inputs=(1,) * 5)
 
-    assert [(warning.category, warning.filename) for warning in told] == [(FutureWarning, __file__)]
+    assert [(warning.category, warning.filename) for warning in told] == [(DeprecationWarning, __file__)]
+    settings = {"network": "complete(n=5)", "protocol": "phase-king", "initial": "bits(p=0)"}
+    assert Mine(**settings, rng=1).run().outcome()["value"] == 1
+    assert sweep(Mine, settings, replicates=3, workers=1).runs["value"].tolist() == [1, 1, 1]
 
 
 @pytest.mark.parametrize(("f", "borne"), [(None, 1), (2, 2)])

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 import pytest
 from accord.models.verdict import Verdict
-from accord.released import placeholders
+from accord.released import calls, members, modules
 from accord.released.entries import Alias, Arguments, Keywords, Removed, Wrapper
 
 WRAPPERS = {
@@ -24,6 +24,9 @@ WRAPPERS = {
 @pytest.fixture
 def module(monkeypatch):
     class Shop:
+        def __init__(self):
+            self.stock = [1]
+
         def quote(self, units):
             return 8 * units
 
@@ -47,14 +50,16 @@ def module(monkeypatch):
 
     found = ModuleType("accord.shop")
     vars(found).update(Shop=Shop, Order=Order, Receipt=Receipt, margin=margin)
-    monkeypatch.setattr(placeholders, "_wrapper", WRAPPERS.get)
-    placeholders.add_placeholders(
+    for user in (calls, members, modules):
+        monkeypatch.setattr(user, "wrapper", WRAPPERS.get)
+    modules.add_old_names(
         found,
         {
             "Judgement": Alias("models.verdict:Verdict"),
             "doubled": Wrapper("shop:doubled", "2 * price"),
             "Till": Removed("Shop"),
             "Shop.ask": Alias("quote"),
+            "Shop.goods": Alias("stock"),
             "Shop.started": Alias("opened"),
             "Shop.with_tax": Wrapper("shop:with_tax", "Shop.quote"),
             "Shop.ledger": Removed("Shop.bill"),
@@ -119,7 +124,15 @@ def test_both_names_of_a_keyword_are_refused(module):
 def test_an_instance_can_use_an_old_name_for_its_own_attribute(module):
     shop = module.Shop()
     shop.ledger = [3]
-    assert shop.ledger == [3]
+    shop.goods = "bread"
+    assert (shop.ledger, shop.goods, shop.stock) == ([3], "bread", [1])
+
+
+def test_an_assignment_to_an_old_attribute_changes_its_successor(module):
+    shop = module.Shop()
+    with pytest.warns(DeprecationWarning, match=r"use Shop\.stock"):
+        shop.goods = [2, 3]
+    assert shop.stock == [2, 3]
 
 
 def test_overrides_of_a_renamed_method_are_called_and_can_call_their_base(module):
@@ -141,5 +154,5 @@ def test_overrides_of_a_renamed_method_are_called_and_can_call_their_base(module
 
 
 def test_an_override_that_is_no_longer_called_gives_a_warning_that_python_shows(module):
-    with pytest.warns(FutureWarning, match=r"no longer calls Mine\.with_tax; use Shop\.quote"):
+    with pytest.warns(FutureWarning, match=r"no longer calls Mine\.with_tax.* Shop\.quote"):
         type("Mine", (module.Shop,), {"with_tax": 3, "__module__": "mine"})

@@ -9,6 +9,7 @@ from pathlib import Path
 from pkgutil import resolve_name
 
 import accord
+import cloudpickle
 import pytest
 from accord.released import LAYERS
 from accord.released.entries import Alias, Arguments, Keywords, Removed, Wrapper
@@ -58,6 +59,16 @@ def test_a_wrapper_and_the_paths_in_its_advice_exist(module, name, entry):
 def test_the_upgrading_page_lists_each_removed_name(module, name, entry):
     page = (Path(accord.__file__).parent / "docs/upgrading.md").read_text()
     assert f"| `{module}.{name}" in page.partition("## Old names")[2]
+
+
+def test_workers_can_receive_the_modules_with_old_names_and_their_functions():
+    modules = {import_module(module) for module, _, _ in ENTRIES}
+    modules.add(import_module("accord.agents.bargaining.opponents.frequency"))
+    things = [
+        resolve_name(f"{module}:{name}") for module, name, entry in ENTRIES if isinstance(entry, Keywords)
+    ]
+    for thing in (*modules, *filter(inspect.isfunction, things)):
+        assert cloudpickle.loads(cloudpickle.dumps(thing)) is thing
 
 
 @pytest.mark.slow
