@@ -5,6 +5,7 @@ from threading import Event
 from time import thread_time
 
 from ...agents.language.speaker import speakers
+from ...models.catalogue.averaging import Averaging
 from ...models.scenario import Scenario
 from .playback import Playback
 
@@ -28,8 +29,14 @@ def last_step(playback: Playback, cancelled: Event) -> int:
     network = getattr(playback.model, "network", None)
     if getattr(network, "n", 0) <= _PARTIES:
         end = thread_time() + _EFFORT
-        copy = Playback(playback.kind, playback.address.at(None))
-        while thread_time() < end and not cancelled.wait(_PART):
-            if copy.go(maxsize, _PART):
-                return copy.step
+        if isinstance(playback.model, Averaging) and (batch := playback.model.leaping_copy()):
+            while thread_time() < end and not cancelled.wait(_PART):
+                batch.advance(batch.stride())
+                if not batch.running:
+                    return batch.steps(0)
+        else:
+            copy = Playback(playback.kind, playback.address.at(None))
+            while thread_time() < end and not cancelled.wait(_PART):
+                if copy.go(maxsize, _PART):
+                    return copy.step
     return int(playback.scenario.max_steps or Scenario.model_fields["max_steps"].default)

@@ -383,6 +383,13 @@ class Averaging(AgreementModel[AveragingScenario]):
                 states[-1][self.traitors] = quotes
         return np.stack(states)
 
+    def leaping_copy(self) -> Batch | None:
+        """Return the simulation of a copy of the run at its start; None unless it can make many steps at once."""
+        if self.has_own_code or self.stage is not None:
+            return None
+        batch = type(self)(self.scenario, rng=self.seed, record=())._batch
+        return batch if batch.opinions.can_leap else None
+
     def parties(self) -> None:
         traitors = set(self.traitors.tolist())
         if self.stage is not None:
@@ -422,11 +429,14 @@ class Averaging(AgreementModel[AveragingScenario]):
         records: dict[int, Record] = {}
         # the runs that wait for their batch, by number of nodes
         waiting: dict[int, list[tuple[int, list[Setting]]]] = {}
+        counts: dict[int, int] = {}  # the number of their settings
         for place, seed in enumerate(seeds):
             candidates = initial_settings(scenario, seed)
             n = candidates[0].network.n
             waiting.setdefault(n, []).append((place, candidates))
-            if n * (1 + sum(len(settings) for _, settings in waiting[n])) > _CELLS:
+            counts[n] = counts.get(n, 0) + len(candidates)
+            if n * (1 + counts[n]) > _CELLS:
+                counts[n] = 0
                 records |= cls._run_group(scenario, waiting.pop(n), details)
         for group in waiting.values():
             records |= cls._run_group(scenario, group, details)

@@ -151,7 +151,7 @@ def test_promises_hold_at_the_bound_and_nobody_forges_a_signature(protocol: str,
         if tolerated:
             assert not model.verdict.violated, model.verdict
     # the first run again, with all machines watched
-    (again,) = runs(protocol, conduct, 1)
+    again = type(first)(first.scenario, rng=first.seed)
     known: set[Signature] = set()
     for sender, message in watched(again):
         for signature in signatures(message):

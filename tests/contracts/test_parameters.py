@@ -152,6 +152,8 @@ def as_text(values: Any) -> Any:
 def test_a_parameter_changes_the_results(name: str, parameter: str) -> None:
     fields = models[name].Scenario.model_fields
     contexts = [{}, {"traitors": 1}, {"traitors": 1, "placement": "first"}]
+    if parameter in ("conduct", "placement"):  # without traitors, all their values would be tried in vain
+        contexts = [*contexts[1:], {}]
     tried = [
         (context, value)
         for context in contexts

@@ -1,6 +1,6 @@
 """Ben-Or's rounds: worst, best and by chance."""
 
-from functools import cache
+from functools import cache, lru_cache
 from itertools import combinations, product
 from typing import Any
 
@@ -112,26 +112,36 @@ def iterated(n: int, f: int, *, sees_coins: bool) -> list[float]:
 
 def _worth(play: tuple[frozenset[str], ...], worth: tuple[float, ...], sees_coins: bool) -> float:
     if sees_coins:
+        return _seen(play, worth, 0, over=True)
+    return max(
+        (sum(chance * worth[ones] for ones, chance in each) for each in _chances(play)),
+        default=0.0,
+    )
 
-        @cache
-        def seen(node: int, ones: int, over: bool) -> float:
-            if node == len(play):
-                return 0.0 if over else worth[ones]
-            return max(
-                (seen(node + 1, ones, over=False) + seen(node + 1, ones + 1, over=False)) / 2
-                if what == "coin"
-                else seen(node + 1, ones + int(what[-1]), over=over and what.startswith("decide"))
-                for what in play[node]
-            )
 
-        return seen(0, 0, over=True)
-    best = 0.0
+@lru_cache(maxsize=10_000)  # many plays end alike
+def _seen(play: tuple[frozenset[str], ...], worth: tuple[float, ...], ones: int, *, over: bool) -> float:
+    if not play:
+        return 0.0 if over else worth[ones]
+    rest = play[1:]
+    return max(
+        (_seen(rest, worth, ones, over=False) + _seen(rest, worth, ones + 1, over=False)) / 2
+        if what == "coin"
+        else _seen(rest, worth, ones + int(what[-1]), over=over and what.startswith("decide"))
+        for what in play[0]
+    )
+
+
+@cache
+def _chances(play: tuple[frozenset[str], ...]) -> list[list[tuple[int, float]]]:
+    """Return the probability of each number of ones, for each choice that does not end the run."""
+    found = []
     for made in {tuple(sorted(choice)) for choice in product(*play)}:
         coins = made.count("coin")
         ones = sum(what.endswith("1") for what in made)
         if any(not what.startswith("decide") for what in made):
-            best = max(best, sum(binom.pmf(k, coins, 0.5) * worth[ones + k] for k in range(coins + 1)))
-    return best
+            found.append([(ones + k, float(binom.pmf(k, coins, 0.5))) for k in range(coins + 1)])
+    return found
 
 
 @pytest.mark.parametrize(

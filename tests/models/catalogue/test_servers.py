@@ -502,7 +502,7 @@ def test_a_violation_says_in_which_round() -> None:
 # Schedules: a run made again, and made short ------------------------------------------------------
 
 SPLIT = {
-    "protocol": "raft(quorum=1)",
+    "protocol": "raft(quorum=1, patience=3, heartbeat=1)",  # early elections keep the schedule short
     "allow_below_bound": True,
     "clients": 2,
     "commands": 2,

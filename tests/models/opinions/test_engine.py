@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from functools import cache
+from typing import Any
 
 import networkx as nx
 import numpy as np
@@ -27,9 +28,14 @@ def random_network(seed: int) -> Network:
     return Network.from_networkx(nx.gnp_random_graph(40, 0.4 + 0.1 * (seed % 5), seed=seed))
 
 
+MATRICES: dict[int, tuple[Network, Any]] = {}  # by the identity of the network, which is kept alive
+
+
 def setting(network: Network, seed: int, traitors: int) -> Setting:
     rng = np.random.default_rng(seed)
-    matrix = schemes.choose("metropolis").matrix(network)
+    if id(network) not in MATRICES:
+        MATRICES[id(network)] = network, schemes.choose("metropolis").matrix(network)
+    matrix = MATRICES[id(network)][1].copy()
     nodes = rng.permutation(network.n)[:traitors]
     luck, chance = np.random.default_rng(100 + seed), np.random.default_rng(200 + seed)
     return Setting(network, matrix, rng.random(network.n), nodes, luck, chance)
@@ -83,15 +89,22 @@ def finals(starts: Sequence[Setting], rule: Rule, conduct: str, steps: int = 12)
     ]
 
 
+def member(run: int, shared: bool) -> Setting:
+    return setting(KARATE if shared else random_network(run), run, 2 * (run % 4))
+
+
+@cache
+def final(run: int, shared: bool, rule: Rule, conduct: str) -> np.ndarray:
+    return finals([member(run, shared)], rule, conduct)[0]
+
+
 @pytest.mark.parametrize("rule", RULES, ids=str)
 @pytest.mark.parametrize("conduct", ["random", "equivocating", "silent", "colluding", "stubborn(value=2)"])
 @pytest.mark.parametrize("shared", [True, False], ids=["one network", "networks of their own"])
 def test_a_run_is_the_same_to_the_last_bit_in_any_company(rule: Rule, conduct: str, shared: bool) -> None:
-    def starts() -> list[Setting]:
-        return [setting(KARATE if shared else random_network(run), run, 2 * (run % 4)) for run in range(7)]
-
-    together = finals(starts(), rule, conduct)
-    alone = [finals([start], rule, conduct)[0] for start in starts()[::2]]
+    together = finals([member(run, shared) for run in range(7)], rule, conduct)
+    # runs 0 and 4 have no traitors, so one run alone serves all conducts
+    alone = [final(run, shared, rule, conduct if run % 4 else "silent") for run in range(0, 7, 2)]
     assert all(np.array_equal(one, two) for one, two in zip(together, alone, strict=True))
 
 

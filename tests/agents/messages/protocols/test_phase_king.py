@@ -93,20 +93,15 @@ def test_byzantine_kings_at_4f_and_4f_plus_1(
 ) -> None:
     # recomputed: with the traitors' turns last, n = 4f disagrees in all runs and 4f + 1 in none; first, in none at all
     traitors = list(range(1, f + 1) if kings == "last" else range(f))
-    verdicts = [
-        Generals(
-            network=f"complete(n={4 * f + beyond})",
-            protocol="phase-king",
-            traitors=f,
-            conduct=two_faced,
-            placement=f"given(nodes={traitors})",
-            allow_below_bound=True,
-            rng=seed,
-        )
-        .run()
-        .verdict
-        for seed in range(20)
-    ]
+    scenario = Generals.Scenario(
+        network=f"complete(n={4 * f + beyond})",
+        protocol="phase-king",
+        traitors=f,
+        conduct=two_faced,
+        placement=f"given(nodes={traitors})",
+        allow_below_bound=True,
+    )
+    verdicts = [Generals(scenario, rng=seed).run().verdict for seed in range(20)]
     assert np.mean([verdict.agreement == "violated" for verdict in verdicts]) == split
     if beyond:
         assert not any(verdict.violated for verdict in verdicts)
