@@ -4,6 +4,7 @@ Only `accord.experiments.executors.processes` starts it. A worker does not impor
 notebook defines classes, the parent sends their definitions.
 """
 
+import gc
 import os
 import pickle
 import signal
@@ -24,6 +25,7 @@ def main() -> None:
     warnings.filterwarnings("ignore", "dispatch cannot converge", RuntimeWarning)
     warnings.filterwarnings("ignore", ".* has no effect: ", FutureWarning)
     source, sink = _pipes()
+    gc.disable()  # the imports create many objects, which live until the worker ends
     try:
         sys.path[:] = pickle.load(source)
         job = pickle.load(source)
@@ -32,6 +34,8 @@ def main() -> None:
     except BaseException as error:
         _send(sink, f"{type(error).__name__}: {error}")
         raise SystemExit(1) from None
+    gc.freeze()
+    gc.enable()
     parcels: SimpleQueue[Any] = SimpleQueue()
     threading.Thread(target=_listen, args=(source, parcels), daemon=True).start()
     _send(sink, None)

@@ -135,9 +135,10 @@ def read_frame(
     for name in same.keys() - set(table.column_names):
         table = table.append_column(name, pa.array([same[name]] * len(table), pa.string()))
     if frame == "runs" or not table.num_columns:  # the other frames have only the recorded columns
-        for name in [each for each in declared if each not in table.column_names]:
+        for name in declared.keys() - set(table.column_names):
             table = table.append_column(name, pa.nulls(len(table), ARROW.get(declared[name].dtype)))
-    order = [name for name in declared if name in table.column_names]
+    present = set(table.column_names)
+    order = [name for name in declared if name in present]
     names = order + [name for name in table.column_names if name not in declared]
     if frame == "runs":  # columns that the model does not declare come before the last three columns
         ending = [name for name in ("seconds", "error", "traceback") if name in order]
@@ -383,13 +384,18 @@ def _another_sweep(path: Path) -> InputError:
     return InputError(f"{path} belongs to another sweep; remove it from {path.parent}")
 
 
-def _series(column: pa.ChunkedArray, declared: Column | None) -> "pd.Series[Any]":
+def _series(column: pa.ChunkedArray, declared: Column | None) -> Any:
+    """Return a column as a series, or as an array, which takes less time, if it needs no conversion."""
     import pandas as pd
 
     if pa.types.is_list(column.type):  # pandas would make an array of arrays from a nested list
         return pd.Series(column.to_pylist(), dtype=object)
     nullable: dict[Any, Any] = {pa.int64(): pd.Int64Dtype(), pa.bool_(): pd.BooleanDtype()}
     dtype = declared.dtype if declared else "str"
+    if dtype in ("float64", "int64") and column.type == ARROW[dtype] and not column.null_count:
+        return column.to_numpy()
+    if column.type in nullable and nullable[column.type].name == dtype:
+        return nullable[column.type].__from_arrow__(column)
     series: pd.Series[Any] = column.to_pandas(
         types_mapper=nullable.get if dtype in ("Int64", "boolean") else None
     )

@@ -212,8 +212,9 @@ def packages_of(code: Mapping[str, bytes]) -> list[str]:
             names |= {each.partition(".")[0] for each in imported_names(ast.parse(content), "")}
         except (SyntaxError, ValueError):  # a compiled module
             continue
-    known = packages_distributions()
-    wanted = {each for name in names - {*sys.stdlib_module_names} for each in known.get(name, ())}
+    names -= {"accord", *sys.stdlib_module_names}
+    known = packages_distributions() if names else {}  # it reads the list of files of each installed package
+    wanted = {each for name in names for each in known.get(name, ())}
     return sorted(wanted - _installed(["accord"]).keys())
 
 

@@ -430,6 +430,8 @@ def _exact(
         equal = pd.Series([*map(is_same, one, other)], dtype=bool)
     else:
         equal = (one == other).fillna(False).astype(bool) | (one.isna() & other.isna())
+    if equal.all():
+        return pd.DataFrame()
     gaps = (other.astype(float) - one.astype(float)).abs() if all(numeric) else pd.Series(np.nan, one.index)
     where = np.flatnonzero(~equal)
     # the first run of each setting is then the one with the largest difference

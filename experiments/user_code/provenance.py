@@ -11,7 +11,7 @@ import sys
 import sysconfig
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from functools import cache
+from functools import cache, lru_cache
 from hashlib import sha256
 from importlib.metadata import PackageNotFoundError, distribution, version
 from importlib.util import resolve_name
@@ -339,11 +339,16 @@ def imported_names(tree: ast.Module, package: str) -> set[str]:
 def _imported(module: ModuleType, source: str) -> Iterator[ModuleType]:
     """Yield the modules that a module's source imports, even if the source uses only constants from them."""
     package = module.__name__.partition(".")[0]
-    for name in sorted(imported_names(ast.parse(source), module.__package__ or "")):
+    for name in _imported_by(source, module.__package__ or ""):
         own = f"{package}.{name}" if package.startswith(OWN_PACKAGE) else name
         found = sys.modules.get(own) or sys.modules.get(name)
         if found is not None:
             yield found
+
+
+@lru_cache(maxsize=256)
+def _imported_by(source: str, package: str) -> tuple[str, ...]:
+    return tuple(sorted(imported_names(ast.parse(source), package)))
 
 
 def _is_users(module: ModuleType) -> bool:

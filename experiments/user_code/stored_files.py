@@ -264,12 +264,12 @@ def checksums(settings: Any) -> dict[str, str]:
     """
     found: dict[str, str] = {}
     if isinstance(settings, Mapping):
-        found.update(_own_files(settings))
+        found.update(_own_files(settings) if "sha256" in settings else ())
         settings = settings.values()
     elif not isinstance(settings, list | tuple):
         return found
     for each in settings:
-        found |= checksums(each)
+        found |= {} if isinstance(each, str) else checksums(each)  # most values are texts
     return found
 
 
@@ -337,16 +337,18 @@ def renamed(content: Any, names: Mapping[str, str]) -> Any:
     """Return JSON values in which new names replace old names in all texts."""
     if not names:
         return content
-    if isinstance(content, str):
-        forms = {written(old): written(new) for old, new in names.items()} | dict(names)
-        # replace all names at once, because a new name can contain an old one
-        pattern = "|".join(map(re.escape, sorted(forms, key=len, reverse=True)))
-        return re.sub(pattern, lambda found: forms[found[0]], content)
-    if isinstance(content, Mapping):
-        return {renamed(key, names): renamed(each, names) for key, each in content.items()}
-    if isinstance(content, list | tuple):
-        return [renamed(each, names) for each in content]
-    return content
+    forms = {written(old): written(new) for old, new in names.items()} | dict(names)
+    # replace all names at once, because a new name can contain an old one
+    pattern = re.compile("|".join(map(re.escape, sorted(forms, key=len, reverse=True))))
+
+    def replaced(value: Any) -> Any:
+        if isinstance(value, str):
+            return pattern.sub(lambda found: forms[found[0]], value)
+        if isinstance(value, Mapping):
+            return {replaced(key): replaced(each) for key, each in value.items()}
+        return [*map(replaced, value)] if isinstance(value, list | tuple) else value
+
+    return replaced(content)
 
 
 def without_folders(text: str) -> str:
