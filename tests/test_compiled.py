@@ -3,6 +3,7 @@
 import os
 import subprocess
 import sys
+from types import SimpleNamespace
 
 import pytest
 from accord.models import Averaging
@@ -59,6 +60,41 @@ def test_compiling_can_be_switched_off(folder) -> None:
     assert (found.stdout, found.stderr) == ("False True\n", "")
 
 
+LAUNCHER = """
+import os, runpy, sys
+import mesa
+
+for line in sys.stdin:
+    if copy := os.fork():
+        print(os.waitpid(copy, 0)[1], flush=True)
+        continue
+    sys.path[0] = folder = line.strip()
+    for number, name in enumerate(["stdout", "stderr"], 1):
+        os.dup2(os.open(f"{folder}/{name}", os.O_WRONLY | os.O_CREAT), number)
+    runpy.run_path(f"{folder}/program.py", run_name="__main__")
+    break
+"""
+
+
+@pytest.fixture(scope="module")
+def run_with_mesa():
+    """Return a function like `run`. On Linux, all programs are copies of one process, which has imported only Mesa."""
+    if sys.platform != "linux":
+        yield run
+        return
+
+    def run_copy(folder):
+        print(folder, file=launcher.stdin, flush=True)
+        status = launcher.stdout.readline()
+        found = SimpleNamespace(**{name: (folder / name).read_text() for name in ("stdout", "stderr")})
+        assert status == "0\n", found.stderr
+        return found
+
+    pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
+    with subprocess.Popen([sys.executable, "-c", LAUNCHER], **pipes, text=True) as launcher:
+        yield run_copy
+
+
 BROKEN = 'raise ImportError("Numba needs NumPy 2.3 or less")'
 ONE_RUN = """
 from accord import compiled
@@ -86,21 +122,21 @@ print(sweep("averaging" if is_copied else Mine, {{"rule": "w-msr"}}, replicates=
 """
 
 
-def test_runs_do_not_need_a_numba_that_works(folder) -> None:
+def test_runs_do_not_need_a_numba_that_works(folder, run_with_mesa) -> None:
     (folder / "program.py").write_text(ONE_RUN)
     expected = Averaging(rule="w-msr", network="ring(n=9)", traitors=1, rng=1).run().opinions.tolist()
     (folder / "numba.py").write_text(BROKEN)
-    found = run(folder)
+    found = run_with_mesa(folder)
     assert found.stdout == f"{expected}\n"
     assert found.stderr.count("its import fails (ImportError: Numba needs NumPy 2.3 or less)") == 1
     assert "repair numba with: pip install --upgrade numba" in found.stderr
 
 
 @pytest.mark.parametrize("copied", [True, False])
-def test_only_one_of_many_workers_says_that_numba_is_broken(folder, copied: bool) -> None:
+def test_only_one_of_many_workers_says_that_numba_is_broken(folder, run_with_mesa, copied: bool) -> None:
     (folder / "program.py").write_text(MANY_RUNS.format(copied))
     (folder / "numba.py").write_text(BROKEN)
-    found = run(folder)
+    found = run_with_mesa(folder)
     assert found.stdout == "{'ok': 6}\n"
     assert found.stderr.count("its import fails") == 1
 
@@ -119,10 +155,10 @@ print(sweep(Mine, {"max_steps": 1}, replicates=8, workers=2, progress=False).cou
 """
 
 
-def test_only_one_of_many_workers_says_that_it_compiles(folder) -> None:
+def test_only_one_of_many_workers_says_that_it_compiles(folder, run_with_mesa) -> None:
     pytest.importorskip("numba")
     (folder / "program.py").write_text(COMPILING)
-    found = run(folder)
+    found = run_with_mesa(folder)
     assert (found.stdout, found.stderr.count("Compiling loops")) == ("{'ok': 8}\n", 1)
 
 

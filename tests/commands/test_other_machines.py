@@ -120,7 +120,7 @@ def test_converted_answers_need_no_server(cloned: Callable[..., None], called: C
     assert Path("whole/answers/packed.txt").read_bytes() == packed
 
 
-@pytest.mark.usefixtures("blank_figures")
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
 @pytest.mark.parametrize("for_windows", [True, False])
 def test_converted_files_and_code_count_as_unchanged(
     cloned: Callable[..., None], called: Called, for_windows: bool

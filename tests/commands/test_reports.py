@@ -116,7 +116,7 @@ def test_a_figure_that_was_asked_for_and_cannot_be_drawn_is_an_error(
     assert re.search(r"^accord: tolerance is not available: ", shown.err, re.MULTILINE)
 
 
-@pytest.mark.usefixtures("blank_figures")
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_opinions_under_a_trust_matrix_are_drawn(called: Called, capsys: pytest.CaptureFixture[str]) -> None:
     Path("trust.csv").write_text("0.5,0.5,0\n0.2,0.3,0.5\n0.6,0,0.4\n")
     assert called("sweep", "averaging", "weights=trust.csv", "--out", "trust") == 0
@@ -124,7 +124,7 @@ def test_opinions_under_a_trust_matrix_are_drawn(called: Called, capsys: pytest.
     assert Path("trust/figures/trajectories.png").exists()
 
 
-@pytest.mark.usefixtures("blank_figures")
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_a_renamed_entry_writes_files_with_the_name_that_was_typed(called: Called) -> None:
     assert called("sweep", "generals", "protocol=ben-or", "--replicates", "2", "--out", "r") == 0
     for name in ("rounds", "consensus-rounds"):
@@ -133,14 +133,14 @@ def test_a_renamed_entry_writes_files_with_the_name_that_was_typed(called: Calle
     assert "not drawn again: [rounds](figures/rounds.png)" in Path("r/report.md").read_text()
 
 
-@pytest.mark.usefixtures("blank_figures")
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_a_figure_of_negotiations_does_not_hide_the_efficiency_of_a_market(called: Called) -> None:
     assert called("sweep", "market", "periods=1,2", "--out", "r") == 0
     assert called("plot", "r", "--figure", "efficiency") == 0
     assert "(figures/efficiency.png)" in Path("r/report.md").read_text()
 
 
-@pytest.mark.usefixtures("blank_figures")
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_a_column_of_the_runs_can_be_the_measure(called: Called, capsys: pytest.CaptureFixture[str]) -> None:
     assert called("sweep", "averaging", "network=petersen", "traitors=0,1", "max_steps=3", "--out", "r") == 0
     assert called("plot", "r", "--measure", "final_mean", "--measure", "validity") == 0
@@ -160,7 +160,7 @@ def test_a_column_of_the_runs_can_be_the_measure(called: Called, capsys: pytest.
         assert "selfish-mining" not in error
 
 
-@pytest.mark.usefixtures("blank_figures")
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_the_report_of_an_extended_sweep_has_the_command_for_all_runs(
     called: Called, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -90,7 +90,7 @@ def test_the_giant_component_in_sweeps_and_questions(network: Any) -> None:
     assert found.table["parameter"].tolist() == ["rule.mu"]
 
 
-@pytest.mark.usefixtures("blank_figures")
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_a_study_needs_quotes_around_a_dotted_name(called: Callable[..., int]) -> None:
     text = 'question = "?"\nmodel = "averaging"\n[factors]\nnetwork = "two.csv"\n'
     Path("study.toml").write_text(text + 'network.connected = "giant"\n')

@@ -56,6 +56,7 @@ def test_a_page_has_one_budget(server):
     assert server.requests == 1
 
 
+@pytest.mark.usefixtures("copied_workers")
 @pytest.mark.parametrize("workers", [1, 2])
 def test_another_model_stops_a_sweep_and_its_continuation(server, tmp_path, workers):
     report(server, lambda number: "first" if number < 4 else "second")

@@ -150,6 +150,7 @@ def test_the_response_can_be_a_value_at_a_step(tmp_path: Path, monkeypatch: pyte
     assert found.result.folder.name == "averaging-morris-steps"
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_the_response_of_a_property_is_its_share_among_the_runs_that_decided_it(tmp_path: Path) -> None:
     # two parties that start with 0 or 1 have nothing to agree on in about half of the runs
     factors = {"network": "path(n=2)", "initial": "bits", "rule": "deffuant", "rule.epsilon": [0.5, 2.0]}
@@ -160,6 +161,7 @@ def test_the_response_of_a_property_is_its_share_among_the_runs_that_decided_it(
     assert f"{untested} did not test this" in found.answer
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_cut_durations_are_lower_bounds(tmp_path: Path) -> None:
     found = sensitivity(
         "averaging", {"network": "path(n=4)", "max_steps": [2, 500]}, "steps", method="morris", out=tmp_path

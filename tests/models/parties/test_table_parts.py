@@ -68,6 +68,7 @@ def test_a_folder_needs_only_its_copies(
     assert accord.Result.open(out).replay(1).outcome()[column] == pytest.approx(expected)
 
 
+@pytest.mark.usefixtures("copied_workers")
 def test_two_workers_get_nested_data_frames(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     factors = {"valuation": [MARKET, [MARKET, MARKET.assign(value=[8, 4])]], "institution": "call-auction"}
     result = accord.sweep(
