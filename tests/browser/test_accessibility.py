@@ -87,3 +87,10 @@ def test_the_page_of_results_is_accessible(visitor: Visitor) -> None:
     assert violations(visitor) == {}
     visitor.page.get_by_label("outcome").select_option("Validity held")
     visitor.page.get_by_role("heading", name="Validity held").wait_for()
+
+
+def test_the_button_for_colours_keeps_its_label_on_the_next_page(visitor: Visitor) -> None:
+    visitor.open(PAGES["run"])
+    visitor.leave()
+    visitor.switch_to(PAGES["scene"])
+    visitor.page.get_by_label("Light or dark colours").wait_for()
