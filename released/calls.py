@@ -49,8 +49,8 @@ def _translating(function: Callable[..., Any], path: str, entry: Keywords | Argu
 
     @wraps(function)
     def call(*args: Any, **kwargs: Any) -> Any:
-        is_old = value and len(args) > value[0] and value[1](args[value[0]])
-        is_old = is_old or (count and count == len(args) + len(kwargs))
+        is_old = value is not None and len(args) > value[0] and value[1](args[value[0]])
+        is_old = is_old or 0 < count == len(args) + len(kwargs)
         if not is_old and len(args) <= positions and (not kwargs or old.isdisjoint(kwargs)):
             return function(*args, **kwargs)
         if isinstance(entry, Keywords):

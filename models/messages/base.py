@@ -202,7 +202,8 @@ class MessageModel(AgreementModel):
 
     def draw_setup(self) -> MessageSetup:
         """Return the network, the candidate placements of the traitors, and the inputs of this run."""
-        return self.scenario.setup_class.of(self.scenario, self.seed)
+        setup: MessageSetup = self.scenario.setup_class.of(self.scenario, self.seed)
+        return setup
 
     def setup(self) -> None:
         """Place the parties. If there are several candidate placements of the traitors, use the most harmful one."""
