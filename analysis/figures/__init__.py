@@ -298,8 +298,9 @@ class Figure:
         from ..runs.separation import described_choice, unmixed
         from ..statistics.endings import counts_in_words, is_cut
 
-        name, every = f"figure {self._name}", finished(result.runs)
+        name = f"figure {self._name}"
         require_model(result, self.features, self.theory, name)
+        every = finished(result.runs)
         require(every, (), name)
         with complete(result.runs, name):
             runs = self._cases(result) if self._cases else described(every)

@@ -1,7 +1,7 @@
 """Functions that check DataFrames and select rows from them, for measures and figures."""
 
 from collections.abc import Collection, Iterable
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any, cast
 
 import numpy as np
 import pandas as pd
@@ -82,8 +82,11 @@ def group_numbers(frame: pd.DataFrame, by: Iterable[str]) -> "pd.Series[int]":
     >>> group_numbers(pd.DataFrame({"rule": ["b", "a", "b"], "steps": [1, 2, 3]}), ["rule"]).tolist()
     [0, 1, 0]
     """
-    rows = pd.Series(0, index=frame.index)
-    return rows.groupby([frame[each] for each in by], sort=False, dropna=False, observed=True).ngroup()
+    numbers = np.zeros(len(frame), dtype=np.int64)
+    for each in by:
+        codes, levels = pd.factorize(cast("NDArray[Any]", frame[each].values))  # missing ones get -1
+        numbers = pd.factorize(numbers * (len(levels) + 1) + codes)[0]
+    return pd.Series(numbers, index=frame.index)
 
 
 def at_the_end(recorded: pd.DataFrame) -> pd.DataFrame:

@@ -58,6 +58,7 @@ Row = Mapping[Any, Any]
 
 _ORIGIN = ("model", "run", "seed", "replicate", "results_folder")
 _CHECKED = 1_000  # largest number of points that are searched for settings without effect
+_PLAIN = {"str": str, "int64": int, "float64": float, "bool": bool}
 _SIZE = re.compile(r"(?<=\()n=\d+(, )?|, n=\d+(?=[,)])")
 
 
@@ -160,11 +161,23 @@ def described(frame: pd.DataFrame) -> pd.DataFrame:
             else _as_recorded(info, field, getattr(scenario, field), row)
             for row, scenario in zip(rows, scenarios, strict=True)
         ]
-    fields = pd.DataFrame(complete, index=range(len(rows))).take(points).set_axis(frame.index)
-    there = {each: fields[each] for each in complete if each in frame.columns}
+
+    def for_runs(names: list[str]) -> pd.DataFrame:
+        levels = pd.DataFrame({each: complete[each] for each in names}, index=range(len(rows)))
+        return levels.take(points).set_axis(frame.index)
+
+    # pandas takes long for each single column, so unchanged ones stay, and one call adds all new ones
+    new = [each for each in complete if each not in frame.columns]
+    other = [each for each in complete if each not in new and not _has(frame, rows, each, complete[each])]
+    there = {str(name): column for name, column in for_runs(other).items()} if other else {}
     known = frame.assign(**outcomes, **there)
-    # one call adds all new columns, because pandas takes long for each single one
-    return pd.concat([known, fields.drop(columns=[*there])], axis=1)
+    return pd.concat([known, for_runs(new)], axis=1) if new else known
+
+
+def _has(frame: pd.DataFrame, rows: list[dict[Any, Any]], field: str, levels: list[Any]) -> bool:
+    """Return whether a column already has some levels at its design points, in the dtype that pandas gives them."""
+    kind = _PLAIN.get(str(frame[field].dtype))
+    return all(type(level) is kind and level == row[field] for row, level in zip(rows, levels, strict=True))
 
 
 def design_points(
@@ -178,8 +191,14 @@ def design_points(
     if not factors:
         return np.zeros(len(frame), dtype=np.int64), [{}]
     columns = [*factors, *(each for each in ("results_folder",) if each in frame.columns)]
-    points = group_numbers(frame, columns)
-    return points.to_numpy(), frame.loc[~points.duplicated(), columns].to_dict("records")
+    points = group_numbers(frame, columns).to_numpy()
+    first = np.unique(points, return_index=True)[1]
+    cells = zip(*(map(_plain, frame[each].array[first].tolist()) for each in columns), strict=True)
+    return points, [dict(zip(columns, row, strict=True)) for row in cells]
+
+
+def _plain(cell: Any) -> Any:
+    return None if cell is pd.NA else cell.item() if isinstance(cell, np.number | np.bool_) else cell
 
 
 def idle_settings(runs: pd.DataFrame) -> list[str]:
@@ -295,9 +314,9 @@ def legible(frame: pd.DataFrame) -> pd.DataFrame:
     columns = [
         each for each, info in kind.Scenario.model_fields.items() if each in frame.columns and entries(info)
     ]
-    return frame.assign(
-        **{each: frame[each].map(spelled_out(kind, each, frame[each].unique())) for each in columns}
-    )
+    texts = {each: spelled_out(kind, each, frame[each].unique()) for each in columns}
+    other = [each for each, to in texts.items() if frame[each].dtype.name != "str" or [*to] != [*to.values()]]
+    return frame.assign(**{each: frame[each].map(texts[each]) for each in other})
 
 
 def beside_runs(result: Result, frame: str, runs: pd.DataFrame | None = None) -> pd.DataFrame:

@@ -6,10 +6,14 @@ levels that are left.
 """
 
 from collections.abc import Collection
+from typing import Any, cast
 
+import numpy as np
 import pandas as pd
+from numpy.typing import NDArray
 
 from ..drawing.labels import number
+from .frames import group_numbers
 from .scenarios import recorded_model, settings
 from .verdicts import ATTACK
 
@@ -39,18 +43,19 @@ def unmixed(
     >>> unmixed(runs, runs[["traitors"]])[0]["rule"].tolist()
     ['linear', 'median']
     """
-    thinned = []
+    thinned, kept = [], np.arange(len(runs))
     for column in _settings(runs):
-        if column in places.columns or column in mixed or runs[column].nunique(dropna=False) < 2:
+        if column in places.columns or column in mixed:
             continue
-        place = [places.loc[runs.index, each] for each in places.columns] or [pd.Series(0, index=runs.index)]
         # missing levels, such as no deadline, also have a rank
-        rank = pd.Series(pd.factorize(runs[column], use_na_sentinel=False)[0], index=runs.index)
-        first = rank == rank.groupby(place, dropna=False, observed=True).transform("min")
-        if not first.all():
-            runs = runs[first]
-            thinned.append(column)
-    return runs, thinned
+        rank = pd.factorize(cast("NDArray[Any]", runs[column].values)[kept], use_na_sentinel=False)[0]
+        if rank.any():
+            place = group_numbers(places, places.columns).loc[runs.index].to_numpy()[kept]
+            first = rank == pd.Series(rank).groupby(place).transform("min").to_numpy()
+            if not first.all():
+                kept = kept[first]
+                thinned.append(column)
+    return runs.iloc[kept] if thinned else runs, thinned
 
 
 def described_choice(

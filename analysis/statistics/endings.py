@@ -37,6 +37,7 @@ from ...experiments.frames.outcomes import (
     marks,
 )
 from ...experiments.frames.summary_names import GAPS
+from ...experiments.user_code.loading import known_model
 from ..drawing.labels import heading, plural
 from ..runs.frames import require
 from ..runs.quantities import Quantity, quantities
@@ -194,17 +195,15 @@ def counts_in_words(table: pd.DataFrame, name: str = "") -> str:
     'Of 60 runs, 1 failed, and 22 were cut by a limit. Means with unfinished durations (22 runs) are lower bounds.'
     """
     total = int(table["runs"].sum() + (table["failed"].sum() if "failed" in table.columns else 0))
-    table = table.loc[:, "runs":].rename(
-        columns={"cut_runs": "cut"}
-    )  # a setting can also have the name `cut`
+    later = table.loc[:, "runs":].columns.tolist()  # a setting can also have the name `cut`
     counts = {
         each: int(table[column].sum())
         for each, column in {
             "failed": "failed",
-            "cut": "cut",
+            "cut": "cut_runs" if "cut_runs" in later else "cut",
             **{gap: f"{name}_{gap}" for gap in GAPS},
         }.items()
-        if column in table.columns
+        if column in later
     }
     verbs = {
         "failed": ("failed", "failed"),
@@ -253,7 +252,7 @@ def _has_zeros_and_ones(values: "pd.Series[float]") -> bool:
 
 def _is_fraction(runs: pd.DataFrame, name: str) -> bool:
     """Return whether the model declares a column as a share of something."""
-    kind = recorded_model(runs.iloc[:1])
+    kind = known_model(str(runs["model"].iloc[0])) if "model" in runs.columns and len(runs) else None
     column = None if kind is None else kind.outcomes.get(name)
     return column is not None and column.unit == "1" and "share of" in column.meaning
 

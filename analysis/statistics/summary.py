@@ -8,7 +8,7 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...agents.errors import InputError, quoted
-from ...experiments.frames.outcomes import has_lists
+from ...experiments.frames.outcomes import has_lists, is_unfinished
 from ...experiments.frames.summary_names import summary_names
 from ..drawing.labels import level_labels, number, panel_title, plural
 from ..runs.frames import finished, group_numbers, require
@@ -121,11 +121,11 @@ def summarise(
     total = np.bincount(keys)
     places = _of(ended, keys)
     done = np.bincount(places, minlength=len(total))
-    levels = runs[list(by)][~keys.duplicated()].reset_index(drop=True)
+    first = np.unique(keys.to_numpy(), return_index=True)[1]
     names = summary_names(by, [*results])
     # collect all columns first, because pandas takes long to add each single one to a table
     table: dict[str, Any] = {
-        **{names.factors[each]: levels[each] for each in by},
+        **{names.factors[each]: runs[each].take(first).reset_index(drop=True) for each in by},
         "runs": done,
         "failed": total - done,
     }
@@ -173,7 +173,8 @@ def _mean(runs: pd.DataFrame, ended: pd.DataFrame, name: str, given: Values | Ou
         return given
     numbers = _evaluated(runs, ended, name, given)
     values = pd.Series(numbers.to_numpy(dtype=float, na_value=np.nan), index=numbers.index)
-    gaps = outcome_of(runs, given).gaps if isinstance(given, str) and given in runs.columns else {}
+    is_duration = isinstance(given, str) and given in runs.columns and is_unfinished(runs, given) is not None
+    gaps = outcome_of(runs, str(given)).gaps if is_duration else {}
     return Outcome(values, False, {gap: marks for gap, marks in gaps.items() if gap == "unfinished"})
 
 
@@ -372,7 +373,7 @@ def under_worst(table: pd.DataFrame, share: str, by: Sequence[str], harm: Sequen
 
 def _evaluated(runs: pd.DataFrame, ended: pd.DataFrame, name: str, given: Values) -> pd.Series:
     if isinstance(given, pd.Series):
-        return given.loc[ended.index]
+        return given if given.index.equals(ended.index) else given.loc[ended.index]
     if given in ended.columns:
         return ended[given]
     # pandas prepares every column of the frame for an expression, so give it only those that the text can name
@@ -410,7 +411,7 @@ def _without_chance(runs: pd.DataFrame, groups: Places, place: Places, size: int
     equal[groups] = True
     order = np.argsort(place, kind="stable")
     ignored = {*_NOT_RESULTS, *settings(recorded_model(runs), runs.columns)}
-    results = [runs[each] for each in runs.columns if each not in ignored]
+    results = [runs[each] for each in runs.columns.tolist() if each not in ignored]
     # numbers first, because they differ in almost all runs that depend on chance
     for column in sorted(results, key=lambda each: each.dtype.kind != "f"):
         order = order[equal[groups[place[order]]]]

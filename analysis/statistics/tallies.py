@@ -70,7 +70,8 @@ def terminated(runs: pd.DataFrame) -> Outcome:
 
 def gap(table: pd.DataFrame, name: str, *kinds: str) -> "pd.Series[int]":
     """Return for each row of a summary how many runs lack a result in some ways, such as "untested"."""
-    return table.filter([f"{name}_{kind}" for kind in kinds]).sum(axis=1).astype(int)
+    columns = [each for kind in kinds if (each := f"{name}_{kind}") in table.columns]
+    return table[columns].sum(axis=1).astype(int) if columns else pd.Series(0, index=table.index)
 
 
 def decided(table: pd.DataFrame, name: str) -> "pd.Series[int]":

@@ -22,7 +22,7 @@ import numpy as np
 from pandas import DataFrame, Series
 
 from ...models.declarations import Theory
-from ..runs.frames import require
+from ..runs.frames import group_numbers, require
 from ..runs.scenarios import UNKNOWN, merged, recorded_model, values
 
 __all__ = ["Prediction", "prediction"]
@@ -78,12 +78,7 @@ class Prediction(Generic[T]):
         optional = {*fields, *self._defaults}
         require(runs, [each for each in self._read if each not in optional], f"the prediction {self._name}")
         runs = merged(runs, self._read)
-        given = runs[[each for each in self._read if each in runs.columns]]
-        cases = (
-            given.groupby(list(given.columns), dropna=False, sort=False).ngroup().to_numpy()
-            if len(given.columns)
-            else np.zeros(len(runs), dtype=np.intp)  # all runs have the default settings
-        )
+        cases = group_numbers(runs, [each for each in self._read if each in runs.columns]).to_numpy()
         first = np.unique(cases, return_index=True)[1]
         some = runs.iloc[first]
         columns = [

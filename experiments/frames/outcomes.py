@@ -4,6 +4,8 @@
 """
 
 from collections.abc import Callable, Mapping, Sequence
+from functools import reduce
+from operator import or_
 from typing import TYPE_CHECKING, Any
 
 from ...agents.errors import InputError, UnknownNameError
@@ -171,8 +173,9 @@ def decided(
     A run fails if it violated one of them, or if `fails` marks it. Otherwise, it is inconclusive if one of them is, and
     untested if it did not test the first one.
     """
+    verdicts = [runs[each] for each in properties]
     failed, is_open = (
-        marks(runs[list(properties)].isin([status]).any(axis=1)) for status in ("violated", "inconclusive")
+        reduce(or_, (marks(each == status) for each in verdicts)) for status in ("violated", "inconclusive")
     )
     if fails is not None:
         failed |= marks(fails)
@@ -217,7 +220,8 @@ def marks(flags: "Marks") -> "Marks":
     """Return true and false values without missing ones."""
     import pandas as pd
 
-    return pd.Series(flags.to_numpy(dtype=bool, na_value=False), index=flags.index)
+    plain = flags.to_numpy() if flags.dtype == bool else flags.to_numpy(dtype=bool, na_value=False)
+    return pd.Series(plain, index=flags.index)
 
 
 def _names(runs: "pd.DataFrame", name: str) -> "Marks":

@@ -20,7 +20,7 @@ from accord.analysis.statistics.endings import is_cut
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure as Page
 
-from .test_figures import FACTORS, SHOWN, marks
+from .test_figures import FACTORS, SHOWN, in_memory, marks
 from .test_measures import _POINTS, _sweep
 
 pytestmark = [
@@ -69,7 +69,7 @@ def test_a_measure_counts_cut_and_failed_runs(name: str) -> None:
 @pytest.mark.parametrize("name", _POINTS)
 def test_undecided_properties_decide_no_share_of_a_measure(name: str) -> None:
     measure, (model, point) = measures[name], _POINTS[name]
-    result = _sweep(model, **point)
+    result = in_memory(_sweep(model, **point))
     good = measure.of(result, _judged(result.runs, "held"))
     shares = [share for share in good.columns if f"{share}_low" in good.columns and {*good[share]} <= {0, 1}]
     if shares:

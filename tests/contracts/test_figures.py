@@ -420,7 +420,13 @@ def varied(model: str, own: tuple[tuple[str, tuple[Any, Any]], ...]) -> Result:
         for place, (factor, (first, other)) in enumerate(levels.items(), 1)
     }
     with scripted_server() if "language-model" in str(own) else nullcontext():
-        return sweep(model, paired(points), record=("steps", "parties"))
+        return in_memory(sweep(model, paired(points), record=("steps", "parties")))
+
+
+def in_memory(result: Result) -> Result:
+    """Read the steps and parties once. Otherwise, each part of the result reads the folder again."""
+    _ = result.steps, result.parties
+    return result
 
 
 @pytest.mark.parametrize("name", SHOWN)

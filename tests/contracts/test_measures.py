@@ -390,20 +390,21 @@ def test_every_measure_is_tested() -> None:
 def test_separates_every_setting(name: str, tmp_path: Path) -> None:
     measure, (model, point) = measures[name], _POINTS[name]
     result = _sweep(model, **point)
-    runs, beside = described(result.runs), getattr(result, measure.beside or "steps")
+    runs, beside = described(result.runs), [getattr(result, measure.beside)] if measure.beside else []
+    two = runs[runs["replicate"] < 2]
     frames, levels = {}, {}
     for place, (field, info) in enumerate(models[model].Scenario.model_fields.items(), 1):
         if field not in _POOLED.get(name, ()):
             level = _people(result, tmp_path) if field == "parties" else (_OTHER | _OTHER_OF[model])[field]
             levels[field] = info.default if (runs[field] == level).all() else level
-            some = runs[runs["replicate"] < 2]
-            some = some.assign(run=some["run"] + 100 * place, **{field: [levels[field]] * len(some)})
-            frames[field] = some, beside.assign(run=beside["run"] + 100 * place)
-    frames["unchanged"] = runs, beside
+            some = two.assign(run=two["run"] + 100 * place, **{field: [levels[field]] * len(two)})
+            frames[field] = some, *(each.assign(run=each["run"] + 100 * place) for each in beside)
+    frames["unchanged"] = runs, *beside
 
+    @cache
     def table(*chosen: str) -> pd.DataFrame:
         together = [pd.concat(each, ignore_index=True) for each in zip(*map(frames.get, chosen), strict=True)]
-        return measure(*together[: 2 if measure.beside else 1])
+        return measure(*together)
 
     def is_pooled(found: pd.DataFrame) -> bool:
         return bool(_rows(alone) - _rows(found)) or found.duplicated(keys(found)).any()

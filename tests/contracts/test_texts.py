@@ -107,12 +107,18 @@ def result(request: pytest.FixtureRequest, place: Path) -> Result:
 
 @pytest.fixture(scope="module")
 def report(result: Result) -> Path:
-    """Return a report. Only that of `Shop` has real PDF files, because each one needs a second for the Chinese font."""
-    with pytest.MonkeyPatch.context() as patch:
+    """Return a report. Only the first PDF file of `Shop` is real, because each needs seconds for the Chinese font."""
+    real = [FigureCanvasPdf.print_pdf] if result.runs["model"][0].endswith("Shop") else []
+
+    def print_pdf(canvas: FigureCanvasPdf, path: Path, metadata: Any = None, **_: Any) -> None:
+        if real:
+            real.pop()(canvas, path, metadata=metadata)
+        Path(path).touch()
+
+    with pytest.MonkeyPatch.context() as patch, plt.rc_context({"savefig.dpi": 50}):
         # the suggestions of other measures and figures have no names of the user, and take seconds
         patch.setattr("accord.analysis.reports.report.fitting", lambda result: {"measure": (), "figure": ()})
-        if not result.runs["model"][0].endswith("Shop"):
-            patch.setattr(FigureCanvasPdf, "print_pdf", lambda self, path, **_: Path(path).touch())
+        patch.setattr(FigureCanvasPdf, "print_pdf", print_pdf)
         return result.report()
 
 
@@ -216,6 +222,7 @@ def test_the_pictures_of_a_sweep_show_the_names(result: Result) -> None:
     pages = []
     for name in figures:
         with suppress(InputError):  # the figure is for other runs
+            figures[name].cases(result)  # refuses them without reading the folder again
             pages.append(drawn_texts(figures[name].page(result)))
     assert not any(result.folder.parents[3].name in each for each in pages)
     assert any("$5" in each for each in pages) or result.runs["model"][0].endswith("Shop")
