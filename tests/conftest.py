@@ -27,6 +27,8 @@ def pytest_collection_modifyitems(items):
         file = item.nodeid.partition("::")[0]
         group = next((folder for folder in SHARED if file.startswith(folder)), file)
         item.add_marker(pytest.mark.xdist_group(group))
+        if group == "tests/browser/":  # the server and the browser alone need seconds to start
+            item.add_marker(pytest.mark.slow)
     for item in items:  # generated settings have no effect now and then
         if hasattr(getattr(item, "obj", None), "hypothesis"):
             item.add_marker(pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning"))

@@ -41,6 +41,7 @@ SMALLER = {
 """Fewer repetitions for slow examples. No assertion of the page or of a test reads their results."""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("page", [page for page in PAGES if blocks(page, "python") and page != DESIGNS])
 def test_the_python_on_a_page_runs(page, tmp_path, monkeypatch, capsys):
     code = "\n".join(blocks(page, "python"))
@@ -191,6 +192,7 @@ def test_names_in_the_recipes_are_public() -> None:
     ] == []
 
 
+@pytest.mark.slow
 def test_the_three_forms_of_each_design_give_the_same_runs(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -17,6 +17,7 @@ MODULES = ["accord", "accord.lazy", "accord.moved"] + [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name", [name for name in MODULES if ">>>" in Path(find_spec(name).origin).read_text()]
 )

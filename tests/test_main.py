@@ -46,6 +46,7 @@ def test_a_parameter_as_an_option_gets_the_right_form(capsys: pytest.CaptureFixt
     assert "VALUE" not in capsys.readouterr().err
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "environment", "shown"),
     [

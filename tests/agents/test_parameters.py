@@ -92,6 +92,7 @@ def test_names_in_kebab_case() -> None:
     assert name_of(type("WMSRRule", (), {})) == "wmsr-rule"
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=400)
 @given(
     st.integers(),
@@ -137,6 +138,7 @@ def test_a_state_does_not_count_for_equality() -> None:
 PIECES = [*"()[]{},=:+'\" \n", "ring", "n", "1e999", "-1", "None", "\x1b[1m", "x" * 5_000, "[" * 500]
 
 
+@pytest.mark.slow
 @settings(derandomize=True, deadline=None, max_examples=300)
 @given(st.lists(st.sampled_from(PIECES)).map("".join))
 def test_any_text_is_read_or_refused(text: str) -> None:

@@ -69,6 +69,7 @@ def test_in_a_row(text: str, seed: int) -> None:
     keeps_its_promise(channels.choose(text), seed)
 
 
+@pytest.mark.slow
 @given(ROWS, ROWS, ROWS)
 @settings(deadline=None, max_examples=30)
 def test_rows_are_associative(one: str, two: str, three: str) -> None:

@@ -429,6 +429,7 @@ def in_memory(result: Result) -> Result:
     return result
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", SHOWN)
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_levels_are_separated_or_named(name: str) -> None:

@@ -69,6 +69,7 @@ def assert_same(one: Result, two: Result) -> None:
         assert left.equals(right), frame
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 def test_frames_do_not_depend_on_the_number_of_workers(walk: Any, walks: Any) -> None:
     settings: Any = {"replicates": 4, "seed": 2, "record": ("steps", "parties")}
@@ -125,6 +126,7 @@ def test_pairs_run_side_by_side(walk: Any) -> None:
     assert list(zip(runs["drift"], runs["steps"], strict=True)) == [(0, 2), (1, 5)]
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 def test_points_that_are_left_out_have_no_runs(walk: Any, tmp_path: Path) -> None:
     factors = {"drift": [0, 1, 2], "length": [2, 3]}
@@ -165,6 +167,7 @@ def assert_steps_equal(one: Result, two: Result) -> None:
     assert one.steps.equals(two.steps)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 @pytest.mark.parametrize("workers", [1, 2])
 def test_kill_9_loses_only_the_runs_under_way(
@@ -193,6 +196,7 @@ def test_kill_9_loses_only_the_runs_under_way(
     assert_same(again, sweep(walk, factors, **settings))  # type: ignore[arg-type]
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 @pytest.mark.parametrize(("workers", "stop"), [(1, signal.SIGTERM), (2, signal.SIGINT)])
 def test_ctrl_c_and_sigterm_keep_finished_runs_and_explain_how_to_continue(
@@ -251,6 +255,7 @@ print(result.runs["value"].tolist(), set(result.runs["threads"]), result.counts)
 """
 
 
+@pytest.mark.slow
 def test_a_script_without_a_guard_sweeps_its_own_model_in_workers(tmp_path: Path) -> None:
     (tmp_path / "mine.py").write_text(MAIN)
     with script(str(tmp_path / "mine.py"), inline=False) as ran:
@@ -272,6 +277,7 @@ def test_invalid_settings_are_reported(walk: Any, settings: Any, complaint: str)
         sweep(walk, {}, **settings)
 
 
+@pytest.mark.slow
 def test_importing_experiments_loads_neither_mesa_nor_pandas() -> None:
     text = """
 import sys, accord.experiments, accord.experiments.study

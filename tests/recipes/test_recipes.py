@@ -55,6 +55,7 @@ def entry(file: Path) -> tuple[str, str]:
     return kind, file.stem.replace("_", "-")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("file", FILES, ids=lambda file: str(file.relative_to(HERE)))
 def test_list_and_show_find_it(file: Path, capsys: pytest.CaptureFixture[str]) -> None:
     kind, name = entry(file)
@@ -65,6 +66,7 @@ def test_list_and_show_find_it(file: Path, capsys: pytest.CaptureFixture[str]) -
         assert name in capsys.readouterr().out
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "factor", "level", "others"),
     [
@@ -96,6 +98,7 @@ def test_a_sweep_takes_it_as_a_level(model: str, factor: str, level: Any, others
     assert set(runs[factor]) == {level}
 
 
+@pytest.mark.slow
 def test_a_study_writes_a_report_with_its_measure_and_figure(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -107,6 +110,7 @@ def test_a_study_writes_a_report_with_its_measure_and_figure(
     assert list(tmp_path.rglob("longest*.pdf"))
 
 
+@pytest.mark.slow
 def test_contract_tests_cover_it(tmp_path: Path, pytestconfig: pytest.Config) -> None:
     """Copy the package, add the files to its folders, and run the contract tests of the new entries."""
     copy = tmp_path / "accord"

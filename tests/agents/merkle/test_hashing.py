@@ -35,6 +35,7 @@ def test_many_are_hashed_as_one_by_one(entries: list[bytes], bits: int, salt: in
     assert hashing.made(hashing.leaves(entries), len(entries))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bits", range(1, 257))
 def test_cut_keeps_the_leading_bits(bits: int) -> None:
     whole, cut = Hashing().leaf(b"x"), Hashing(bits=bits).leaf(b"x")

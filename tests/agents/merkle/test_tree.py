@@ -341,6 +341,7 @@ ANYTHING = st.recursive(
 LIKELY = st.sampled_from(ROOTS) | st.integers(-1, 9) | st.lists(st.sampled_from(ROOTS), max_size=4).map(tuple)
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=400)
 @given(*[ANYTHING | LIKELY] * 5)
 @example(ROOTS[8], 10**10_000, 10**10_001, b"", ())
@@ -359,6 +360,7 @@ def test_verifying_never_raises(root: Any, index: Any, size: Any, leaf: Any, pro
         assert (found and found[0][-1]) == led
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=200)
 @given(st.data(), st.integers(1, 41))
 def test_genuine_proofs_with_anything_else_in_one_place(data: st.DataObject, size: int) -> None:
@@ -452,6 +454,7 @@ def false_accepts(bits: int, depth: int, trials: int, every_level: bool) -> int:
     return accepted
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("bits", "depth", "every_level"), [(3, 3, False), (5, 2, False), (3, 3, True), (5, 2, True), (4, 5, True)]
 )

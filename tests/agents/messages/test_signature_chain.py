@@ -165,6 +165,7 @@ def test_the_order_of_arrival_within_a_round_does_not_matter(protocol: Protocol)
     assert len(results) == 1
 
 
+@pytest.mark.slow
 @PROTOCOLS
 @settings(deadline=None, max_examples=60)
 @given(data=st.data())

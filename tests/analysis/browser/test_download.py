@@ -23,6 +23,7 @@ def unpacked(playback: Playback) -> tuple[dict[str, pd.DataFrame], str]:
         return frames, archive.read("address.txt").decode().strip()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", models)
 def test_the_frames_are_those_of_the_run_so_far(name: str) -> None:
     playback = Playback(models[name], Address(name, seed=1, step=2))

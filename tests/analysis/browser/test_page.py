@@ -38,6 +38,7 @@ def test_an_address_opens_a_scene_or_a_run(search: str, expected: tuple[Address,
     assert opened(search) == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("query", "told"),
     [

@@ -433,6 +433,7 @@ def unexplained(text: str, numbers: list[float]) -> list[str]:
     return missing
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", scenes())
 def test_a_scene_shows_what_it_says(name: str) -> None:
     scene, run = named(name), ran(name)
@@ -441,6 +442,7 @@ def test_a_scene_shows_what_it_says(name: str) -> None:
     assert scene.step <= run.n
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", scenes())
 def test_one_change_turns_the_result_around(name: str) -> None:
     scene, run, other = named(name), ran(name), ran(name, changed=True)

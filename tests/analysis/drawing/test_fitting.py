@@ -9,6 +9,7 @@ from accord.analysis.drawing.fitting import check_place, fit
 from accord.analysis.drawing.style import Page, style
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "ticks",
     [

@@ -51,6 +51,7 @@ def test_nodes_with_the_same_neighbours_do_not_hide_each_other(name: str) -> Non
     assert pdist(where).min() > 0.002 * np.ptp(where, axis=0).max()
 
 
+@pytest.mark.slow
 def test_components_lie_side_by_side() -> None:
     links = _links("erdos-renyi(n=600, p=0.002, connected='any')")
     where = stress_layout(links)

@@ -18,6 +18,7 @@ RUNS = pd.DataFrame(
 ).assign(model="servers")  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("cost", "counted", "formulas"),
     [

@@ -35,6 +35,7 @@ def test_share_beside_theory() -> None:
     assert np.isnan(digest["deadline"].iloc[0])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "other",
     [

@@ -78,6 +78,7 @@ def test_other_markets_are_refused(result: Result) -> None:
         gode_sunder(result.runs[result.runs["valuation"] == "smith"])
 
 
+@pytest.mark.slow
 def test_other_traders_have_no_values_in_the_paper(result: Result) -> None:
     table = gode_sunder(result.runs[result.runs["trader"] == "truthful"])
     assert (

@@ -23,6 +23,7 @@ def row(answer: str) -> Any:
     return language_models.of(result).squeeze()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("text", "agrees"), [("I pay 90.", 1), ("I pay 40.", 0)])
 def test_a_buyer_that_pays_too_much(text: str, agrees: int) -> None:
     found = row(json.dumps({"move": "offer", "offer": {"price": 90}, "text": text}))
@@ -36,6 +37,7 @@ def test_invalid_answers_are_counted_but_have_no_gain() -> None:
     assert found["gain"] != found["gain"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("network", [{}, {"network": [[("seller", "buyer")]]}])
 def test_two_models_have_a_row_each_and_only_one_is_invalid(network: dict[str, Any]) -> None:
     def answer(request: Any) -> str:

@@ -64,6 +64,7 @@ def whole(measure: Measure, own: Result) -> pd.DataFrame:
     return table
 
 
+@pytest.mark.slow
 def test_returns_a_table_with_counts_and_an_answer(measure: Measure, own: Result) -> None:
     table = whole(measure, own)
     assert {"runs", "failed"} <= set(table.columns)
@@ -74,6 +75,7 @@ def test_returns_a_table_with_counts_and_an_answer(measure: Measure, own: Result
     assert len(measure.digest(table))
 
 
+@pytest.mark.slow
 def test_counts_failed_runs(measure: Measure, own: Result) -> None:
     runs = own.runs.copy()
     lost = runs.index[runs["replicate"] == 0]
@@ -85,6 +87,7 @@ def test_counts_failed_runs(measure: Measure, own: Result) -> None:
     assert measure.answer(table)
 
 
+@pytest.mark.slow
 def test_names_the_column_that_is_missing(measure: Measure, own: Result) -> None:
     for column in measure.needs:
         with pytest.raises(InputError, match=f"'{column}'"):
@@ -97,6 +100,7 @@ def test_names_the_column_that_is_missing(measure: Measure, own: Result) -> None
         measure.of(own, own.runs[:0])
 
 
+@pytest.mark.slow
 def test_measures_or_refuses_runs_of_other_models(
     measure: Measure, own: Result, sweeps: tuple[Result, ...]
 ) -> None:
@@ -133,6 +137,7 @@ def test_runs_without_traitors_have_a_table(result: Result) -> None:
     assert "traitors" in measures["tolerance"](result.runs[result.runs["traitors"] == 0])
 
 
+@pytest.mark.slow
 def test_listing_names_does_not_import_pandas() -> None:
     code = (
         "import sys; from accord.analysis.measures import measures; "

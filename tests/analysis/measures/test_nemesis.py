@@ -48,6 +48,7 @@ def test_answer() -> None:
     assert nemesis.answer(nemesis(RUNS[2:])).startswith("No run is within the proven bounds.")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("judged", ["agreement", "linearizability", "durability", "termination"])
 def test_a_violated_guarantee_comes_first(judged: str) -> None:
     table = nemesis(pd.DataFrame([run(4, **{judged: "violated"}), run(4)]).assign(model="servers"))

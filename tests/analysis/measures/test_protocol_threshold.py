@@ -48,6 +48,7 @@ def test_answer_if_all_guarantees_held() -> None:
     assert "No conduct" not in answer
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("judged", ["agreement", "validity", "integrity", "termination"])
 def test_a_violated_guarantee_comes_first(judged: str) -> None:
     runs = pd.DataFrame([*BELOW, *GOOD, run(6, 7, traitors=2, **{judged: "violated"})]).assign(

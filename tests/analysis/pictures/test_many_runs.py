@@ -48,12 +48,14 @@ def test_a_property_is_the_share_of_runs_in_which_it_held(result: Result) -> Non
         assert bar == pytest.approx([float(each) for each in share_interval(count, 6)])
 
 
+@pytest.mark.slow
 def test_further_factors_have_colours_and_panels(result: Result) -> None:
     grid = draw(result)
     assert grid.axes.size == 2  # by network
     assert [each.get_text() for each in grid.legend.get_texts()] == ["linear", "w-msr"]
 
 
+@pytest.mark.slow
 def test_values_over_time(result: Result) -> None:
     grid = draw(result, "disagreement", x="step", by="rule")
     assert grid.axes.shape == (2, 3)
@@ -122,6 +124,7 @@ def test_the_default_is_the_first_headline_with_the_numbers_of_the_summary() -> 
     assert bars == table[["efficiency_low", "efficiency_high"]].to_numpy().tolist()
 
 
+@pytest.mark.slow
 def test_cut_runs_are_counted_and_marked() -> None:
     cut = accord.sweep("averaging", {"network": "petersen", "max_steps": [2, 500]}, replicates=3)
     grid = cut.plot("steps")
@@ -149,6 +152,7 @@ def test_without_a_factor_the_runs_stand_behind_their_mean() -> None:
     assert voters.plot().ax.get_ylabel() == "Share of runs: agreed and stayed valid"
 
 
+@pytest.mark.slow
 def test_only_samples_are_scattered() -> None:
     fixed = {"network": "petersen", "rule": "deffuant", "max_steps": 5}
     grid = accord.sweep("averaging", {**fixed, "rule.epsilon": [k / 20 for k in range(1, 14)]}, replicates=2)
@@ -172,6 +176,7 @@ def test_one_panel_is_drawn_on_given_axes(result: Result) -> None:
     assert ax.get_legend().get_window_extent().y0 > highest
 
 
+@pytest.mark.slow
 def test_four_factors_with_long_labels_fit_a_column(flaws: Callable[[Any], list[str]]) -> None:
     factors = {
         "network": ["complete(n=10)", "watts-strogatz(n=10, p=0.25)", "barabasi-albert(n=10)"],

@@ -15,6 +15,7 @@ def result() -> accord.Result:
     return accord.sweep("negotiation", factors, replicates=2)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("cropped", ["standard", "tight"])
 def test_the_saved_file_has_the_width(result: accord.Result, tmp_path: Path, cropped: str) -> None:
     with mpl.rc_context({"savefig.bbox": cropped}):

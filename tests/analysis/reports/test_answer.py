@@ -35,6 +35,7 @@ def said(model: Any, factors: dict[str, Any], replicates: int = 5, **options: An
     return answer(result, headlines(result))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("factors", "sentence"),
     [
@@ -56,6 +57,7 @@ def test_known_effects(factors: dict[str, Any], sentence: str) -> None:
     assert sentence in said(Known, factors)
 
 
+@pytest.mark.slow
 def test_chance_is_rarely_called_an_effect() -> None:
     texts = [said(Known, {"shape": "flat", "a": [0, 1], "noise": 1.0}, seed=seed) for seed in range(12)]
     # each answer is wrong with probability 0.05, so more than three wrong ones have the probability 0.002
@@ -123,6 +125,7 @@ class Counting(mesa.Model):
         self.datacollector.collect(self)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_a_model_can_use_the_names_of_the_counts(tmp_path: Path) -> None:
     result = accord.sweep(Counting, {"runs": [1, 2], "max_steps": 2}, replicates=3)

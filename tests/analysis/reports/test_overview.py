@@ -9,6 +9,7 @@ from accord.__main__ import main
 from mesa.examples import BoltzmannWealth
 
 
+@pytest.mark.slow
 def test_the_strongest_effect_is_named_first(tmp_path: Path, capsys) -> None:
     factors = {"n": [10, 100], "width": [10, 11], "max_steps": 30}
     accord.sweep(BoltzmannWealth, factors, replicates=6, out=tmp_path / "wealth", progress=False)
@@ -24,6 +25,7 @@ def test_the_strongest_effect_is_named_first(tmp_path: Path, capsys) -> None:
         assert (tmp_path / "wealth" / file).stat().st_size > 0
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_the_report_of_a_market_is_about_its_headlines(tmp_path: Path) -> None:
     result = accord.sweep("market", {"conduct": "breach", "traitors": [0, 8]}, replicates=5, record=())

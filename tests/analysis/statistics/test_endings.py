@@ -31,6 +31,7 @@ def test_a_share_counts_only_the_runs_that_decided_it() -> None:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "factors", "cut"),
     [
@@ -55,6 +56,7 @@ def test_a_model_without_a_verdict_is_cut_only_if_it_can_end() -> None:
     assert not is_cut(pd.DataFrame({"steps": [9, 9], "max_steps": 9})).any()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "factors", "name", "value", "gap"),
     [
@@ -95,6 +97,7 @@ def test_a_run_that_ended_keeps_its_value_and_a_cut_run_has_none() -> None:
     assert np.array_equal(table[7], np.where(cut, np.nan, 0), equal_nan=True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("model", "column"), [(BoltzmannWealth, "Gini"), ("locks", "turns")])
 def test_a_model_that_runs_to_its_limit_has_no_later_values(model: Any, column: str) -> None:
     result = accord.sweep(model, {"max_steps": 200})

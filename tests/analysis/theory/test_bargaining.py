@@ -47,6 +47,7 @@ def test_stahl_is_backward_induction(rounds: int, own: float, other: float) -> N
     assert stahl(rounds, own, other) == pytest.approx(backwards(rounds, own, other), abs=1e-12)
 
 
+@pytest.mark.slow
 @given(discounts, discounts)
 @settings(deadline=None, max_examples=100)
 def test_long_games_come_near_the_endless_one_from_both_sides(own: float, other: float) -> None:

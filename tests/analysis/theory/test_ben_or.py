@@ -144,6 +144,7 @@ def _chances(play: tuple[frozenset[str], ...]) -> list[list[tuple[int, float]]]:
     return found
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("n", "f", "sees_coins"), [(3, 1, False), (4, 1, False), (3, 1, True), (4, 1, True), (5, 2, True)]
 )

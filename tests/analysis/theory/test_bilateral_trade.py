@@ -50,6 +50,7 @@ def test_nobody_has_a_better_price(private: float, k: float) -> None:
     assert max(map(sold, GRID[::20])) <= sold(float(ask(private, k))) + 2 / len(GRID)
 
 
+@pytest.mark.slow
 @given(st.floats(0, 1))
 @settings(deadline=None, max_examples=60)
 def test_properties(k: float) -> None:

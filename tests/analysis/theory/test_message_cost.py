@@ -42,6 +42,7 @@ def test_known_counts_of_commands() -> None:
     assert [hotstuff(n) for n in (1, 4, 7)] == [2, 32, 62]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("n", [4, 7, 10, 16, 31])
 @pytest.mark.parametrize("protocol", sorted(LEDGERS & set(MESSAGES)))
 def test_a_command_takes_as_many_and_as_long(protocol: str, n: int) -> None:

@@ -101,6 +101,7 @@ def same(one: Result, other: Result) -> bool:
     return runs[0].equals(runs[1]) and one.steps.equals(other.steps)
 
 
+@pytest.mark.slow
 def test_a_sweep_survives_a_worker_and_continues_after_the_scheduler(
     machines: Machines, walks: Any, tmp_path: Path
 ) -> None:
@@ -139,6 +140,7 @@ def test_a_time_limit_affects_one_run(machines: Machines, walks: Any) -> None:
     assert result.runs["error"][1] == "killed at the time limit of 0.5 s"
 
 
+@pytest.mark.slow
 def test_a_stopped_sweep_leaves_no_process(
     walks: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -216,6 +218,7 @@ main(sys.argv[1:])
 """
 
 
+@pytest.mark.slow
 def test_a_scheduler_without_accord_is_reported(walks: Any, tmp_path: Path) -> None:
     local = "--host 127.0.0.1 --port 0 --dashboard-address 127.0.0.1:0 --no-dashboard --scheduler-file"
     file = tmp_path / "scheduler.json"

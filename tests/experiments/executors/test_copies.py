@@ -47,6 +47,7 @@ for factors in ({"traitors": [0, 3]}, {"rule": [Fatal()]}):
 """
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="copies are made only on Linux")
 def test_copies_compute_the_same_and_are_replaced_if_they_die(tmp_path: Path) -> None:
     done = subprocess.run([sys.executable, "-c", SCRIPT, tmp_path / "mark"], capture_output=True, text=True)

@@ -22,6 +22,7 @@ def contents(folder: Path) -> dict[Path, bytes]:
     return {path: path.read_bytes() for path in folder.rglob("*") if path.is_file()}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("change", "complaint"),
     [
@@ -75,6 +76,7 @@ def test_runs_of_another_model_are_refused(
     assert "\n" not in str(caught.value)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["mine.py", "helper_of_mine.py"])
 def test_a_changed_file_of_the_user_is_named(walks_file: Path, tmp_path: Path, name: str) -> None:
     files = {"mine.py": f"import helper_of_mine\n{walks_file.read_text()}", "helper_of_mine.py": "X = 1\n"}

@@ -19,6 +19,7 @@ USES = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", USES)
 @pytest.mark.parametrize(
     ("outcome", "status"), [("answer", "invalid"), ("refusal", "refused"), ("filtered", "filtered")]

@@ -74,6 +74,7 @@ def versions_of(result: Result) -> list[str]:
     return [result.computed_by(run)["versions"]["accord"] for run in result.runs["run"]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("commit", COMMITS)
 def test_a_folder_of_each_commit_works_and_keeps_its_version(
     tmp_path: Path, commit: str, caplog: pytest.LogCaptureFixture
@@ -97,6 +98,7 @@ def test_a_folder_of_each_commit_works_and_keeps_its_version(
     assert not verify(folder)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("commit", COMMITS[1:])
 def test_an_old_part_merges_with_a_new_one(tmp_path: Path, commit: str) -> None:
     folder = released(commit, tmp_path) / "parts"
@@ -126,6 +128,7 @@ def test_the_page_of_upgrades_names_714d4108_for_the_corrections_that_it_lacks(t
     assert [name for name in CORRECTIONS if not re.search("all|714d4108", commits[name])] == included
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [each for each in SWEEPS if each in CORRECTIONS])
 def test_runs_from_before_a_correction_open_but_get_no_new_ones(tmp_path: Path, name: str) -> None:
     folder, (model, factors) = released(name, tmp_path), SWEEPS[name]
@@ -137,6 +140,7 @@ def test_runs_from_before_a_correction_open_but_get_no_new_ones(tmp_path: Path, 
     assert CORRECTIONS[name].meaning in str(caught.value)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["idle-shouts", "idle-inputs"])
 def test_runs_with_an_idle_setting_replay_resume_and_grow(tmp_path: Path, name: str) -> None:
     folder, (model, factors) = released(name, tmp_path), SWEEPS[name]
@@ -148,6 +152,7 @@ def test_runs_with_an_idle_setting_replay_resume_and_grow(tmp_path: Path, name: 
         assert len(sweep(model, factors, replicates=4, out=folder, record=()).runs) == 4
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_a_level_without_a_later_parameter_equals_only_its_default(tmp_path: Path) -> None:
     folder, (model, factors) = released("idle-shouts", tmp_path), SWEEPS["idle-shouts"]

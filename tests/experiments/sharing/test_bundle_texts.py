@@ -28,6 +28,7 @@ def result(tmp_path: Path) -> Result:
     return sweep("averaging", factors, **given, out=tmp_path / "out")
 
 
+@pytest.mark.slow
 def test_the_study_repeats_the_sweep(result: Result, tmp_path: Path) -> None:
     (tmp_path / "study.toml").write_text(study(result.manifest))
     assert compare(result, read_study(tmp_path / "study.toml").run()).empty

@@ -1,10 +1,12 @@
 """The study of alternatives: further buyers and invented offers pay, and signatures stop only the latter lie."""
 
+import pytest
 from accord.analysis.measures.alternatives import alternatives
 from accord.analysis.measures.balanced_outcomes import balanced_outcomes
 from accord.experiments.studies import studies
 
 
+@pytest.mark.slow
 def test_its_small_size_shows_the_expected_gains() -> None:
     result = studies["alternatives"].at_small_size().run()
     assert set(result.runs["status"]) == {"ok"}

@@ -1,9 +1,11 @@
 """The study of biases: one integrator for a constant bias, two for a growing one."""
 
+import pytest
 from accord.analysis.measures.bias import bias
 from accord.experiments.studies import studies
 
 
+@pytest.mark.slow
 def test_its_small_size_shows_the_answer() -> None:
     result = studies["bias"].at_small_size().run()
     assert set(result.runs["status"]) == {"ok"}

@@ -1,9 +1,11 @@
 """The study of bounded confidence: fewer clusters with a greater confidence bound."""
 
+import pytest
 from accord.analysis.measures.clusters import clusters
 from accord.experiments.studies import studies
 
 
+@pytest.mark.slow
 def test_its_small_size_has_the_expected_numbers_of_clusters() -> None:
     table = clusters.of(studies["clusters"].at_small_size().run())
     hegselmann_krause = table[table["theory"].notna()]

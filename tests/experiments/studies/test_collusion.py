@@ -1,9 +1,11 @@
 """The study of collusion: learning bidders pay less in a first-price auction."""
 
+import pytest
 from accord.analysis.measures.collusion import collusion
 from accord.experiments.studies import studies
 
 
+@pytest.mark.slow
 def test_bidders_settle_below_the_price_of_the_second_price_auction() -> None:
     result = studies["collusion"].at_small_size().but(replicates=1).run()
     first, second = collusion.of(result).to_dict("records")

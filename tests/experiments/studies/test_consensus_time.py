@@ -1,9 +1,11 @@
 """The study of consensus times: the spectral bound holds, and the fastest weights need the fewest steps."""
 
+import pytest
 from accord.analysis.measures.agreement_time import agreement_time
 from accord.experiments.studies import studies
 
 
+@pytest.mark.slow
 def test_its_small_size_confirms_the_bounds() -> None:
     table = agreement_time.of(studies["consensus-time"].at_small_size().run())
     assert (table["agreed"] == 1).all()

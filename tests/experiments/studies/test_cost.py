@@ -1,5 +1,6 @@
 """The study of message costs: the counted messages equal the formulas."""
 
+import pytest
 from accord.agents.messages.protocols import protocols
 from accord.analysis.measures.message_cost import message_cost
 from accord.experiments.designs.design import grid
@@ -23,6 +24,7 @@ def test_its_design_is_complete() -> None:
     assert len(points) == 12 * len(STUDY.factors["network.n"]) + 8 + 4
 
 
+@pytest.mark.slow
 def test_its_small_size_matches_the_formulas() -> None:
     table = message_cost(STUDY.at_small_size().run().runs)
     assert (table["exact"] == 1).all()

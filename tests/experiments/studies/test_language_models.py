@@ -8,6 +8,7 @@ from accord.experiments.studies import studies
 STUDY = studies["language-models"]
 
 
+@pytest.mark.slow
 def test_its_small_size_has_all_games_and_says_that_a_script_answered() -> None:
     result = STUDY.at_small_size().but(replicates=1).run()
     assert set(result.runs["status"]) == {"ok"}

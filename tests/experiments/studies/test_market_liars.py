@@ -1,5 +1,6 @@
 """The study of liars in markets: honest traders lose from broken deals, and the traitors that break them are caught."""
 
+import pytest
 from accord.analysis.measures.liars import liars
 from accord.experiments.studies import studies
 
@@ -11,6 +12,7 @@ def test_its_design_is_complete() -> None:
     assert (min(STUDY.factors["traitors"]), max(STUDY.factors["traitors"])) == (1, 6)  # of twelve traders
 
 
+@pytest.mark.slow
 def test_its_small_size_shows_the_effect_of_each_lie() -> None:
     result = STUDY.at_small_size().run()
     assert set(result.runs["status"]) == {"ok"}

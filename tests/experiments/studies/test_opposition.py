@@ -1,8 +1,10 @@
 """The study of opposition: random offers lose possible gains, and concession tactics lose fewer."""
 
+import pytest
 from accord.experiments.studies import studies
 
 
+@pytest.mark.slow
 def test_its_small_size_shows_the_lost_gains() -> None:
     result = studies["opposition"].at_small_size().run()
     runs = result.runs

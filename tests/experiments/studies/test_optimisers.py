@@ -1,9 +1,11 @@
 """The study of optimisers: only trimming keeps the result valid if one party lies."""
 
+import pytest
 from accord.analysis.measures.optimisers import optimisers
 from accord.experiments.studies import studies
 
 
+@pytest.mark.slow
 def test_its_small_size_shows_the_answer() -> None:
     result = studies["optimisers"].at_small_size().run()
     assert set(result.runs["status"]) == {"ok"}

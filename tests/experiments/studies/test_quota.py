@@ -1,5 +1,6 @@
 """The study of quotas: the proposer's share equals the theoretical value."""
 
+import pytest
 from accord.analysis.measures.proposer_share import proposer_share
 from accord.experiments.studies import studies
 
@@ -12,6 +13,7 @@ def test_its_design_is_complete() -> None:
     assert max(STUDY.factors["network.n"]) == 101
 
 
+@pytest.mark.slow
 def test_its_small_size_matches_theory() -> None:
     result = STUDY.at_small_size().run()
     assert set(result.runs["status"]) == {"ok"}

@@ -1,9 +1,11 @@
 """The study `scaling`: only shards become faster with more nodes."""
 
+import pytest
 from accord.analysis.measures.scaling import scaling
 from accord.experiments.studies import studies
 
 
+@pytest.mark.slow
 def test_only_shards_become_faster() -> None:
     result = studies["scaling"].at_small_size().run()
     assert set(result.runs["status"]) == {"ok"}

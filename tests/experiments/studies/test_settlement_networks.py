@@ -5,6 +5,7 @@ from accord.analysis.measures.defences import defences
 from accord.experiments.studies import studies
 
 
+@pytest.mark.slow
 def test_its_small_size_shows_when_averaging_helps_and_when_it_harms() -> None:
     result = studies["settlement-networks"].at_small_size().run()
     assert set(result.runs["status"]) == {"ok"}

@@ -1,9 +1,11 @@
 """The study of the voter model: exact times on complete networks."""
 
+import pytest
 from accord.analysis.measures.agreement_time import agreement_time
 from accord.experiments.studies import studies
 
 
+@pytest.mark.slow
 def test_its_small_size_contains_the_exact_times() -> None:
     table = agreement_time.of(studies["voter"].at_small_size().run())
     exact = table[table["theory"].notna()]

@@ -5,6 +5,7 @@ from accord.analysis.measures.inequality import inequality
 from accord.experiments.studies import studies
 
 
+@pytest.mark.slow
 def test_its_small_size_comes_near_theory() -> None:
     result = studies["wealth"].at_small_size().run()
     table = inequality(result.runs).set_index(["network", "traitors"])

@@ -34,6 +34,7 @@ def changed(path: Path) -> None:
     path.write_text(RING + CHORDS)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("change", [changed, Path.unlink])
 @pytest.mark.parametrize("refined", [False, True])
 def test_runs_are_rebuilt_with_the_content_of_the_sweep(
@@ -64,6 +65,7 @@ values.rent = [0, 1]
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "factor", "name", "content"),
     [

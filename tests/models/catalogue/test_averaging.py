@@ -40,6 +40,7 @@ RATES = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("network", "weights", "rate"), RATES)
 def test_a_long_run_contracts_by_the_published_rate(network: str, weights: str, rate: float) -> None:
     model = Averaging(network=network, weights=weights, tolerance=1e-13, max_steps=5000, rng=1).run()
@@ -68,6 +69,7 @@ def test_friends_of_the_busiest_count_for_more_under_uniform_weights() -> None:
     assert model.verdict.average == "inconclusive"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "network",
     [

@@ -128,6 +128,7 @@ unit_rows = st.lists(
 )
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=25)
 @given(unit_rows, st.floats(0.1, 0.9), st.booleans())
 def test_the_honest_find_the_least_cost(rows: list[tuple[float, ...]], level: float, leads: bool) -> None:
@@ -142,6 +143,7 @@ def test_the_honest_find_the_least_cost(rows: list[tuple[float, ...]], level: fl
     assert model.gains() == pytest.approx(model.dues(), abs=1e-2)
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=40)
 @given(
     st.sampled_from([name for name in conducts if conducts[name].works_on("deals")]),
@@ -316,6 +318,7 @@ def test_the_size_of_a_random_network_is_checked_when_it_is_drawn() -> None:
         case30(network="erdos-renyi(n=9, p=0.9)")
 
 
+@pytest.mark.slow
 def test_a_large_case_with_a_given_feedback_needs_no_dense_matrix() -> None:
     n = 2000
     case = {"name": "given", "units": [[0.01, 2, 0, 0, 90]] * n, "demand": 40 * n}

@@ -170,6 +170,7 @@ def test_the_worst_placement_is_kept() -> None:
     assert violated("worst(draws=8)") > violated("random")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scheduler", ["earliest", "random"])
 @pytest.mark.parametrize(
     ("channel", "pace"), [("constant(delay=0.7)", 0.7), ("constant(delay=1.1) + constant(delay=2.2)", 3.3)]
@@ -184,6 +185,7 @@ def test_a_round_that_is_just_long_enough_is(channel: str, pace: float, schedule
     assert (again.script.skipped, again.outcome()) == (0, model.outcome())
 
 
+@pytest.mark.slow
 def test_the_worst_placement_is_the_same_where_nodes_are_called_by_other_numbers(tmp_path: Path) -> None:
     file = tmp_path / "called.txt"  # nodes 0, 1, 2 and 3 are called 1, 2, 3 and 4
     file.write_text("1 2\n1 3\n1 4\n2 3\n2 4\n3 4\n")
@@ -239,6 +241,7 @@ def test_runs_that_are_bound_to_be_the_same_are_made_once(
 LIES = [name for name in conducts if conducts[name].works_on("messages")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("conduct", LIES)
 @pytest.mark.parametrize("protocol", ["bracha", "phase-king"])
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")

@@ -10,6 +10,7 @@ def test_fair_locks_have_constant_waiting_times(lock: str) -> None:
     assert (row["mean_wait"], row["variance_wait"], row["longest_wait"]) == (4, 0, 4)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("lock", ["test-and-set", "test-and-test-and-set"])
 def test_other_locks_have_geometric_waiting_times(lock: str) -> None:
     row = Locks(lock=lock, threads=4, rng=1, max_steps=6000).run().outcome()
@@ -42,6 +43,7 @@ def test_messages_for_each_turn() -> None:
         assert row["longest_wait"] < 4 * 9  # almost in the order of the requests
 
 
+@pytest.mark.slow
 def test_waits_that_have_not_ended_count() -> None:
     model = Locks(lock="quorum", threads=64, max_steps=4000, rng=1).run()
     waits, unfinished = model.waits()
@@ -51,6 +53,7 @@ def test_waits_that_have_not_ended_count() -> None:
     assert model.outcome()["mean_wait"] > 45  # 64 if all had ended; without the others, it was about 41
 
 
+@pytest.mark.slow
 def test_the_traffic_of_waiting_threads_depends_on_the_lock() -> None:
     def traffic(lock: str, hold: int) -> float:
         row = Locks(lock=lock, threads=16, hold=hold, max_steps=2000, rng=1).run().outcome()

@@ -289,6 +289,7 @@ def test_an_equivocating_primary_gives_one_number_to_two_batches() -> None:
     assert (model.verdict.violated, model.outcome()["ended"]) == ((), "answered")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["pbft", "hotstuff"])
 @pytest.mark.parametrize("conduct", ["equivocating", "colluding", "forging", "selective"])
 def test_two_faced_leaders_split_nothing_from_the_bound_on(protocol: str, conduct: str) -> None:
@@ -299,6 +300,7 @@ def test_two_faced_leaders_split_nothing_from_the_bound_on(protocol: str, conduc
         assert (model.verdict.violated, model.outcome()["ended"]) == ((), "answered")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "weak",
     [
@@ -435,6 +437,7 @@ def planted(protocol: str, kind: type[Planted]) -> Protocol:
     return Mutant()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["raft", "pbft", "hotstuff"])
 @pytest.mark.parametrize(
     ("kind", "violated", "reason"),
@@ -511,6 +514,7 @@ SPLIT = {
 }
 
 
+@pytest.mark.slow
 def test_a_violating_run_is_made_again_and_shrunk() -> None:
     model = next(
         each

@@ -78,6 +78,7 @@ def test_the_shares_of_patient_parties(choice: object, shares: str) -> None:
     assert " ".join(map(str, limit_shares(Links.of(network(choice))))) == shares
 
 
+@pytest.mark.slow
 def test_many_nodes_need_no_large_capacities() -> None:
     # the product of nodes and partners, 70,001 x 35,000, exceeds the 32 bits of a capacity
     shares = limit_shares(Links.of(network("path(n=70001)")))
@@ -98,6 +99,7 @@ def test_minimum_cuts_find_what_all_sets_do(seed: int, edges: int) -> None:
     assert list(limit_shares(links)) == by_all_sets(links)
 
 
+@pytest.mark.slow
 @given(st.integers(0, 2**32 - 1), st.floats(0.05, 0.98))
 @settings(deadline=None, max_examples=20)
 def test_the_equilibrium_solves_its_equation(seed: int, discount: float) -> None:

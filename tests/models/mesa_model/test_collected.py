@@ -115,6 +115,7 @@ class NotAtTheStart(Climb):
         self.notes = self.collector()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "heights"),
     [

@@ -81,6 +81,7 @@ class Unknown(Clock):
     pass
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "ticks"),
     [

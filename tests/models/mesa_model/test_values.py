@@ -138,6 +138,7 @@ def test_a_reporter_from_outside_keeps_its_first_value() -> None:
     assert [*sweep(model, {"max_steps": 1}).steps["items"]] == [[], [1]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kinds", "expected"),
     [
@@ -166,6 +167,7 @@ def test_runs_with_different_values_share_a_column(
         assert known(joined([tables["steps"]])["value"].to_pylist()[1::2]) == expected
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_lists_are_compared_and_have_no_mean(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     one, other = (sweep(Shop, {"kind": "gaps", "max_steps": steps}, replicates=2) for steps in (1, 2))

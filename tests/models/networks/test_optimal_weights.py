@@ -51,6 +51,7 @@ def rate(W):
     return np.abs(np.linalg.eigvalsh(W - 1 / len(W))).max()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", TABLE)
 def test_reference_networks(name):
     network = build(name)
@@ -96,6 +97,7 @@ def test_karate_needs_a_negative_weight():
     assert design(build("karate")).neighbour_weights.min() == pytest.approx(-0.313, abs=1e-3)
 
 
+@pytest.mark.slow
 def test_a_few_hundred_edges_are_proven_optimal():
     network = build("watts-strogatz(n=100, k=6, p=0.2)")
     for kind in (None, "edges", "all"):

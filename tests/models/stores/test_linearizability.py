@@ -188,6 +188,7 @@ def test_a_value_that_comes_but_once_is_not_left_too_soon() -> None:
     assert linearizable([*pending, *reads, read(20, 0, 30, 31)], budget=100).status is VIOLATED
 
 
+@pytest.mark.slow
 def test_long_histories_need_no_deep_recursion() -> None:
     assert linearizable(sequence(20_000, keys=1)).status is HELD
 
@@ -277,6 +278,7 @@ registers = st.lists(operations(accesses=(READ, WRITE)), max_size=6)
 histories = st.lists(operations(), max_size=6)
 
 
+@pytest.mark.slow
 @given(histories | registers)
 @settings(deadline=None, max_examples=250)
 def test_is_what_the_definition_says(history: list[Operation]) -> None:
@@ -285,12 +287,14 @@ def test_is_what_the_definition_says(history: list[Operation]) -> None:
     assert found.status is not INCONCLUSIVE
 
 
+@pytest.mark.slow
 @given(st.lists(operations(keys="xy"), max_size=5))
 @settings(deadline=None, max_examples=100)
 def test_is_local(history: list[Operation]) -> None:  # Herlihy and Wing, theorem 1
     assert (linearizable(history, initial=0).status is HELD) == has_order(history)
 
 
+@pytest.mark.slow
 @given(st.lists(operations(), min_size=1, max_size=6, unique=True))
 @settings(deadline=None, max_examples=200)
 def test_a_window_cannot_be_explained_and_nothing_of_it_can_be_left_out(history: list[Operation]) -> None:
@@ -314,6 +318,7 @@ def test_a_window_cannot_be_explained_and_nothing_of_it_can_be_left_out(history:
         assert has_order(rest), each
 
 
+@pytest.mark.slow
 @given(st.lists(operations(), min_size=1, max_size=6))
 @settings(deadline=None, max_examples=100)
 def test_a_violation_is_told_as_of_the_first_return_that_shows_it(history: list[Operation]) -> None:
@@ -331,6 +336,7 @@ def test_a_violation_is_told_as_of_the_first_return_that_shows_it(history: list[
     assert found.status is HELD
 
 
+@pytest.mark.slow
 @given(histories, st.randoms(use_true_random=False))
 @settings(deadline=None, max_examples=100)
 def test_does_not_depend_on_the_order_in_which_operations_are_told(

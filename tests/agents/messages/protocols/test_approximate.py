@@ -88,6 +88,7 @@ def test_the_worst_case_shrinks_the_range_to_exactly_one_in_c(
     assert np.ptp(play.values) == pytest.approx(1 / averaged(n, f))
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=60)
 @given(data=st.data())
 def test_never_less_and_never_out_of_the_range_of_the_honest(data: st.DataObject) -> None:
@@ -121,6 +122,7 @@ def test_cost(n: int, f: int, channel: str) -> None:
     assert outcome["messages"] == rounds * n * (n - 1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("conduct", ["silent", "equivocating", None])
 @pytest.mark.parametrize(("n", "f"), [(4, 1), (7, 2), (11, 2)])
 def test_traitors_break_nothing_at_the_bound(n: int, f: int, conduct: str | None, two_faced: Conduct) -> None:

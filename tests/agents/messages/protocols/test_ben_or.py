@@ -177,6 +177,7 @@ def test_messages(n: int, f: int) -> None:
         assert max(decided) - min(decided) <= 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("n", "f", "runs"), [(5, 2, 1000), (11, 5, 150)])
 def test_rounds_under_random_schedules(
     n: int, f: int, runs: int, in_layers: Callable[..., Any], at_random: Callable[..., dict[str, Any]]
@@ -216,6 +217,7 @@ def test_f_silent_parties_hold_nobody_up_and_liars_are_not_covered(conduct: str,
 # Mutants: (n, f) = (3, 1) with one threshold off by one
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mutant", [{"propose": 1}, {"adopt": 2}, {"decide": 1}])
 def test_weakened_thresholds_split(
     mutant: dict[str, int], in_layers: Callable[..., Any], at_random: Callable[..., dict[str, Any]]
@@ -245,6 +247,7 @@ def test_thresholds_that_two_of_three_cannot_reach_never_end(mutant: str) -> Non
     assert model.outcome()["ended"] in ("event-limit", "step-limit")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mutant", ["propose=2", "adopt=2"])
 def test_monitors_catch_mutants(mutant: str) -> None:
     assert any(

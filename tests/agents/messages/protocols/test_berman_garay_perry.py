@@ -54,6 +54,7 @@ def test_the_second_and_the_third(proposals: list[int], king: object, value: int
 # Known answers: 3t + 3 rounds (the paper's abstract); two exchanges and the king's word in each of f + 1 phases
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("n", "f", "messages"), [(2, 0, 5), (4, 1, 54), (7, 2, 270), (10, 3, 756), (31, 10, 20790)]
 )
@@ -85,6 +86,7 @@ def runs(n: int, f: int, traitors: list[int], conduct: Conduct) -> list[tuple[st
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("f", [1, 2, 3])
 def test_a_third_of_traitors_is_one_too_many(f: int, two_faced: Conduct) -> None:
     late, early = list(range(1, f + 1)), list(range(f))
@@ -110,11 +112,13 @@ def found(in_rounds: Callable, n: int, traitor: int, seeds: int, **mutation: int
     return False
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("traitor", [0, 1, 3])
 def test_random_lies_break_nothing_at_the_bound(traitor: int, in_rounds: Callable) -> None:  # type: ignore[type-arg]
     assert not found(in_rounds, 4, traitor, 200)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "value"),
     [("support", 2), ("support", 4), ("adopt", 1), ("adopt", 3), ("keep", 2), ("keep", 4), ("phases", 1)],
@@ -123,6 +127,7 @@ def test_mutants_are_broken(name: str, value: int, in_rounds: Callable) -> None:
     assert found(in_rounds, 4, 0 if name == "phases" else 1, 1000, **{name: value})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("mutant", "traitor"), [("support=4", 1), ("adopt=1", 0), ("keep=4", 1), ("phases=1", 0)]
 )

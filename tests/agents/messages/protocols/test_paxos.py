@@ -145,6 +145,7 @@ _ODD = st.one_of(
 )
 
 
+@pytest.mark.slow
 @given(
     st.lists(
         st.tuples(
@@ -210,6 +211,7 @@ def test_the_bound_of_crashes_is_borne(f: int, conduct: str, channel: str) -> No
         assert model.verdict.termination == "held"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(10))
 @pytest.mark.parametrize("scheduler", ["earliest", "random", "omniscient", "blind(victims=[0, 2])"])
 def test_crashes_with_amnesia(seed: int, scheduler: str) -> None:
@@ -278,6 +280,7 @@ def test_agreement_breaks_iff_quorums_may_miss_each_other(n: int) -> None:
         assert (model.verdict.agreement == "violated") == (overlap(n, phase1, phase2) == 0)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("phases", "broken"), [((4, 2), False), ((2, 4), False), ((1, 1), True), ((2, 2), True)]
 )

@@ -35,6 +35,7 @@ def potential(n: int, seed: int, steps: int) -> list[float]:
     return found
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("n", "factor"), [(10, 0.475), (50, 0.495)])
 def test_potential_decays_by_an_exact_factor(n: int, factor: float) -> None:
     assert factor == 1 / 2 - 1 / (4 * n)

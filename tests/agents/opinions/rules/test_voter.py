@@ -10,6 +10,7 @@ from accord.models.networks.network import Network
 from accord.models.seeds import Seed
 
 
+@pytest.mark.slow
 def test_mean_time_to_agreement_is_exact() -> None:
     # with one meeting in each step, the number of steps is the number of meetings
     scenario = Averaging.Scenario(
@@ -33,6 +34,7 @@ def test_an_opinion_wins_with_its_share_of_all_links() -> None:
     assert np.mean(won) == pytest.approx(0.5, abs=3.9 * 0.5 / np.sqrt(500))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("settings", "expected"),
     [

@@ -126,6 +126,7 @@ def test_quorums_that_do_not_meet_read_what_is_stale(transcript: Any) -> None:
         assert protocol.unproven(3, 1)
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=60)
 @given(seed=st.integers(0, 10**6), repair=st.booleans(), n=st.integers(2, 5))
 def test_it_is_atomic_and_without_repair_regular_whatever_the_network_does(
@@ -185,6 +186,7 @@ def test_a_quorum_too_small_reads_what_is_stale() -> None:
     assert "consistency" in caught(10, protocol="abd(quorum=1)", channel="uniform(low=0, high=5)")
 
 
+@pytest.mark.slow
 def test_an_inversion_is_caught_where_an_atomic_register_is_promised() -> None:
     class Hasty(ABD):
         """Promises what it does only with repair."""

@@ -654,6 +654,7 @@ def violated(seeds: int, **given: Any) -> set[str]:
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("n", [3, 4, 5])
 def test_a_quorum_one_smaller_than_a_majority_splits(n: int) -> None:
     halves = [[*range(n // 2), n], [*range(n // 2, 2 * (n // 2)), n + 1]]  # each with a client
@@ -671,6 +672,7 @@ def test_a_vote_for_anybody_is_caught() -> None:
     assert not violated(12, protocol=mutant(_Server), **given)
 
 
+@pytest.mark.slow
 def test_a_leader_that_answers_reads_at_once_is_caught() -> None:
     busy: dict[str, Any] = {**ROUGH, "network": "complete(n=3)", "commands": 60, "pause": 1, "reads": 0.9}
     # whoever leads may be cut off with a client, while the others elect another and write
@@ -683,6 +685,7 @@ def test_a_leader_that_answers_reads_at_once_is_caught() -> None:
         assert ("linearizability" in found) == caught
 
 
+@pytest.mark.slow
 def test_a_command_that_is_executed_twice_is_detected(monkeypatch: pytest.MonkeyPatch) -> None:
     given = {"network": "complete(n=3)", "channel": "loss(p=0.2)"}
     assert "linearizability" not in violated(8, **given)
@@ -716,6 +719,7 @@ NEMESES: dict[str, dict[str, Any]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", list(NEMESES))
 def test_nothing_is_lost_whatever_happens(name: str) -> None:
     for seed in range(3):
@@ -758,6 +762,7 @@ _COMMANDS = st.one_of(_ODD, st.builds(Command, _ODD, _ODD, _ODD, _ODD), st.just(
 _ENTRIES = st.lists(st.one_of(_ODD, st.builds(_Entry, _ODD, _COMMANDS)), max_size=3).map(tuple)
 
 
+@pytest.mark.slow
 @given(
     st.lists(
         st.tuples(
@@ -847,6 +852,7 @@ def test_nobody_agrees_to_an_election_while_it_hears_from_a_leader() -> None:
     assert spoken(machine.receive(state, 1, _RequestPreVote(1, 1, 1))[1]) == [((1,), _PreVote(1, False))]
 
 
+@pytest.mark.slow
 def test_a_server_after_a_partition_does_not_depose_the_leader() -> None:
     def terms(protocol: str) -> list[int]:
         cut = "partition(groups=[[4]], at=30, until=150)"

@@ -4,6 +4,7 @@ from accord.analysis.pictures.main.deals import deals
 from accord.models.catalogue import models
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name",
     ["negotiation", "market", "matching", "legislature", "coalition", "treaty", "exchange", "dispatch"],

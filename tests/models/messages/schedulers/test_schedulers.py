@@ -24,6 +24,7 @@ CHANNELS = [
 every_scheduler = pytest.mark.parametrize("scheduler", schedulers)
 
 
+@pytest.mark.slow
 @every_scheduler
 @given(st.sampled_from(CHANNELS), st.integers(0, 1000), st.integers(0, 3), st.integers(0, 3), st.booleans())
 @settings(deadline=None, max_examples=40)
@@ -51,6 +52,7 @@ def test_promises(
             assert time <= max(seen.came[order][0], stable) + bound
 
 
+@pytest.mark.slow
 @every_scheduler
 @pytest.mark.parametrize("channel", CHANNELS)
 def test_a_seed_says_it_all(watch: Any, scheduler: str, channel: str) -> None:

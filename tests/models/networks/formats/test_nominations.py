@@ -4,6 +4,7 @@ import pytest
 from accord.models.networks.formats import nominations
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("as_frame", [False, True])
 @pytest.mark.parametrize("code", ["NA", "-99", "-1", "0", "999", "none", "-", ""])
 def test_a_code_is_no_friend_and_hides_none(links, code, as_frame):
@@ -11,6 +12,7 @@ def test_a_code_is_no_friend_and_hides_none(links, code, as_frame):
     assert links(rows, as_frame=as_frame)[0] == "1-2 1-3 2-3 2-4 5"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rows", "expected", "note"),
     [
