@@ -20,18 +20,27 @@ _written = JSONEncoder(sort_keys=True).encode  # `json.dumps` creates an encoder
 class Same:
     """A part of a scenario, as a key of a cache.
 
-    Two keys are equal if all parameters are equal. If the part is a file, its content must also be equal.
+    Two keys are equal if all parameters are equal. If the part is a file, its content must also be equal. A network
+    that was made in Python must also have the same name, notes and positions, although they change no run.
     """
 
     def __init__(self, part: Any) -> None:
         self.part = part
-        self._key = _written(part.canonical())
+        self._key = _written(part.canonical()), _looks(part)
 
     def __eq__(self, other: object) -> bool:
         return isinstance(other, Same) and self._key == other._key
 
     def __hash__(self) -> int:
         return hash(self._key)
+
+
+def _looks(part: Any) -> tuple[Any, ...]:
+    """Return what reports and figures show of the network in a part, if this network was made in Python."""
+    fields = vars(part)
+    if isinstance(network := fields.get("network"), Network):
+        return network.name, network.notes, None if network.positions is None else network.positions.tobytes()
+    return _looks(fields["of"]) if hasattr(fields.get("of"), "canonical") else ()
 
 
 def build(part: Any, rng: np.random.Generator, *, changing: bool = False) -> Any:

@@ -1,11 +1,15 @@
 """Networks and bargains that several runs have in common are built once."""
 
+from dataclasses import replace
+
 import numpy as np
 import pytest
 from accord.agents.errors import InputError
 from accord.models.bargaining.domains import domains
 from accord.models.networks.built import Same, build, check_traitors
+from accord.models.networks.network import Network
 from accord.models.networks.topologies import topologies
+from accord.models.networks.topologies.given import Given
 
 
 def test_a_constant_network_is_built_once() -> None:
@@ -49,3 +53,16 @@ def test_two_honest_parties_must_be_left() -> None:
         check_traitors(4, "ring", 5)
     with pytest.raises(InputError, match="dot has one node"):
         check_traitors(0, "dot", 1)
+
+
+def test_networks_with_the_same_edges_keep_their_own_names_notes_and_positions() -> None:
+    plain = Network.from_edges(3, [0, 1], [1, 2], name="plain")
+    others = [
+        replace(plain, name="other"),
+        replace(plain, notes=("1 self-loop removed",)),
+        replace(plain, positions=np.arange(6.0).reshape(3, 2)),
+    ]
+    for network in (plain, *others):
+        built = build(Given(network), np.random.default_rng(0))
+        assert (built.name, built.notes) == (network.name, network.notes)
+        assert (built.positions is None) == (network.positions is None)
