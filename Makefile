@@ -41,8 +41,9 @@ ifneq ($(shell df -Pk /dev/shm 2>/dev/null | awk 'NR == 2 && $$4 > 8000000'),)
 test quick mutations: export TMPDIR ?= /dev/shm
 endif
 
+# Many slow tests wait for other processes, so there is one process more than there are cores.
 test: $(VENV)/with-test
-	$(VENV)/bin/python -m pytest -n logical $(ARGS)
+	$(VENV)/bin/python -m pytest -n $$(($$(getconf _NPROCESSORS_ONLN) + 1)) $(ARGS)
 
 quick: $(VENV)/with-test
 	$(VENV)/bin/python -m pytest -n logical --assert=plain -m "not slow" $(ARGS)
