@@ -67,7 +67,7 @@ def test_the_keyboard_controls_a_run(visitor: Visitor) -> None:
 
 
 def test_screen_readers_get_steps_verdicts_and_tables(visitor: Visitor) -> None:
-    visitor.open("/?model=averaging&traitors=2&conduct=stubborn(value=3)&seed=1&step=3")
+    visitor.switch_to("/?model=averaging&traitors=2&conduct=stubborn(value=3)&seed=1&step=3")
     told = visitor.page.get_by_role("status").inner_text()
     assert told.startswith("Step 3.")
     assert "the first honest party left the range" in told

@@ -7,7 +7,7 @@ GAME = "/?model=negotiation&domain=pie(steps=10)&deadline=6&tactic=person"
 
 
 def test_a_visitor_plays_a_game_and_its_address_repeats_it(visitor: Visitor) -> None:
-    visitor.open(GAME)
+    visitor.switch_to(GAME)
     assert visitor.button("Accept").is_disabled()
     visitor.page.get_by_label("share").select_option("0.8 (0.8 points)")
     visitor.page.get_by_label("your words").fill("<b>Fair?</b>")

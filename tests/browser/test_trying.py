@@ -10,7 +10,7 @@ FIRST_SCREEN = ".accord-question, .accord-transport button, .is-main .accord-cha
 
 
 def test_the_first_screen_has_the_question_the_main_picture_and_the_controls(visitor: Visitor) -> None:
-    visitor.open(str(SCENE.side.address.at(3)))
+    visitor.switch_to(str(SCENE.side.address.at(3)))
     assert not visitor.page.locator('[data-control="traitors"]').count()
     for width, height in ((1280, 720), (390, 664)):  # a projector, and a phone without the browser's bars
         with visitor.window(width, height):

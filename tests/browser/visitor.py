@@ -308,8 +308,15 @@ class Visitor:
         self.page.set_viewport_size(before)
 
     def boxes(self, selector: str) -> list[dict[str, float]]:
-        """Return the positions and sizes of elements."""
-        return [each.bounding_box() for each in self.page.locator(selector).all()]
+        """Return the positions and sizes of elements, in one request. An element that is not displayed has None."""
+        return list(
+            self.page.locator(selector).evaluate_all(
+                """elements => elements.map(each => {
+                  const { x, y, width, height } = each.getBoundingClientRect();
+                  return each.getClientRects().length ? { x, y, width, height } : null;
+                })"""
+            )
+        )
 
     def close(self) -> None:
         """Close the tab."""
