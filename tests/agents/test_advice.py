@@ -51,6 +51,7 @@ def size(model: Any) -> int:
     return int(model.scenario.count_parties() if network is None else network.n)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", sorted(models.keys() - WITHOUT_SIZE))
 def test_a_number_of_parties(model: str) -> None:
     n = 600 if model in ("sampling", "shards") else 7
@@ -74,6 +75,7 @@ def test_other_words_for_traitors_and_their_shares(model: str) -> None:
         assert abs(found.scenario.traitors - share * size(found)) <= 0.5
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "given", "meant"),
     [

@@ -22,6 +22,7 @@ def test_later_garbage_is_still_collected() -> None:
     subprocess.run([sys.executable, "-c", code], check=True)
 
 
+@pytest.mark.slow
 def test_the_objects_of_another_program_are_left_alone() -> None:
     before = gc.get_freeze_count()
     import_libraries()

@@ -163,6 +163,7 @@ def test_converted_files_and_code_count_as_unchanged(
     assert verify("r") == verify("parts") == []
 
 
+@pytest.mark.slow
 def test_converted_run_files_networks_and_copies_without_originals(cloned: Callable[..., None]) -> None:
     Path("net.csv").write_bytes(LINKS)
     checksum = sweep("averaging", SETTINGS).manifest["files"]["net.csv"]

@@ -37,6 +37,7 @@ def runs(called: Called, capsys: pytest.CaptureFixture[str]) -> tuple[int, int]:
     return int(violated), int(held)
 
 
+@pytest.mark.slow
 def test_replay_shows_verdict_and_chart_and_writes_it(
     called: Called, runs: tuple[int, int], capsys: pytest.CaptureFixture[str]
 ) -> None:

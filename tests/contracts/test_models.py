@@ -95,6 +95,7 @@ def test_the_frame_of_parties_has_the_columns_that_are_declared(model: type[Agre
         assert len({len(values) for values in frame.values()}) == 1
 
 
+@pytest.mark.slow
 def test_the_documentation_names_the_models_that_record_parties_at_several_steps(
     model: type[AgreementModel],
 ) -> None:

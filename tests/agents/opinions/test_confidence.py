@@ -32,6 +32,7 @@ def test_equal_bounds_give_the_opinions_of_a_common_bound(rule: str) -> None:
     assert own.opinions.tolist() == common.opinions.tolist()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("network", ["complete(n=8)", "erdos-renyi(n=8, p=0.5)"])
 @pytest.mark.parametrize("rule", ["deffuant", "hegselmann-krause"])
 def test_batches_equal_single_runs(rule: str, network: str) -> None:

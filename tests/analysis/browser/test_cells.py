@@ -53,6 +53,7 @@ def test_a_cell_has_the_mean_of_its_runs(result: Result) -> None:
     assert other.column == 1
 
 
+@pytest.mark.slow
 def test_a_latency_is_marked_if_commands_got_no_answer() -> None:
     faults = {
         "conduct": "crash(at=50)",
@@ -82,6 +83,7 @@ def same_numbers(result: Result, figure: str, measure: str, column: str) -> list
     return values
 
 
+@pytest.mark.slow
 def test_the_map_of_traitors_is_that_of_the_figure_and_the_report() -> None:
     factors = {"network": ["petersen", "ring(n=6)"], "rule": ["linear", "median"], "traitors": [0, 1, 4]}
     found = sweep("averaging", {**factors, "conduct": "stubborn(value=2)", "max_steps": 300}, replicates=3)

@@ -62,6 +62,7 @@ def test_the_deals_are_in_a_table() -> None:
     assert np.isnan(frames["prices"].iloc[0, 1:].to_numpy(float)).all()  # nobody has traded yet
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name", ["averaging", "dispatch", "exchange", "optimisation", "settlement", "vectors"]
 )

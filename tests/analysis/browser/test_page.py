@@ -16,6 +16,7 @@ def At(address: str) -> None:
     Page()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["averaging", "market"])
 def test_an_address_opens_its_model(rendered: Callable[..., Any], name: str) -> None:
     every = rendered(At(f"/?model={name}&seed=2&step=3"))()

@@ -190,6 +190,7 @@ def test_results_of_other_versions_are_shown_with_a_warning(rendered: Rendered, 
     assert [each for each in every if hasattr(each, "option")]
 
 
+@pytest.mark.slow
 def test_an_unfinished_sweep_can_be_reloaded(rendered: Rendered, folder: Path) -> None:
     filled(folder)
     kept = {shard: shard.read_bytes() for shard in folder.glob("*.parquet")}

@@ -22,6 +22,7 @@ def _stress(links: csr_array, where: NDArray[np.float64]) -> float:
     return float(np.mean((scale * near / far - 1) ** 2))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "bound"),
     [

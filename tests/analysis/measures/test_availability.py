@@ -63,6 +63,7 @@ def test_answer() -> None:
     assert "Raft on 5 servers 0.99144 (0.99144)." in answer  # computed independently
 
 
+@pytest.mark.slow
 def test_a_ledger_is_available_while_a_majority_is_up() -> None:
     result = sweep(
         "servers",

@@ -23,6 +23,7 @@ def result() -> Result:
     return sweep("market", factors, replicates=3, seed=1)
 
 
+@pytest.mark.slow
 def test_values_are_near_those_of_the_paper(result: Result) -> None:
     # D. K. Gode, S. Sunder, Journal of Political Economy 101 (1993) 119-137, tables 2 and 3
     table = gode_sunder(result.runs).set_index(["trader", "market"])

@@ -110,6 +110,7 @@ def test_measures_or_refuses_runs_of_other_models(
                 measure.of(other)
 
 
+@pytest.mark.slow
 def test_settings_need_not_be_factors() -> None:
     usual = sweep("generals", {"traitors": [0, 1]}, replicates=2)
     named = sweep("generals", {"traitors": [0, 1], "protocol": "bracha"}, replicates=2)

@@ -103,6 +103,7 @@ def test_the_factor_of_the_colours_is_not_the_default_axis(result: Result) -> No
     assert draw(result.select(network="petersen"), "steps", by="traitors").ax.get_xlabel() == "Rule"
 
 
+@pytest.mark.slow
 def test_equal_replicates_have_no_interval_and_a_remark(result: Result) -> None:
     factors = {"network": "ring(n=3)", "initial": "given(values=[0, 1, 2])", "max_steps": [1, 99]}
     equal = accord.sweep("averaging", factors, replicates=3, progress=False)
@@ -144,6 +145,7 @@ def test_a_missing_headline_is_named(result: Result, monkeypatch: pytest.MonkeyP
     )
 
 
+@pytest.mark.slow
 def test_without_a_factor_the_runs_stand_behind_their_mean() -> None:
     voters = accord.sweep("averaging", {"network": "complete(n=6)", "rule": "voter"}, replicates=9)
     ax = voters.plot("steps").ax

@@ -71,6 +71,7 @@ def test_cut_runs_do_not_show_that_agreement_is_safe(tmp_path: Path) -> None:
     assert first in write_attack(found, tmp_path)[0].read_text()
 
 
+@pytest.mark.slow
 def test_a_strategy_that_stalls_runs_is_named_although_none_violates_the_property() -> None:
     point = {"network": "complete(n=4)", "traitors": 1, "conduct": ["silent", "random"], "max_steps": 60}
     with patch.object(Response, "outcome", _stalled_by_random):

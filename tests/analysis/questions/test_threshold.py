@@ -76,6 +76,7 @@ def test_real_numbers_and_a_second_factor_give_a_curve(tmp_path: Path) -> None:
     assert {each.name for each in (tmp_path / "figures").iterdir()} == {"threshold.png", "threshold.pdf"}
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_a_constant_response_is_reported_and_its_runs_are_kept(tmp_path: Path) -> None:
     with pytest.raises(InputError, match="stays above the target"):

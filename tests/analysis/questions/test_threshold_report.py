@@ -42,6 +42,7 @@ def test_each_threshold_has_an_answer_in_words(found: Threshold) -> None:
     ]
 
 
+@pytest.mark.slow
 def test_the_report_has_the_table_and_the_figure(found: Threshold, tmp_path: Path) -> None:
     report = write_report(found, tmp_path).read_text()
     assert "The search needed 20 runs. The full grid has 400." in report

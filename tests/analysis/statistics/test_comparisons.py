@@ -2,6 +2,7 @@
 
 import numpy as np
 import pandas as pd
+import pytest
 from accord.analysis.statistics.comparisons import significant
 from scipy.stats import norm
 
@@ -31,6 +32,7 @@ def test_a_range_and_missing_intervals() -> None:
     assert not unknown.any()
 
 
+@pytest.mark.slow
 def test_chance_misleads_in_at_most_5_percent_of_tables() -> None:
     drawn = np.random.default_rng(1).normal(size=(150, 20))
     wrong = [significant(lambda level, row=row: summary(row, level), "mean", 0, 0).any() for row in drawn]

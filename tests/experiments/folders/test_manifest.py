@@ -228,6 +228,7 @@ def test_it_describes_the_sweep(walk: Any, folder: Path, walks_file: Path) -> No
     assert layout.columns["runs"]["turns"].dtype == "Int64"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "change",
     [
@@ -250,6 +251,7 @@ def test_a_manifest_changed_by_hand_is_reported(folder: Path, change: dict[str, 
         read_manifest(folder)
 
 
+@pytest.mark.slow
 def test_a_lost_or_damaged_manifest_is_restored_from_its_copy(
     walk: Any, folder: Path, caplog: pytest.LogCaptureFixture
 ) -> None:

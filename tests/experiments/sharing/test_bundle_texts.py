@@ -39,6 +39,7 @@ def test_some_sweeps_are_no_study(tmp_path: Path) -> None:
     assert study(sweep("averaging", paired({"max_steps": [1, 2], "traitors": [0, 1]})).manifest) == ""
 
 
+@pytest.mark.slow
 def test_the_versions_are_those_of_the_runs(result: Result) -> None:
     here = constraints(result, ["hypothesis"]).splitlines()
     assert {f"numpy=={version('numpy')}", f"hypothesis=={version('hypothesis')}"} <= {*here}

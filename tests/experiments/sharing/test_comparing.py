@@ -61,6 +61,7 @@ def test_only_means_are_compared_if_seeds_differ(walk: Any, walked: Result) -> N
     assert [row["low"], row["high"]] == pytest.approx([*welch])
 
 
+@pytest.mark.slow
 def test_failures_are_shares(walk: Any) -> None:
     fine, failed = (sweep(walk, {"trouble": each}, replicates=4) for each in ("none", "raise"))
     table = compare(fine, failed).set_index("column")

@@ -1,9 +1,11 @@
 """The study of deadlocks: only some recoveries end them."""
 
+import pytest
 from accord.analysis.measures.recovery import recovery
 from accord.experiments.studies import studies
 
 
+@pytest.mark.slow
 def test_its_small_size_matches_theory() -> None:
     result = studies["deadlock"].at_small_size().run()
     assert set(result.runs["status"]) == {"ok"}

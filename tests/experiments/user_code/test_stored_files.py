@@ -171,6 +171,7 @@ def test_copies_replace_files_in_settings_of_any_form(tmp_path: Path) -> None:
     assert files.original_text(f"file(path={copy!r})") == "file(path=a.csv)"
 
 
+@pytest.mark.slow
 def test_folders_and_run_files_contain_no_absolute_paths(tmp_path: Path) -> None:
     project = tmp_path / "old"
     project.mkdir()

@@ -112,6 +112,7 @@ def test_the_equilibrium_solves_its_equation(seed: int, discount: float) -> None
     assert hoped == pytest.approx(iterated(links, discount, 2500), abs=1e-9)
 
 
+@pytest.mark.slow
 @given(st.integers(0, 2**32 - 1))
 @settings(deadline=None, max_examples=30)
 def test_patience_leads_to_the_shortest_vector_that_no_link_blocks(seed: int) -> None:

@@ -69,6 +69,7 @@ def test_reference_networks(name):
     assert matrix(network, everything).min() >= -1e-15
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", CLOSED_FORMS)
 def test_closed_forms(name):
     assert design(build(name)).rate == pytest.approx(CLOSED_FORMS[name], abs=1e-7)

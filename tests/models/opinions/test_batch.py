@@ -242,6 +242,7 @@ def test_a_mean_that_slips_by_a_millionth_is_not_conserved() -> None:
     assert slipping.verdict.average == VIOLATED
 
 
+@pytest.mark.slow
 def test_a_great_lie_is_no_divergence() -> None:
     model = Averaging(
         network="petersen",

@@ -195,6 +195,7 @@ def test_rounds_under_random_schedules(
     assert best_rounds(n).min() <= np.mean(rounds) <= worst_rounds(n, f).max()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("conduct", ["silent", "equivocating"])
 @pytest.mark.parametrize("channel", ["constant", "uniform(high=9)"])
 def test_f_silent_parties_hold_nobody_up_and_liars_are_not_covered(conduct: str, channel: str) -> None:

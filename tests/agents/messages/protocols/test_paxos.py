@@ -260,6 +260,7 @@ def test_without_a_bound_it_is_safe_and_owes_nothing() -> None:
 # Flexible quorums: mutants are caught exactly where quorums of the two phases may miss each other
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("n", [3, 4, 5, 6])
 def test_agreement_breaks_iff_quorums_may_miss_each_other(n: int) -> None:
     for phase1, phase2 in product(range(1, n + 1), range(1, n)):

@@ -14,6 +14,7 @@ def test_plays(mu: float, own: float, other: float, expected: float) -> None:
     assert Deffuant(epsilon=0.2, mu=mu)(own, [other], [0.5]) == expected
 
 
+@pytest.mark.slow
 def test_runs_end_in_clusters_that_are_too_far_apart() -> None:
     model = Averaging(network="complete(n=100)", rule="deffuant(epsilon=0.15)", rng=1)
     mean = model.opinions.mean()

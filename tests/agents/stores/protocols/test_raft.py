@@ -664,6 +664,7 @@ def test_a_quorum_one_smaller_than_a_majority_splits(n: int) -> None:
     assert not violated(3, protocol=Raft(), **given)
 
 
+@pytest.mark.slow
 def test_a_vote_for_anybody_is_caught() -> None:
     # server 2 hears nothing of what is done, and is elected when it comes back
     channel = "partition(groups=[[2]], at=0, until=40) + partition(groups=[[0]], at=40, until=90)"
