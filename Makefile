@@ -1,7 +1,7 @@
 # make run    install accord in .venv, run the studies traitors and reputation (small version), and write results/
 # make watch  install the packages for the browser, and open the page with all models
 # make quick  install the packages for the tests, and run those without the marker `slow` (at most four minutes)
-# make test   run all tests (at most twelve minutes)
+# make test   run all tests
 # make lint   check style and types
 # make bench  run the benchmarks (more than an hour)
 # make mutations ARGS="--seed 5"  plant faults in the economic code, and count those that the quick tests catch
@@ -41,9 +41,8 @@ ifneq ($(shell df -Pk /dev/shm 2>/dev/null | awk 'NR == 2 && $$4 > 8000000'),)
 test quick mutations: export TMPDIR ?= /dev/shm
 endif
 
-# Many slow tests wait for other processes, so there is one process more than there are cores.
 test: $(VENV)/with-test
-	$(VENV)/bin/python -m pytest -n $$(($$(getconf _NPROCESSORS_ONLN) + 1)) $(ARGS)
+	$(VENV)/bin/python -m pytest -n logical $(ARGS)
 
 quick: $(VENV)/with-test
 	$(VENV)/bin/python -m pytest -n logical --assert=plain -m "not slow" $(ARGS)
