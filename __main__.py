@@ -13,7 +13,7 @@ from typing import Annotated, Any
 
 import typer
 from accord import __version__
-from accord.agents.errors import InputError, NoEffectWarning
+from accord.agents.errors import InputError, SettingWarning
 from accord.commands.attack import attack
 from accord.commands.exploring import check, explore
 from accord.commands.fit import fit
@@ -122,7 +122,7 @@ def _short_warnings() -> Iterator[None]:
     usual = warnings.showwarning
 
     def show(message: Warning | str, category: type[Warning], *where: Any) -> None:
-        if issubclass(category, NoEffectWarning):
+        if issubclass(category, SettingWarning):
             typer.echo(f"warning  {message}", err=True)
         else:
             usual(message, category, *where)

@@ -45,6 +45,7 @@ if TYPE_CHECKING:
     from .deadlock import Recovery as Recovery
     from .errors import InputError as InputError
     from .errors import NoEffectWarning as NoEffectWarning
+    from .errors import SettingWarning as SettingWarning
     from .errors import UnknownNameError as UnknownNameError
     from .exchange.exchanges import ExchangeRule as ExchangeRule
     from .exchange.exchanges import Meeting as Meeting

@@ -25,6 +25,7 @@ __all__ = [
     "InputError",
     "MissingPackageError",
     "NoEffectWarning",
+    "SettingWarning",
     "UnknownNameError",
     "optional",
     "quoted",
@@ -104,7 +105,11 @@ class InputError(ValueError):
         return cls("; ".join([_sentence(owner, known, each) for each in places[:_REPORTED]] + more))
 
 
-class NoEffectWarning(UserWarning):
+class SettingWarning(UserWarning):
+    """A model accepts a setting, but its results may not mean what the user expects. The message names a fix."""
+
+
+class NoEffectWarning(SettingWarning):
     """A model accepts a setting, but the setting cannot change its runs. The message says what to use instead."""
 
 

@@ -19,7 +19,7 @@ import numpy as np
 from numpy.typing import NDArray
 from typing_extensions import TypeVar  # with a default, which `typing` has only from Python 3.13
 
-from ..agents.errors import InputError, NoEffectWarning, quoted
+from ..agents.errors import InputError, quoted
 from ..agents.language.records import Answer, Usage
 from ..agents.language.speaker import speakers
 from ..agents.parameters import has_own_code, is_of_accord, name_of
@@ -163,8 +163,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario]):
             )
         # A `Seed` comes from a sweep, which warns once before its first run, or from a model that has warned already.
         if parameters or not isinstance(rng, Seed):
-            for sentence in scenario.idle_settings():
-                warn(sentence, NoEffectWarning, stacklevel=2)
+            for warning in scenario.setting_warnings():
+                warn(warning, stacklevel=2)
         self.seed = Seed.of(rng, replicate)
         self._scenario_of_accord: _Scenario = scenario  # type: ignore[assignment]  # checked above
         super().__init__()

@@ -11,7 +11,7 @@ from pydantic.fields import FieldInfo
 
 from ..agents.advice import COUNTS, advice
 from ..agents.by_party import PerParty, parts_of
-from ..agents.errors import InputError, UnknownNameError, quoted
+from ..agents.errors import InputError, NoEffectWarning, SettingWarning, UnknownNameError, quoted
 from ..agents.fields import entries
 from ..agents.parameters import Parameters, changed, incomplete, owner_of, parse, read
 from ..agents.permissions import has_file
@@ -143,6 +143,25 @@ class Scenario(Parameters):
         their numbers, the sweep issues the first one. An example is "shouts has no effect, because ...; use ...".
         """
         return []
+
+    def cautions(self) -> list[str]:
+        """Return one sentence for each setting that decides the results although users may not notice it, with a fix.
+
+        A model or a sweep issues these sentences as a `SettingWarning`, in the same way as those of `idle_settings`. An
+        example is "periods=1500, but a run ends after max_steps=1000; use max_steps=1500".
+        """
+        return []
+
+    def switched_rules(self) -> dict[str, bool]:
+        """Return the rules that a setting switches as a side effect, and whether each of them applies; usually none.
+
+        The key is a sentence with a fix. A sweep issues it as a `SettingWarning` if only some points have the rule.
+        """
+        return {}
+
+    def setting_warnings(self) -> list[SettingWarning]:
+        """Return the warnings for a single run: those of `idle_settings` and those of `cautions`."""
+        return [*map(NoEffectWarning, self.idle_settings()), *map(SettingWarning, self.cautions())]
 
     def numbers_of_traitors(self) -> dict[str, int]:
         """Return the number of each kind of traitors, by the parameter that sets it; empty for a model without any."""

@@ -82,6 +82,7 @@ class Purpose(IntEnum):
     MOTION = 9
     RULE = 10
     LINKS = 11
+    TIES = 12
 
 
 class _Sequence(ISpawnableSeedSequence):

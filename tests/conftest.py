@@ -29,9 +29,9 @@ def pytest_collection_modifyitems(items):
         item.add_marker(pytest.mark.xdist_group(group))
         if group == "tests/browser/":  # the server and the browser alone need seconds to start
             item.add_marker(pytest.mark.slow)
-    for item in items:  # generated settings have no effect now and then
+    for item in items:  # generated settings cause warnings now and then
         if hasattr(getattr(item, "obj", None), "hypothesis"):
-            item.add_marker(pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning"))
+            item.add_marker(pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning"))
     yield
     slow = {item.path for item in items if item.get_closest_marker("slow")}
     items.sort(

@@ -157,7 +157,7 @@ def Run(
     halt = solara.use_ref(Event())
     has_words = solara.use_memo(lambda: bool(speakers(playback.scenario)), [])
     # in a game, these sentences could reveal the secret preferences
-    idle = solara.use_memo(lambda: [] if playback.is_secret else playback.scenario.idle_settings(), [])
+    warned = solara.use_memo(lambda: [] if playback.is_secret else playback.scenario.setting_warnings(), [])
     seen = solara.use_memo(lambda: views_in(told[0] if told else scene, playback.model), [])
     pinned = None if bench.pinned is playback or playback.is_secret else bench.pinned
     runs: Together = solara.use_memo(lambda: _together(playback, pinned), [pinned])
@@ -250,7 +250,7 @@ def Run(
             if bench.pinned is playback:
                 note = "This run is pinned. Change a setting, and the new run appears next to it."
                 rv.Html(tag="div", class_="accord-pinned", attributes={"role": "status"}, children=[note])
-            for sentence in idle:
+            for sentence in map(str, warned):
                 solara.Warning(f"{sentence}.", dense=True)
             if trouble:
                 solara.Error(trouble)

@@ -24,7 +24,7 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...agents.conducts.honest import Honest
-from ...agents.errors import InputError, NoEffectWarning
+from ...agents.errors import InputError
 from ...agents.parameters import name_of
 from ...experiments.designs.design import paired
 from ...experiments.designs.levels import label
@@ -171,7 +171,7 @@ def attack(
     optimiser, tried = Optimiser(space, seed), list[_Tried]()
     if folder is not None:
         claim(folder, {"response": runs.response.name, "smallest": smallest})
-    _warn_of_idle_settings(space)
+    _warn_of_settings(space)
     try:
         with notes_once():
             known = runs.simulate(space.defaults, "catalogue", replicates)
@@ -316,14 +316,14 @@ class _Runs:
                     self.broken.setdefault(each, f"{each} in run {wrong.iloc[0]} of {name}")
 
 
-def _warn_of_idle_settings(space: Strategies) -> None:
-    """Warn of settings without effect. If the search chooses among conducts, it can pass over those that cannot act."""
+def _warn_of_settings(space: Strategies) -> None:
+    """Warn of settings. If the search chooses among conducts, it can pass over those that cannot act."""
     first, *others = (
-        space.model.Scenario(**space.settings, **each).idle_settings() for each in space.defaults
+        space.model.Scenario(**space.settings, **each).setting_warnings() for each in space.defaults
     )
-    for sentence in first:
-        if all(sentence in each for each in others):
-            warn(sentence, NoEffectWarning, stacklevel=3)
+    for warning in first:
+        if all(str(warning) in map(str, other) for other in others):
+            warn(warning, stacklevel=3)
 
 
 def _check_influence(response: Response, tried: Sequence[_Tried]) -> None:

@@ -10,7 +10,7 @@ from warnings import catch_warnings
 
 import numpy as np
 
-from ...agents.errors import InputError, NoEffectWarning
+from ...agents.errors import InputError, SettingWarning
 from ...experiments.executors.running import run_plan
 from ...experiments.folders.links import check_links
 from ...experiments.folders.manifest import MANIFEST, common
@@ -41,7 +41,7 @@ def notes_once() -> Iterator[None]:
     log = getLogger(run_plan.__module__)
     log.addFilter(is_new)
     try:
-        with catch_warnings(action="ignore", category=NoEffectWarning):
+        with catch_warnings(action="ignore", category=SettingWarning):
             yield
     finally:
         log.removeFilter(is_new)

@@ -119,7 +119,7 @@ def threshold(
         question = {name: identity[name] for name in ("model", "factors", "where", "seed")}
         question |= {"factor": factor, "target": target, "response": response, "confidence": confidence}
         claim(folder, {**question, "runs": budget})
-    plan.warn_of_idle_settings()
+    plan.warn_of_settings()
     options = {"workers": workers, "time_limit": time_limit}
     with resumable("search", folder), notes_once(), bar(name_of(plan.model), budget, 0, progress) as show:
         for done in run_searches(plan, searches, budget, response, folder, options):

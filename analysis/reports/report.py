@@ -22,7 +22,7 @@ from ..drawing.style import save
 from ..figures import figures
 from ..measures import measures
 from ..runs.frames import finished
-from ..runs.scenarios import described, idle_settings, recorded_model, settings, spelled_out
+from ..runs.scenarios import described, recorded_model, setting_warnings, settings, spelled_out
 from ..statistics import by_factor
 from .methods import design, number_of_replicates, provenance, random_numbers, table_of_factors
 from .overview import overview
@@ -122,7 +122,7 @@ def write_report(
         *([f"Study: {code(study.name)}.", ""] if study.question else []),
         "## Answer",
         "",
-        *(line for each in idle_settings(some.runs) for line in (f"**Warning.** {escaped(each)}.", "")),
+        *(line for each in setting_warnings(some.runs) for line in (f"**Warning.** {escaped(each)}.", "")),
         *([answers] if answers else _unanswered(study)),
         "",
         "## What was run",

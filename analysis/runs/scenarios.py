@@ -21,7 +21,7 @@ from ...agents.errors import InputError
 from ...agents.fields import entries
 from ...agents.parameters import Parameters, changed, name_of, spelled
 from ...experiments.designs.factors import accepts, part_of
-from ...experiments.designs.idle import IdleSettings
+from ...experiments.designs.setting_warnings import SettingWarnings
 from ...experiments.folders.manifest import files_in
 from ...experiments.result import Result
 from ...experiments.user_code.loading import known_model
@@ -37,13 +37,13 @@ __all__ = [
     "complete",
     "described",
     "design_points",
-    "idle_settings",
     "legible",
     "merged",
     "number_of_parties",
     "origin",
     "recorded_model",
     "scenario_of",
+    "setting_warnings",
     "settings",
     "spelled_out",
     "typical_runs",
@@ -57,7 +57,7 @@ Row = Mapping[Any, Any]
 """A row of the frame of runs, as a mapping from columns to values."""
 
 _ORIGIN = ("model", "run", "seed", "replicate", "results_folder")
-_CHECKED = 1_000  # largest number of points that are searched for settings without effect
+_CHECKED = 1_000  # largest number of points that are searched for warnings
 _PLAIN = {"str": str, "int64": int, "float64": float, "bool": bool}
 _SIZE = re.compile(r"(?<=\()n=\d+(, )?|, n=\d+(?=[,)])")
 
@@ -201,17 +201,17 @@ def _plain(cell: Any) -> Any:
     return None if cell is pd.NA else cell.item() if isinstance(cell, np.number | np.bool_) else cell
 
 
-def idle_settings(runs: pd.DataFrame) -> list[str]:
-    """Return a sentence for each setting that cannot change some of the runs; empty if the model is unknown."""
-    kind, idle = recorded_model(runs), IdleSettings()
+def setting_warnings(runs: pd.DataFrame) -> list[str]:
+    """Return the sentences that warn of settings of the runs; empty if the model is unknown."""
+    kind, warnings = recorded_model(runs), SettingWarnings()
     if kind is None:
         return []
     factors = settings(kind, runs.columns)
     rows = design_points(runs, factors)[1]
     for point in sorted(np.random.default_rng(0).permutation(len(rows))[:_CHECKED]):
         if (scenario := _scenario_or_none(kind, rows[point])) is not None:
-            idle.add(scenario)
-    return idle.sentences({factor: runs[factor].unique() for factor in factors})
+            warnings.add(scenario)
+    return [*map(str, warnings.of_sweep({factor: runs[factor].unique() for factor in factors}))]
 
 
 def with_settings(frame: pd.DataFrame, columns: Collection[str]) -> pd.DataFrame:

@@ -34,10 +34,10 @@ from ..user_code.provenance import DECISIVE, LEVEL, accord_code, code_by_name, u
 from ..user_code.stored_files import checksums
 from .design import Design, grid
 from .factors import finished, with_defaults
-from .idle import IdleSettings, unmatched_texts
 from .levels import PLAIN, exactly, label, labels
 from .parts import Needed, Part
 from .precision import Precision
+from .setting_warnings import SettingWarnings, unmatched_texts
 
 __all__ = ["MOST_RUNS", "Plan", "check_integer", "check_seed"]
 
@@ -86,8 +86,8 @@ class Plan:
         objects can have a state, so each block needs new ones.
     speaking : dict
         The speakers of each point that has some.
-    idle : IdleSettings
-        The settings that cannot change the runs.
+    warnings : SettingWarnings
+        The warnings about the settings of all points.
     resized : dict
         The network of each point at which the model chose its size.
     """
@@ -102,7 +102,7 @@ class Plan:
     until: Precision | None = None
     checked: dict[int, Scenario] = field(default_factory=dict, repr=False, compare=False)
     speaking: dict[int, list[Speaker]] = field(default_factory=dict, repr=False, compare=False)
-    idle: IdleSettings = field(default_factory=IdleSettings, repr=False, compare=False)
+    warnings: SettingWarnings = field(default_factory=SettingWarnings, repr=False, compare=False)
     resized: dict[int, Parameters] = field(default_factory=dict, repr=False, compare=False)
 
     @classmethod
@@ -332,11 +332,11 @@ class Plan:
                 )
         return [*notes.values()]
 
-    def warn_of_idle_settings(self) -> None:
-        """Issue a `NoEffectWarning` for each setting that cannot change the runs."""
-        design = self.design
-        for sentence in (*self.idle.sentences(design.levels), *unmatched_texts(self.model.Scenario, design)):
-            warn(sentence, NoEffectWarning, stacklevel=2)
+    def warn_of_settings(self) -> None:
+        """Issue a warning for each setting that cannot change the runs, or that decides them unnoticed."""
+        unmatched = map(NoEffectWarning, unmatched_texts(self.model.Scenario, self.design))
+        for warning in (*self.warnings.of_sweep(self.design.levels), *unmatched):
+            warn(warning, stacklevel=2)
 
     def _parts(self) -> list[Parameters]:
         """Return the objects, such as networks, that the runs use."""
@@ -411,7 +411,7 @@ class Plan:
                 self.checked[number] = scenario
             if found := speakers(scenario):
                 self.speaking[number] = found
-            self.idle.add(scenario)
+            self.warnings.add(scenario)
             if getattr(scenario, "is_resized", False):
                 self.resized[number] = scenario.__dict__["network"]
 

@@ -10,7 +10,7 @@ from gymnasium.spaces import Box, Discrete, MultiDiscrete
 from numpy.typing import NDArray
 from pettingzoo import ParallelEnv
 
-from ...agents.errors import InputError, NoEffectWarning, quoted
+from ...agents.errors import InputError, quoted
 from ...models.catalogue.market import Market
 from ...models.market.judge import kept
 from ...models.market.sealed import require_sealed
@@ -52,8 +52,8 @@ class MarketEnvironment(ParallelEnv):  # type: ignore[misc]  # the types of Pett
         others = [node for node in range(self.model.network.n) if node not in nodes]
         if "placement" not in parameters and 0 < len(self.model.traitors) <= len(others):
             scenario = scenario.but(placement=f"given(nodes={others[-len(self.model.traitors) :]})")
-        for sentence in scenario.idle_settings():
-            warn(sentence, NoEffectWarning, stacklevel=3)
+        for warning in scenario.setting_warnings():
+            warn(warning, stacklevel=3)
         self.scenario, self._seed = scenario, Seed.of(None)
         self._nodes = {f"party_{node}": node for node in nodes}
         self.possible_agents = list(self._nodes)

@@ -10,7 +10,7 @@ from numpy.typing import NDArray
 from pettingzoo import AECEnv
 
 from ...agents.bargaining.policy import ACTIONS, act_of, observation_of
-from ...agents.errors import InputError, NoEffectWarning
+from ...agents.errors import InputError
 from ...models.bargaining.session import OpenMove
 from ...models.catalogue.negotiation import Negotiation
 from ...models.seeds import Seed
@@ -59,8 +59,8 @@ class NegotiationEnvironment(AECEnv):  # type: ignore[misc]  # the types of Pett
         others = [node for node in self.model.tables[0].nodes if node not in nodes]
         if "placement" not in parameters and 0 < len(self.model.traitors) <= len(others):
             scenario = scenario.but(placement=f"given(nodes={others[-len(self.model.traitors) :]})")
-        for sentence in scenario.idle_settings():
-            warn(sentence, NoEffectWarning, stacklevel=3)
+        for warning in scenario.setting_warnings():
+            warn(warning, stacklevel=3)
         self.scenario, self._seed = scenario, Seed.of(None)
         self._names = {node: f"party_{node}" for node in nodes}
         self.possible_agents = list(self._names.values())

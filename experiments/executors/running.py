@@ -96,7 +96,7 @@ def run_plan(
         _LOG.info(line)
     for line in (*plan.design.notes, *plan.notes()):
         _LOG.warning(line)
-    plan.warn_of_idle_settings()
+    plan.warn_of_settings()
     if note := plan.model.note_on(plan.record):
         _LOG.warning(note)
     end_if_dry(partial(_preview, plan, out))

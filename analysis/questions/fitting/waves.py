@@ -158,7 +158,7 @@ class Waves:
         """Raise InputError if the model refuses values near the ends of the ranges. Warn of idle settings there."""
         size = len(setting.free)
         ends = np.vstack([np.zeros(size), np.ones(size), np.eye(size), 1 - np.eye(size)])
-        self.plan(setting, ends.clip(1e-6, 1 - 1e-6), 0).warn_of_idle_settings()
+        self.plan(setting, ends.clip(1e-6, 1 - 1e-6), 0).warn_of_settings()
 
     def plan(self, setting: Setting, places: Floats, number: int) -> Plan:
         """Return the plan of a wave."""

@@ -1,14 +1,15 @@
-"""Idle settings: what a sweep sets or varies, although it cannot change the runs."""
+"""The warnings of a sweep about settings that cannot change the runs, or that decide them unnoticed."""
 
 import re
 from collections.abc import Iterator, Mapping, Sized
 
+from ...agents.errors import NoEffectWarning, SettingWarning
 from ...agents.parameters import Parameters
 from ...models.scenario import Scenario
 from .design import Design
 from .factors import part_of
 
-__all__ = ["IdleSettings", "unmatched_texts"]
+__all__ = ["SettingWarnings", "unmatched_texts"]
 
 _NUMBER = re.compile(r"-?\d+(\.\d+)?(e[-+]?\d+)?")
 _TEXT = re.compile(r"""'([^']*)'|"([^"]*)\"""")
@@ -22,11 +23,13 @@ _COUNTS = {
 """The parameters of traitors, each with the parameter that counts these traitors."""
 
 
-class IdleSettings:
-    """The sentences about settings without effect, which are collected from the scenarios of a sweep."""
+class SettingWarnings:
+    """The warnings about settings, which are collected from the scenarios of a sweep."""
 
     def __init__(self) -> None:
         self._sentences: dict[str, str] = {}  # by their text without numbers, which a sweep can vary
+        self._cautions: dict[str, str] = {}  # in the same way
+        self._rules: dict[str, set[bool]] = {}  # whether each of `Scenario.switched_rules` applies
         self._used: set[str] = set()  # those of `Scenario.sometimes_idle` that some point uses
         self._needed: set[str] = set()  # the same for `Scenario.idle_in_baselines`
         self._most: dict[str, int] = {}  # the greatest number of traitors so far, by parameter
@@ -36,13 +39,25 @@ class IdleSettings:
         sentences = scenario.idle_settings()
         for sentence in sentences:
             self._sentences.setdefault(_NUMBER.sub("", sentence), sentence)
+        for sentence in scenario.cautions():
+            self._cautions.setdefault(_NUMBER.sub("", sentence), sentence)
+        for sentence, applies in scenario.switched_rules().items():
+            self._rules.setdefault(sentence, set()).add(applies)
         self._used |= set(scenario.sometimes_idle).difference(map(_subject, sentences))
         self._needed |= set(scenario.idle_in_baselines).difference(map(_subject, sentences))
         for count, number in scenario.numbers_of_traitors().items():
             self._most[count] = max(self._most.get(count, 0), number)
 
-    def sentences(self, levels: Mapping[str, Sized]) -> list[str]:
-        """Return the sentences for a sweep whose factors have these levels.
+    def of_sweep(self, levels: Mapping[str, Sized]) -> list[SettingWarning]:
+        """Return the warnings for a sweep whose factors have these levels."""
+        switched = [sentence for sentence, applies in self._rules.items() if len(applies) > 1]
+        return [
+            *map(NoEffectWarning, self._idle(levels)),
+            *map(SettingWarning, [*self._cautions.values(), *switched]),
+        ]
+
+    def _idle(self, levels: Mapping[str, Sized]) -> list[str]:
+        """Return the sentences about settings without effect.
 
         A setting with one level needs no sentence if some point uses it. For example, a comparison of institutions can
         set `shouts` for the one institution that needs them. Conducts and placements need some point with traitors.
