@@ -39,6 +39,7 @@ class Grain(NamedTuple):
     direction: Literal["nearest", "up", "down"] = "nearest"
 
 
+_MOST_STEPS = 10_000_000
 _DYNAMIC = frozenset({"adaptive", "delayed", "failing", "switching"})
 """The networks whose links have delays, or change during a run."""
 
@@ -55,7 +56,7 @@ class Scenario(Parameters):
     'ring(n=12)'
     """
 
-    max_steps: int = Field(1000, ge=1, le=10_000_000, description="maximal number of steps in a run")
+    max_steps: int = Field(1000, ge=1, le=_MOST_STEPS, description="maximal number of steps in a run")
 
     per_party: ClassVar[tuple[str, ...]] = ()
     """The parameters that can have a value for each party in this model, such as "rule.epsilon"."""
@@ -147,9 +148,23 @@ class Scenario(Parameters):
     def cautions(self) -> list[str]:
         """Return one sentence for each setting that decides the results although users may not notice it, with a fix.
 
-        A model or a sweep issues these sentences as a `SettingWarning`, in the same way as those of `idle_settings`. An
-        example is "periods=1500, but a run ends after max_steps=1000; use max_steps=1500".
+        A model or a sweep issues these sentences as a `SettingWarning`, in the same way as those of `idle_settings`. By
+        default, the only one says that the default of `max_steps` cuts the `planned_steps`.
         """
+        return [
+            f"{name}={getattr(self, name)} can need {steps} steps, but a run ends after max_steps={self.max_steps}; "
+            f"use max_steps={min(steps, _MOST_STEPS)}"
+            for name, steps in self.planned_steps().items()
+            # another limit than the default is a cut that the user has chosen
+            if steps > self.max_steps == type(self).model_fields["max_steps"].default
+        ]
+
+    def planned_steps(self) -> dict[str, int]:
+        """Return the steps that a run needs for a parameter that plans its length, such as ``{"periods": 1500}``."""
+        return {}
+
+    def price_ranges(self) -> list[str]:
+        """Return the permitted prices for reports, such as "prices from 0 to 100 in steps of 1"; usually none."""
         return []
 
     def switched_rules(self) -> dict[str, bool]:

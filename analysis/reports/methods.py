@@ -16,14 +16,17 @@ from ...experiments.user_code.provenance import DECISIVE, LEVEL, is_launcher, to
 from ...experiments.user_code.stored_files import without_folders
 from ..drawing.labels import number, plural, range_of
 from ..pictures.factor_labels import factor_labels
+from ..runs.scenarios import price_ranges
 from ..statistics import by_factor
-from .plain_text import code, code_block
+from .plain_text import code, code_block, escaped
 from .tables import markdown
 
 if TYPE_CHECKING:
     from ...experiments.result import Result
 
 __all__ = ["design", "number_of_replicates", "provenance", "random_numbers", "table_of_factors"]
+
+_RANGES = 3  # largest number of ranges of prices that a report names
 
 
 def design(result: "Result") -> Iterator[str]:
@@ -57,6 +60,12 @@ def design(result: "Result") -> Iterator[str]:
     if networks:
         read = [*map(without_folders, networks)]
         yield from markdown(pd.DataFrame({"your files and networks, as they were read": read}))
+        yield ""
+    if ranges := price_ranges(result.runs):
+        shown = ranges[:_RANGES]
+        if len(ranges) > _RANGES:
+            shown.append(f"and at least {plural(len(ranges) - _RANGES, 'other range')}")
+        yield f"The runs permit {escaped('; '.join(shown))}. Results can depend on the range and the step of prices."
         yield ""
     yield (
         f"{random_numbers(result)} Parameters that are not named here have their defaults; `manifest.json` lists them."

@@ -27,6 +27,7 @@ from ...experiments.result import Result
 from ...experiments.user_code.loading import known_model
 from ...experiments.user_code.stored_files import NO_FILES, StoredFiles
 from ...models.agreement import AgreementModel
+from ...models.scenario import Scenario
 from .frames import finished, group_numbers, require
 from .stored_levels import from_cells, levels_in
 
@@ -41,6 +42,7 @@ __all__ = [
     "merged",
     "number_of_parties",
     "origin",
+    "price_ranges",
     "recorded_model",
     "scenario_of",
     "setting_warnings",
@@ -57,7 +59,7 @@ Row = Mapping[Any, Any]
 """A row of the frame of runs, as a mapping from columns to values."""
 
 _ORIGIN = ("model", "run", "seed", "replicate", "results_folder")
-_CHECKED = 1_000  # largest number of points that are searched for warnings
+_CHECKED = 1_000  # largest number of points that are searched for warnings and for ranges of prices
 _PLAIN = {"str": str, "int64": int, "float64": float, "bool": bool}
 _SIZE = re.compile(r"(?<=\()n=\d+(, )?|, n=\d+(?=[,)])")
 
@@ -206,12 +208,25 @@ def setting_warnings(runs: pd.DataFrame) -> list[str]:
     kind, warnings = recorded_model(runs), SettingWarnings()
     if kind is None:
         return []
-    factors = settings(kind, runs.columns)
-    rows = design_points(runs, factors)[1]
+    for scenario in _some_scenarios(kind, runs):
+        warnings.add(scenario)
+    levels = {factor: runs[factor].unique() for factor in settings(kind, runs.columns)}
+    return [*map(str, warnings.of_sweep(levels))]
+
+
+def price_ranges(runs: pd.DataFrame) -> list[str]:
+    """Return the distinct ranges and steps of the prices that the runs permit; empty if the model is unknown."""
+    kind = recorded_model(runs)
+    scenarios = () if kind is None else _some_scenarios(kind, runs)
+    return [*dict.fromkeys(clause for scenario in scenarios for clause in scenario.price_ranges())]
+
+
+def _some_scenarios(kind: type[AgreementModel], runs: pd.DataFrame) -> Iterator[Scenario]:
+    """Yield the valid scenarios of the runs; of a large sweep, only a sample."""
+    rows = design_points(runs, settings(kind, runs.columns))[1]
     for point in sorted(np.random.default_rng(0).permutation(len(rows))[:_CHECKED]):
         if (scenario := _scenario_or_none(kind, rows[point])) is not None:
-            warnings.add(scenario)
-    return [*map(str, warnings.of_sweep({factor: runs[factor].unique() for factor in factors}))]
+            yield scenario
 
 
 def with_settings(frame: pd.DataFrame, columns: Collection[str]) -> pd.DataFrame:

@@ -191,6 +191,15 @@ class SettlementScenario(DealingScenario):
             )
         return sentences
 
+    def planned_steps(self) -> dict[str, int]:
+        """Return one step for each period."""
+        return {"periods": self.periods}
+
+    def price_ranges(self) -> list[str]:
+        """Return the range of the valuation, with the tick."""
+        schedules = build(self.valuation, np.random.default_rng(0))
+        return [f"prices from {schedules.low:g} to {schedules.high:g} in steps of {self.tick:g}"]
+
     def numbers_of_traitors(self) -> dict[str, int]:
         """Return the numbers of lying traders and of faulty servers."""
         return {**super().numbers_of_traitors(), "faulty_servers": self.voting.traitors}
