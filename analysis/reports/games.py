@@ -180,9 +180,8 @@ def _concluded(table: Table) -> Iterator[str]:
     if deal is None or outcome is None:
         yield f"No deal: {'the run reached max_steps' if deal is None else _WHY[deal.ending]}. Nobody gains anything."
     else:
-        gains = table.bargain.utilities[outcome] * table.discounts() - table.no_deal()
         yield f"Deal in round {deal.round + 1}: {_values(table.space, outcome)}."
-        yield f"Gains over no deal: {each_of(gains)}."
+        yield f"Gains over no deal: {each_of(table.gains())}."
     nash = standing(table.bargain).points[0]
     if nash is None:
         yield "Theory: no deal was possible that gives every party as much as no deal."

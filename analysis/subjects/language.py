@@ -11,7 +11,6 @@ from pandas import DataFrame
 from ...agents.bargaining.tactics.language_model import LanguageModel
 from ...agents.errors import InputError
 from ...agents.language.scripted import SCRIPTED
-from ...models.bargaining.setup import tactics_of
 from ...models.networks.built import build
 from ...models.networks.topologies.file import File
 from ...models.networks.topologies.given import Given
@@ -73,7 +72,7 @@ def spoken(runs: DataFrame) -> DataFrame:
             continue
         names = domain.party_names
         if model := models.get(place):
-            (pair,) = tactics_of(model.scenario, model.network, [model.tables[0].nodes[:2]])
+            (pair,) = model.seating.tactics([model.tables[0].nodes[:2]])
         elif set(own.by_name) <= {"0", "1", *names}:
             pair = [
                 own.of((str(seat), *names[seat : seat + 1]), each)

@@ -139,7 +139,9 @@ def read_frame(
             table = table.append_column(name, pa.nulls(len(table), ARROW.get(declared[name].dtype)))
     present = set(table.column_names)
     order = [name for name in declared if name in present]
-    names = order + [name for name in table.column_names if name not in declared]
+    others = [name for name in table.column_names if name not in declared]
+    # domains have different issues, whose order must not depend on the run that finished first
+    names = order + (sorted(others) if frame == "deals" else others)
     if frame == "runs":  # columns that the model does not declare come before the last three columns
         ending = [name for name in ("seconds", "error", "traceback") if name in order]
         names = [name for name in names if name not in ending] + ending

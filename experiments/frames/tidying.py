@@ -45,7 +45,8 @@ def tidied(runs: "pd.DataFrame", levels: Mapping[str, Iterable[Any]]) -> "pd.Dat
     for name, column in runs.items():
         values: Any = column
         if name in orders and not pd.api.types.is_numeric_dtype(column):
-            values = pd.Categorical(column, list(dict.fromkeys(orders[str(name)])), ordered=True)
+            known = [*orders[str(name)], *column.dropna().unique()]  # `rivals` can differ from its levels
+            values = pd.Categorical(column, list(dict.fromkeys(known)), ordered=True)
         elif str(column.dtype) in _PLAIN:
             values = values.astype("float64" if column.hasnans else _PLAIN[str(column.dtype)])
         plain = re.sub(r"\W", "_", str(name))

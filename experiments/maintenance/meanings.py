@@ -47,6 +47,12 @@ def changes(recorded: Mapping[str, str], plan: Plan) -> Iterator[str]:
         )
     if "prices that traders quoted" in recorded.get("quotes", ""):
         yield "their traders estimated excess demand and did not exchange bids, so the prices differ if traders lie"
+    if (
+        "deals" in plan.record
+        and "outcome_count" in recorded
+        and "issue_NAME" not in recorded.get("deal", "issue_NAME")
+    ):
+        yield "their deals have the issues only in the column outcome, and not in the columns issue_NAME"
     lists = [name for name in PARTIES if name in recorded and "names" not in recorded[name]]
     if (
         "caught_quorum" in recorded

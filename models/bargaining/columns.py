@@ -8,10 +8,11 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from ...agents.bargaining.outcomes import Issue
 from ...agents.bargaining.tactics import Tactic
 from ..deals.base import DealingModel
 from ..deals.deal import Ending
-from ..deals.frame import deal_outcomes
+from ..deals.frame import deal_columns, deal_outcomes
 from ..records import Column
 from .deal_quality import GAINED, REALISED, gained, realised_efficiency, standing
 from .history import HISTORY
@@ -23,6 +24,7 @@ __all__ = [
     "OUTCOMES",
     "PARTY_OUTCOMES",
     "STEP_OUTCOMES",
+    "deal_frame",
     "demands",
     "party_columns",
     "run_columns",
@@ -63,7 +65,10 @@ OUTCOMES: dict[str, Column] = {
         "outbid (a party signed with others) or open (the run reached the step limit)",
     ),
     "deal": Column(
-        "str", "1", "agreed value of each issue; empty without a deal, or if `tables` is more than 1"
+        "str",
+        "1",
+        "agreed value of each issue; the frame `deals` has a column `issue_NAME` for each issue; empty without a deal, "
+        "or if `tables` is more than 1",
     ),
     "round": Column(
         "float64",
@@ -112,7 +117,13 @@ PARTY_OUTCOMES: dict[str, Column] = {
 }
 
 FRAME_OUTCOMES: dict[str, dict[str, Column]] = {
-    "deals": deal_outcomes(Column("str", "1", "value of each issue; empty without an agreement")),
+    "deals": deal_outcomes(
+        Column(
+            "str",
+            "1",
+            "value of each issue, which also has its own column `issue_NAME`; empty without an agreement",
+        )
+    ),
     "offers": OFFERS,
 }
 
@@ -184,6 +195,34 @@ def party_columns(
     together = {name: np.concatenate([row[name] for row in rows]) for name in rows[0]}
     order = np.argsort(together["step"], kind="stable")
     return {name: values[order] for name, values in together.items()}
+
+
+def deal_frame(model: DealingModel, tables: Sequence[Table]) -> dict[str, NDArray[Any]]:
+    """Return the columns of the frame `deals`. The column `issue_NAME` of each issue is missing without a deal."""
+    deals, by_nodes = model.deals, {table.nodes: table for table in tables}
+    closed = [(by_nodes[deal.parties], deal.outcome) for deal in deals]
+    texts = [values_text(table, outcome) for table, outcome in closed]
+    found = deal_columns(model, deals, [deal.round + 1 for deal in deals], texts)
+    agreed = [{} if outcome is None else table.space.outcome(outcome) for table, outcome in closed]
+    issues = [
+        issue
+        for space in {id(table.space): table.space for table in tables}.values()
+        for issue in space.issues
+    ]
+    worded = {issue.name for issue in issues if not _has_numbers(issue)}
+    for name in sorted({issue.name for issue in issues}):
+        values = [outcome.get(name) for outcome in agreed]
+        found[f"issue_{name}"] = (
+            np.array([None if value is None else str(value) for value in values], dtype=object)
+            if name in worded
+            else np.array(values, dtype=np.float64)
+        )
+    return found
+
+
+def _has_numbers(issue: Issue) -> bool:
+    """Return whether all values of an issue are numbers. Truth values are none."""
+    return not any(isinstance(value, str | bool) for value in getattr(issue, "values", ()))
 
 
 def demands(tables: Sequence[Table], n: int, *, after_failure: bool) -> NDArray[np.float64]:

@@ -168,11 +168,18 @@ class RecordedSession:
         factors = self.discounts(number)
         return self.bargain.disagreement * (factors if self.discounting == "all" else np.ones_like(factors))
 
-    def gains(self) -> NDArray[np.float64]:
-        """Return each party's true discounted utility minus that of no deal at that time, (parties,)."""
+    def payoffs(self) -> NDArray[np.float64]:
+        """Return each party's true discounted utility of the deal, or else that of no deal, (parties,).
+
+        All utilities and gains in the results come from this method. A new cost therefore belongs here.
+        """
         if self.agreed is None:
-            return np.zeros(len(self.nodes))
-        return np.asarray(self.bargain.utilities[self.agreed] * self.discounts() - self.no_deal())
+            return self.no_deal()
+        return np.asarray(self.bargain.utilities[self.agreed] * self.discounts())
+
+    def gains(self) -> NDArray[np.float64]:
+        """Return each party's payoff minus the utility of no deal at that time, (parties,)."""
+        return self.payoffs() - self.no_deal()
 
     def history(self, seat: int, rounds: NDArray[np.intp]) -> dict[str, NDArray[Any]]:
         """Return the columns in `HISTORY` for a party, after each of the given numbers of rounds."""
@@ -180,14 +187,15 @@ class RecordedSession:
         offer = np.array([-1, *self.mine[seat]])[np.searchsorted(numbers[seats == seat], rounds)]
         utilities = self.bargain.utilities
         latest = np.clip(rounds - 1, 0, None if self.deal is None else self.deal.round)
-        none = self.no_deal(latest[:, None])[:, seat]
-        got = none.copy()
-        if self.deal is not None and self.agreed is not None:
-            got[rounds > self.deal.round] = utilities[self.agreed, seat] * self.discounts()[seat]
+        is_final = rounds > self.latest
+        gain = np.where(is_final, self.gains()[seat], 0.0)
+        got = self.no_deal(latest[:, None])[:, seat] + gain
+        if self.deal is not None:
+            got[is_final] = self.payoffs()[seat]
         options = np.array([0.0, *(gains[seat] for gains in self._options)])
         return {
             "utility": got,
-            "gain": got - none,
+            "gain": gain,
             "offer": offer,
             "asked": np.where(offer < 0, np.nan, utilities[offer, seat]),
             "conceded": np.where(offer < 0, np.nan, utilities[offer, (seat + 1) % len(self.nodes)]),

@@ -105,7 +105,7 @@ def _validity(account: Account) -> Judgement:
         for seat, node in enumerate(table.nodes):
             profile = table.in_round(table.bargain.profiles[seat], table.latest)
             if profile.utilities[outcome] < profile.reservation and node not in account.traitors:
-                got, none = table.bargain.utilities[outcome] * table.discounts(), table.no_deal()
+                got, none = table.payoffs(), table.no_deal()
                 reason = f"the utility {got[seat]:g} is less than the reservation value {none[seat]:g}"
                 return Judgement(Status.VIOLATED, account.clock, (node,), reason)
     return Judgement(Status.HELD, vacuous=not agreed)

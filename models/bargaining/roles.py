@@ -7,7 +7,6 @@ no roles: the earlier node of each link plays the first party.
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 from typing import Annotated, Any
 
 import numpy as np
@@ -21,15 +20,12 @@ from ..networks.built import build
 from ..networks.network import Network
 from ..networks.routes import is_complete
 from ..parties.gaps import listed
-from .bargain import Bargain
 from .domains import Domain
-from .domains.trade import Trade
 
 __all__ = [
     "GivenRoles",
     "RoleAttribute",
     "Roles",
-    "bargains_of",
     "names_of",
     "played",
     "seats_of",
@@ -116,6 +112,7 @@ def played(roles: Roles, network: Network, domain: Domain) -> list[int] | None:
 
     Examples
     --------
+    >>> from accord.models.bargaining.domains.trade import Trade
     >>> from accord.models.networks import network
     >>> played(None, network([("seller", "buyer")]), Trade()), played(None, network("path(n=2)"), Trade())
     ([1, 0], None)
@@ -152,25 +149,6 @@ def seats_of(network: Network, roles: Sequence[int], parties: int) -> list[tuple
         for one, other in zip(lows.tolist(), highs.tolist(), strict=True)
         if roles[one] != roles[other]
     ]
-
-
-def bargains_of(
-    domain: Domain, roles: Sequence[int], seats: Sequence[Sequence[int]], rng: np.random.Generator
-) -> list[Bargain]:
-    """Return the bargain of each session. A node has the same profile in all its sessions."""
-    if isinstance(domain, Trade) and (domain.reads_limits or len(roles) > 2):
-        whole = replace(build(domain.example(), np.random.default_rng(0)), name=str(domain))
-        profiles = domain.for_nodes(roles, rng)
-    else:
-        whole = build(domain, rng)
-        profiles = [whole.profiles[role] for role in roles]
-    # sessions with the same profiles share a bargain, so that its solutions are computed once
-    made = {tuple(map(id, whole.profiles)): whole}
-    keys = [tuple(id(profiles[node]) for node in nodes) for nodes in seats]
-    for key, nodes in zip(keys, seats, strict=True):
-        if key not in made:
-            made[key] = replace(whole, profiles=[profiles[node] for node in nodes])
-    return [made[key] for key in keys]
 
 
 def unclear_roles(network: Network, domain: Domain) -> str:

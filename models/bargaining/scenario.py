@@ -1,16 +1,13 @@
-"""The parameters of the model `Negotiation`, and the checks that they fit together."""
+"""The parameters of the model `Negotiation`, and its warnings. `checks.py` checks that they fit together."""
 
-from itertools import combinations
 from math import inf
 from typing import Annotated, Any, ClassVar, Literal, Self
 
 import numpy as np
-from pydantic import Field, field_serializer, field_validator, model_validator
+from pydantic import Field, PrivateAttr, field_serializer, field_validator, model_validator
 
 from ...agents.bargaining.profile import Profile
 from ...agents.bargaining.tactics import Tactic, tactics
-from ...agents.bargaining.tactics.equilibrium import Equilibrium
-from ...agents.bargaining.tactics.negmas import Negmas
 from ...agents.bargaining.tactics.stubborn import Stubborn
 from ...agents.by_party import PerParty, numbers_in, serialised
 from ...agents.conducts import Conduct
@@ -18,24 +15,25 @@ from ...agents.conducts.inventing import Inventing
 from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.silent import Silent
 from ...agents.errors import InputError
-from ...agents.parameters import changed, written
+from ...agents.parameters import changed
 from ..deals.base import DealingScenario
 from ..limits import UTILITIES, Sizes
-from ..networks.built import build, build_undirected, size_of
+from ..networks.built import size_of
 from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
 from ..parties.tables import Parties, parties_field
 from .alternatives import RivalOffers
-from .bargain import Bargain
+from .checks import check
 from .domains import Domain, domains
 from .domains.trade import Trade
 from .procedures import Procedure, procedures
 from .procedures.alternating_offers import AlternatingOffers
 from .procedures.sealed_offers import SealedOffers
 from .procedures.single_text import SingleText
-from .roles import Roles, names_of, played, seats_of, unclear_roles
+from .roles import Roles, unclear_roles
+from .sealed_bids import following_tactics, sealed_cautions
 from .session import Discounting
-from .setup import named, seated, sessions
+from .setup import Seating
 from .tactics import OwnTactics
 from .tactics import choice as own_tactics
 
@@ -109,6 +107,9 @@ class NegotiationScenario(DealingScenario):
     sorts_nodes: ClassVar[bool] = True
     per_party: ClassVar[tuple[str, ...]] = ("conduct", "tactic", "domain.value", "domain.cost", "capacity")
 
+    _replaced_rivals: Tactic | None = PrivateAttr(None)
+    """The value that `rivals` had before `tactic` replaced it, if they differ."""
+
     @field_validator("capacity", mode="wrap")
     @classmethod
     def _of_each_party(cls, given: Any, usual: Any) -> Any:
@@ -152,13 +153,12 @@ class NegotiationScenario(DealingScenario):
         """Whether the run has few sessions, few outcomes and few rounds."""
         _, links = self.network.size or (0, inf)
         rounds = min(self.deadline or inf, self.max_steps)
-        return bool(links * (self._bargain().entries + rounds) <= 2_500)
+        return bool(links * (Seating(self).whole.entries + rounds) <= 2_500)
 
-    def check_seats(self, network: Network) -> None:
-        """Raise InputError unless the traitors and the parties with their own tactics are in the network."""
-        super().check_seats(network)
-        roles = names_of(self.roles, self.domain) if self.has_roles(network) else self.domain.party_names
-        self.tactics.check([*network.node_labels, *roles])
+    @property
+    def has_known_nodes(self) -> bool:
+        """Whether the nodes have the same names in every run."""
+        return not self.network.is_random or self.table is not None
 
     def check_outside_moves(self) -> None:
         """Raise InputError unless the procedure can wait for a move from outside."""
@@ -167,25 +167,9 @@ class NegotiationScenario(DealingScenario):
                 f"moves from outside need alternating offers, but procedure={self.procedure}; omit procedure"
             )
 
-    def has_roles(self, network: Network) -> bool:
-        """Return whether the seats on a named network follow roles, and not the order of the nodes."""
-        return self.roles is not None or played(None, network, self.domain) is not None
-
-    def seats(self, network: Network) -> list[tuple[int, ...]]:
-        """Return the nodes in each session on a named network, or raise InputError if there is no session."""
-        parties, roles = len(self._bargain().profiles), played(self.roles, network, self.domain)
-        if roles is None:
-            return seated(network, parties, self.domain)
-        if seats := seats_of(network, roles, parties):
-            return seats
-        raise InputError(
-            f"network={network.name} has no link between different roles, so nobody can negotiate; link nodes with "
-            "different roles, or change roles"
-        )
-
     def _needed_nodes(self) -> int:
         """Return the number of parties of a domain for more than two. Without roles, they share one session."""
-        parties = len(self._bargain().profiles) if self.roles is None else 2
+        parties = len(Seating(self).whole.profiles) if self.roles is None else 2
         return super()._needed_nodes() or (parties if parties > 2 else 0)
 
     def limited_sizes(self) -> Sizes:
@@ -196,142 +180,69 @@ class NegotiationScenario(DealingScenario):
         return {**super().limited_sizes(), UTILITIES: self.domain.number_of_utilities * count}
 
     @model_validator(mode="after")
-    def _fits(self) -> "NegotiationScenario":
-        """Check everything that can be checked before a run."""
-        used = {"tactic": self.tactic, "rivals": self.rivals}
-        if isinstance(self.tactic, PerParty):
-            if "rivals" in changed(self):
-                raise InputError(f"tactic={self.tactic} gives all parties their tactics; omit rivals")
-            used = {f"the tactic of {name}": each for name, each in self.tactic.by_name.items()}
-        used |= {f"tactics.{name}": tactic for name, tactic in self.tactics.by_name.items()}
-        knowing = [f"{name}={tactic}" for name, tactic in used.items() if tactic.needs_rivals]
-        if knowing and self.information != "complete":
-            raise InputError(
-                f"{knowing[0]} needs the other party's preferences; use "
-                "information='complete', or a tactic that does not need them"
-            )
-        solved = [f"{name}={tactic}" for name, tactic in used.items() if tactic.needs_discounting]
-        if solved and self.discounting != "all":
-            raise InputError(
-                f"{solved[0]} assumes that no deal is discounted, too; use "
-                "discounting='all', or another tactic"
-            )
-        bargain, meeting = self._bargain(), self._meeting()
-        is_patient = self.deadline is None and not self.break_off
-        if solved and is_patient and any(all(each.discount == 1 for each in met) for met in meeting):
-            raise InputError(
-                f"{solved[0]}: without a cost of waiting, every division is an equilibrium; use a deadline, a discount "
-                "factor below 1, or break_off"
-            )
-        if knowing and len(meeting[0]) > 2:
-            raise InputError(
-                f"{knowing[0]} is for two parties, but domain={self.domain} is for "
-                f"{len(bargain.profiles)}; use a tactic that does not need the other party's preferences"
-            )
-        if not self.network.is_random:
-            self.procedure.check(len(meeting[0]))
-            network = self._network()
-            self.seats(network)
-            self.check_seats(network)
-        for name, tactic in used.items():
-            if isinstance(tactic, Negmas):
-                self._check_guest(f"{name}={tactic}", len(meeting[0]))
-            if tactic.speaks:
-                self.procedure.check_speaker(f"{name}={tactic}", bargain.space)
-        pricing = [f"{name}={tactic}" for name, tactic in used.items() if tactic.needs_price]
-        if pricing and not bargain.is_about_price:
-            raise InputError(
-                f"{pricing[0]} bids a price, but a price is not the only issue of "
-                f"domain={self.domain}; use domain=trade, or a tactic that does not bid a price"
-            )
-        return self
-
-    def _check_guest(self, who: str, parties: int) -> None:
-        """Raise InputError unless a negotiator of NegMAS can play in the sessions."""
-        if not isinstance(self.procedure, AlternatingOffers):
-            raise InputError(
-                f"{who} needs alternating offers, but procedure={self.procedure}; omit procedure"
-            )
-        if parties > 2:
-            raise InputError(
-                f"{who} needs sessions of two parties, not {parties}; use a domain for two parties"
-            )
-        if self.deadline is None:
-            raise InputError(f"{who} needs a deadline to measure its time; use deadline=99")
-
-    @model_validator(mode="after")
-    def _has_alternatives(self) -> Self:
-        """Check the parameters of sessions that depend on each other."""
-        if self.inventions and self.rival_offers == "hidden":
-            raise InputError(
-                f"conduct={self.conduct} tells of rival offers, but rival_offers=hidden; use rival_offers=told"
-            )
-        if self.capacity is None and not self.inventions:
-            return self
-        given = f"conduct={self.conduct}" if self.capacity is None else f"capacity={self.capacity!s:.60}"
-        used = [
-            self.tactic,
-            self.rivals,
-            *self.tactics.by_name.values(),
-            *getattr(self.tactic, "by_node", ()),
-        ]
-        for is_wrong, fault in (
-            (
-                not isinstance(self.procedure, AlternatingOffers),
-                f"needs alternating offers, but procedure={self.procedure}; omit procedure",
-            ),
-            (
-                len(self._meeting()[0]) > 2,
-                "needs sessions of two parties, but all parties share one session; use a network that is not complete",
-            ),
-            (
-                self.discounting != "all",
-                "needs discounting=all, because an outside option is a deal, too; omit discounting",
-            ),
-            (
-                any(isinstance(each, Equilibrium) for each in used),
-                "changes the game that the tactic equilibrium solves; use another tactic, such as time-dependent",
-            ),
-        ):
-            if is_wrong:
-                raise InputError(f"{given} {fault}")
-        for name, value in getattr(self.capacity, "by_name", {}).items():
-            if value < 1 or value != int(value):
-                raise InputError(f"{given} gives {name} {value:g} deals; use whole numbers of at least 1")
-        if self.capacity is not None and not self.has_roles(self._network()):
-            self._check_equal_seats(given)
-        return self
-
-    def _check_equal_seats(self, given: str) -> None:
-        """Give both seats the same tactic, or raise InputError if they differ. Without roles, a coin sets the seats."""
-        if self.domain.role_names:
-            first, second = map(written, self.domain.role_names[:2])
-            raise InputError(
-                f"{given} needs to know who plays which party of domain={self.domain}; add "
-                f"roles=\"{{0: {second}, '*': {first}}}\", or roles=attribute(name=COLUMN)"
-            )
-        if "rivals" in changed(self) and self.rivals != self.tactic:
-            raise InputError(
-                f"with {given} and without roles, a coin sets the seats, so rivals={self.rivals} names no party; use "
-                "tactic for all parties, and tactics={NAME: TACTIC} for single ones"
-            )
-        if not isinstance(self.tactic, PerParty):
+    def _fits(self) -> Self:
+        """Check the parameters. With a capacity and without roles, give both seats the same tactic."""
+        self.__dict__.update(following_tactics(self))
+        seating = Seating(self)
+        check(self, seating)
+        if self.capacity is not None and seating.roles is None and not isinstance(self.tactic, PerParty):
+            if self.rivals != self.tactic:
+                self._replaced_rivals = self.rivals
             self._set_default("rivals", self.tactic)
             self.__dict__["rivals"] = self.tactic
+        return self
+
+    def as_given(self) -> dict[str, Any]:
+        """Return the parameters that were given, also if a capacity has replaced `rivals`."""
+        given = super().as_given()
+        return given | {"rivals": self._replaced_rivals or self.rivals} if "rivals" in given else given
+
+    def planned_steps(self) -> dict[str, int]:
+        """Return one step for each round before the deadline. Sealed offers have only one round."""
+        return (
+            {"deadline": self.deadline} if self.deadline and type(self.procedure) is not SealedOffers else {}
+        )
+
+    def price_ranges(self) -> list[str]:
+        """Return the range and the step of the domain's prices in words."""
+        return self.domain.price_ranges()
+
+    def cautions(self) -> list[str]:
+        """Return sentences about the prices, about sealed bids, and about `rivals` that a capacity replaces."""
+        sentences = [*super().cautions(), *self.domain.cautions(), *sealed_cautions(self)]
+        if self.capacity is not None and self._replaced_rivals and "rivals" in self.model_fields_set:
+            sentences.append(
+                f"rivals={self._replaced_rivals} does not play, because all parties use tactic if they have a capacity "
+                "and no roles; omit rivals, or add roles, or use tactics={NAME: TACTIC} for single parties"
+            )
+        return sentences
+
+    def switched_rules(self) -> dict[str, bool]:
+        """Return whether a capacity gives `tactic` to the rivals, if they have another tactic without it."""
+        rules = super().switched_rules()
+        if self.rivals != self.tactic if self.capacity is None else self._replaced_rivals:
+            rules[
+                "capacity also changes the tactics, because all parties use tactic if they have a capacity and no "
+                "roles; give rivals the same level as tactic, or add roles"
+            ] = self.capacity is not None
+        return rules
 
     def idle_settings(self) -> list[str]:
         """Return a sentence for each conduct that cannot act, and for tactics that the procedure does not use."""
-        sentences = super().idle_settings()
+        sentences, seating = super().idle_settings(), Seating(self)
         if self.rival_offers != "hidden" and self.capacity is None and not self.inventions:
             sentences.append(
                 f"rival_offers={self.rival_offers} has no effect, because a party that can sign all its deals has no "
                 "rival offers; use capacity=1"
             )
-        if self.roles is None and self.domain.role_names and self._has_known_nodes:
-            network = self._network()
-            if not self.has_roles(network) and (unclear := unclear_roles(network, self.domain)):
-                sentences.append(unclear)
-        if type(self.procedure) is SealedOffers and len(self._bargain().space.shape) > 1:
+        can_be_unclear = self.roles is None and self.domain.role_names and self.has_known_nodes
+        if (
+            can_be_unclear
+            and seating.roles is None
+            and (unclear := unclear_roles(seating.network, self.domain))
+        ):
+            sentences.append(unclear)
+        if type(self.procedure) is SealedOffers and len(seating.whole.space.shape) > 1:
             sentences.append(
                 f"tactics and conducts have no effect, because procedure={self.procedure} ends without a deal if "
                 "there are several issues; use domain=trade, or procedure=alternating-offers"
@@ -366,57 +277,19 @@ class NegotiationScenario(DealingScenario):
         """Return the greatest number of the traitors' seats, because they claim a value in each session."""
         if self.network.is_random:
             return inf
-        network = self._network()
-        counts = np.bincount(np.ravel(self.seats(network)).astype(np.intp), minlength=network.n)
-        return self.most_of_traitors(counts, network)
-
-    def _bargain(self) -> Bargain:
-        """Return the bargain of all parties of the domain, or an example if it is random or differs between nodes."""
-        domain = self.domain.example() if isinstance(self.domain, Trade) else self.domain
-        bargain: Bargain = build(domain, np.random.default_rng(0))
-        return bargain
-
-    @property
-    def _has_known_nodes(self) -> bool:
-        """Whether `_network` has the names that the nodes have in every run."""
-        return not self.network.is_random or self.table is not None
-
-    def _meeting(self) -> list[list[Profile]]:
-        """Return the profiles in each kind of session, or raise InputError if the roles are invalid or missing."""
-        profiles, roles = self._bargain().profiles, None
-        reads_limits = isinstance(self.domain, Trade) and self.domain.reads_limits
-        if self.roles is not None or reads_limits or (self.domain.role_names and self._has_known_nodes):
-            network = self._network()
-            roles = played(self.roles, network, self.domain)
-        if roles is None:
-            if reads_limits:
-                self.domain.build()  # raises the error that asks for roles
-            return [list(profiles)]
-        if not self.network.is_random:
-            kinds = {tuple(roles[node] for node in nodes) for nodes in self.seats(network)}
-        elif len(profiles) == len(roles) == len(set(roles)):  # some runs can have one shared session
-            kinds = {tuple(sorted(roles)), *combinations(sorted(roles), 2)}
-        elif not (kinds := set(combinations(sorted(set(roles)), 2))):
-            self.seats(network)  # raises the error that nobody can negotiate
-        return [[profiles[role] for role in kind] for kind in sorted(kinds, key=len, reverse=True)]
-
-    def _network(self) -> Network:
-        """Return the network with the names of the parties, or an example if it is random."""
-        return named(build_undirected(self.topology, np.random.default_rng(0)), self.domain, self.roles)
+        seating = Seating(self)
+        counts = np.bincount(np.ravel(seating.seats).astype(np.intp), minlength=seating.network.n)
+        return self.most_of_traitors(counts, seating.network)
 
     def _lying_profiles(self) -> list[Profile]:
         """Return the profiles that traitors can have in their sessions, or examples if they are random."""
-        profiles = list(self._bargain().profiles)
+        seating = Seating(self)
+        profiles = list(seating.whole.profiles)
         if self.network.is_random:
             return profiles
-        network = self._network()
-        fixed = self.placement.fixed(network, self.traitors) if self.placement.is_fixed else None
-        lying = set(fixed or range(network.n))
-        if self.has_roles(network):
-            seats, bargains = sessions(self, network, np.random.default_rng(0))
-        else:
-            seats = self.seats(network)
-            bargains = [self._bargain()] * len(seats)
+        seats, network = seating.seats, seating.network
+        lying = set(self.placement.fixed(network, self.traitors) or range(network.n))
+        bargains = [seating.whole] * len(seats) if seating.roles is None else seating.bargains
         return [
             profile
             for nodes, bargain in zip(seats, bargains, strict=True)

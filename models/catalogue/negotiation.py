@@ -18,8 +18,7 @@ different utility than an honest party would, or break a deal that it has signed
 the preferences of the others.
 """
 
-from collections.abc import Collection, Iterable, Iterator
-from functools import cached_property
+from collections.abc import Collection, Iterable
 from math import inf, nan
 from typing import Any, Self
 
@@ -34,27 +33,18 @@ from ..bargaining.alternatives import Alternatives, binds
 from ..bargaining.deal_quality import standing
 from ..bargaining.judge import PROPERTIES, Account, judge
 from ..bargaining.offers import offer_columns, values_text
-from ..bargaining.procedures import Stepwise
-from ..bargaining.procedures.alternating_offers import AlternatingOffers
-from ..bargaining.roles import played
+from ..bargaining.rounds import Rounds
 from ..bargaining.scenario import NegotiationScenario
-from ..bargaining.session import OpenMove, Table, Waiting
-from ..bargaining.setup import Luck, named, opened, sessions, tactics_of
+from ..bargaining.session import OpenMove, Waiting
+from ..bargaining.setup import Luck, Seating, opened
 from ..deals.base import DealingModel
-from ..deals.deal import UNANSWERED, Catch, Deal, Ending
-from ..deals.frame import deal_columns
+from ..deals.deal import Deal
 from ..declarations import Theory
-from ..networks.built import build_undirected
 from ..records import Detail
-from ..seeds import UNUSED, GlobalNumbers, Purpose
+from ..seeds import Purpose
 from ..verdict import Judgement
 
 __all__ = ["Negotiation"]
-
-_BYPASSED = (
-    "a session was played outside the run, so the model has no record of it; make the moves with "
-    "model.wait_for([NODE]) and model.move(act)"
-)
 
 
 class Negotiation(DealingModel[NegotiationScenario]):
@@ -63,6 +53,8 @@ class Negotiation(DealingModel[NegotiationScenario]):
     Attributes
     ----------
     network : Network
+    seating : Seating
+        The roles of the nodes, and their sessions.
     tables : tuple of Table
         The bargaining sessions with all their offers: one session for all parties, or one session for each link.
     deals : list of Deal
@@ -93,108 +85,34 @@ class Negotiation(DealingModel[NegotiationScenario]):
     def setup(self) -> None:
         """Build the network and the bargains, and open all sessions."""
         scenario = self.scenario
-        network = build_undirected(scenario.topology, self._drawn_from(scenario.network, Purpose.NETWORK))
-        self.place(named(network, scenario.domain, scenario.roles))
+        seating = self.seating = Seating(scenario, self.seed)
+        seating.check_tactics()
+        self.place(seating.network)
         self.deals = []
-        rng = self._drawn_from(scenario.domain, Purpose.INITIAL)
-        seats, self.bargains = sessions(scenario, self.network, rng)
+        seats, self.bargains = seating.seats, seating.bargains
         capacities = scenario.capacities(self.network)
         self._capacities = capacities if scenario.capacity is not None and binds(seats, capacities) else []
-        if self._capacities and not scenario.has_roles(self.network):  # no node is favoured by its number
-            heads = self._order.random(len(seats)) < 0.5
+        order = self.seed.stream(Purpose.SCHEDULE) if self._capacities else None
+        if order is not None and seating.roles is None:  # no node is favoured by its number
+            heads = order.random(len(seats)) < 0.5
             seats = [nodes[::-1] if head else nodes for nodes, head in zip(seats, heads, strict=True)]
-        self._tactics = tactics_of(scenario, self.network, seats)
+        self._tactics = seating.tactics(seats)
         liars = set(self.liars.tolist())
-        self.tables = opened(scenario, seats, self.bargains, self._tactics, liars, Luck(self.seed).draw)
-        self._generators: dict[int, Iterator[None]] = {}  # of the sessions that have begun
-        self._round: list[int] | None = None  # the sessions that this round has yet to play, from the last
-        self._late: list[Table] = []  # at the deadline; they can still be outbid
-        self._awaited: Collection[int] = ()
-        self._outside: set[int] = set()  # the awaited nodes, but empty during `step`
-        for table in self.tables:
-            table.waits_for = self._outside
-        self._alternatives = None
+        self.tables = opened(
+            scenario, seats, self.bargains, self._tactics, liars, Luck(self.seed).draw, self.seed
+        )
+        alternatives = None
         if self._capacities or scenario.inventions:
-            self._alternatives = Alternatives(
+            alternatives = Alternatives(
                 self.tables, capacities, scenario.rival_offers, liars, scenario.inventions
             )
+        self._rounds = Rounds(self, self.tables, alternatives, order)
+        self._awaited: Collection[int] = ()
 
     def advance(self) -> None:
         """Play a round of every open session, or the rest of a round that has waited for a move."""
-        self._play_round()
-        self.__dict__["_round"] = None  # without the check in `__setattr__`, which takes time
-        if len(self.deals) == len(self.tables):
-            is_ahead = any(deal.round >= self.clock for deal in self.deals)
-            if is_ahead and type(self.scenario.procedure) is AlternatingOffers:
-                raise InputError(_BYPASSED)
+        if self._rounds.complete():
             self.running = False
-            if self._alternatives is not None:
-                self.deals = self._alternatives.final(self.deals)
-                for table in self._late:
-                    table.report()
-
-    def _play_round(self) -> None:
-        """Play the sessions that have not had their turn in this round. After `Waiting`, the next call continues."""
-        if (left := self._round) is None:
-            indices = [index for index, table in enumerate(self.tables) if table.deal is None]
-            if len(indices) + len(self.deals) < len(self.tables):
-                raise InputError(_BYPASSED)
-            if self._capacities:
-                self._order.shuffle(indices)
-            left = self.__dict__["_round"] = indices[::-1]
-        while left:
-            index = left[-1]
-            table = self.tables[index]
-            if self._alternatives is None:
-                self._play(index)
-                self._close(table)
-            elif table.deal is None or table.open_move:  # it can have been outbid in this round
-                self._play_among(self._alternatives, index)
-            left.pop()
-
-    def _play(self, index: int) -> None:
-        """Play one round of an open session. The caller records the result with `_close`."""
-        procedure = self.scenario.procedure
-        table = self.tables[index]
-        if type(procedure).rounds is Stepwise.rounds:
-            procedure.play(table)  # type: ignore[attr-defined]  # of `Stepwise`
-            return
-        if index not in self._generators:
-            self._generators[index] = procedure.rounds(table)
-        next(self._generators[index], None)
-
-    def _play_among(self, alternatives: Alternatives, index: int) -> None:
-        """Play one round of a session with outside options, and end the sessions that its deal outbids."""
-        table = self.tables[index]
-        for node in alternatives.prepare(index) if table.open_move is None else ():
-            self.catch(node, Catch.PROOF)
-        if table.deal is None:  # otherwise, the session has waited in its last call
-            self._play(index)
-        if self._capacities and table.ending is Ending.DEADLINE:
-            table.last_call()
-        self._close(table)
-        for outbid in alternatives.update(index):
-            self._close(outbid)
-
-    def _close(self, table: Table) -> None:
-        """If a session has closed, record its result, and whether a traitor broke the deal or stayed silent."""
-        if table.deal is None:
-            return
-        for node in sorted(set(self.liars.tolist()).intersection(table.nodes)):
-            seat = table.nodes.index(node)
-            if table.deal.ending is Ending.AGREED:
-                if not self.scenario.conduct.honours(self._lies_luck.random(1))[0]:
-                    table.deal = table.deal._replace(ending=Ending.BREACHED)
-                    self.catch(node, Catch.SETTLEMENT)
-            elif table.deal.ending in (*UNANSWERED, Ending.OUTBID):
-                continue  # these are no silence
-            elif not table.mine[seat] and (seat == 0 or table.heard[seat]):
-                self.catch(node, Catch.SILENCE)
-        self.deals.append(table.deal)
-        if self._alternatives is not None and table.ending is Ending.DEADLINE:
-            self._late.append(table)
-        else:
-            table.report()
 
     def run(self) -> Self:
         """Run the model to its end and return it.
@@ -205,54 +123,9 @@ class Negotiation(DealingModel[NegotiationScenario]):
         whole = self.scenario.deadline or inf
         with self._numbers:
             is_new = self.clock == 0 and all(table.state is None for table in self.tables)
-            if is_new and whole <= self.scenario.max_steps and self.can_skip_steps:
-                if self._are_settled():
-                    for table in sorted(self.tables, key=lambda table: table.latest):
-                        self._close(table)
-                    self._end_at(1 + max(deal.round for deal in self.deals))
-                else:
-                    # play the settled sessions too, because all sessions take random numbers from one stream
-                    for table in self.tables:
-                        table.reopen()
+            if is_new and whole <= self.scenario.max_steps and self.can_skip_steps and self._rounds.settle():
+                self._end_at(1 + max(deal.round for deal in self.deals))
             return super().run()
-
-    def _are_settled(self) -> bool:
-        """Settle all sessions without playing each round, if this is possible. Return whether it was.
-
-        It is not if a tactic of the user draws global random numbers, because the order of the draws would be another.
-        Sessions with a tactic that speaks are always played, so that no question is asked twice. So are sessions that
-        depend on each other, and those with a tactic that follows its session.
-        """
-        if any(tactic.follows_session for table in self.tables for tactic in table.tactics):
-            return False
-        if self._alternatives is not None or any(any(table.speaks) for table in self.tables):
-            return False
-        if not self.has_own_code:
-            return all(map(self.scenario.procedure.settle, self.tables))
-        with GlobalNumbers(0) as numbers:
-            return all(map(self.scenario.procedure.settle, self.tables)) and not numbers.used
-
-    def __getstate__(self) -> dict[str, Any]:
-        """Return the attributes for a copy or a pickle, or raise an InputError if a generator has a part of them."""
-        if any(self.tables[index].deal is None for index in self._generators):
-            raise InputError(
-                f"procedure={self.scenario.procedure} keeps its state in a generator, which cannot be copied in the "
-                "middle of a run; copy the model before its first step, or derive the procedure from Stepwise"
-            )
-        return {**vars(self), "_generators": {}}
-
-    def _drawn_from(self, part: Any, purpose: Purpose) -> np.random.Generator:
-        """Return the random stream for a part of the scenario, or an unused generator if the part is not random."""
-        return self.seed.stream(purpose) if part.is_random else UNUSED
-
-    @cached_property
-    def _order(self) -> np.random.Generator:
-        """The random numbers for the seats and for the order of the sessions, if a capacity binds."""
-        return self.seed.stream(Purpose.SCHEDULE)
-
-    @cached_property
-    def _lies_luck(self) -> np.random.Generator:
-        return self.seed.stream(Purpose.CONDUCT)
 
     # Moves from outside -------------------------------------------------------------------------
 
@@ -281,7 +154,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
                 f"parties={quoted(parties)} must list nodes from 0 to {self.network.n - 1}; use a list such as [0]"
             )
         self.__dict__["_awaited"] = frozenset(parties)
-        table = self._waiting
+        table = self._rounds.waiting
         if table is not None and table.open_move and table.open_move.party in parties:
             return table.open_move
         return self._run_to_move()
@@ -297,7 +170,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
         InputError
             If the run does not wait, or the act is not possible. The run then stays as it is.
         """
-        table = self._waiting
+        table = self._rounds.waiting
         if table is None or table.open_move is None:
             raise InputError(
                 "the run waits for no move; call wait_for, and move only while it returns a move"
@@ -305,25 +178,21 @@ class Negotiation(DealingModel[NegotiationScenario]):
         table.supplied = table.checked(act, table.open_move.offer)
         return self._run_to_move()
 
-    @property
-    def _waiting(self) -> Table | None:
-        """The session in which the round was interrupted."""
-        return self.tables[self._round[-1]] if self._round else None
-
     def _run_to_move(self) -> OpenMove | None:
         """Play each round ahead of its step, because Mesa cannot interrupt a step. The step then completes it."""
         own = self.__dict__
         with self._numbers:
             while self.running:
                 own["clock"] += 1
-                self._outside.update(self._awaited)
+                self._rounds.outside.update(self._awaited)
                 try:
-                    self._play_round()
+                    self._rounds.play()
                 except Waiting:
-                    return self._waiting.open_move if self._waiting is not None else None
+                    table = self._rounds.waiting
+                    return None if table is None else table.open_move
                 finally:
                     own["clock"] -= 1
-                    self._outside.clear()
+                    self._rounds.outside.clear()
                 self.step()
         return None
 
@@ -384,7 +253,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
         return judge(account)
 
     def outcome(self) -> dict[str, Any]:
-        roles = played(self.scenario.roles, self.network, self.scenario.domain) or []
+        roles = self.seating.roles or []
         return {**self.shared(), **columns.run_columns(self, self.tables, roles, self._capacities)}
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
@@ -405,8 +274,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
         """Return the columns of the frame `offers` or `deals` so far. The latter includes sessions without a deal."""
         if frame == "offers":
             return offer_columns(self.tables, self.network.node_labels)
-        agreements = [values_text(self.tables[0], deal.outcome) for deal in self.deals]
-        return deal_columns(self, self.deals, [deal.round + 1 for deal in self.deals], agreements)
+        return columns.deal_frame(self, self.tables)
 
     @classmethod
     def headlines_of(cls, runs: Any) -> tuple[str, ...]:

@@ -20,6 +20,9 @@ NAMES: dict[str, dict[str, Entry]] = {
             old_value=(0, lambda first: hasattr(first, "profiles")),
         ),
     },
+    "models.bargaining.setup": {
+        "tactics_of": Wrapper("bargaining:tactics_of", "Negotiation.seating.tactics")
+    },
     "models.catalogue.averaging": {
         "Averaging.disagreement_vector": Wrapper(
             "opinions:disagreement_vector", "Averaging.opinions minus the mean of the honest ones"

@@ -10,6 +10,9 @@ from numpy.typing import NDArray
 
 from ...agents.bargaining.opponents.frequency import Frequency
 from ...agents.bargaining.outcomes import Space
+from ...agents.bargaining.tactics import Tactic
+from ...models.bargaining.setup import Seating
+from ...models.networks.network import Network
 
 
 def frequency(
@@ -22,3 +25,10 @@ def frequency(
 def save(function: Callable[..., Any], bargain: Any, path: str | Path, rounds: int | None = None) -> Any:
     """Write a bargain to a file, or to several files for Genius."""
     return function(bargain.name, bargain.space, bargain.profiles, path, rounds)
+
+
+def tactics_of(scenario: Any, network: Network, seats: Sequence[Sequence[int]]) -> list[list[Tactic]]:
+    """Return the honest tactic of each party in each session."""
+    seating = Seating(scenario)
+    seating.network = network
+    return seating.tactics(seats)

@@ -22,3 +22,9 @@ def test_save_takes_a_bargain(old, tmp_path):
     (first,) = save(given, tmp_path / "first.toml")
     (second,) = save(bargain=given, path=tmp_path / "second.toml")
     assert first.read_text() == second.read_text() == (tmp_path / "expected.toml").read_text()
+
+
+def test_tactics_of_takes_a_network(old):
+    model = old("models").Negotiation(network="path(n=3)", tactic="micro", tactics={"2": "stubborn"}, rng=1)
+    found = old("models.bargaining.setup").tactics_of(model.scenario, model.network, [(0, 1), (1, 2)])
+    assert [[*map(str, pair)] for pair in found] == [["micro", "time-dependent"], ["micro", "stubborn"]]

@@ -1,0 +1,137 @@
+"""The checks that the parameters of the model `Negotiation` fit together. Each check raises an InputError."""
+
+from typing import TYPE_CHECKING
+
+from ...agents.bargaining.tactics import Tactic
+from ...agents.bargaining.tactics.equilibrium import Equilibrium
+from ...agents.bargaining.tactics.negmas import Negmas
+from ...agents.by_party import PerParty
+from ...agents.errors import InputError
+from ...agents.parameters import changed, written
+from .procedures.alternating_offers import AlternatingOffers
+from .setup import Seating
+
+if TYPE_CHECKING:
+    from .scenario import NegotiationScenario
+
+__all__ = ["check"]
+
+
+def check(scenario: "NegotiationScenario", seating: Seating) -> None:
+    """Check everything that can be checked before a run."""
+    used = _used_tactics(scenario)
+    for name, tactic in used.items():
+        _check_knowledge(scenario, seating, name, tactic)
+    # on a random network, only some runs may have the largest kind of session
+    scenario.procedure.check(len(seating.meetings[-1]))
+    if not scenario.network.is_random and seating.seats:
+        scenario.check_seats(seating.network)
+        seating.check_tactics()
+    for name, tactic in used.items():
+        if isinstance(tactic, Negmas):
+            _check_guest(scenario, f"{name}={tactic}", len(seating.meetings[0]))
+        if tactic.speaks:
+            scenario.procedure.check_speaker(f"{name}={tactic}", seating.whole.space)
+        if tactic.needs_price and not seating.whole.is_about_price:
+            raise InputError(
+                f"{name}={tactic} bids a price, but a price is not the only issue of "
+                f"domain={scenario.domain}; use domain=trade, or a tactic that does not bid a price"
+            )
+    if scenario.capacity is not None or scenario.inventions:
+        _check_alternatives(scenario, seating, list(used.values()))
+
+
+def _used_tactics(scenario: "NegotiationScenario") -> dict[str, Tactic]:
+    """Return all tactics, by their names in messages."""
+    used = {"tactic": scenario.tactic, "rivals": scenario.rivals}
+    if isinstance(scenario.tactic, PerParty):
+        if "rivals" in changed(scenario):
+            raise InputError(f"tactic={scenario.tactic} gives all parties their tactics; omit rivals")
+        used = {f"the tactic of {name}": tactic for name, tactic in scenario.tactic.by_name.items()}
+    return used | {f"tactics.{name}": tactic for name, tactic in scenario.tactics.by_name.items()}
+
+
+def _check_knowledge(scenario: "NegotiationScenario", seating: Seating, name: str, tactic: Tactic) -> None:
+    """Check that a tactic knows the preferences that it needs, and that the game is the one that it solves."""
+    if tactic.needs_rivals and scenario.information != "complete":
+        raise InputError(
+            f"{name}={tactic} needs the other party's preferences; use "
+            "information='complete', or a tactic that does not need them"
+        )
+    if tactic.needs_discounting and scenario.discounting != "all":
+        raise InputError(
+            f"{name}={tactic} assumes that no deal is discounted, too; use discounting='all', or another tactic"
+        )
+    can_wait = tactic.needs_discounting and scenario.deadline is None and not scenario.break_off
+    if can_wait and any(all(profile.discount == 1 for profile in met) for met in seating.meetings):
+        raise InputError(
+            f"{name}={tactic}: without a cost of waiting, every division is an equilibrium; use a deadline, a discount "
+            "factor below 1, or break_off"
+        )
+    if tactic.needs_rivals and len(seating.meetings[0]) > 2:
+        raise InputError(
+            f"{name}={tactic} is for two parties, but domain={scenario.domain} is for "
+            f"{len(seating.whole.profiles)}; use a tactic that does not need the other party's preferences"
+        )
+
+
+def _check_guest(scenario: "NegotiationScenario", who: str, parties: int) -> None:
+    """Check that a negotiator of NegMAS can play in the sessions."""
+    if not isinstance(scenario.procedure, AlternatingOffers):
+        raise InputError(
+            f"{who} needs alternating offers, but procedure={scenario.procedure}; omit procedure"
+        )
+    if parties > 2:
+        raise InputError(f"{who} needs sessions of two parties, not {parties}; use a domain for two parties")
+    if scenario.deadline is None:
+        raise InputError(f"{who} needs a deadline to measure its time; use deadline=99")
+
+
+def _check_alternatives(scenario: "NegotiationScenario", seating: Seating, used: list[Tactic]) -> None:
+    """Check the parameters of sessions that depend on each other."""
+    if scenario.inventions and scenario.rival_offers == "hidden":
+        raise InputError(
+            f"conduct={scenario.conduct} tells of rival offers, but rival_offers=hidden; use rival_offers=told"
+        )
+    capacity = scenario.capacity
+    given = f"conduct={scenario.conduct}" if capacity is None else f"capacity={capacity!s:.60}"
+    for is_wrong, fault in (
+        (
+            not isinstance(scenario.procedure, AlternatingOffers),
+            f"needs alternating offers, but procedure={scenario.procedure}; omit procedure",
+        ),
+        (
+            len(seating.meetings[0]) > 2,
+            "needs sessions of two parties, but all parties share one session; use a network that is not complete",
+        ),
+        (
+            scenario.discounting != "all",
+            "needs discounting=all, because an outside option is a deal, too; omit discounting",
+        ),
+        (
+            any(isinstance(tactic, Equilibrium) for tactic in used),
+            "changes the game that the tactic equilibrium solves; use another tactic, such as time-dependent",
+        ),
+    ):
+        if is_wrong:
+            raise InputError(f"{given} {fault}")
+    for name, value in getattr(capacity, "by_name", {}).items():
+        if value < 1 or value != int(value):
+            raise InputError(f"{given} gives {name} {value:g} deals; use whole numbers of at least 1")
+    if capacity is not None and seating.roles is None:
+        _check_equal_seats(scenario, given)
+
+
+def _check_equal_seats(scenario: "NegotiationScenario", given: str) -> None:
+    """Check that the two seats of a session do not differ. Without roles, a coin sets the seats."""
+    if scenario.domain.role_names:
+        first, second = map(written, scenario.domain.role_names[:2])
+        raise InputError(
+            f"{given} needs to know who plays which party of domain={scenario.domain}; add "
+            f"roles=\"{{0: {second}, '*': {first}}}\", or roles=attribute(name=COLUMN)"
+        )
+    if "rivals" in changed(scenario) and scenario.rivals != scenario.tactic:
+        raise InputError(
+            f"with {given} and without roles, a coin sets the seats, so rivals={scenario.rivals} names no party; use "
+            "tactic for all parties, and tactics={NAME: TACTIC} for single ones"
+        )
