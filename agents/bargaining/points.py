@@ -91,7 +91,7 @@ def points_text(space: Space, profile: Profile, whose: str = "Your", *, is_short
 def value_points(space: Space, profile: Profile) -> list[NDArray[np.float64]] | None:
     """Return the points of each level of each issue; None if the utilities are not sums of such points."""
     table = profile.utilities.reshape(space.shape)
-    worst = space.levels(int(profile.order[-1]))
+    worst = space.levels(space.size - 1 - int(profile.utilities[::-1].argmin()))  # the same for all lots
     # the utilities if only one issue differs from the worst outcome
     along = [np.moveaxis(table, axis, -1)[worst[:axis] + worst[axis + 1 :]] for axis in range(table.ndim)]
     parts = [along[0], *(each - table[worst] for each in along[1:])]  # the first part has the constant
@@ -128,9 +128,8 @@ def _by_outcome(space: Space, profile: Profile, whose: str) -> str:
         others = np.linspace(_BEST, space.size - 1, _MOST_LISTED - _BEST).round().astype(int).tolist()
         ranks = [*range(_BEST), *others]
         which = f"These are the best {_BEST} of the {space.size} deals, and examples of the others"
-    lines = [
-        f"- {outcome_text(space, int(profile.order[rank]))} -> {profile.ranked[rank]:g}" for rank in ranks
-    ]
+    order = np.argsort(-profile.utilities, kind="stable")  # without lots, so that recorded answers still fit
+    lines = [f"- {outcome_text(space, int(order[rank]))} -> {profile.ranked[rank]:g}" for rank in ranks]
     return "\n".join([f"{head} {which}, from best to worst:", *lines])
 
 

@@ -58,6 +58,7 @@ class Profile:
     reservation: float = 0.0
     discount: float = 1.0
     name: str = ""
+    _is_drawn = False  # whether lots have decided `order`
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "utilities", _checked(self.utilities, self._called))
@@ -90,12 +91,42 @@ class Profile:
         return len(self.utilities)
 
     def __reduce__(self) -> tuple[object, ...]:
-        return (_restored, (self.utilities, self.reservation, self.discount, self.name))
+        order = self.order if self._is_drawn else None
+        return (_restored, (self.utilities, self.reservation, self.discount, self.name, order))
 
     @cached_property
     def order(self) -> NDArray[np.intp]:
-        """Outcome numbers from best to worst, (size,). Equally good outcomes are in the order of their numbers."""
+        """Outcome numbers from best to worst, (size,). Ties are in the order of their numbers, or of their lots."""
         return _fixed(np.argsort(-self.utilities, kind="stable"))
+
+    @cached_property
+    def has_ties(self) -> bool:
+        """Whether two outcomes are equally good, up to rounding."""
+        ranked = self.ranked
+        return len(ranked) > 1 and bool(np.minimum.reduce(ranked[:-1] - ranked[1:]) <= self.rounding)
+
+    @cached_property
+    def levelled(self) -> NDArray[np.float64]:
+        """The utilities, of which those that differ only by rounding are exactly equal, (size,)."""
+        if not self.has_ties:
+            return self.utilities
+        is_lower = np.diff(self._falling, prepend=-np.inf) > self.rounding
+        utilities = np.empty(len(self))
+        utilities[self.order] = self.ranked[is_lower][is_lower.cumsum() - 1]
+        return _fixed(utilities)
+
+    def with_lots(self, lots: ArrayLike) -> "Profile":
+        """Return the same preferences, in whose `order` the lower lot comes first among equally good outcomes.
+
+        >>> Profile([0.3, 0.1 + 0.2, 1.0, 0.3]).with_lots([2, 1, 3, 0]).order
+        array([2, 3, 1, 0])
+        """
+        order = self.order.copy()
+        is_equal = np.diff(self.levelled[order]) == 0
+        places = np.flatnonzero(np.append(is_equal, False) | np.append(False, is_equal))
+        tied = order[places]  # large domains can have few ties, so only these are sorted again
+        order[places] = tied[np.lexsort((np.asarray(lots)[tied], -self.levelled[tied]))]
+        return _restored(self.levelled, self.reservation, self.discount, self.name, order)
 
     @cached_property
     def ranked(self) -> NDArray[np.float64]:
@@ -114,7 +145,7 @@ class Profile:
         """Return, for each target, the outcome with the lowest utility that is not below the target.
 
         If all outcomes are worth less than the target, the result is the best outcome. Among outcomes with equal
-        utilities, the function chooses the outcome with the lowest number. The result has the shape of the targets.
+        utilities, the function chooses the first one in `order`. The result has the shape of the targets.
         """
         enough = self._falling.searchsorted(np.negative(targets), side="right")
         worth = self.ranked[np.maximum(enough, 1) - 1]
@@ -160,7 +191,9 @@ class Profile:
         >>> profile.reserving(0.7).acceptable, profile.acceptable
         (array([1]), array([1, 2]))
         """
-        shared = {name: getattr(self, name) for name in ("utilities", "order", "ranked", "_falling")}
+        shared = {
+            name: getattr(self, name) for name in ("utilities", "order", "ranked", "_falling", "_is_drawn")
+        }
         other = object.__new__(Profile)  # without the checks and the copy of the utilities
         vars(other).update(shared, reservation=reservation, discount=self.discount, name=self.name)
         return other
@@ -196,10 +229,18 @@ class Profile:
         return hashlib.sha256(header + self.utilities.tobytes()).hexdigest()
 
 
-def _restored(utilities: NDArray[np.float64], reservation: float, discount: float, name: str) -> Profile:
+def _restored(
+    utilities: NDArray[np.float64],
+    reservation: float,
+    discount: float,
+    name: str,
+    order: NDArray[np.intp] | None = None,
+) -> Profile:
     """Return an exact copy of a profile. The constructor could round the utilities of a result of `reserving`."""
     other = object.__new__(Profile)
     vars(other).update(utilities=_fixed(utilities), reservation=reservation, discount=discount, name=name)
+    if order is not None:
+        vars(other).update(order=_fixed(order), _is_drawn=True)
     return other
 
 

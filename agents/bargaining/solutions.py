@@ -71,16 +71,19 @@ class Solutions(NamedTuple):
     utilitarian: int
 
 
-def solve(utilities: ArrayLike, disagreement: ArrayLike | None = None) -> Solutions:
+def solve(
+    utilities: ArrayLike, disagreement: ArrayLike | None = None, *, by_party: bool = False
+) -> Solutions:
     """Return the Pareto frontier and all solutions.
 
-    This costs little more than the frontier alone, because all solutions lie on the frontier.
+    This costs little more than the frontier alone, because all solutions lie on the frontier. With `by_party`, a tie
+    that leximin leaves goes to the outcome that the earlier party prefers, so that the numbers decide no utility.
 
     >>> solve([[1, 4], [3, 3], [2, 2], [4, 0]])
     Solutions(frontier=array([3, 1, 0]), nash=1, kalai_smorodinsky=1, egalitarian=1, utilitarian=1)
     """
     frontier = pareto(utilities)
-    numbers = np.sort(frontier)
+    numbers = frontier if by_party else np.sort(frontier)
     table = np.asarray(utilities, dtype=np.float64)[numbers]
 
     def numbered(found: int | None) -> int | None:

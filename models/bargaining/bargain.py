@@ -2,6 +2,7 @@
 
 import hashlib
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
@@ -9,12 +10,27 @@ from pathlib import Path
 import numpy as np
 from numpy.typing import NDArray
 
+from ...agents.bargaining import solutions
 from ...agents.bargaining.outcomes import Space
 from ...agents.bargaining.profile import Profile
 from ...agents.errors import InputError, quoted
 from .saving import save
 
-__all__ = ["Bargain"]
+__all__ = ["NUMBERED", "Bargain", "range_text"]
+
+NUMBERED = "outcome"
+"""The name of an issue whose values are only the numbers of the outcomes."""
+
+
+def range_text(name: str, values: NDArray[np.float64]) -> str:
+    """Return the range and the step of at least two numbers in words.
+
+    >>> range_text("prices", np.array([800, 820, 840])), range_text("days", np.array([1, 2, 7]))
+    ('prices from 800 to 840 in steps of 20', 'days from 1 to 7 in steps of 1 to 5')
+    """
+    steps = np.diff(np.sort(values))
+    sizes = " to ".join(dict.fromkeys(f"{step:,.6g}" for step in (steps.min(), steps.max())))
+    return f"{name} from {values.min():,.12g} to {values.max():,.12g} in steps of {sizes}"
 
 
 @dataclass(frozen=True, eq=False)
@@ -117,6 +133,29 @@ class Bargain:
             (steps >= 0).all() or (steps <= 0).all()
             for steps in (np.diff(profile.utilities) for profile in self.profiles)
         )
+
+    @cached_property
+    def ranges(self) -> dict[int, str]:
+        """The range and the step of each numerical issue in words, by the index of the issue."""
+        clauses = {}
+        for axis, issue in enumerate(self.space.issues):
+            if issue.name != NUMBERED and self.space.shape[axis] > 1:
+                with suppress(InputError):  # the values are no numbers
+                    clauses[axis] = range_text(issue.name, issue.quantities)
+        return clauses
+
+    @cached_property
+    def blocking_range(self) -> str:
+        """The entry of `ranges` that permits no deal although two parties could share a gain; usually empty."""
+        if len(self.profiles) > 2 or solutions.rational(self.utilities, self.disagreement).size:
+            return ""
+        gains = (self.utilities - self.disagreement).reshape(*self.space.shape, 2)
+        total, rounding = gains.sum(axis=-1), 100 * max(profile.rounding for profile in self.profiles)
+        for axis, clause in self.ranges.items():
+            is_money = np.ptp(total, axis=axis).max() <= rounding < np.ptp(gains, axis=axis).max()
+            if is_money and total.max() > rounding:
+                return clause
+        return ""
 
     def save(self, path: str | Path, rounds: int | None = None) -> tuple[Path, ...]:
         """Write the bargain to a file that `File` can read, and return the paths of all new files.

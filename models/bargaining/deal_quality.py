@@ -121,7 +121,12 @@ def standing(bargain: Bargain) -> Standing:
 
 
 def _standing(bargain: Bargain) -> Standing:
-    utilities, found = bargain.utilities, solutions.solve(bargain.utilities, bargain.disagreement)
+    utilities = levelled = bargain.utilities
+    if any(profile.has_ties for profile in bargain.profiles):
+        levelled = np.stack([profile.levelled for profile in bargain.profiles], axis=1)
+    # prices have an order of their own, in which the lower one wins a tie
+    is_price = bargain.is_about_price and bargain.space.issues[0].is_ordered
+    found = solutions.solve(levelled, bargain.disagreement, by_party=not is_price)
     numbers = (getattr(found, name) for name in POINTS)
     points = tuple(None if each is None else utilities[each] for each in numbers)
     frontier = utilities[found.frontier]

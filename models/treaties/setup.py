@@ -13,6 +13,7 @@ from ...agents.messages.abstaining import Abstaining
 from ...agents.messages.machine import Machine, Seat, Value
 from ...agents.parameters import name_of
 from ..bargaining.bargain import Bargain
+from ..bargaining.ties import with_lots
 from ..messages.setup import MessageSetup
 from ..networks.built import build
 from ..networks.names import with_names
@@ -68,7 +69,8 @@ class TreatySetup(MessageSetup):
                 f"domain={scenario.domain} has {parties} parties, but {setup.network.name} has {n} nodes; use a "
                 f"network of {parties} nodes, or a domain of {n} parties, such as 'random(parties={n})'"
             )
-        return replace(setup, bargain=bargain, needed=needed, drafts=_drafts(bargain, needed, scenario.draft))
+        drafts = _drafts(bargain, needed, scenario.draft, seed)
+        return replace(setup, bargain=bargain, needed=needed, drafts=drafts)
 
     @staticmethod
     def draw_network(scenario: Any, seed: Seed) -> Network:
@@ -117,12 +119,16 @@ _RANKS: Mapping[str, Callable[[_Table, NDArray[np.bool_], int], tuple[NDArray[An
 }
 
 
-def _drafts(bargain: Bargain, needed: int, drafting: str) -> tuple[int, ...]:
+def _drafts(bargain: Bargain, needed: int, drafting: str, seed: Seed) -> tuple[int, ...]:
     """Return the proposer's first choice, and its second choice if there is one.
 
-    If two deals are equal by all criteria, the deal with the lower number comes first.
+    If two deals are equal by all criteria, the proposer's lots decide.
     """
-    worth = bargain.utilities
+    worth, numbers = bargain.utilities, np.arange(bargain.space.size)
+    if bargain.profiles[0].has_ties:
+        ((proposer,),) = with_lots([bargain.profiles[:1]], [[0]], seed)
+        numbers = proposer.order
+        worth = np.column_stack([proposer.ranked, worth[numbers, 1:]])
     keys = _RANKS[drafting](worth, worth >= bargain.disagreement, needed)
     order = np.lexsort([-key.astype(float) for key in reversed(keys)])  # lexsort sorts by the last key first
-    return tuple(order[:2].tolist())
+    return tuple(numbers[order[:2]].tolist())

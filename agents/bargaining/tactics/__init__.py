@@ -34,6 +34,8 @@ from ..view import Act, Answer, SessionResult, View
 
 __all__ = ["Aspiring", "Tactic", "frontier", "tactics"]
 
+_ROUNDING = 1e-12
+
 
 class Tactic(Parameters, ABC):
     """A rule by which a negotiator makes offers and answers them.
@@ -188,14 +190,16 @@ class Aspiring(Tactic):
             return int(profile.above(aspired))
         band = profile.between(aspired, aspired + self.trade_off + 2 * profile.rounding)
         liked = np.asarray(self.opponent.estimate(view.space, view.heard, band))
+        if profile.has_ties:  # the lots decide between equal estimates, and not their rounding errors
+            liked = liked >= liked.max() - _ROUNDING
         return int(band[liked.argmax()])
 
 
 @once_a_pair
 def frontier(profile: Profile, rival: Profile) -> NDArray[np.intp]:
     """Return the outcomes on two parties' Pareto frontier, from the best for `profile` to the best for `rival`."""
-    outcomes = pareto(np.stack([profile.utilities, rival.utilities], axis=1))
-    along: NDArray[np.intp] = outcomes[np.argsort(rival.utilities[outcomes], kind="stable")]
+    order = profile.order  # it decides between outcomes that are equally good for both
+    along: NDArray[np.intp] = order[pareto(np.stack([profile.ranked, rival.utilities[order]], axis=1))]
     return along
 
 

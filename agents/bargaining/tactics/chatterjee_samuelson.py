@@ -5,6 +5,8 @@ bid plus (1 - k) times the ask. A buyer who values the good at v bids ``v / (1 +
 seller whose cost is c asks ``c / (2 - k) + (1 - k) / 2``. With k = 1/2, the bid is 2v/3 + 1/12 and the ask is
 2c/3 + 1/4. If a deal at this price would be a loss for the party, it names its true value or cost instead. Other price
 ranges are scaled to [0, 1]. Prices are rounded to the nearest possible price that is better for the party.
+Unless you set k, it follows the procedure `sealed-offers`. The party assumes that the other party's limit is uniform on
+the range of prices, so its bid depends on this range.
 **Effect.** If v and c are drawn uniformly, these strategies are the linear equilibrium. With k = 1/2, the parties trade
 if v - c >= 1/4, and realise 27/32 of the possible gains. No procedure can realise more.
 **Names.** Chatterjee-Samuelson strategies, linear Bayesian equilibrium, bid shading.
@@ -18,7 +20,7 @@ References
 """
 
 from math import ceil, floor
-from typing import ClassVar
+from typing import Any, ClassVar, Self
 
 from pydantic import Field
 
@@ -36,7 +38,27 @@ class ChatterjeeSamuelson(Tactic):
 
     needs_price: ClassVar[bool] = True
 
-    k: float = Field(0.5, ge=0, le=1, description="weight of the buyer's bid in the price of the deal")
+    k: float = Field(
+        0.5,
+        ge=0,
+        le=1,
+        description="weight of the buyer's bid in the price of the deal; by default that of procedure=sealed-offers",
+    )
+    _fits: bool | None = None  # whether k is the weight in the procedure; None outside a scenario
+
+    def following(self, weight: float) -> Self:
+        """Return the tactic for a procedure in which the buyer's bid has this weight. A given `k` stays."""
+        other = self.model_copy()
+        if "k" not in self.model_fields_set:
+            vars(other)["k"] = weight
+        other._fits = other.k == weight
+        return other
+
+    def default_of(self, field: str) -> Any:
+        """Return the default of a parameter. The text form keeps a given k=0.5, unless the procedure has it, too."""
+        # `canonical` gives all parameters, also those that the user omitted
+        is_chosen = self.model_fields_set == {"k"} if self._fits is None else not self._fits
+        return None if field == "k" and is_chosen else super().default_of(field)
 
     def bid(self, view: View) -> int:
         """Return the number of the price to bid.

@@ -13,6 +13,8 @@ from pydantic import Field
 from ....agents.catalogue import Catalogue, FileCatalogue
 from ....agents.errors import InputError
 from ....agents.parameters import Parameters
+from ...networks.built import build
+from ...seeds import UNUSED
 from ..bargain import Bargain
 from ..files import SUFFIXES
 
@@ -52,6 +54,19 @@ class Domain(Parameters, ABC):
     def number_of_utilities(self) -> int:
         """Number of outcomes times the number of parties, if parameters determine them; 0 for the user's problem."""
         return 0
+
+    def price_ranges(self) -> list[str]:
+        """Return the range and the step of the price in words; by default, those of the first numerical issues."""
+        return [] if self.is_random else [*build(self, UNUSED).ranges.values()][:3]
+
+    def cautions(self) -> list[str]:
+        """Return a sentence with a fix if the range or the step of the price decides the results unnoticed."""
+        if self.is_random or not (prices := build(self, UNUSED).blocking_range):
+            return []
+        return [
+            f"both parties could gain, but domain={self} permits no deal, because it has only {prices}; use a domain "
+            "with a wider range or smaller steps"
+        ]
 
     @abstractmethod
     def build(self, rng: np.random.Generator | None = None) -> Bargain:

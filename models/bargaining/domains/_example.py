@@ -43,6 +43,10 @@ class Example(Domain):
         """Names of the parties. As in a file, they are also roles."""
         return tuple(self.utilities)
 
+    def price_ranges(self) -> list[str]:
+        """Return the range and the step of the first issue, which is the price."""
+        return super().price_ranges()[:1]
+
     def build(self, rng: np.random.Generator | None = None) -> Bargain:
         discounts = one_each("discount", self.discount, len(self.utilities))
         profiles = [

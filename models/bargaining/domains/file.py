@@ -4,6 +4,8 @@
 or a domain of the negotiation software Genius (.xml) or GeniusWeb (.json) with one profile file for each party.
 Continuous issues are reduced to evenly spaced values. The parameter `reservation` replaces the reservation values in
 the files, so that a sweep can vary them: `domain.reservation_of=buyer domain.reservation=0..900..300`.
+**Prices.** The file sets the range and the step of each numerical issue, and results depend on them. A continuous issue
+without its own `levels` has 11 values by default.
 **Limits.** At most 16 MiB for each file, 200,000 elements in an XML file, and 50 million outcomes. XML files that
 declare entities are rejected, because entities can be dangerous.
 **Names.** Negotiation scenario, ANAC domain, preference profiles.

@@ -4,6 +4,7 @@
 the flat is worth 1,100 euros to the tenant, and the landlord needs 900 euros. A lease of two or three years costs the
 tenant 20 or 80 euros a month, and saves the landlord 60 or 80 euros. A cat or a dog is worth 60 or 80 euros to the
 tenant, and costs the landlord 20 or 100 euros. The numbers are invented.
+**Prices.** The rent goes from 800 to 1,200 euros in steps of 20. Results depend on this range and this step.
 **Known.** Deals with two years and a cat have the greatest total gain, 280 euros.
 **Names.** Apartment, rental agreement, tenancy.
 

@@ -18,7 +18,7 @@ from pydantic import BeforeValidator, Field
 from ....agents.bargaining.outcomes import Integer, Space
 from ....agents.bargaining.profile import Profile
 from ....agents.errors import InputError, quoted
-from ..bargain import Bargain
+from ..bargain import NUMBERED, Bargain
 from . import Domain
 
 __all__ = ["Given"]
@@ -41,7 +41,7 @@ def _bargain(given: Any) -> Bargain:
             f"{quoted(given)} is not a bargain; give a name such as 'pie(steps=10)', the path of a file, a Bargain, or "
             "an array of utilities (outcomes, parties)"
         )
-    space = Space([Integer(name="outcome", low=0, high=len(table) - 1)])
+    space = Space([Integer(name=NUMBERED, low=0, high=len(table) - 1)])
     return Bargain(space, [Profile(utilities) for utilities in table.T], "given")
 
 

@@ -5,6 +5,7 @@ day at home, the candidate needs 50,000 euros, and the work is worth 56,000 euro
 holiday is worth 150 euros to the candidate, and costs the employer 250 euros. One, two or three days a week at home are
 worth 2,000, 3,500 or 4,000 euros to the candidate, and cost the employer 500, 1,500 or 4,000 euros. The numbers are
 invented.
+**Prices.** The salary goes from 44,000 to 60,000 euros in steps of 1,000. Results depend on this range and this step.
 **Known.** Deals with 25 days of holiday and two days at home have the greatest total gain, 8,000 euros.
 **Names.** Job negotiation, salary negotiation, employment contract, recruiting.
 

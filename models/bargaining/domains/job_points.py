@@ -3,6 +3,7 @@
 **Domain.** The salary is 45,000 to 55,000 euros, with 20 to 30 days of holiday. Each 1,000 euros give the candidate 5
 points, and cost the employer 7. The first additional days of holiday give the candidate many points, and cost the
 employer few. The numbers are invented, and are small enough for a game.
+**Prices.** The salary goes from 45,000 to 55,000 euros in steps of 1,000. Results depend on this range and this step.
 **Known.** The deal with 45,000 euros and 26 days of holiday has the greatest sum of points, 127.
 **Names.** Negotiation exercise, scorable game, point schedule.
 

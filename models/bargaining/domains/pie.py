@@ -3,6 +3,7 @@
 **Domain.** The only issue is the first party's share, in evenly spaced steps. The second party gets the rest. The
 utility of a share x is x^power. With a power of 1, the utility is linear. With a power below 1, the party is
 risk-averse.
+**Shares.** By default, the share goes from 0 to 1 in steps of 0.01. Results depend on this step.
 **Known.** With linear utilities, every outcome is efficient. The Nash, Kalai-Smorodinsky and egalitarian solutions give
 each party its reservation value and half of the remaining pie, rounded to a possible share.
 **Names.** Divide the dollar, split the pie, constant-sum bargaining; the domain of Rubinstein's, Stahl's and Zeuthen's

@@ -4,6 +4,7 @@
 The buyer needs 300 units, and each of them is worth 14 euros to it. Further units are worth nothing. A unit costs the
 supplier 7 euros. Delivery in two or three weeks instead of one costs the buyer 100 or 600 euros. Delivery in one or two
 weeks instead of three costs the supplier 700 or 200 euros. The numbers are invented.
+**Prices.** The price of one unit goes from 7 to 14 euros in steps of 1. Results depend on this range and this step.
 **Known.** Deals with 300 units in two weeks have the greatest total gain, 1,800 euros.
 **Names.** Procurement, purchase order, supply chain.
 

@@ -1,9 +1,12 @@
 """A buyer and a seller."""
 
 import numpy as np
+import pandas as pd
 import pytest
 from accord.agents.bargaining.solutions import nash, rational
-from accord.agents.errors import InputError
+from accord.agents.errors import InputError, SettingWarning
+from accord.models import Negotiation
+from accord.models.bargaining.domains import domains
 from accord.models.bargaining.domains.trade import Trade
 
 
@@ -78,3 +81,63 @@ def test_limits_are_drawn_from_the_range_in_the_order_of_the_parties() -> None:
     assert list(map(domain.limit, domain.for_nodes([1, 0, 1], np.random.default_rng(3)))) == pytest.approx(
         drawn
     )
+
+
+@pytest.mark.parametrize(
+    ("given", "prices"),
+    [
+        ({"value": 8000, "cost": 3000}, "3,000 to 8,000 in steps of 50"),
+        ({"value": 8000, "cost": 3000, "steps": 20}, "3,000 to 8,000 in steps of 250"),
+        ({"value": 0.8, "cost": 0.3}, "0.3 to 0.8 in steps of 0.005"),
+        ({"value": -5, "cost": -30}, "-30 to -5 in steps of 0.25"),
+        ({"value": 0.8, "cost": 0.3, "steps": 1000}, "0 to 100 in steps of 0.1"),
+        ({"value": 31, "cost": 30.5}, "0 to 100 in steps of 1"),
+        ({"value": 3000, "cost": 8000}, "0 to 100 in steps of 1"),
+        ({"value": 8000, "cost": 3000, "high": 4000}, "0 to 4,000 in steps of 40"),
+    ],
+)
+def test_the_range_follows_the_limits_only_if_no_default_price_permits_a_deal(
+    given: dict, prices: str
+) -> None:
+    domain = Trade(**given)
+    assert (domain.price_ranges(), domain.cautions()) == ([f"prices from {prices}"], [])
+    assert domains.choose(str(domain)) == domains.choose(domain.canonical()) == domain
+
+
+@pytest.mark.parametrize(
+    ("given", "sentence"),
+    [
+        ({"value": 150, "cost": 70}, "the value lies outside .*low=0 and domain.high=150"),
+        ({"value": 50, "cost": -7}, "the cost lies outside .*low=-7 and domain.high=100"),
+        ({"cost": 300}, "the cost lies outside .*low=0 and domain.high=600"),
+        ({"value": 0.9, "cost": 0}, "within one step.*low=0 and domain.high=0.9"),
+        ({"value": 800, "cost": 300, "high": 100}, "no price permits a deal.*low=300 and domain.high=800"),
+        ({"value": 40, "cost": 30, "steps": 2}, "in steps of 50, so no price permits a deal"),
+    ],
+)
+def test_a_range_that_does_not_fit_stays_with_a_warning(given: dict, sentence: str) -> None:
+    with pytest.warns(SettingWarning, match=sentence):
+        domain = Negotiation(domain=Trade(**given)).scenario.domain
+    assert (domain.low, domain.high) == (0, 100)
+    assert domains.choose(str(domain)) == domain
+
+
+def test_a_changed_copy_derives_its_range_again() -> None:
+    dear = Trade(value=8000, cost=3000)
+    assert [(other.low, other.high) for other in (dear.but(value=4000), dear.but(cost=30))] == [
+        (3000, 4000),
+        (0, 100),
+    ]
+
+
+def test_the_range_follows_the_limits_in_a_table() -> None:
+    people = pd.DataFrame({"name": [*"abc"], "role": ["buyer", "seller", "seller"], "limit": [800, 300, 500]})
+    domain = "trade(value=attribute(name=limit), cost=attribute(name=limit))"
+    model = Negotiation(parties=people, roles="attribute(name=role)", domain=domain).run()
+    assert model.scenario.price_ranges() == ["prices from 300 to 800 in steps of 5"]
+    assert model.gains().tolist() == [430, 255, 115]
+    assert model.deal_text(model.deals[0]).startswith("a, b: price=555.0")
+
+
+def test_the_text_of_a_given_range_keeps_it_for_limits_that_a_sweep_adds() -> None:
+    assert domains.choose(str(Trade(low=0, high=100))).but(value=800, cost=300).high == 100

@@ -1,0 +1,74 @@
+"""Sealed bids: what the procedure `sealed-offers` needs of the tactics and of the domain."""
+
+from typing import Any
+
+import numpy as np
+
+from ...agents.bargaining.tactics import Tactic
+from ...agents.bargaining.tactics.chatterjee_samuelson import ChatterjeeSamuelson
+from ...agents.by_party import PerParty
+from ..networks.built import build
+from .bargain import Bargain
+from .domains.trade import Trade
+from .procedures.sealed_offers import SealedOffers
+
+__all__ = ["following_tactics", "sealed_cautions"]
+
+
+def following_tactics(scenario: Any) -> dict[str, Any]:
+    """Return new values of the scenario's tactics, in which `chatterjee-samuelson` has the k of the procedure."""
+    if not _bidders(scenario):
+        return {}
+    # a changed copy of a scenario must not keep the weight of its earlier procedure
+    weight = _weight(scenario) if isinstance(scenario.procedure, SealedOffers) else ChatterjeeSamuelson().k
+
+    def fitted(tactic: Tactic) -> Tactic:
+        if isinstance(tactic, PerParty):
+            tactic = tactic.model_copy()
+            tactic._values = tuple(map(fitted, tactic.by_node))
+        return tactic.following(weight) if isinstance(tactic, ChatterjeeSamuelson) else tactic
+
+    own = scenario.tactics.but(**{name: fitted(tactic) for name, tactic in scenario.tactics.by_name.items()})
+    return {"tactic": fitted(scenario.tactic), "rivals": fitted(scenario.rivals), "tactics": own}
+
+
+def sealed_cautions(scenario: Any) -> list[str]:
+    """Return a sentence for a tactic that expects another k, and for an issue whose values have no order."""
+    if not isinstance(scenario.procedure, SealedOffers):
+        return []
+    sentences = [
+        f"the tactic {tactic} plays no equilibrium, because the buyer's bid has the weight {_weight(scenario):g} with "
+        f"procedure={scenario.procedure}; omit the k of the tactic"
+        for tactic in _bidders(scenario)
+        if not np.isclose(tactic.k, _weight(scenario))
+    ]
+    issues = () if isinstance(scenario.domain, Trade) else _bargain(scenario).space.issues
+    if len(issues) == 1 and not issues[0].is_ordered and 0 < scenario.procedure.k < 1:
+        sentences.append(
+            f"procedure={scenario.procedure} takes a value between two offers, so the order in which the values of "
+            f"{issues[0].name} are listed decides the deal; use ordered values, or procedure=alternating-offers"
+        )
+    return list(dict.fromkeys(sentences))
+
+
+def _bidders(scenario: Any) -> list[ChatterjeeSamuelson]:
+    used = [
+        *getattr(scenario.tactic, "by_node", [scenario.tactic]),
+        scenario.rivals,
+        *scenario.tactics.joined,
+    ]
+    return [tactic for tactic in used if isinstance(tactic, ChatterjeeSamuelson)]
+
+
+def _weight(scenario: Any) -> float:
+    """Return the weight of the buyer's bid. The procedure weights the first party, which can be the seller."""
+    k: float = scenario.procedure.k
+    if isinstance(scenario.domain, Trade):
+        return k
+    utilities = _bargain(scenario).profiles[0].utilities
+    return k if utilities[0] >= utilities[-1] else round(1 - k, 12)
+
+
+def _bargain(scenario: Any) -> Bargain:
+    bargain: Bargain = build(scenario.domain, np.random.default_rng(0))
+    return bargain
