@@ -255,4 +255,5 @@ def parts_of(owner: Parameters) -> Iterator[tuple[str, Parameters]]:
         if Parameters in type(first).__mro__ and (field in fields or field not in owner.__dict__):
             for part in value if type(value) is tuple else (value,):
                 yield field, part
-                yield from ((f"{field}.{name}", inner) for name, inner in parts_of(part))
+                for name, inner in parts_of(part):
+                    yield f"{field}.{name}", inner

@@ -8,6 +8,7 @@ from typing import Any
 import numpy as np
 
 from ...agents.errors import InputError
+from ...agents.parameters import is_of_accord
 from ..seeds import numbers_for
 from .network import Network
 
@@ -56,6 +57,9 @@ def build(part: Any, rng: np.random.Generator, *, changing: bool = False) -> Any
         If the links of a network have delays or change during a run, and `changing` is false. Most models cannot use
         such networks.
     """
+    given = vars(part).get("bargain")
+    if getattr(given, "entries", inf) <= _MOST_ENTRIES and is_of_accord(type(part)):
+        return given  # a small bargain from Python is ready, and its key would take a tenth of a run
     built = _drawn(part, rng) if part.is_random else _fixed(Same(part))
     if (
         not changing

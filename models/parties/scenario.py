@@ -243,7 +243,9 @@ class PartyScenario(Scenario):
         for name, part in parts_of(self):
             if isinstance(part, GivenNumbers) and part.names is None:
                 yield name, part.numbers
-            for parameter, values in getattr(part, "in_order", {}).items():
+            # pydantic takes long to find that an object lacks an attribute, and every run asks
+            is_listing = any("in_order" in vars(kind) for kind in type(part).__mro__)
+            for parameter, values in getattr(part, "in_order", {}).items() if is_listing else ():
                 yield f"{name}.{parameter}".rstrip("."), values
 
     def reading_notes(self, others: Sequence[Scenario] = ()) -> list[str]:
