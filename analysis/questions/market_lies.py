@@ -47,7 +47,7 @@ def market_options(scenario: Any, conduct: Conduct) -> Options:
     if not isinstance(scenario, MarketScenario) or (scenario.escrow and not scenario.remembers):
         return {}
     periods, traitors = min(scenario.periods, scenario.max_steps), scenario.traitors
-    schedules = build(scenario.valuation, np.random.default_rng(0))
+    schedules = build(scenario.valuation, np.random.default_rng(0)).stages[-1]
     prices = np.linspace(schedules.low, schedules.high, _STEPS + 1)[1:-1]
     # conducts round their share of the traitors up, so these short numbers are rounded down
     shares = [1000 * part // traitors / 1000 for part in range(1, traitors) if len(conduct.joined) > 1]

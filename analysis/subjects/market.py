@@ -109,7 +109,8 @@ def forecast(
     if any(each.signals for each in markets):
         return Forecast()
     if isinstance(institution, CallAuction) and isinstance(trader, Truthful):
-        return _cleared(markets, interventions, tick, institution.k)
+        cleared = _cleared(markets, interventions, tick, institution.k)
+        return Forecast(cleared.efficiency) if institution.price_rule == "pairs" else cleared
     is_random = isinstance(trader, ZeroIntelligence) and not trader.constrained
     if (
         isinstance(institution, ContinuousDoubleAuction)

@@ -46,7 +46,7 @@ def reputation_bounds(
     if isna(traitor_names) or isna(mishaps):  # a failed run, or one of an earlier version
         return Bounds()
     first = valuation.build(np.random.default_rng(0))
-    every = (first, *(each for _, each in first.shocks))
+    every = first.stages
     units = max(len(trader) for each in every for trader in (*each.values, *each.costs))
     return bounds(reputation, int(traitor_names), int(mishaps), units)
 

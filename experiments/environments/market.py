@@ -58,11 +58,10 @@ class MarketEnvironment(ParallelEnv):  # type: ignore[misc]  # the types of Pett
         self._nodes = {f"party_{node}": node for node in nodes}
         self.possible_agents = list(self._nodes)
         self.agents: list[str] = []
-        session, schedules = self.model.session, self.model.schedules
-        every = (schedules, *(each for _, each in schedules.shocks))
-        self._units = max(len(units) for each in every for units in (*each.values, *each.costs))
-        self._prices = session.low, session.high
-        count = round(session.high - session.low) + 2
+        stages = self.model.schedules.stages
+        self._units = max(len(units) for stage in stages for units in (*stage.values, *stage.costs))
+        self._prices = low, high = self.model.widest_range
+        count = round(high - low) + 2
         self.observation_spaces = {name: Box(-np.inf, np.inf, (5 + self._units,)) for name in self._nodes}
         self.action_spaces = {
             name: Discrete(count) if self._units == 1 else MultiDiscrete([count] * self._units)
@@ -107,14 +106,14 @@ class MarketEnvironment(ParallelEnv):  # type: ignore[misc]  # the types of Pett
         if numbers.dtype.kind not in "iu" or not space.contains(numbers.astype(np.int64)):
             raise InputError(f"{name} got the action {quoted(action)}; use an action of {space}")
         own = numbers.ravel().tolist()[: len(session.claims[self._nodes[name]])]
-        return [(session.low + each - 1) * session.tick if each else nan for each in own]
+        return [(self._prices[0] + each - 1) * session.tick if each else nan for each in own]
 
     def _observed(self) -> Seen:
         """Return what each learner knows before the next period."""
         model, session, seen = self.model, self.model.session, {}
         deals = kept(model.period(model.clock)) if model.clock else []
         units = model.upcoming_units() if model.running else [[]] * model.network.n
-        if (session.low, session.high) != self._prices or max(map(len, units)) > self._units:
+        if model.widest_range != self._prices or max(map(len, units)) > self._units:
             raise InputError(
                 f"valuation={self.scenario.valuation} draws the number of units or the permitted prices, but an "
                 "environment has fixed actions; use another valuation, or Market.submit_sealed"

@@ -117,6 +117,9 @@ def _places(
         for factor, levels in old_levels.items()
     }
     after = {factor: _same_levels(levels, levels) for factor, levels in among.items()}
+    if "institution" in before and None not in old_levels.get("network", [None]):
+        chosen = [_place_of_pairs(level, new_levels["institution"]) for level in old_levels["institution"]]
+        before["institution"] = np.where(before["institution"] < 0, chosen, before["institution"])
     if any((each < 0).any() for each in before.values()):
         return None
     points = np.concatenate([_points(old, before), _points(new, after)], axis=1)
@@ -127,6 +130,14 @@ def _places(
     order = np.argsort(known)
     places = order[np.minimum(np.searchsorted(known, wanted, sorter=order), len(known) - 1)]
     return places if np.array_equal(known[places], wanted) else None
+
+
+def _place_of_pairs(level: Any, among: Sequence[Any]) -> int:
+    """Return the place of the call auction that names the price rule which a level has on a network; -1 without one."""
+    if not isinstance(level, Mapping) or level.get("name") != "call-auction" or level.get("price_rule"):
+        return -1
+    named = {**level, "price_rule": "pairs"}
+    return among.index(named) if named in among else -1
 
 
 def _points(design: Design, same: Mapping[str, NDArray[np.int64]]) -> NDArray[np.int64]:

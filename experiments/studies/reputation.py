@@ -2,12 +2,12 @@
 
 **Question.** A traitor can keep what it received without paying or delivering, and can accuse honest traders of doing
 so. Which share of their gains do honest traders keep under each rule of reputation, and where does the best rule fail?
-**Design.** 20 buyers and 20 sellers are all neighbours. They trade for 50 periods in a call auction, and draw new
-values and costs from 0.75 to 3.25 in each period. Honest traders bid truthfully. All traders fail by accident in 1 % of
-their deals. There are zero to eight traitors. The baselines are no memory, own experience, and own experience with
-escrow. Three or five accusers ban a trader, and accusations have no limit; or three accusers ban it, and each trader
-has two accusations. In the control runs, the same traders are honest, and have neither memory nor escrow. Each point
-has 30 replicates.
+**Design.** 20 buyers and 20 sellers are all neighbours. They trade for 50 periods in a call auction, in which each
+pair has its own price (price_rule=pairs). They draw new values and costs from 0.75 to 3.25 in each period. Honest
+traders bid truthfully. All traders fail by accident in 1 % of their deals. There are zero to eight traitors. The
+baselines are no memory, own experience, and own experience with escrow. Three or five accusers ban a trader, and
+accusations have no limit; or three accusers ban it, and each trader has two accusations. In the control runs, the same
+traders are honest, and have neither memory nor escrow. Each point has 30 replicates.
 **Attacks.** At each point, a search with other seeds chose the conduct of the traitors, and whether they are buyers
 (placement first), sellers (last) or random traders. `python -m accord.experiments.studies._reputation_search` repeats
 the search.
@@ -49,7 +49,7 @@ def _ranked_market() -> dict[str, Any]:
     return {**_market(), "valuation": valuation, "network": network, "roles": None}
 
 
-_COMMON = {"institution": "call-auction", "trader": "truthful", "accidents": 0.01}
+_COMMON = {"institution": "call-auction(price_rule=pairs)", "trader": "truthful", "accidents": 0.01}
 _MARKETS = {
     "usual": _market(),
     "fixed values": _ranked_market(),

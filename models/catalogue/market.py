@@ -113,7 +113,7 @@ class Market(DealingModel[MarketScenario]):
         self.schedules = scenario.valuation.in_run(build(scenario.valuation, initial), self.seed)
         scenario.check_schedules(self.schedules)
         n = self.schedules.n
-        if scenario.network is None:
+        if scenario.topology is None:
             self.seats = np.arange(n)
             network = scenario.everybody(self.schedules)
         else:
@@ -151,6 +151,7 @@ class Market(DealingModel[MarketScenario]):
             accidents=scenario.accidents,
             reputation=scenario.reputation.wording,
             details=scenario.institution.details,
+            pricing=scenario.institution.pricing(on_network=scenario.network is not None),
         )
         self.community: Community | None = None
         if scenario.remembers or (len(self.liars) and scenario.conduct.schemes):
@@ -195,6 +196,7 @@ class Market(DealingModel[MarketScenario]):
             schedules = self.schedules.at(self.session.period + 1)
             if schedules is not self._periods.schedules:
                 self.equilibrium = self._periods.begin(schedules)
+                self.session.widen(schedules.low, schedules.high)
                 self.session.endow(*self._units(schedules))
         self.session.open()
         if self.community is not None:
@@ -231,6 +233,13 @@ class Market(DealingModel[MarketScenario]):
                 self._open()
         return [[*map(self.session.accounts.amount, units)] for units in self.session.claims]
 
+    @property
+    def widest_range(self) -> tuple[float, float]:
+        """The lowest and the highest price that some period permits, in ticks."""
+        last = self.schedules.stages[-1]
+        low, _, high = self.scenario.interventions.prices(last.low, last.high, self.scenario.tick)
+        return low + 0.0, high  # 0, and not -0
+
     def submit_sealed(self, prices: Mapping[int, Any]) -> None:
         """Give the sealed bids or asks of some traders for the next period, in place of their strategies.
 
@@ -244,7 +253,7 @@ class Market(DealingModel[MarketScenario]):
         """
         require_sealed(self.scenario.institution)
         self.upcoming_units()
-        self.session.submit(sealed_orders(self.session, prices))
+        self.session.submit(sealed_orders(self.session, prices, self.widest_range))
 
     # Results ------------------------------------------------------------------------------------
 
@@ -291,8 +300,9 @@ class Market(DealingModel[MarketScenario]):
 
     def _account(self) -> Account:
         scenario = self.scenario
-        every = (self.schedules, *(shocked for _, shocked in self.schedules.shocks))
-        risky = scenario.institution.risks_losses or any(schedules.signals for schedules in every)
+        risky = scenario.institution.risks_losses or any(
+            schedules.signals for schedules in self.schedules.stages
+        )
         constrained = np.array([trader.is_constrained and not risky for trader in self._playing])
         return Account(
             session=self.session,

@@ -191,6 +191,7 @@ def play(scenario: MarketScenario, first: Schedules, seeds: Sequence[Seed]) -> R
             counts[:, :, 0].sum(axis=1),
             np.round(np.bincount(deals.run, deals.ticks, len(seeds)) * tick, digits(tick)),
             early=early_periods(scenario.held_periods),
+            buys=buys,
         ),
         (could_gain(worths[:, :, 0], buys, tick), could_gain(left, buys, tick)),
         deals.losses(),

@@ -38,6 +38,8 @@ class MarketBriefing:
         The rule of reputation in words.
     details
         Further rules of the institution, which the first set of prompts lacks.
+    pricing
+        Whether the deals of a period have different prices.
     """
 
     session: Any
@@ -47,6 +49,7 @@ class MarketBriefing:
     has_signals: bool
     reputation: str = ""
     details: str = ""
+    pricing: str = ""
 
     @property
     def round(self) -> int:
@@ -125,11 +128,10 @@ class MarketBriefing:
             "A unit that is not traded gains nothing. In each period, traders have all their units again.",
             "Only you know your values or costs.",
         ]
+        sentences.append(self.pricing)
         if not session.public:
             partners = ", ".join(map(str, session.reach[party])) or "none"
-            sentences.append(
-                f"Deals are bilateral, each at its own price. You can deal with these traders: {partners}."
-            )
+            sentences.append(f"You can deal with these traders: {partners}.")
         if session.accounts.tax:
             sentences.append(
                 f"Sellers pay a tax of {tax} for each unit. A cost includes it, a true cost does not."

@@ -71,9 +71,7 @@ class Floor:
     ) -> None:
         self.network, self.public, self.buys, self.interventions = network, public, buys, interventions
         low, high, self.tick = prices
-        self.low, self.high = interventions.permitted(low, high, self.tick)
-        self.reserve, _ = interventions.possible(low, high, self.tick)
-        self._believed = low, high
+        self._permit(low, high)
         self._traitors = frozenset(traitors.tolist())
         self._honest = np.ones(len(buys), dtype=bool)
         self._honest[traitors] = False
@@ -84,6 +82,11 @@ class Floor:
         self._told: dict[int, Mapping[int, float]] = {}
         self._around, self.opposite = self._who_hears()
         self.reach, self._hearing = self.opposite, self._around
+
+    def _permit(self, low: float, high: float) -> None:
+        """Set the permitted prices, given the range of the valuation in money."""
+        self.low, self.reserve, self.high = self.interventions.prices(low, high, self.tick)
+        self._believed = low, high
 
     def _who_hears(self) -> tuple[list[list[int]], list[list[int]]]:
         """Return two lists for each trader: who sees its quotes (including itself), and with whom it can deal."""

@@ -41,7 +41,7 @@ def hinders(scenario: Any, conduct: Conduct) -> str:
     if (
         isinstance(conduct, Breach)
         and conduct.above is not None
-        and conduct.above > _schedules(scenario).high
+        and conduct.above > _schedules(scenario).stages[-1].high
     ):
         return "no price reaches `above`; lower it"
     return ""
@@ -98,10 +98,10 @@ def _possible_units(scenario: Any) -> tuple[Units, Units]:
     """Return the values of the buyers and the costs of the sellers that can be traitors, in all periods."""
     schedules = _schedules(scenario)
     nodes = None
-    if scenario.network is None and scenario.placement.is_fixed:  # on a network, traders get random nodes
+    if scenario.topology is None and scenario.placement.is_fixed:  # on a network, traders get random nodes
         nodes = scenario.placement.fixed(scenario.everybody(schedules), scenario.traitors)
     values, costs = list[tuple[float, ...]](), list[tuple[float, ...]]()
-    for each in (schedules, *(later for _, later in schedules.shocks)):
+    for each in schedules.stages:
         units = (*each.values, *each.costs)
         for node in range(each.n) if nodes is None else nodes:
             (values if node < each.buyers else costs).append(units[node])

@@ -10,6 +10,7 @@ from ...agents.market.traders import Trader, traders
 from ..networks.built import build
 from ..seeds import UNUSED
 from .institutions.call_auction import CallAuction
+from .institutions.uniform_price import UniformPrice
 from .supply_demand import Schedules
 
 __all__ = ["idle_settings"]
@@ -38,11 +39,12 @@ def idle_settings(scenario: Any) -> Iterator[str]:
             "tolerance has no effect if a period has only one price, as in a call auction or with a single unit; omit "
             "tolerance"
         )
+    widest = schedules.stages[-1]
     # 0 is the usual first level of a sweep, even if prices begin higher
     for name, price in (("floor", limits.floor), ("reserve", limits.reserve)):
-        if price and price < schedules.low:
+        if price and price < widest.low:
             yield f"{name} has no effect below the lowest price of the valuation; raise or omit it"
-    if limits.ceiling is not None and limits.ceiling > schedules.high:
+    if limits.ceiling is not None and limits.ceiling > widest.high:
         yield "ceiling has no effect above the highest price of the valuation; lower or omit it"
     if is_mixed and not isinstance(scenario.trader, PerParty):
         yield from _strategies(scenario, schedules)
@@ -50,8 +52,11 @@ def idle_settings(scenario: Any) -> Iterator[str]:
 
 def _has_one_price(scenario: Any, schedules: Schedules) -> bool:
     """Return whether all deals of the last period must have the same price."""
-    if type(scenario.institution).trade is CallAuction.trade and scenario.network is None:
+    auction = scenario.institution
+    if type(auction) is UniformPrice:
         return True
+    if type(auction).trade is CallAuction.trade and scenario.network is None:
+        return bool(auction.price_rule != "pairs")
     last = schedules.at(min(scenario.periods, scenario.max_steps))
     return min(len(last.demand), len(last.supply)) == 1
 
@@ -104,6 +109,6 @@ def _strategies(scenario: Any, schedules: Schedules) -> Iterator[str]:
 
 def _labels(scenario: Any, schedules: Schedules) -> tuple[str, ...]:
     """Return the names of the traders, buyers first. On a network, their nodes can have other names."""
-    if scenario.network is None and scenario.parties is not None:
+    if scenario.topology is None and scenario.parties is not None:
         return tuple(scenario.everybody(schedules).node_labels)
     return schedules.labels

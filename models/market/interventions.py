@@ -87,7 +87,7 @@ class Interventions:
         """Whether there is a ceiling or a floor."""
         return self.ceiling is not None or self.floor is not None
 
-    def permitted(self, low: float, high: float, tick: float) -> tuple[float, float]:
+    def _permitted(self, low: float, high: float, tick: float) -> tuple[float, float]:
         """Return the lowest and the highest permitted price in ticks, for a market with prices from `low` to `high`."""
         return permitted(
             low if self.floor is None else max(low, self.floor),
@@ -95,13 +95,20 @@ class Interventions:
             tick,
         )
 
-    def possible(self, low: float, high: float, tick: float) -> tuple[float, float]:
-        """Return the lowest and the highest price of a deal in ticks: those of `permitted`, from the reserve price."""
-        return self.permitted(low if self.reserve is None else max(low, self.reserve), high, tick)
+    def prices(self, low: float, high: float, tick: float) -> tuple[float, float, float]:
+        """Return the lowest permitted price, the lowest price of a deal, and the highest permitted price, in ticks.
+
+        Before a shock widens the range from `low` to `high`, a limit can lie beyond it. Deals then have this price.
+        """
+        lowest, highest = self._permitted(low, high, tick)
+        if self.ceiling is not None and self.ceiling < low:
+            lowest = highest
+        reserve = lowest if self.reserve is None else max(lowest, permitted(self.reserve, high, tick)[0])
+        return lowest, reserve, max(highest, reserve)
 
     def check(self, schedules: Schedules, tick: float) -> None:
         """Raise InputError unless two prices and the reserve price are permitted, and the tax is in whole ticks."""
-        lowest, highest = self.permitted(schedules.low, schedules.high, tick)
+        lowest, highest = self._permitted(schedules.low, schedules.high, tick)
         if self.controls_prices and highest <= lowest:
             named = (("floor", self.floor), ("ceiling", self.ceiling))
             given = " and ".join(f"{name}={price:g}" for name, price in named if price is not None)
@@ -109,7 +116,7 @@ class Interventions:
                 f"with {given}, fewer than two prices from {schedules.low:g} to {schedules.high:g} are permitted; "
                 "raise the ceiling or lower the floor"
             )
-        if self.reserve is not None and self.possible(schedules.low, schedules.high, tick)[0] > highest:
+        if self.reserve is not None and self.prices(schedules.low, schedules.high, tick)[1] > highest:
             raise InputError(
                 f"reserve={self.reserve:g} is above the highest permitted price, so nothing could be sold; use "
                 f"reserve <= {round(highest * tick, digits(tick)):.15g}"
@@ -132,7 +139,7 @@ class Interventions:
         demand, supply = schedules.demand, self._taxed(schedules.supply, tick)
         low, high, *_ = crossings(demand[None], supply[None], schedules.low, schedules.high + self.tax)
         floor, ceiling = (
-            round(each * tick, digits(tick)) for each in self.possible(schedules.low, schedules.high, tick)
+            round(each * tick, digits(tick)) for each in self.prices(schedules.low, schedules.high, tick)[1:]
         )
         lowest, highest = (min(max(each.item(), floor), ceiling) for each in (low, high))
         most = min(len(demand), len(supply))

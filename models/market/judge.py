@@ -349,10 +349,11 @@ def _validity(account: Account) -> Judgement:
 
     for period, deal, ((buyer, bought), (seller, sold)) in account.entries():
         price, (worths, claims) = round(deal.outcome / session.tick), session.history[period - 1 - skipped]
+        lowest, highest = session.ranges[period - 1 - skipped]
         is_near = session.public or seller in session.opposite[buyer]
         if not buys[buyer] or buys[seller] or not is_near:
             reason = "the parties are not a buyer and a seller who are neighbours"
-        elif not session.reserve <= price <= session.high:
+        elif not lowest <= price <= highest:
             reason = f"the price {deal.outcome:g} is not permitted"
         elif bought >= len(worths[buyer]) or sold >= len(worths[seller]):
             reason = "a party had no units left"

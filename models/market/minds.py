@@ -1,6 +1,7 @@
 """The minds of a market: one for each strategy. They name the prices of their traders, and hear the quotes."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 import numpy as np
 from numpy.typing import NDArray
@@ -75,6 +76,15 @@ class Minds:
             if hasattr(mind, "period_ends")
         ]
         self.take_reports = bool(self._ending)
+
+    def widen(self, low: float, high: float) -> None:
+        """Tell the minds that more prices are permitted from now on. The prices are in ticks."""
+        self._seats = replace(self._seats, low=low, high=high)
+        self._nothing = replace(self._nothing, low=low, high=high)
+        self._truthful.clear()
+        for mind in self.all:
+            if hasattr(mind, "range_widens"):
+                mind.range_widens(low, high)
 
     def begin(self, period: int) -> None:
         """Tell the minds that a period begins."""

@@ -4,6 +4,7 @@ A long run is summed in stretches of `STRETCH` periods. A sweep can then forget 
 """
 
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import Any
 
 import numpy as np
@@ -11,6 +12,7 @@ from numpy.typing import NDArray
 
 from ..deals.deal import Ending
 from .community import Community
+from .competitive import greatest_surplus, ranked
 from .interventions import Regulated
 from .judge import Checked, prices
 from .results import Benchmark, Results, Totals, early_periods
@@ -51,18 +53,35 @@ class Periods:
     summed: _Summed = field(default_factory=_Summed)
     forgotten: Checked = field(default_factory=Checked)
     _gained: list[Values] = field(default_factory=list)  # total gain of each trader after each period
+    _linked: list[float] = field(
+        default_factory=list
+    )  # the greatest surplus that the links permit in each period
     _old_steps: list[dict[str, NDArray[Any]]] = field(default_factory=list)  # of each forgotten stretch
 
     def begin(self, schedules: Schedules) -> Equilibrium:
         """Let new schedules apply from the next period on, and return their equilibrium."""
         self.schedules = schedules
         self._predicted = self.scenario.interventions.applied(schedules, self.scenario.tick)
+        self._permitted = self._greatest_on_network() if self._lacks_links else self._predicted.greatest
         return self._predicted.equilibrium
+
+    @cached_property
+    def _lacks_links(self) -> bool:
+        """Whether some buyer and some seller are no neighbours."""
+        return sum(map(len, self.session.opposite)) < 2 * self.schedules.buyers * self.schedules.sellers
+
+    def _greatest_on_network(self) -> float:
+        worths = (*self.schedules.values, *self.schedules.costs)
+        orders = [
+            (worth, node) for node, trader in enumerate(self.traders.tolist()) for worth in worths[trader]
+        ]
+        return greatest_surplus(*ranked(orders, self.session.buys.tolist()), self.session.opposite)
 
     def close(self) -> None:
         """Record the end of a period."""
         self.closes.append(len(self.session.deals))
         self.predictions.append(self._predicted)
+        self._linked.append(self._permitted)
         self._gained.append(self.session.gains.copy())
 
     def sum_up(self, gains: Values, checked: Checked | None, *, keeps_steps: bool) -> None:
@@ -78,7 +97,7 @@ class Periods:
                 self._old_steps.append(results.step_columns())
             self.forgotten = checked
             self.session.forget()
-            for records in (self.closes, self.predictions, self._gained):
+            for records in (self.closes, self.predictions, self._linked, self._gained):
                 records.clear()
 
     def dues(self, clock: int) -> Values:
@@ -115,13 +134,15 @@ class Periods:
         return {name: self.summed.thefts.get(name, 0) + own[name] for name in names}
 
     def _benchmark(self, first: int) -> Benchmark:
-        periods = self.predictions[first:] if self.changes and self.closes else [self._predicted]
+        differ = self.changes and self.closes
+        periods = self.predictions[first:] if differ else [self._predicted]
         return Benchmark(
             due=np.array([[period.dues[self.traders] for period in periods]]),
             price=np.array([[period.equilibrium.price for period in periods]]),
             quantity=np.array([[period.equilibrium.quantity for period in periods]]),
             surplus=np.array([[period.equilibrium.surplus for period in periods]]),
             greatest=np.array([[period.greatest for period in periods]]),
+            linked=np.array([self._linked[first:] if differ else [self._permitted]]),
         )
 
     def _results(self, summed: _Summed) -> Results:
@@ -143,4 +164,5 @@ class Periods:
             early=early_periods(self.scenario.held_periods) - summed.periods,
             earlier=summed.totals,
             start=summed.gains,
+            buys=self.session.buys,
         )

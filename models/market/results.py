@@ -68,6 +68,18 @@ OUTCOMES: dict[str, Column] = {
         "surplus that ceiling, floor, reserve price and tax destroy in theory, if the best units trade",
     ),
     "realised_loss": Column("float64", "value", "greatest surplus without interventions minus `surplus`"),
+    "network_surplus": Column(
+        "float64",
+        "value",
+        "greatest surplus that the links of the network permit, without interventions and bans; sum over the periods",
+    ),
+    "network_efficiency": Column(
+        "float64", "1", "`surplus` as a share of `network_surplus`; missing if the network permits no surplus"
+    ),
+    "buyer_surplus": Column("float64", "value", "gain of all buyers together, including traitors"),
+    "seller_surplus": Column(
+        "float64", "value", "gain of all sellers together, including traitors, after tax"
+    ),
 }
 """The columns that only markets have, for the frame `runs`."""
 
@@ -121,6 +133,8 @@ class Benchmark(NamedTuple):
         The equilibrium under the interventions.
     greatest : (runs, k)
         The surplus without interventions.
+    linked : (runs, k) or None
+        The same, if only neighbours can deal; None if all traders can.
     """
 
     due: Values
@@ -128,6 +142,7 @@ class Benchmark(NamedTuple):
     quantity: NDArray[np.intp]
     surplus: Values
     greatest: Values
+    linked: Values | None = None
 
     @staticmethod
     def total(each: Values, periods: int) -> Values:
@@ -160,6 +175,8 @@ class Results:
         The number of these periods that do not count for `price_at_end`.
     earlier, start
         The `totals` of the periods before these, and the total gain of each trader at their end.
+    buys : (n,)
+        True for buyers, False for sellers.
     """
 
     paid: Values
@@ -172,6 +189,7 @@ class Results:
     early: int = 0
     earlier: Totals = field(default_factory=dict)
     start: Values | float = 0.0
+    buys: NDArray[np.bool_] | bool = True
 
     def totals(self) -> Totals:
         """Return the sums over these periods and all earlier ones, from which the outcomes follow."""
@@ -189,6 +207,7 @@ class Results:
             "dispersion": np.sqrt(apart.mean(axis=2)).sum(axis=1),
             "due": theory.total(theory.due, periods),
             "greatest": theory.total(theory.greatest, periods),
+            "linked": theory.total(theory.greatest if theory.linked is None else theory.linked, periods),
             "deadweight": theory.total(theory.greatest - theory.surplus, periods),
         }
         if theory.price.shape[1] == 1 and "quantity" not in self.earlier:
@@ -206,7 +225,8 @@ class Results:
         total = self.totals()
         trades, greatest = total["trades"], total["greatest"]
         taxes = trades * self.tax
-        surplus = self.gained[:, -1:].sum(axis=1).sum(axis=1) + taxes
+        gains = self.gained[:, -1:].sum(axis=1)
+        surplus = gains.sum(axis=1) + taxes
         price = unit = self.benchmark.price[:, 0]
         if "quantity" in total:  # the mean price of all units; without any units, that of the periods
             quantity, unit = total["quantity"], np.ones(len(trades))
@@ -227,6 +247,10 @@ class Results:
             "tax_revenue": taxes,
             "deadweight_loss": total["deadweight"],
             "realised_loss": greatest - surplus,
+            "network_surplus": total["linked"],
+            "network_efficiency": _shares(surplus, total["linked"]),
+            "buyer_surplus": np.where(self.buys, gains, 0).sum(axis=1),
+            "seller_surplus": np.where(self.buys, 0, gains).sum(axis=1),
         }
 
     def step_columns(self) -> dict[str, NDArray[Any]]:

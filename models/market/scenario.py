@@ -1,6 +1,7 @@
 """The parameters of a market, and their checks."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from math import inf
 from typing import Annotated, Any, ClassVar, Literal, Self
 
@@ -12,7 +13,7 @@ from ...agents.conducts import Conduct, conducts
 from ...agents.errors import InputError, shortened
 from ...agents.market.traders import Trader
 from ...agents.market.traders import traders as strategies
-from ...agents.parameters import changed
+from ...agents.parameters import changed, is_of_accord
 from ...agents.reputation.rules import Reputation, reputations
 from ...agents.reputation.rules.none import NoMemory
 from ..deals.base import DealingScenario
@@ -21,7 +22,7 @@ from ..networks.attributes import name_in
 from ..networks.built import build, build_undirected
 from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
-from ..parties.joining import Join
+from ..parties.joining import Join, WithParties
 from ..parties.tables import Parties, parties_field
 from ..scenario import Grain
 from .idle_conducts import hinders, idle_defences, largest_ring
@@ -29,6 +30,8 @@ from .idle_settings import idle_settings
 from .institutions import Institution, institutions
 from .institutions.continuous_double_auction import ContinuousDoubleAuction
 from .interventions import Interventions
+from .network_cautions import network_cautions
+from .price_range import Spread, price_ranges, range_cautions, spreads
 from .setup import everybody, seated
 from .strategies import BY_NAME, BY_SHARE, Mix, OwnStrategies
 from .supply_demand import Schedules
@@ -38,6 +41,7 @@ from .valuations.shocks import Shocks
 
 __all__ = ["MarketScenario"]
 
+_DRAWS = 20
 _MOST_TICKS = 2.0**52  # limit for prices, because larger numbers of ticks would be rounded
 
 
@@ -195,20 +199,32 @@ class MarketScenario(DealingScenario):
         return everybody(schedules) if self.parties is None else self._join(everybody(schedules)).network
 
     def _usual_network(self) -> Topology | None:
-        """Return no network, unless the table has the roles. Otherwise, it has the names of the valuation's traders."""
-        return None if self.roles is None else super()._usual_network()
+        """Return no network, unless the table has the roles, and traders can refuse each other only on a network."""
+        own = any(
+            single.defines("plan") and not is_of_accord(type(single)) for single in self.conduct.singles
+        )
+        return super()._usual_network() if self.roles is not None and (self.remembers or own) else None
+
+    @property
+    def topology(self) -> Any:
+        """The nodes of the traders; None if the valuation names them. A table with roles has all links."""
+        if self.network is None and self.roles is not None and self.parties is not None:
+            read, needed = self._columns()
+            return WithParties(of=super()._usual_network(), table=self.parties, read=read, needed=needed)
+        return super().topology
 
     def _needed_nodes(self) -> int:
         return self.valuation.count_traders()
 
     def _joined(self) -> Join:
-        if self.network is not None or self.parties is None:
+        if self.topology is not None or self.parties is None:
             return super()._joined()
         return self._join(everybody(build(self.valuation, np.random.default_rng(0))))
 
     def _nodes(self) -> Network:
-        if self.network is not None:
-            return super()._nodes()
+        if self.topology is not None:
+            network: Network = build(self.topology, np.random.default_rng(0), changing=True)
+            return network
         return self.everybody(build(self.valuation, np.random.default_rng(0)))
 
     def _read_attributes(self) -> Iterator[tuple[str, str]]:
@@ -248,6 +264,18 @@ class MarketScenario(DealingScenario):
     def idle_settings(self) -> list[str]:
         """Return one sentence for each setting that cannot change the runs of this market."""
         return [*super().idle_settings(), *idle_settings(self), *idle_defences(self)]
+
+    def cautions(self) -> list[str]:
+        """Return one sentence for each setting that decides the results of this market unnoticed."""
+        return [*super().cautions(), *network_cautions(self), *range_cautions(self)]
+
+    def planned_steps(self) -> dict[str, int]:
+        """Return one step for each period."""
+        return {"periods": self.periods}
+
+    def price_ranges(self) -> list[str]:
+        """Return the range and the step of the prices, before and after each shock."""
+        return price_ranges(self)
 
     @property
     def used_strategies(self) -> tuple[Trader, ...]:
@@ -291,8 +319,8 @@ class MarketScenario(DealingScenario):
 
     def check_schedules(self, schedules: Schedules) -> None:
         """Raise InputError unless the tick, the interventions and the number of periods suit supply and demand."""
-        _check_tick(schedules, self.tick)
-        self.interventions.check(schedules, self.tick)
+        _check_tick(schedules.stages[-1], self.tick)
+        self.interventions.check(schedules.stages[-1], self.tick)
         if schedules.shocks and (last := schedules.shocks[-1][0]) > self.periods:
             raise InputError(
                 f"the valuation changes in period {last}, but periods={self.periods}; use periods >= {last}"
@@ -319,24 +347,37 @@ class MarketScenario(DealingScenario):
         self.institution.check(self.valuation, disturbed=self.disturbed)
         self._check_strategies()
         self._check_reputation()
-        if self.network is None and self.roles is not None:
+        if self.topology is None and self.roles is not None:
             raise InputError(
                 f"roles={shortened(self.roles)} is an attribute of the network's nodes; give a network"
             )
-        # a random valuation costs time, so it is drawn only if other parameters refer to it
         is_referred_to = self.interventions or self.traders.by_name or isinstance(self.valuation, Shocks)
         if is_referred_to or not self.valuation.is_random:
-            schedules = build(self.valuation, np.random.default_rng(0))
-            self.check_schedules(schedules)
-            if self.network is None:
-                self.check_seats(self.everybody(schedules))
-            elif not self.network.is_random:
-                rng = np.random.default_rng(0)
-                self.check_seats(seated(build_undirected(self.topology, rng), schedules, self, rng)[0])
+            self._check_draw(np.random.default_rng(0))
+        elif self.traitors or self.topology is not None:
+            self._check_draws()
+        else:  # a draw costs time, and only its range of prices matters here
+            _check_tick(spreads(self.valuation)[-1], self.tick)
         return self
 
+    def _check_draw(self, rng: np.random.Generator) -> None:
+        schedules = build(self.valuation, rng)
+        self.check_schedules(schedules)
+        if self.topology is None:
+            self.check_seats(self.everybody(schedules))
+        elif not self.topology.is_random:
+            self.check_seats(seated(build_undirected(self.topology, rng), schedules, self, rng)[0])
 
-def _check_tick(schedules: Schedules, tick: float) -> None:
+    def _check_draws(self) -> None:
+        """Raise InputError if several draws all fail. The draws of a user's valuation can differ in their traders."""
+        rng = np.random.default_rng(0)
+        for _ in range(0 if is_of_accord(type(self.valuation)) else _DRAWS):
+            with suppress(InputError):
+                return self._check_draw(rng)
+        return self._check_draw(rng)
+
+
+def _check_tick(schedules: Schedules | Spread, tick: float) -> None:
     """Raise InputError unless the tick allows at least two prices, and money can be counted exactly in ticks."""
     largest = max(abs(schedules.low), abs(schedules.high))
     if largest / tick > _MOST_TICKS:

@@ -24,8 +24,15 @@ def require_sealed(institution: Institution) -> None:
         )
 
 
-def sealed_orders(session: Session, prices: Mapping[int, Any]) -> dict[int, list[float]]:
-    """Return the price of each unit of some traders in ticks. Raise InputError if a node or a price is invalid."""
+def sealed_orders(
+    session: Session, prices: Mapping[int, Any], ends: tuple[float, float]
+) -> dict[int, list[float]]:
+    """Return the price of each unit of some traders in ticks. Raise InputError if a node or a price is invalid.
+
+    `ends` has the lowest and the highest price that some period permits, in ticks. The session treats the ends of a
+    narrower range like a floor and a ceiling.
+    """
+    low, high = ends
     orders, n, amount = {}, len(session.buys), session.accounts.amount
     for node, given in prices.items():
         if not (isinstance(node, int | np.integer) and 0 <= node < n):
@@ -38,10 +45,10 @@ def sealed_orders(session: Session, prices: Mapping[int, Any]) -> dict[int, list
                 f"the trader {node} got the prices {quoted(given)}; give one number, or a list of {units}"
             ) from None
         whole = np.round(ticks) + 0.0  # 0, and not -0
-        if ((whole < session.low) | (whole > session.high)).any() or (abs(ticks - whole) > ROUNDING).any():
+        if ((whole < low) | (whole > high)).any() or (abs(ticks - whole) > ROUNDING).any():
             raise InputError(
                 f"the trader {node} cannot name {quoted(given)}; use multiples of {session.tick:g} from "
-                f"{amount(session.low):g} to {amount(session.high):g}, or None for no order"
+                f"{amount(low):g} to {amount(high):g}, or None for no order"
             )
         orders[int(node)] = whole.tolist()
     return orders

@@ -72,7 +72,7 @@ class Session(floor.Floor):
         For each trader, the index of its strategy in `traders`, (n,). By default, each side has one strategy.
     interventions
         The ceiling, the floor, the tax and the reserve price.
-    wording, details, periods, reputation
+    wording, details, pricing, periods, reputation
         What language models are told: the rules of the institution, the number of periods, and the rule of reputation.
     escrow, accidents
         Whether a broken deal moves nothing, and the probability that a trader fails in a deal by accident.
@@ -83,6 +83,8 @@ class Session(floor.Floor):
         The claimed value or cost of each unit, in ticks, in the order of `worths`. Costs include the tax.
     history : list
         `worths` and `claims` of each period so far.
+    ranges : list
+        `reserve` and `high` of each period so far.
     accounts : Accounts
         Its `money`, `goods`, `gains` and `payments` are also attributes of the session.
     deals : list of Deal
@@ -131,6 +133,7 @@ class Session(floor.Floor):
         accidents: float = 0.0,
         reputation: str = "",
         details: str = "",
+        pricing: str = "",
     ) -> None:
         self.turns, self._coins, lies = map(seed.stream, (Purpose.SCHEDULE, Purpose.COIN, Purpose.CONDUCT))
         super().__init__(
@@ -148,13 +151,14 @@ class Session(floor.Floor):
         self._briefing = None
         if conduct.needs_briefing or any(trader.needs_briefing for trader in traders):
             self._briefing = MarketBriefing(
-                self, wording, periods, self._lies, bool(signals), reputation, details
+                self, wording, periods, self._lies, bool(signals), reputation, details, pricing
             )
         seats = Seats(buys, self.low, self.high, not self.is_whispered, self.tick, self._briefing)
         self.minds = Minds(traders, np.where(buys, 0, 1) if types is None else types, seats, self._coins)
         self.learns = self.minds.learns
         self.deals: list[Deal] = []
         self.history: list[tuple[Amounts, Amounts]] = []
+        self.ranges: list[tuple[float, float]] = []
         self.shouted = self.last_shout = 0
         self.book: OrderBook | LocalBook | dict[int, Mapping[int, float]] | None = None
         self.can_fail = bool(len(traitors) or accidents)
@@ -180,6 +184,12 @@ class Session(floor.Floor):
         """Let traders name these prices in this period, one for each unit, in ticks. Their minds are not asked."""
         self._submitted.update(prices)
         self.steered.update(prices)
+
+    def widen(self, low: float, high: float) -> None:
+        """Permit the prices from `low` to `high`, in money, from the next period on. They include the earlier ones."""
+        if (low, high) != self._believed:
+            self._permit(low, high)
+            self.minds.widen(self.low, self.high)
 
     def endow(self, worths: Amounts, signals: Amounts = ()) -> None:
         """Give the traders the units that they have from the next period on, and find their claims."""
@@ -208,6 +218,7 @@ class Session(floor.Floor):
         """Start a period, in which all traders have all their units again."""
         self.period += 1
         self.history.append((self.worths, self.claims))
+        self.ranges.append((self.reserve, self.high))
         self._traded = [0] * len(self._buys)
         self.limits = self._firsts.copy()
         if self._mishaps is not None:
@@ -225,7 +236,7 @@ class Session(floor.Floor):
 
     def forget(self) -> None:
         """Delete the deals, the payments and the history so far."""
-        for records in (self.deals, self.history, self.payments, self.broken_by, self.lost):
+        for records in (self.deals, self.history, self.ranges, self.payments, self.broken_by, self.lost):
             records.clear()
 
     @property
@@ -277,7 +288,7 @@ class Session(floor.Floor):
             prices = np.where(lures[parties] & ~np.isnan(limits), best, prices)
         if self.reserve > self.low:
             prices = np.where(self.buys[parties], prices, np.maximum(prices, self.reserve))
-        if not self._is_controlled:
+        if not (self._is_controlled or self._submitted):
             return prices
         # a bid above the ceiling becomes a bid at the ceiling, but an ask above the ceiling is withdrawn
         prices = np.where(self.buys[parties], np.minimum(prices, self.high), np.maximum(prices, self.low))

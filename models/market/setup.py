@@ -12,7 +12,7 @@ from ..networks.names import with_names
 from ..networks.network import Network
 from .supply_demand import Schedules
 
-__all__ = ["everybody", "seated"]
+__all__ = ["everybody", "seated", "seating_names"]
 
 
 def everybody(schedules: Schedules) -> Network:
@@ -39,6 +39,14 @@ def _sides(network: Network, attribute: str, schedules: Schedules) -> list[NDArr
     return sides
 
 
+def seating_names(network: Network, schedules: Schedules, scenario: Any) -> tuple[str, ...]:
+    """Return the names by which traders can find their nodes; empty if the traders are only numbered."""
+    is_listed = scenario.parties is not None and scenario.roles is None
+    if is_listed and set(network.node_labels) == set(schedules.labels):
+        return schedules.labels  # such as "buyer 1"
+    return schedules.names
+
+
 def seated(
     network: Network, schedules: Schedules, scenario: Any, rng: np.random.Generator
 ) -> tuple[Network, NDArray[np.intp]]:
@@ -52,12 +60,9 @@ def seated(
     InputError
         If the names differ, or the network does not have a node for each trader.
     """
-    names, source = schedules.names, f"valuation={scenario.valuation}"
-    if scenario.parties is not None:
-        if names and scenario.roles is not None:
-            raise InputError(f"{source} already says who buys and who sells; omit roles")
-        if scenario.roles is None and set(network.node_labels) == set(schedules.labels or ()):
-            names = tuple(schedules.labels or ())  # such as "buyer 1"
+    names, source = seating_names(network, schedules, scenario), f"valuation={scenario.valuation}"
+    if names and scenario.parties is not None and scenario.roles is not None:
+        raise InputError(f"{source} already says who buys and who sells; omit roles")
     if names and network.labels is not None and scenario.roles is None:
         return with_names(network, names, source), np.arange(schedules.n)
     if network.n != schedules.n:

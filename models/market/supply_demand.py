@@ -208,6 +208,11 @@ class Schedules:
         """Whether later periods can have other values and costs than the first."""
         return bool(self.shocks or self.redrawn)
 
+    @property
+    def stages(self) -> tuple["Schedules", ...]:
+        """These schedules and those of all shocks, in order of time. The last ones have the widest range of prices."""
+        return (self, *(shocked for _, shocked in self.shocks))
+
     def at(self, period: int) -> "Schedules":
         """Return the schedules that apply in a period; the first period is 1."""
         if self.redrawn and period > 1 and (drawn := self.redrawn(period)):
@@ -217,7 +222,7 @@ class Schedules:
     def with_shocks(self, shocks: Mapping[int, "Schedules"]) -> "Schedules":
         """Return a market that begins with these schedules, and changes to other schedules in the given periods.
 
-        The market permits all prices that one of the schedules permits.
+        Each period permits all prices of the schedules that have begun, so a shock does not change earlier periods.
 
         Raises
         ------
@@ -251,12 +256,11 @@ class Schedules:
                     f"the traders have other labels in period {period} than in period 1; use the same labels in the "
                     "same order"
                 )
-        low, high = min(each.low for each in every), max(each.high for each in every)
-        later = tuple(
-            (period, replace(shocks[period], low=low, high=high, labels=self.labels))
-            for period in sorted(shocks)
-        )
-        return replace(self, low=low, high=high, shocks=later)
+        low, high, later = self.low, self.high, []
+        for period, shock in sorted(shocks.items()):
+            low, high = min(low, shock.low), max(high, shock.high)
+            later.append((period, replace(shock, low=low, high=high, labels=self.labels)))
+        return replace(self, shocks=tuple(later))
 
 
 @lru_cache(maxsize=32)

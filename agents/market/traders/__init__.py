@@ -54,7 +54,7 @@ class Seats:
     buys
         True for buyers, False for sellers, (n,).
     low, high
-        The lowest and the highest price allowed, in ticks.
+        The lowest and the highest price allowed in the first period, in ticks. A shock can widen this range.
     public
         True if every party hears every quote; False if each party hears only some quotes.
     tick
@@ -199,7 +199,8 @@ class Mind(Protocol):
     """The knowledge of all parties that trade by the same rule.
 
     A mind can also have the methods ``period_begins(period)`` and ``period_ends(report)``. The market calls them before
-    and after each period, with its number and with a `Report`, even if `Trader.learns` is False.
+    and after each period, with its number and with a `Report`, even if `Trader.learns` is False. If a shock widens the
+    range of allowed prices, the market calls ``range_widens(low, high)`` before the period, with the new ends in ticks.
     """
 
     def prices(self, asked: Asked) -> Values:

@@ -42,7 +42,8 @@ class Choices(ABC):
 
     def __init__(self, count: int, initial: float, seats: Seats) -> None:
         self._count, self._initial = count, initial
-        self._range = max(seats.high - seats.low, 1) * seats.tick
+        self._tick = seats.tick
+        self.range_widens(seats.low, seats.high)
         self.scores: dict[int, list[float]] = {}
         self._chosen: dict[int, int] = {}  # the choices of this period
 
@@ -80,6 +81,10 @@ class Choices(ABC):
 
     def hear(self, shout: Shout) -> None:  # noqa: B027
         """Learn nothing from quotes."""
+
+    def range_widens(self, low: float, high: float) -> None:
+        """Measure gains by this range of prices, which is in ticks."""
+        self._range = max(high - low, 1) * self._tick
 
     def period_ends(self, report: Report) -> None:
         """Let each party that made a choice learn from its gain."""

@@ -99,6 +99,10 @@ class _Beliefs:
         ):
             self._memories[hearer].note(shout.party, shout.bid, float(price), shout.taken)
 
+    def range_widens(self, low: float, high: float) -> None:
+        for memory in self._memories[:1] if self._shared else self._memories:
+            memory.widen(low, high)
+
     def form(self) -> Form | None:
         """Return the compiled form, or None if each party has its own memory."""
         if not self._shared:
@@ -133,6 +137,16 @@ class _Memory:
     def note(self, party: int, bid: bool, price: float, taken: bool) -> None:
         """Remember a quote. If it was accepted, it is no longer remembered as a standing quote."""
         self.known = _noted(self._known, party, bid, price, taken)
+
+    def widen(self, low: float, high: float) -> None:
+        """Move the ends of the range outwards. An old end stays as a price only if it was quoted."""
+        counts = self._known[:_PARTY, : int(self._known[_SINGLE, _DIFFERENT])]
+        columns = {low: [low, 0, 0, 0], high: [high, 0, 0, 0]}
+        columns |= {column[_PRICES]: column for column in counts.T.tolist() if any(column[_ASKS:])}
+        known = np.pad(self._known, ((0, 0), (0, 2)))
+        known[:_PARTY, : len(columns)] = np.transpose(sorted(columns.values()))
+        known[_SINGLE, _DIFFERENT] = len(columns)
+        self.known = known if len(columns) > 1 else self._known
 
     def best(self, limit: float, buys: bool) -> float:
         """Return the price with the greatest expected gain; NaN if no price has a gain."""

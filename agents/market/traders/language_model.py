@@ -11,6 +11,7 @@ shout. Auctions with a clock are refused, because their bidders decide whether t
 """
 
 from collections import defaultdict, deque
+from dataclasses import replace
 from typing import ClassVar
 
 import numpy as np
@@ -57,6 +58,9 @@ class _Listener:
     def __init__(self, speaker: Speaker, seats: Seats, briefing: Briefing) -> None:
         self._speaker, self._seats, self._briefing = speaker, seats, briefing
         self._heard: dict[int, deque[str]] = defaultdict(lambda: deque(maxlen=_REMEMBERED))
+
+    def range_widens(self, low: float, high: float) -> None:
+        self._seats = replace(self._seats, low=low, high=high)
 
     def hear(self, shout: Shout) -> None:
         if shout.taken:  # the briefing lists the deals

@@ -57,6 +57,10 @@ class Institution(Parameters, ABC):
         """Further rules in words. The first set of prompts lacks them."""
         return ""
 
+    def pricing(self, *, on_network: bool) -> str:
+        """Return in words whether the deals of a period have different prices, if the other rules do not say so."""
+        return "Deals are bilateral, each at its own price." if on_network else ""
+
     def check(self, valuation: Valuation, *, disturbed: str = "") -> None:
         """Raise InputError if the institution cannot run this market. By default, it can run every market.
 

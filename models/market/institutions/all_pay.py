@@ -49,7 +49,7 @@ class AllPay(Auction):
 
     def check(self, valuation: Valuation, *, disturbed: str = "") -> None:
         """Raise InputError if bids can be negative, because the seller would then pay the losers."""
-        low = valuation.build(np.random.default_rng(0)).low
+        low = valuation.build(np.random.default_rng(0)).stages[-1].low
         if low < 0:
             raise InputError(
                 f"valuation={valuation} permits prices from {low:g}, but the bids of an all-pay auction cannot be "

@@ -1,12 +1,14 @@
-"""All traders submit sealed orders, and the market is cleared once, at one price.
+"""All traders submit sealed orders, and the market is cleared once.
 
 **Institution.** Each trader submits one sealed order for each of its units. The highest bid is matched with the lowest
 ask, the second highest bid with the second lowest ask, and so on, as long as the bid is not below the ask. All matched
 units trade at one price. If a range of prices clears the market, `k` is the position of the price in this range, from
-the lowest (0) to the highest (1). Ties between orders are broken at random. If a network restricts who can deal with
-whom, there is no common price. Instead, bids are processed in order, highest first. Each bid is matched with the lowest
-remaining ask of its owner's neighbours, unless this ask is higher than the bid. Here, `k` is the position of the price
-between the ask (0) and the bid (1).
+the lowest (0) to the highest (1). Ties between orders are broken at random.
+**Price rules.** This is the rule `competitive`. On a network, it trades the units with the greatest claimed surplus
+that the links permit. Each price lies at the position `k` between its lowest and its highest competitive price [2]_
+[3]_. Prices then differ only if traders lack links to better ones. The rule `pairs` has no common price, not even on a
+complete network. It takes the bids in order, highest first, and matches each one with the lowest remaining ask of its
+owner's neighbours. Here, `k` is the position of the price between the ask (0) and the bid (1).
 **Known.** If all orders state true values and costs, the outcome is the competitive equilibrium. A trader can gain from
 a false order, but this gain falls quickly as the number of traders grows [1]_. With one buyer and one seller, the
 institution is the sealed-bid double auction of Chatterjee and Samuelson. With ``k=0``, it is `uniform-price`.
@@ -16,6 +18,9 @@ References
 ----------
 .. [1] A. Rustichini, M. A. Satterthwaite, S. R. Williams, "Convergence to efficiency in a simple market with
        incomplete information", Econometrica 62 (1994) 1041-1063, doi:10.2307/2951506.
+.. [2] L. S. Shapley, M. Shubik, "The assignment game I: the core", International Journal of Game Theory 1 (1971)
+       111-130.
+.. [3] R. E. Kranton, D. F. Minehart, "A theory of buyer-seller networks", American Economic Review 91 (2001) 485-508.
 
 Examples
 --------
@@ -25,18 +30,18 @@ Examples
 ({2.0}, 1.0)
 """
 
-from typing import ClassVar
+from math import isnan
+from typing import ClassVar, Literal
 
 import numpy as np
 from pydantic import Field
 
 from ....agents.market.beliefs import Format
+from ..competitive import Order, Reach, Trade, competitive_trades, ranked
 from ..session import Session
 from . import Institution
 
 __all__ = ["CallAuction"]
-
-Order = tuple[float, int]  # price and owner
 
 
 class CallAuction(Institution):
@@ -51,10 +56,20 @@ class CallAuction(Institution):
         le=1,
         description="position of the price in the range of possible prices, from the lowest (0) to the highest (1)",
     )
+    price_rule: Literal["competitive", "pairs"] | None = Field(
+        None,
+        description="competitive: the units with the greatest surplus trade, at competitive prices; pairs: each bid "
+        "meets the lowest ask of a neighbour, at a price between the two; none: pairs if there is a network, and "
+        "otherwise competitive",
+    )
+
+    def is_in_pairs(self, *, on_network: bool) -> bool:
+        """Return whether the price rule is `pairs`."""
+        return self.price_rule == "pairs" or (self.price_rule is None and on_network)
 
     @property
     def format(self) -> Format | None:
-        return Format.UNIFORM_PRICE if self.k == 0 else None
+        return Format.UNIFORM_PRICE if self.k == 0 and self.price_rule != "pairs" else None
 
     @property
     def wording(self) -> str:
@@ -63,6 +78,16 @@ class CallAuction(Institution):
             "asks, as long as the bid is not below the ask. Of the prices that clear the market, the price is the "
             f"lowest one plus {self.k:g} times the distance to the highest one."
         )
+
+    def pricing(self, *, on_network: bool) -> str:
+        if self.is_in_pairs(on_network=on_network):
+            return super().pricing(on_network=True)
+        if on_network:
+            return (
+                "Only partners can deal, and the orders with the greatest total gain trade. Prices clear the market "
+                "among partners, so they differ only if a trader cannot reach a better price."
+            )
+        return ""
 
     @property
     def details(self) -> str:
@@ -80,31 +105,31 @@ class CallAuction(Institution):
         prices = session.prices(owners, limits=limits).tolist()
         lots = session.turns.permutation(len(owners)).tolist()
         orders = [(session.seal(int(owners[at]), prices[at]), int(owners[at])) for at in lots]
-        orders = [each for each in orders if each[0] == each[0]]
+        orders = [(price, owner) for price, owner in orders if not isnan(price)]
         session.shouted += len(orders)
-        bids = sorted((each for each in orders if session.buys[each[1]]), key=lambda each: -each[0])
-        asks = sorted((each for each in orders if not session.buys[each[1]]), key=lambda each: each[0])
-        (self._clear if session.public else self._pair)(session, bids, asks)
+        bids, asks = ranked(orders, session.buys.tolist())
+        for (_, buyer), (_, seller), low, high in self.trades(
+            bids, asks, None if session.public else session.reach
+        ):
+            session.deal(buyer, seller, np.round(low + self.k * (high - low)), makers=(buyer, seller))
 
-    def _clear(self, session: Session, bids: list[Order], asks: list[Order]) -> None:
-        traded = sum(bid[0] >= ask[0] for bid, ask in zip(bids, asks, strict=False))
-        if not traded:
-            return
-        low = max([asks[traded - 1][0], *(bid for bid, _ in bids[traded : traded + 1])])
-        high = min([bids[traded - 1][0], *(ask for ask, _ in asks[traded : traded + 1])])
-        price = np.round(low + self.k * (high - low))
-        for (_, buyer), (_, seller) in zip(bids[:traded], asks[:traded], strict=True):
-            session.deal(buyer, seller, price, makers=(buyer, seller))
+    def trades(self, bids: list[Order], asks: list[Order], reach: Reach | None) -> list[Trade]:
+        """Return the orders that trade, with the range of each price. `competitive_trades` describes the parameters."""
+        rule = _in_pairs if self.is_in_pairs(on_network=reach is not None) else competitive_trades
+        return rule(bids, asks, reach)
 
-    def _pair(self, session: Session, bids: list[Order], asks: list[Order]) -> None:
-        waiting: dict[int, list[int]] = {}  # the places of each seller's orders in `asks`, the best one last
-        for place in reversed(range(len(asks))):
-            waiting.setdefault(asks[place][1], []).append(place)
-        for bid, buyer in bids:
-            best = min(
-                (waiting[each][-1] for each in session.reach[buyer] if waiting.get(each)), default=None
-            )
-            if best is not None and asks[best][0] <= bid:
-                ask, seller = asks[best]
-                waiting[seller].pop()
-                session.deal(buyer, seller, np.round(ask + self.k * (bid - ask)), makers=(buyer, seller))
+
+def _in_pairs(bids: list[Order], asks: list[Order], reach: Reach | None) -> list[Trade]:
+    """Match each bid with the lowest remaining ask of a partner. The price can be anywhere between the two."""
+    if reach is None:
+        return [Trade(bid, ask, ask[0], bid[0]) for bid, ask, *_ in competitive_trades(bids, asks, None)]
+    waiting: dict[int, list[int]] = {}  # the places of each seller's orders in `asks`, the best one last
+    for place in reversed(range(len(asks))):
+        waiting.setdefault(asks[place][1], []).append(place)
+    trades = []
+    for bid in bids:
+        best = min((waiting[seller][-1] for seller in reach[bid[1]] if waiting.get(seller)), default=None)
+        if best is not None and (ask := asks[best])[0] <= bid[0]:
+            waiting[ask[1]].pop()
+            trades.append(Trade(bid, ask, ask[0], bid[0]))
+    return trades

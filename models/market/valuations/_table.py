@@ -25,7 +25,7 @@ _SIDES: Final = ("buyer", "seller")
 Low = Annotated[float, Field(ge=0, description="lowest permitted price")]
 High = Annotated[
     float | None,
-    Field(description="highest permitted price; none: twice the greatest value or cost in the table"),
+    Field(description="highest permitted price; none: twice the greatest value or cost so far"),
 ]
 
 
@@ -74,16 +74,16 @@ class Tabulated(FromTable, Valuation):
                 raise InputError(f"{table.file}: there is no {side}; add at least one")
         if 1 not in periods:
             raise InputError(f"{table.file}: the first period is {min(periods)}; begin with period 1")
-        most = max(max(units) for each in periods.values() for units in each.values()) or 1.0
-        high = 2 * most if self.high is None else self.high
-        markets = {}
-        for period, units in periods.items():
+        markets, most = {}, 0.0
+        for period, units in sorted(periods.items()):
             for trader in (each for each in sides if each not in units):
                 raise InputError(
                     f"{table.file}: {quoted(trader)} has no unit in period {period}; give each trader at least one "
                     "line in each period of the table"
                 )
             values, costs = (tuple(tuple(units[each]) for each in side) for side in (buyers, sellers))
+            most = max(most, *map(max, units.values()))
+            high = 2 * (most or 1.0) if self.high is None else self.high
             markets[period] = Schedules(values, costs, self.low, high, str(self), (*buyers, *sellers))
         first = markets.pop(1)
         return first.with_shocks(markets) if markets else first

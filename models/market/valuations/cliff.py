@@ -1,10 +1,10 @@
 """Four markets in which zero-intelligence traders find the equilibrium price only if supply and demand are symmetric.
 
-**Valuation.** Each trader has one unit, prices go up to 400, and the equilibrium price is always 200. In the market
-`symmetric`, supply and demand are straight lines that mirror each other. In `flat-supply`, the demand is the same as in
-`symmetric`, and all costs are 200. In `excess-demand`, there are twice as many buyers as sellers, all values are 200,
-and all costs are 50. In `excess-supply`, there are half as many buyers as sellers, all values are 320, and all costs
-are 200.
+**Valuation.** Each trader has one unit, and the equilibrium price is always 200. In the market `symmetric`, supply and
+demand are straight lines that mirror each other. In `flat-supply`, the demand is the same as in `symmetric`, and all
+costs are 200. In `excess-demand`, there are twice as many buyers as sellers, all values are 200, and all costs are 50.
+In `excess-supply`, there are half as many buyers as sellers, all values are 320, and all costs are 200.
+**Prices.** Prices are from 0 to 400 in steps of the market's `tick`. Results depend on this range and this step.
 **Known.** Assume that the probability of a bid at a price is proportional to the demand at this price, and the
 probability of an ask to the supply. This is approximately true for constrained zero-intelligence traders. If a bid and
 an ask are equal, their expected price is then 200, 233.3, 125 and 260 in the four markets [1]_. The values and costs

@@ -2,7 +2,9 @@
 
 **Valuation.** The value is drawn uniformly from `low` to `high`. Each buyer draws a signal uniformly from the value
 minus `error` to the value plus `error`. Buyers quote from their signals, but the winner's gain is the true value minus
-the price. One seller offers the unit at cost 0. Permitted prices are from 0 to the highest possible signal.
+the price. One seller offers the unit at cost 0.
+**Prices.** Prices are from 0 to `high` plus `error` in steps of the market's `tick`. Results depend on this range and
+this step.
 **Known.** The highest of n signals exceeds the value by (n-1)/(n+1) times `error` on average. If all buyers bid their
 signals in a first-price auction, the winner loses this amount. This is the winner's curse [1]_.
 **Names.** Common-value auction, mineral rights model, winner's curse, Kagel and Levin's design.

@@ -6,6 +6,8 @@ or the cost to the seller. A trader with several units has several lines, all on
 market; apart from that, traders keep the order of the file. If the nodes of the network have names, they must be the
 names of the traders. Each trader then gets the node with its name.
 
+**Prices.** Prices are from `low` to `high`, by default from 0 to twice the greatest amount so far, in steps of the
+market's `tick`. Results depend on this range and this step.
 **Shocks.** A further column `period` has the period from which a line applies. The lines of a period replace all
 earlier lines, and apply until the next period in the file. The first period is 1, and each period has all traders.
 **Format.** `docs/tables.md` has the rules for all tables. A note names further columns. In Python, a data frame with

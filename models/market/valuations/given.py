@@ -1,6 +1,8 @@
 """Supply and demand made in Python.
 
 **Valuation.** The market uses the given `Schedules` without changes.
+**Prices.** Prices are from `low` to `high` of the schedules, in steps of the market's `tick`. Results depend on this
+range and this step.
 **Names.** Custom, user-defined market.
 
 Examples

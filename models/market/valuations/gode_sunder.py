@@ -1,11 +1,12 @@
 """The five markets of Gode and Sunder's zero-intelligence traders: six buyers and six sellers.
 
-**Valuation.** Each trader has several units, which it trades in a fixed order. Prices are from 1 to 200. In markets 1
-to 4, all buyers have the same values and all sellers have the same costs. In market 5, three buyers and three sellers
-have six units each, which all trade in equilibrium. The other traders have seven units each, which do not trade,
-because their values are slightly too low or their costs slightly too high. The values and costs of markets 1 to 4 were
-read by other authors from the charts in the paper. Market 5 is reconstructed from its surplus and quantity: values fall
-in steps from 159 to 131, and costs rise from 96 to 124.
+**Valuation.** Each trader has several units, which it trades in a fixed order. In markets 1 to 4, all buyers have the
+same values and all sellers have the same costs. In market 5, three buyers and three sellers have six units each, which
+all trade in equilibrium. The other traders have seven units each, which do not trade, because their values are slightly
+too low or their costs slightly too high. The values and costs of markets 1 to 4 were read by other authors from the
+charts in the paper. Market 5 is reconstructed from its surplus and quantity: values fall in steps from 159 to 131, and
+costs rise from 96 to 124.
+**Prices.** Prices are from 1 to 200 in steps of the market's `tick`. Results depend on this range and this step.
 **Known.** If all units are traded, the efficiency of markets 1 to 4 is 90.0, 90.0, 76.7 and 48.8 percent. The paper
 reports the same numbers for unconstrained traders [1]_, which supports the values and costs that were read from the
 charts. In market 5 the efficiency is 86.7 percent, and the paper reports 86.0.

@@ -1,9 +1,10 @@
 """Another valuation, in which demand or supply is shifted up or down.
 
 **Valuation.** `demand` is added to every value, and `supply` to every cost. No value or cost falls below the lowest
-permitted price. The highest permitted price rises by the larger shift. To shift a curve during a run, put both
-valuations into `shocks`, as in ``shocks([smith, shift(smith, demand=1)], starts=[1, 4])``. If the
-valuation is random, the shift then moves the same draw.
+permitted price. To shift a curve during a run, put both valuations into `shocks`, as in ``shocks([smith, shift(smith,
+demand=1)], starts=[1, 4])``. If the valuation is random, the shift then moves the same draw.
+**Prices.** Prices are those of the other valuation, and higher ones up to the larger shift, in steps of the market's
+`tick`. Results depend on this range and this step.
 **Known.** If supply and demand are straight lines that are equally steep, the price moves by half of the shift.
 **Names.** Parallel shift.
 

@@ -3,10 +3,12 @@
 **Valuation.** Each of the `valuations` applies from its period in `starts` until the next one begins. The last one
 applies to the end. By default, each valuation is for one period, so a plain list of valuations means the same. All
 valuations must have the same buyers and sellers, but their numbers of units can differ. Traders are not told about a
-shock, and keep what they have learned. The market permits all prices that one of the valuations permits.
+shock, and keep what they have learned.
 **Random valuations.** A `shift` moves the latest draw of its valuation. After a shift, the valuation keeps this draw,
 so a later entry can return to it. All other random entries draw new values and costs, even if they are equal.
 An entry with `redraw=true` has new values and costs in each of its periods.
+**Prices.** Prices are those of all valuations that have begun, in steps of the market's `tick`. Results depend on this
+range and this step.
 **Known.** The prices of `zip` traders converge to the equilibrium [1]_, so they follow a shock within a few periods.
 **Names.** Demand shock, supply shock, market shift, comparative statics.
 
@@ -27,7 +29,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import cached_property
 from itertools import pairwise
-from typing import Annotated, Any, Self
+from typing import Annotated, Self
 
 import numpy as np
 from pydantic import Field, model_validator
@@ -81,10 +83,9 @@ class Shocks(Valuation):
         return self.starts or range(1, len(self.valuations) + 1)
 
     @cached_property
-    def _shared(self) -> dict[str, Any]:
-        """The fields of `Schedules` that are the same in all periods."""
-        market = self.build(np.random.default_rng(0))
-        return {"low": market.low, "high": market.high, "labels": market.labels}
+    def _example(self) -> Schedules:
+        """One draw. All draws have its labels and its ranges of prices."""
+        return self.build(np.random.default_rng(0))
 
     @property
     def _origins(self) -> list[Valuation]:
@@ -127,7 +128,8 @@ class Shocks(Valuation):
 
     def redrawn(self, period: int, rng: np.random.Generator) -> Schedules | None:
         drawn = self.valuations[bisect_right(self._starts, period) - 1].redrawn(period, rng)
-        return drawn and replace(drawn, **self._shared)
+        usual = self._example.at(period)
+        return drawn and replace(drawn, low=usual.low, high=usual.high, labels=usual.labels)
 
     def __str__(self) -> str:
         """Return the text form."""

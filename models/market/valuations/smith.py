@@ -1,7 +1,8 @@
 """Smith's first experiment: eleven buyers and eleven sellers with one unit each.
 
 **Valuation.** The values are 3.25, 3.00, ... 0.75 dollars, and the costs are the same amounts. Supply and demand are
-therefore straight lines. Prices go up to 4.00.
+therefore straight lines.
+**Prices.** Prices are from 0 to 4 in steps of the market's `tick`. Results depend on this range and this step.
 **Known.** Supply meets demand at 2.00 dollars. Six units trade, and the sixth unit brings no gain. The surplus is 7.50
 [1]_. In the experiment, traders who knew only their own value came close to the equilibrium within a few trading
 periods.

@@ -1,6 +1,7 @@
 """Values and costs drawn uniformly from one interval, independently.
 
 **Valuation.** Each buyer draws the values of its units, and each seller draws the costs of its units.
+**Prices.** Prices are from `low` to `high` in steps of the market's `tick`. Results depend on this range and this step.
 **Known.** Assume many traders with one unit each, and as many buyers as sellers. In equilibrium, half of the buyers and
 half of the sellers trade, at a price in the middle of the interval. Each of them gains a quarter of the interval's
 width on average.

@@ -20,7 +20,7 @@ def test_a_trader_on_a_network_knows_its_partners_and_the_tax() -> None:
             valuation=Given(Schedules(values=((9,), (7,)), costs=((2,), (4,)), low=0, high=10)),
             network="path(n=4)",
             trader="language-model(scripted)",
-            institution="call-auction",
+            institution="call-auction(price_rule=pairs)",
             tax=1,
             periods=1,
             rng=1,
@@ -41,8 +41,10 @@ def numbers(text: str) -> list[float]:
 
 def briefed(**settings: Any) -> tuple[Any, MarketBriefing]:
     schedules = Schedules(((9, 6), (8,), (7,)), ((2, 3.5), (4,)), 1, 12, labels=tuple("abcde"))
-    session = Market(valuation=schedules, tick=0.5, **settings, rng=1).session
-    return session, MarketBriefing(session, "", 7, np.random.default_rng(1), has_signals=False)
+    market = Market(valuation=schedules, tick=0.5, **settings, rng=1)
+    pricing = market.scenario.institution.pricing(on_network=not market.session.public)
+    rng = np.random.default_rng(1)
+    return market.session, MarketBriefing(market.session, "", 7, rng, has_signals=False, pricing=pricing)
 
 
 def test_a_briefing_has_the_numbers_of_the_market_in_money() -> None:
@@ -82,6 +84,9 @@ def test_a_trader_remembers_the_latest_twenty_deals_of_its_neighbours() -> None:
     [
         ({}, set()),
         ({"network": "ring(n=5)"}, {"neighbours", "bilateral"}),
+        ({"institution": "call-auction(price_rule=pairs)"}, {"bilateral"}),
+        ({"network": "ring(n=5)", "institution": "call-auction(price_rule=competitive)"}, {"neighbours"}),
+        ({"network": "ring(n=5)", "institution": "uniform-price"}, {"neighbours"}),
         ({"accidents": 1}, {"accident", "nothing is delivered", "broken deal", "was broken"}),
         ({"accidents": 1, "escrow": False}, {"accident", "keeps", "broken deal", "was broken"}),
     ],

@@ -10,14 +10,14 @@ from accord.models import Market
 from accord.models.market.institutions.call_auction import CallAuction
 from accord.models.market.supply_demand import Schedules
 
-INSTITUTIONS = ["call-auction", "continuous-double-auction", "posted-prices"]
+INSTITUTIONS = ["call-auction(price_rule=pairs)", "continuous-double-auction", "posted-prices"]
 
 
 def market(**settings):
     usual = {
         "valuation": Schedules(((10,),) * 5, ((4,),) * 5, 0, 20),
         "network": "complete(n=10)",
-        "institution": "call-auction",
+        "institution": "call-auction(price_rule=pairs)",
         "trader": "truthful",
         "periods": 40,
         "escrow": False,

@@ -61,6 +61,7 @@ def test_a_mind_hears_only_of_its_own_parties_and_of_theft() -> None:
 def test_reports_add_up_to_the_gains_and_the_deals(institution: str) -> None:
     memory = {"reputation": "own", "network": "complete(n=22)"}
     more = memory if institutions[institution].respects_refusals else {}
+    institution += "(price_rule=competitive)" if institution == "call-auction" else ""
     model = Market(institution=institution, trader=Told(), accidents=0.2, escrow=False, rng=1, **more).run()
     reports = TOLD[1::2]
     assert TOLD[::2] == [each.period for each in reports] == [1, 2, 3, 4, 5]
@@ -98,13 +99,18 @@ def stretches_of(periods: int, monkeypatch: pytest.MonkeyPatch) -> None:
         {"institution": "first-price", "valuation": "common-values", "trader": "truthful"},
         {"institution": "call-auction", "valuation": "shocks", "tax": 2},
         {
-            "institution": "call-auction",
+            "institution": "call-auction(price_rule=pairs)",
             "traitors": 3,
             "conduct": "breach",
             "escrow": False,
             "accidents": 0.1,
         },
-        {"institution": "call-auction", "network": "complete(n=22)", "reputation": "own", "accidents": 0.1},
+        {
+            "institution": "call-auction(price_rule=pairs)",
+            "network": "complete(n=22)",
+            "reputation": "own",
+            "accidents": 0.1,
+        },
     ],
 )
 def test_forgetting_changes_no_row(

@@ -9,7 +9,7 @@ from accord.models.market.supply_demand import Schedules
 
 PAIR = {
     "valuation": Schedules(((10,),), ((4,),), 0, 20),
-    "institution": "call-auction",
+    "institution": "call-auction(price_rule=pairs)",
     "trader": "truthful",
     "periods": 1,
     "rng": 1,
@@ -69,7 +69,7 @@ def test_containment_can_fail_where_the_bound_is_not_proven():
     market = Market(
         valuation=Schedules(((10, 10, 10),), ((4, 4, 4),), 0, 20),
         network="complete(n=2)",
-        institution="call-auction",
+        institution="call-auction(price_rule=pairs)",
         trader="truthful",
         traitors=1,
         conduct="breach",

@@ -15,10 +15,10 @@ units = st.lists(st.integers(0, 20).map(float), min_size=1, max_size=3).map(tupl
 sides = st.lists(units, min_size=1, max_size=5).map(tuple)
 
 
-def call(schedules: Schedules, k: float = 0.5, **but: object) -> Market:
+def call(schedules: Schedules, k: float = 0.5, rule: str = "none", **but: object) -> Market:
     return Market(
         valuation=schedules,
-        institution=f"call-auction(k={k})",
+        institution=f"call-auction(k={k}, price_rule={rule})",
         **{"trader": "truthful", "periods": 1, "tick": 0.25, "rng": 1, **but},
     ).run()
 
@@ -78,14 +78,12 @@ def test_a_lie_moves_the_price_the_liars_way(lie: str) -> None:
         ("ann-dan bob-cid ann-bob", [((0, 4), 3.4), ((1, 3), 2.2), ((0, 4), 6)]),
     ],
 )
-def test_on_a_network_k_is_the_position_between_the_ask_and_the_bid(
-    links: str, expected: list[object]
-) -> None:
+def test_in_pairs_k_is_the_position_between_the_ask_and_the_bid(links: str, expected: list[object]) -> None:
     schedules = Schedules(
         ((9, 6), (7,), (3,)), ((1, 4), (2, 6)), 0, 10, labels=("ann", "bob", "eve", "cid", "dan")
     )
     network = [tuple(link.split("-")) for link in f"{links} eve-cid".split()]
-    model = call(schedules, k=0.2, network=network, tick=0.1)
+    model = call(schedules, k=0.2, rule="pairs", network=network, tick=0.1)
     assert [deal[:2] for deal in model.deals] == expected
     assert model.outcome()["shouts_made"] == 8
 

@@ -83,6 +83,7 @@ def test_early_exits_do_not_matter_if_nobody_learns(step: int) -> None:
     ("values", "step", "price"),
     [((15, 8), 3, 11), ((11, 10), 3, 11), ((10, 9, 3), 3, 8), ((3, 2), 1, 3), ((15,), 3, 2)],
 )
+@pytest.mark.filterwarnings(r"ignore:.*can trade \(2 to 3\)")
 def test_the_clock_shows_only_whole_steps_above_the_ask(
     values: tuple[int, ...], step: int, price: int
 ) -> None:

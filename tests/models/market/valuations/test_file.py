@@ -127,7 +127,7 @@ def test_a_column_period_has_the_shocks(written) -> None:  # type: ignore[no-unt
     text = "period,trader,side,value\n1,ann,buyer,8\n1,bob,seller,2\n4,bob,seller,4\n4,ann,buyer,10\n4,ann,buyer,9\n"
     market = File(written(text)).build()
     assert [market.at(period).values for period in (3, 4, 5)] == [((8,),), ((10, 9),), ((10, 9),)]
-    assert (market.at(4).costs, market.high) == (((4,),), 20)
+    assert (market.at(4).costs, market.high, market.at(4).high) == (((4,),), 16, 20)
     for old, new, told in [
         ("4,bob,seller,4\n", "", "'bob' has no unit in period 4"),
         ("\n1,", "\n2,", "begin with period 1"),

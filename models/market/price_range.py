@@ -1,0 +1,157 @@
+"""The range and the step of the prices in a market, and the warnings if they do not suit the values.
+
+Most strategies start from the ends of the range. If the values that can trade fill little of it, few quotes meet. If
+these values span few ticks, rounding decides the prices. `docs/markets.md` has the measurements behind the limits.
+"""
+
+from collections.abc import Iterator
+from functools import lru_cache, reduce
+from math import floor, log10
+from typing import Any, Final, NamedTuple
+
+import numpy as np
+
+from ...agents.market.traders import ROUNDING
+from ...agents.market.traders.truthful import Truthful
+from ..networks.built import Same, build
+from .supply_demand import Schedules
+from .ticks import digits
+from .valuations import Valuation
+from .valuations._table import Tabulated
+from .valuations.given import Given
+
+__all__ = ["Spread", "price_ranges", "range_cautions", "spreads"]
+
+_LEAST_SHARE: Final = 0.2  # of the range, for the values that can trade
+_FEW_TICKS: Final = 50
+_FEW_CHOSEN_TICKS: Final = 4  # users who choose a tick often want a coarse grid
+_DRAWS: Final = 30  # most draws of a random valuation
+
+
+class Spread(NamedTuple):
+    """The amounts of one stage of a valuation, from its first period on.
+
+    Values and costs can trade from `cheapest`, the lowest cost, to `dearest`, the highest value. All of them lie
+    between `least` and `most`, and the valuation permits the prices from `low` to `high`.
+    """
+
+    period: int
+    low: float
+    high: float
+    cheapest: float
+    dearest: float
+    least: float
+    most: float
+
+    @property
+    def span(self) -> float:
+        """The greatest gain of a deal."""
+        return self.dearest - self.cheapest
+
+    def joined(self, other: "Spread") -> "Spread":
+        """Return the spread that covers this one and another one."""
+        lower = {
+            name: min(getattr(self, name), getattr(other, name)) for name in ("low", "cheapest", "least")
+        }
+        upper = {name: max(getattr(self, name), getattr(other, name)) for name in ("high", "dearest", "most")}
+        return Spread(self.period, **lower, **upper)
+
+
+def spreads(valuation: Valuation) -> tuple[Spread, ...]:
+    """Return the spread of each stage. For a random valuation, it covers several draws.
+
+    >>> from accord.models.market.valuations.smith import Smith
+    >>> spreads(Smith())
+    (Spread(period=1, low=0.0, high=4.0, cheapest=0.75, dearest=3.25, least=0.75, most=3.25),)
+    """
+    return _spreads(Same(valuation))
+
+
+@lru_cache(maxsize=256)
+def _spreads(same: Same) -> tuple[Spread, ...]:
+    rng, found = np.random.default_rng(0), dict[int, Spread]()
+    for _ in range(_DRAWS if same.part.is_random else 1):
+        schedules: Schedules = build(same.part, rng)
+        for period, stage in ((1, schedules), *schedules.shocks):
+            values, costs = stage.demand, stage.supply
+            ends = costs[0], values[0], min(values[-1], costs[0]), max(values[0], costs[-1])
+            drawn = Spread(period, stage.low, stage.high, *map(float, ends))
+            found[period] = drawn.joined(found.get(period, drawn))
+        is_large = len(schedules.demand) + len(schedules.supply) > 1_000
+        if is_large or all(stage.span > 0.8 * (stage.high - stage.low) for stage in found.values()):
+            break  # further draws would add little
+    return tuple(found.values())
+
+
+def price_ranges(scenario: Any) -> list[str]:
+    """Return each range of permitted prices of a `MarketScenario` in words."""
+    tick, ranges = scenario.tick, dict[tuple[float, float], int]()
+    for stage in spreads(scenario.valuation):
+        ranges.setdefault(_permitted(scenario, stage), stage.period)
+    return [
+        f"prices from {low:.12g} to {high:.12g} in steps of {tick:g}{f' from period {period} on' if period > 1 else ''}"
+        for (low, high), period in ranges.items()
+    ]
+
+
+def range_cautions(scenario: Any) -> Iterator[str]:
+    """Yield a sentence if the range of prices of a `MarketScenario` is too wide, and one if its tick is too coarse."""
+    tick, stages = scenario.tick, [stage for stage in spreads(scenario.valuation) if stage.span > 0]
+    if not stages:
+        return
+    few = _FEW_TICKS if tick == scenario.default_of("tick") else _FEW_CHOSEN_TICKS
+    coarse = min(stages, key=lambda stage: stage.span)
+    if coarse.span / tick < few + ROUNDING and not (_is_truthful(scenario) and _is_on_grid(scenario)):
+        yield (
+            f"{_traded(coarse)} span only {coarse.span / tick:.2g} times the tick of {tick:g}, so rounding can "
+            f"decide the results; use tick={10.0 ** floor(log10(coarse.span / 100)):g}"
+        )
+    for stage in stages:
+        low, high = _permitted(scenario, stage)
+        if stage.span < _LEAST_SHARE * (high - low) * (1 - ROUNDING) and not _is_truthful(scenario):
+            yield (
+                f"{_traded(stage)} fill only {100 * stage.span / (high - low):.2g} % of the range of prices "
+                f"from {low:.12g} to {high:.12g}; traders start from its ends, so the range can decide the "
+                f"results; {_narrower(scenario.valuation, tick)}"
+            )
+            return
+
+
+def _permitted(scenario: Any, stage: Spread) -> tuple[float, float]:
+    """Return the lowest and the highest price that traders may name, in money."""
+    tick = scenario.tick
+    low, _, high = scenario.interventions.prices(stage.low, stage.high, tick)
+    return round(low * tick, digits(tick)) + 0.0, round(high * tick, digits(tick))  # 0, and not -0
+
+
+def _traded(stage: Spread) -> str:
+    when = f" from period {stage.period} on" if stage.period > 1 else ""
+    return f"the values and costs that can trade{when} ({stage.cheapest:g} to {stage.dearest:g})"
+
+
+def _narrower(valuation: Valuation, tick: float) -> str:
+    """Return the settings that narrow the range, and that exclude no deal."""
+    *_, cheapest, dearest, least, most = reduce(Spread.joined, spreads(valuation))
+    if isinstance(valuation, Tabulated | Given) and dearest - cheapest >= 2 * _LEAST_SHARE * (most - least):
+        owner = "valuation." if isinstance(valuation, Tabulated) else ""
+        return f"use {owner}low={least:.15g} and {owner}high={most:.15g}{'' if owner else ' in Schedules'}"
+    lowest, highest = np.floor(cheapest / tick + ROUNDING) * tick, np.ceil(dearest / tick - ROUNDING) * tick
+    return (
+        f"the valuation's low and high must include all units, so narrow the range with floor={lowest:.12g} and "
+        f"ceiling={highest:.12g}"
+    )
+
+
+def _is_truthful(scenario: Any) -> bool:
+    """Return whether all quotes are true values and costs, which do not depend on the range."""
+    lies = scenario.traitors and scenario.conduct.lies
+    return not lies and all(type(trader) is Truthful for trader in scenario.used_strategies)
+
+
+def _is_on_grid(scenario: Any) -> bool:
+    """Return whether all values and costs are multiples of the tick."""
+    stages = build(scenario.valuation, np.random.default_rng(0)).stages
+    ticks = (
+        np.concatenate([side for stage in stages for side in (stage.demand, stage.supply)]) / scenario.tick
+    )
+    return bool(np.abs(ticks - ticks.round()).max() < ROUNDING)
