@@ -1,6 +1,6 @@
 """The checks that the parameters of the model `Negotiation` fit together. Each check raises an InputError."""
 
-from typing import TYPE_CHECKING
+from typing import Any
 
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.tactics.equilibrium import Equilibrium
@@ -11,13 +11,10 @@ from ...agents.parameters import changed, written
 from .procedures.alternating_offers import AlternatingOffers
 from .setup import Seating
 
-if TYPE_CHECKING:
-    from .scenario import NegotiationScenario
-
 __all__ = ["check"]
 
 
-def check(scenario: "NegotiationScenario", seating: Seating) -> None:
+def check(scenario: Any, seating: Seating) -> None:
     """Check everything that can be checked before a run."""
     used = _used_tactics(scenario)
     for name, tactic in used.items():
@@ -41,7 +38,7 @@ def check(scenario: "NegotiationScenario", seating: Seating) -> None:
         _check_alternatives(scenario, seating, list(used.values()))
 
 
-def _used_tactics(scenario: "NegotiationScenario") -> dict[str, Tactic]:
+def _used_tactics(scenario: Any) -> dict[str, Tactic]:
     """Return all tactics, by their names in messages."""
     used = {"tactic": scenario.tactic, "rivals": scenario.rivals}
     if isinstance(scenario.tactic, PerParty):
@@ -51,7 +48,7 @@ def _used_tactics(scenario: "NegotiationScenario") -> dict[str, Tactic]:
     return used | {f"tactics.{name}": tactic for name, tactic in scenario.tactics.by_name.items()}
 
 
-def _check_knowledge(scenario: "NegotiationScenario", seating: Seating, name: str, tactic: Tactic) -> None:
+def _check_knowledge(scenario: Any, seating: Seating, name: str, tactic: Tactic) -> None:
     """Check that a tactic knows the preferences that it needs, and that the game is the one that it solves."""
     if tactic.needs_rivals and scenario.information != "complete":
         raise InputError(
@@ -75,7 +72,7 @@ def _check_knowledge(scenario: "NegotiationScenario", seating: Seating, name: st
         )
 
 
-def _check_guest(scenario: "NegotiationScenario", who: str, parties: int) -> None:
+def _check_guest(scenario: Any, who: str, parties: int) -> None:
     """Check that a negotiator of NegMAS can play in the sessions."""
     if not isinstance(scenario.procedure, AlternatingOffers):
         raise InputError(
@@ -87,7 +84,7 @@ def _check_guest(scenario: "NegotiationScenario", who: str, parties: int) -> Non
         raise InputError(f"{who} needs a deadline to measure its time; use deadline=99")
 
 
-def _check_alternatives(scenario: "NegotiationScenario", seating: Seating, used: list[Tactic]) -> None:
+def _check_alternatives(scenario: Any, seating: Seating, used: list[Tactic]) -> None:
     """Check the parameters of sessions that depend on each other."""
     if scenario.inventions and scenario.rival_offers == "hidden":
         raise InputError(
@@ -122,7 +119,7 @@ def _check_alternatives(scenario: "NegotiationScenario", seating: Seating, used:
         _check_equal_seats(scenario, given)
 
 
-def _check_equal_seats(scenario: "NegotiationScenario", given: str) -> None:
+def _check_equal_seats(scenario: Any, given: str) -> None:
     """Check that the two seats of a session do not differ. Without roles, a coin sets the seats."""
     if scenario.domain.role_names:
         first, second = map(written, scenario.domain.role_names[:2])

@@ -1,5 +1,6 @@
 """How negotiators bargain that have a conduct."""
 
+from contextlib import nullcontext
 from typing import Any
 
 import numpy as np
@@ -7,6 +8,7 @@ import pytest
 from accord.agents.bargaining.tactics import Tactic
 from accord.agents.bargaining.view import Answer, View
 from accord.agents.conducts import Conduct, conducts
+from accord.agents.errors import SettingWarning
 from accord.models import Negotiation
 from accord.models.bargaining.liars import Lying
 from accord.models.deals.deal import Catch, Ending
@@ -216,7 +218,8 @@ def test_the_gain_of_a_misreport_comes_from_the_true_value() -> None:
     ],
 )
 def test_the_claim_in_a_trade(domain: str, node: int, conduct: str, limit: float) -> None:
-    model = run(domain=domain, conduct=conduct, placement=f"given(nodes=[{node}])")
+    with pytest.warns(SettingWarning, match="outside this range") if "150" in domain else nullcontext():
+        model = run(domain=domain, conduct=conduct, placement=f"given(nodes=[{node}])")
     assert model.scenario.domain.limit(model.tables[0].profiles[node]) == pytest.approx(limit)
 
 

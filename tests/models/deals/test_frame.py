@@ -24,7 +24,8 @@ def test_a_deal_has_the_step_in_which_it_appears(name: str) -> None:
             break
         model.step()
     frame = model.recorded().frames["deals"]
-    assert [*frame] == [*model.frame_outcomes["deals"]]
+    issues = model.bargains[0].space.names if name == "negotiation" else ()
+    assert [*frame] == [*model.frame_outcomes["deals"], *(f"issue_{issue}" for issue in issues)]
     assert frame["step"].tolist() == steps != []
     assert frame["ending"].tolist() == endings
     assert frame["order"].tolist() == [*range(len(steps))]
