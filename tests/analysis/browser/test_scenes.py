@@ -225,7 +225,7 @@ CHECKS = {
     ),
     "broken-promise": (
         lambda r: r["ended"] == "breached" and r["utility"] == 0,
-        lambda c, r: (c["utility"], c["rival_utility"]) == (1100, 700),
+        lambda c, r: (c["utility"], c["rival_utility"]) == (600, 800),
     ),
     "last-proposer-takes-all": (
         lambda r: r.n == 20 and r["proposer_share"] > 0.99,

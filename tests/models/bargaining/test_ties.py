@@ -8,6 +8,7 @@ from typing import Any
 import numpy as np
 import pytest
 from accord.agents import Categorical, Profile, Space
+from accord.agents.bargaining.points import points_text
 from accord.agents.bargaining.policy import act_of
 from accord.models import Bargain, Negotiation, Treaty
 from accord.models.bargaining import ties
@@ -113,6 +114,11 @@ def test_copies_keep_the_lots(copied: Any) -> None:
     assert copied(model).run().tables[0].offers == model.run().tables[0].offers
     profile = model.tables[0].profiles[0]
     assert copied(profile.raised(5)).order.tolist() == profile.order.tolist()
+
+
+def test_the_question_for_a_speaker_does_not_depend_on_the_lots() -> None:
+    tables = [Negotiation(domain="supply-contract", rng=seed).tables[0] for seed in range(3)]
+    assert len({points_text(table.space, table.profiles[0]) for table in tables}) == 1
 
 
 def test_actions_from_outside_follow_the_lots() -> None:

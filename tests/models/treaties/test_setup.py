@@ -44,9 +44,9 @@ def test_drafts_are_the_best_and_the_next_of_their_kind(data: st.DataObject) -> 
         ],
     }
     for draft, rank in ranks.items():
-        # of equals the first
-        best = sorted(range(len(table)), key=lambda deal, rank=rank: rank[deal], reverse=True)
-        assert drawn(table, draft=draft).drafts == tuple(best[:2])
+        first, second = drawn(table, draft=draft).drafts  # lots decide between equals
+        assert first != second
+        assert [rank[first], rank[second]] == sorted(rank, reverse=True)[:2]
 
 
 def test_the_deal_does_not_depend_on_who_lies() -> None:

@@ -31,6 +31,7 @@ def play(
         rivals="equilibrium",
         information="complete",
         deadline=deadline,
+        max_steps=deadline or 1000,
     ).run()
 
 
