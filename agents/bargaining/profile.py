@@ -21,6 +21,7 @@ P = ParamSpec("P")
 R = TypeVar("R")
 T = TypeVar("T", bound=np.generic)
 
+_QUICKLY_SORTED = 10_000  # larger profiles often have ties, or are sorted already
 _ROUNDING = 1e-12
 _KEPT = 32  # number of raised profiles that a profile keeps
 
@@ -78,9 +79,8 @@ class Profile:
         utilities = self.utilities
         distances = np.abs(utilities - self.reservation)
         near = distances <= _ROUNDING * np.abs(utilities).max()
-        return (
-            utilities if (distances[near] == 0).all() else _fixed(np.where(near, self.reservation, utilities))
-        )
+        is_exact = not np.count_nonzero(distances[near])
+        return utilities if is_exact else _fixed(np.where(near, self.reservation, utilities))
 
     @property
     def _called(self) -> str:
@@ -97,7 +97,13 @@ class Profile:
     @cached_property
     def order(self) -> NDArray[np.intp]:
         """Outcome numbers from best to worst, (size,). Ties are in the order of their numbers, or of their lots."""
-        return _fixed(np.argsort(-self.utilities, kind="stable"))
+        falling = -self.utilities
+        if len(falling) <= _QUICKLY_SORTED:  # without ties, the faster sort gives the same order
+            order = falling.argsort()
+            ranked = falling[order]
+            if not np.count_nonzero(ranked[1:] == ranked[:-1]):
+                return _fixed(order)
+        return _fixed(falling.argsort(kind="stable"))
 
     @cached_property
     def has_ties(self) -> bool:

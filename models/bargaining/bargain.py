@@ -10,7 +10,6 @@ from pathlib import Path
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.bargaining import solutions
 from ...agents.bargaining.outcomes import Space
 from ...agents.bargaining.profile import Profile
 from ...agents.errors import InputError, quoted
@@ -147,7 +146,8 @@ class Bargain:
     @cached_property
     def blocking_range(self) -> str:
         """The entry of `ranges` that permits no deal although two parties could share a gain; usually empty."""
-        if len(self.profiles) > 2 or solutions.rational(self.utilities, self.disagreement).size:
+        one, other, *more = (profile.utilities >= profile.reservation for profile in self.profiles)
+        if more or np.count_nonzero(one & other):
             return ""
         gains = (self.utilities - self.disagreement).reshape(*self.space.shape, 2)
         total, rounding = gains.sum(axis=-1), 100 * max(profile.rounding for profile in self.profiles)

@@ -143,18 +143,17 @@ def gained(table: Table) -> dict[str, float]:
     Utilities are discounted for each round before the end. Without a deal, they are the utilities of no deal.
     Efficiency and distances are computed from undiscounted utilities, and are NaN without a deal.
     """
-    none, deal = table.no_deal(), table.deal
+    got, none = table.payoffs(), table.no_deal()
     distances = dict.fromkeys(("frontier_distance", *_DISTANCES), nan)
-    if deal is None or table.agreed is None:
+    if table.agreed is None:
         return {
-            **_worth(none, none, table.bargain),
+            **_worth(got, none, table.bargain),
             "nash_product": 0.0,
             "efficiency": nan,
             "share": nan,
             **distances,
         }
-    theory, utilities = standing(table.bargain), table.bargain.utilities[deal.outcome]
-    got = utilities * table.discounts()
+    theory, utilities = standing(table.bargain), table.bargain.utilities[table.agreed]
     # the same numbers as from `np.linalg.norm`, whose checks take longer than these short sums
     distances["frontier_distance"] = sqrt(np.square(theory.frontier - utilities).sum(axis=1).min())
     for name, point in zip(_DISTANCES, theory.points, strict=True):

@@ -14,7 +14,7 @@ MAX_NODES: Final = 50_000_000
 MAX_EDGES: Final = 100_000_000
 
 
-def require_room(name: str, nodes: float, edges: float) -> None:
+def require_room(name: object, nodes: float, edges: float) -> None:
     """Raise an InputError if a network would be too large."""
     for count, limit, noun in ((nodes, MAX_NODES, "nodes"), (edges, MAX_EDGES, "edges")):
         if count > limit:

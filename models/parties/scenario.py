@@ -5,6 +5,7 @@ the network. Parameters such as ``attribute(name=bound)`` get the values of all 
 """
 
 from collections.abc import Iterator, Sequence
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any, ClassVar
 
 import numpy as np
@@ -243,9 +244,7 @@ class PartyScenario(Scenario):
         for name, part in parts_of(self):
             if isinstance(part, GivenNumbers) and part.names is None:
                 yield name, part.numbers
-            # pydantic takes long to find that an object lacks an attribute, and every run asks
-            is_listing = any("in_order" in vars(kind) for kind in type(part).__mro__)
-            for parameter, values in getattr(part, "in_order", {}).items() if is_listing else ():
+            for parameter, values in getattr(part, "in_order", {}).items() if _has_order(type(part)) else ():
                 yield f"{name}.{parameter}".rstrip("."), values
 
     def reading_notes(self, others: Sequence[Scenario] = ()) -> list[str]:
@@ -283,6 +282,11 @@ class PartyScenario(Scenario):
                     "attribute(name=COLUMN)"
                 )
         return notes
+
+
+@lru_cache(maxsize=256)  # pydantic takes long to find that an attribute is missing, and every run asks
+def _has_order(kind: type) -> bool:
+    return hasattr(kind, "in_order")
 
 
 def _is_id(node: int | str, labels: Sequence[str]) -> bool:

@@ -139,7 +139,7 @@ class Topology(Parameters, ABC):
     def _has_room(self) -> Self:
         try:
             if self.room is not None:
-                require_room(str(self), *self.room)
+                require_room(self, *self.room)
         except OverflowError:
             raise InputError(f"{self!s:.40}...: the network is too large; use a smaller one") from None
         return self

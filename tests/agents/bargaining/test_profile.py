@@ -158,3 +158,9 @@ def test_an_outside_option_raises_the_reservation_value() -> None:
 def test_rounding_errors_are_relative_to_the_greatest_absolute_utility(utilities: list[int]) -> None:
     assert Profile(utilities).rounding / 1e-12 == pytest.approx(400)
     assert [Profile(utilities, 1 + error).utilities[1] for error in (3e-10, 5e-10)] == [1 + 3e-10, 1]
+
+
+@pytest.mark.parametrize("values", [7, 10**9])
+def test_equal_outcomes_are_in_the_order_of_their_numbers(values: int) -> None:
+    utilities = np.random.default_rng(1).integers(values, size=300).tolist()
+    assert Profile(utilities).order.tolist() == sorted(range(300), key=lambda outcome: -utilities[outcome])
