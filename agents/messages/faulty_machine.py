@@ -7,12 +7,17 @@ knows only one part of the protocol, its alphabet. This is the list of messages 
 
 from collections.abc import Callable, Hashable, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import Any, ClassVar, NamedTuple
 
 from .machine import Accuse, Decide, Effect, Machine, Message, Seat, Send, State, Step, Value
 from .queueing_server import QueueingState
 
 __all__ = ["FaultyState", "HonestCopy", "Puppet", "Role", "honest_state", "taken_over"]
+
+
+def _directly(to: int, message: Message) -> Sequence[Effect]:
+    return (Send((to,), message),)
 
 
 @dataclass(frozen=True)
@@ -45,7 +50,7 @@ class Role:
     honest: Callable[[Value], Machine]
     alphabet: tuple[Message, ...] = ()
     values: tuple[Value, ...] = (0, 1)
-    address: Callable[[int, Message], Sequence[Effect]] = lambda to, message: (Send((to,), message),)
+    address: Callable[[int, Message], Sequence[Effect]] = _directly
     within: bool = False
     stage: Any = None
 
@@ -79,9 +84,10 @@ class Role:
 
     def inside(self, wrap: Callable[["Role"], Machine]) -> "Role":
         """Return a role whose honest machine is the faulty machine of another conduct."""
-        return replace(
-            self, honest=lambda value: wrap(replace(self, seat=self.seat.but(value=value), within=True))
-        )
+        return replace(self, honest=partial(self._wrapped, wrap))
+
+    def _wrapped(self, wrap: Callable[["Role"], Machine], value: Value) -> Machine:
+        return wrap(replace(self, seat=self.seat.but(value=value), within=True))
 
 
 class HonestCopy(NamedTuple):

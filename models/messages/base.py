@@ -9,7 +9,7 @@ schedule. accord can repeat a run from its schedule, even if some choices are le
 from abc import abstractmethod
 from collections.abc import Collection, Hashable, Sequence
 from dataclasses import replace
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Annotated, Any, ClassVar
 
 import numpy as np
@@ -241,19 +241,12 @@ class MessageModel(AgreementModel):
             purpose: seed.stream(purpose) for purpose, part in parts.items() if type(part) not in _NOT_RANDOM
         }
         delays, orders = [streams.get(purpose, UNUSED) for purpose in parts]
-
-        def coin(node: int, key: Hashable, domain: Sequence[Any]) -> Any:
-            purpose = Purpose.CONDUCT if node in self._traitors else Purpose.COIN
-            if purpose not in streams:  # many protocols flip no coins
-                streams[purpose] = seed.stream(purpose)
-            return domain[int(streams[purpose].random() * len(domain))]
-
         script: Any = self.script
         return Simulation(
             self.party_setup.machines(),
             script or scenario.channel.among(self.network.n, self.party_setup.parties),
             script or scenario.scheduler,
-            Luck(delays, orders, script.coin if script else coin),
+            Luck(delays, orders, script.coin if script else self._coin),
             pace=scenario.pace,
             links=None if is_complete(self.network) else _links(self.network),
             seize=self._seize if scenario.conduct.adaptive and scenario.traitors else None,
@@ -261,13 +254,24 @@ class MessageModel(AgreementModel):
             max_events=scenario.max_events,
         )
 
+    # The simulation gets methods and not local functions, which cannot be pickled, and which a copy would share.
+
+    def _coin(self, node: int, key: Hashable, domain: Sequence[Any]) -> Any:
+        purpose = Purpose.CONDUCT if node in self._traitors else Purpose.COIN
+        if purpose not in self._streams:  # many protocols flip no coins
+            self._streams[purpose] = self.seed.stream(purpose)
+        return domain[int(self._streams[purpose].random() * len(domain))]
+
+    def _violates(self, goal: str | None) -> bool:
+        return goal in self.verdict.violated
+
     def _scripted(self, schedule: Schedule) -> Script:
         scenario, goal = self.scenario, schedule.until
         return Script(
             schedule,
             Promise.of(scenario.channel, scenario.protocol.timing),
-            lambda: self._traitors,
-            lambda: goal in self.verdict.violated,
+            partial(getattr, self, "_traitors"),
+            partial(self._violates, goal),
             lasting=any(each.name == goal and each.kind is Kind.LIVENESS for each in self.properties),
         )
 

@@ -1,7 +1,7 @@
 """Setup of a run with messages: the network, the inputs, the traitors, and the state machine of each party."""
 
 from dataclasses import dataclass, field, replace
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Any, Self
 
 from ...agents.messages.faulty_machine import HonestCopy, Puppet, Role
@@ -150,13 +150,16 @@ class MessageSetup:
     def _secret(self) -> bytes:
         return f"{self.seed.number}/{self.seed.replicate}".encode()
 
+    def _with_input(self, node: int, value: Value) -> Machine:
+        return self.machine(self.seat(node).but(value=value))
+
     def _role(self, node: int, coalition: tuple[int, ...]) -> Role:
         protocol, seat = self.scenario.protocol, self.seat(node, coalition)
         values = self.values
         role = Role(
             seat,
             coalition,
-            lambda value: self.machine(self.seat(node).but(value=value)),
+            partial(self._with_input, node),
             protocol.alphabet(seat, values),
             values,
             stage=self.stage,

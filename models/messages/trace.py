@@ -177,7 +177,7 @@ class Script:
     ) -> None:
         self.promise, self._traitors, self._violated = promise, traitors, violated
         self._prompt, self._until, self.lasting = schedule.prompt, schedule.until, lasting
-        self._named: Callable[[Any], Hashable] = spelled if schedule.written else lambda part: part
+        self._is_written = schedule.written
         self._next = iter([each for each in schedule.choices if isinstance(each, Choice)])
         self._coins: dict[Hashable, deque[Any]] = defaultdict(deque)
         for each in schedule.choices:
@@ -195,6 +195,10 @@ class Script:
         self.made: list[Choice | Coin] = []
         self.happened: list[Happening] = []
         self.sent: list[tuple[int, Event]] = []
+
+    def _named(self, part: Any) -> Any:
+        """Return a message, a timer or a coin in the form that the schedule has."""
+        return spelled(part) if self._is_written else part
 
     # Interface of a scheduler, a channel and coins ------------------------------------------------
 

@@ -1,11 +1,14 @@
 """Common behaviour of models with messages."""
 
+import pickle
+from copy import deepcopy
 from typing import Any
 
 import numpy as np
 import pytest
 from accord.agents.party import Traitor
 from accord.models import Generals, Servers
+from accord.models.catalogue import models
 from accord.models.messages.base import MessageModel
 from accord.models.messages.channels.constant import Constant
 from accord.models.messages.trace import Schedule
@@ -102,3 +105,20 @@ def test_the_worst_placement_is_looked_for(make: Any) -> None:
     assert len(model.party_setup.placements) == 1
     assert model.traitors.tolist() == list(model.party_setup.placements[0])
     assert isinstance(model.harm(), tuple)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "settings"),
+    [
+        ("settlement", {"faulty_servers": 1, "server_conduct": "random", "periods": 2}),
+        ("generals", {"protocol": "ben-or", "network": "complete(n=5)", "channel": "uniform"}),
+        ("treaty", {"traitors": 1, "conduct": "equivocating + delaying"}),
+    ],
+)
+def test_copies_in_the_middle_of_a_run_go_on_alike(name: str, settings: dict[str, object]) -> None:
+    model = models[name](rng=2, **settings)
+    model.step()
+    copies = [pickle.loads(pickle.dumps(model)), deepcopy(model), model]
+    expected = repr(models[name](rng=2, **settings).run().outcome())
+    assert [repr(twin.run().outcome()) for twin in copies] == [expected] * 3
