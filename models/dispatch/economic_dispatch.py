@@ -15,7 +15,7 @@ References
 
 from bisect import bisect_left
 from dataclasses import replace
-from math import nan
+from math import inf, nan
 from typing import Literal, NamedTuple
 
 import numpy as np
@@ -24,13 +24,14 @@ from numpy.typing import NDArray
 from ..deals.clarke import clarke
 from .units import Curve, Units
 
-__all__ = ["Curve", "Optimum", "Payment", "Units", "misallocation", "optimum", "payments"]
+__all__ = ["Curve", "Optimum", "Payment", "Units", "misallocation", "optimal_prices", "optimum", "payments"]
 
 Values = NDArray[np.float64]
 
 Payment = Literal["uniform", "vcg"]
 
 _ROUNDING = 1e-9
+_NEAR = 1e-7  # distance in MW at which a power counts as a limit, or as the end of a piece
 
 
 class Optimum(NamedTuple):
@@ -78,6 +79,23 @@ def optimum(units: Units) -> Optimum:
     share = float(np.clip(missing / step, 0, 1)) if step > 0 else 0.0
     powers = before + share * (after - before)
     return Optimum(float(start + share * (turns[turn] - start)), powers, units.cost(powers))
+
+
+def optimal_prices(units: Units) -> tuple[float, float]:
+    """Return the lowest and the highest price at which all units want their powers of the least-cost dispatch.
+
+    Examples
+    --------
+    The first unit meets the demand at its limit, so every price between the two marginal costs is optimal:
+
+    >>> optimal_prices(Units.of([(0, 1, 0, 0, 50), (0, 5, 0, 0, 100)], demand=50))
+    (1.0, 5.0)
+    """
+    powers = optimum(units).powers
+    # only piecewise linear costs have another slope on each side of a power
+    below, above = (units.marginal(powers + np.where(units.a > 0, 0, side)) for side in (-_NEAR, _NEAR))
+    lowest = below[powers > units.low + _NEAR].max(initial=-inf)
+    return float(lowest), float(above[powers < units.high - _NEAR].min(initial=inf))
 
 
 def misallocation(units: Units, powers: Values) -> float:

@@ -1,6 +1,8 @@
 """The parameters of the model `Dispatch`, and the checks that they fit together."""
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from math import isclose
 from typing import Annotated, Any, ClassVar
 from warnings import warn
 
@@ -18,8 +20,8 @@ from ..networks.topologies import Topology, topologies
 from ..parties.tables import Parties, parties_field
 from .cases import Case, cases
 from .convergence import LARGEST, feedback_limit, growth
-from .economic_dispatch import Payment, optimum, payments
-from .events import Events, Situation, events_of, situations
+from .economic_dispatch import Payment, optimal_prices, optimum, payments
+from .events import Events, LinkFails, Situation, events_of, situations
 from .supply import Supply
 from .units import Units
 
@@ -27,6 +29,7 @@ __all__ = ["DispatchScenario"]
 
 _ROUNDING = 1e-12
 _GROWING = 1e-7  # smaller growth can be a rounding error of the eigenvalues
+_SAME_PRICE = 1e-9  # closer prices differ only by rounding
 _HALVINGS = 40
 _CALM = 0.5  # default feedback, as a share of the limit beyond which prices oscillate
 
@@ -143,6 +146,28 @@ class DispatchScenario(DealingScenario):
         self.check_seats(network)
         self.check_course(situations(events, units, network))
         return self
+
+    def cautions(self) -> list[str]:
+        """Also warn if the optimal price is not unique, at the start or after an event."""
+        for start, units in self._units_by_round().items():
+            low, high = optimal_prices(units)
+            if not isclose(low, high, rel_tol=_SAME_PRICE, abs_tol=_SAME_PRICE):
+                since = f"from round {start}, " if start else ""
+                return [
+                    *super().cautions(),
+                    f"{since}every price from {low:g} to {high:g} is optimal for the demand of {units.demand:g} MW, so "
+                    "the price and the gains can be far from optimal_price and the dues; change the demand a little",
+                ]
+        return super().cautions()
+
+    def _units_by_round(self) -> dict[int, Units]:
+        """Return the units and their demand, by the round from which they apply."""
+        units: Units = build(self.case, np.random.default_rng(0))
+        if events := [event for event in events_of(self.events) if not isinstance(event, LinkFails)]:
+            with suppress(InputError):  # a random network is checked later
+                network = self.seat(build_undirected(self.topology, np.random.default_rng(0)), units)
+                return {situation.start: situation.units for situation in situations(events, units, network)}
+        return {0: units}
 
     def _check_payment(self, units: Units) -> None:
         if self.payment == "vcg":

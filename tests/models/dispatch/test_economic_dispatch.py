@@ -4,7 +4,7 @@ import numpy as np
 import pytest
 from accord.agents.errors import InputError
 from accord.models.dispatch.cases import cases
-from accord.models.dispatch.economic_dispatch import Units, optimum, payments
+from accord.models.dispatch.economic_dispatch import Curve, Units, optimal_prices, optimum, payments
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -105,3 +105,12 @@ def test_the_optimum_needs_the_supply_at_few_prices(monkeypatch: pytest.MonkeyPa
     monkeypatch.setattr(Units, "schedule", lambda self, price: prices.append(price) or schedule(self, price))
     assert optimum(units).price == 500.25  # 500 units are at their limit, and the next one adds the rest
     assert len(prices) <= 14
+
+
+@pytest.mark.parametrize(("demand", "prices"), [(20, (2, 2)), (30, (2, 4)), (40, (4, 4)), (55, (4, 5))])
+def test_optimal_prices_at_the_corners_of_piecewise_linear_costs(
+    demand: float, prices: tuple[int, int]
+) -> None:
+    curve = Curve(np.array([10.0, 30, 60]), np.array([10.0, 50, 200]))  # marginal costs of 2 and 5
+    units = Units.of([(0, 0, 0, 10, 60), (0, 4, 0, 0, 25)], demand, curves={0: curve})
+    assert optimal_prices(units) == prices

@@ -75,3 +75,21 @@ def test_a_warning_comes_before_a_run_that_cannot_converge(settings: dict[str, A
     assert model.run().verdict.optimality != "held"
     if fix := str(warned[0].message).partition("use feedback=")[2]:
         assert Dispatch(**{**settings, "feedback": float(fix)}, rng=1).run().verdict.optimality == "held"
+
+
+@pytest.mark.parametrize(
+    ("demand", "events", "beginning"),
+    [
+        (60, None, ""),
+        (50, None, "every price from 2 to 7 is"),  # the first unit is at its upper limit
+        (50.001, None, ""),
+        (0, None, "every price from -inf to 1 is"),
+        (160, None, "every price from 11 to inf is"),
+        (60, "demand(at=9, to=80)", "from round 9, every price from 7 to 9 is"),
+        (30, "unit-fails(at=4, unit=0) + link-fails(at=2, between=[0, 1])", "from round 4, every price from 7 to 9 is"),
+    ],
+)  # fmt: skip
+def test_a_price_that_is_not_unique_has_a_caution(demand: float, events: str | None, beginning: str) -> None:
+    case = f"given(units=[[0.01, 1, 0, 0, 50], [0, 7, 0, 0, 30], [0.0125, 9, 0, 0, 80]], demand={demand})"
+    cautions = Dispatch.Scenario(case=case, events=events).cautions()
+    assert [sentence.partition(" optimal")[0] for sentence in cautions] == [*filter(None, [beginning])]

@@ -2,6 +2,7 @@
 
 import numpy as np
 import pytest
+from accord.agents import SettingWarning
 from accord.models import Dispatch
 from accord.models.dispatch.cases import Case
 from accord.models.dispatch.supply import Supply
@@ -36,13 +37,15 @@ def test_the_result_is_that_of_a_linear_program(seed: int) -> None:
 def test_exact_coincidences() -> None:
     same = run([[0, 5, 0, 0, 10], [0, 5, 0, 0, 90]], 60)
     assert [same.price, same.delivered.sum()] == pytest.approx([5, 60])
-    corner = run([[0, 10, 0, 0, 100], [0, 20, 0, 0, 100]], 100)  # every price from 10 to 20 meets the demand
+    with pytest.warns(SettingWarning, match="every price from 10 to 20 is optimal"):
+        corner = run([[0, 10, 0, 0, 100], [0, 20, 0, 0, 100]], 100)
     assert corner.delivered == pytest.approx([100, 0], abs=1e-6)
 
 
 def test_the_run_goes_on_while_one_unit_takes_over_from_another() -> None:
     # the prices stand still, because the changes of the two powers cancel
-    model = run([[0, 10, 0, 0, 100], [0, 10.2, 0, 0, 100], [0, 20, 0, 0, 0]], 100, rest=1e-8)
+    with pytest.warns(SettingWarning, match="every price from 10 to 10.2 is optimal"):
+        model = run([[0, 10, 0, 0, 100], [0, 10.2, 0, 0, 100], [0, 20, 0, 0, 0]], 100, rest=1e-8)
     assert model.delivered == pytest.approx([100, 0, 0], abs=1e-4)
 
 
