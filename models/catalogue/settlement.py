@@ -17,6 +17,7 @@ that ignores extreme prices protects the averaging. Each of these defences can b
 """
 
 from collections.abc import Collection
+from itertools import compress
 from math import nan
 from typing import Any, ClassVar
 
@@ -127,7 +128,11 @@ class Settlement(DealingModel):
             "units",
             "units of goods that honest traders delivered without payment, or paid without delivery",
         ),
-        "lies": Column("int64", "lies", "number of lies that traders and servers told"),
+        "lies": Column(
+            "int64",
+            "lies",
+            "number of lies that traders and servers told; a trader's false bids and prices count once in each period",
+        ),
         "lies_caught": Column("int64", "lies", "number of lies that were caught"),
         **{
             f"caught_{check}": Column("int64", "lies", f"number of lies that were caught by {how}")
@@ -259,10 +264,12 @@ class Settlement(DealingModel):
         self._imbalances.append(
             self.endowments.imbalance(truthful, self.search.prices[truthful], self._tolerance)
         )
-        self.clearing.settle(self.clock, *self._trade(offered))
+        self._trade(offered)
         self._gained.append(self.endowments.gains(*(self.book.accounts.balances - before)))
         if self.clock == 1:
             self._compare()
+        else:
+            self.lies.note(Check.COMPARISON, 0, len(self.search.misquoting))
         self.running = self.clock < self.scenario.periods
 
     def _compare(self) -> None:
@@ -319,29 +326,31 @@ class Settlement(DealingModel):
                 bids[node] = tuple(claimed[owners == node].tolist())
         return bids
 
-    def _trade(self, offered: list[tuple[float, ...]]) -> tuple[list[Agreed], list[Broken]]:
-        """Let neighbours make deals. Return the deals that both parties keep, and the others with who breaks them."""
+    def _trade(self, offered: list[tuple[float, ...]]) -> None:
+        """Let neighbours make deals, which traitors can break, and let the servers settle them."""
         tick = self.scenario.tick
         worths = [[each / tick for each in units] for units in offered]
         prices, error = (self.search.prices / tick).tolist(), self._tolerance / tick
         agreed = strike(self._sellers, worths, prices, self.clearing.apart, error)
         honours = self.scenario.conduct.honours(self._luck.random((len(agreed), 2))).tolist()
-        kept, broken = list[Agreed](), list[Broken]()
+        kept, broken = dict[int, Agreed](), list[Broken]()  # the keys are indices of `self.deals`
         liars = set(self.liars.tolist())
         for deal, honoured in zip(agreed, honours, strict=True):
             parties = deal.buyer, deal.seller
             breaking = [
                 node for node, keeps in zip(parties, honoured, strict=True) if node in liars and not keeps
             ]
-            ending = Ending.BREACHED if breaking else Ending.AGREED
+            ending = Ending.BREACHED if breaking else Ending.UNSETTLED
             self.deals.append(Deal(parties, deal.price * tick, self.clock, ending))
             if not breaking:
-                kept.append(deal)
+                kept[len(self.deals) - 1] = deal
             else:
                 broken.append((deal, breaking))
             for node in breaking:
                 self.catch(node, Catch.SETTLEMENT)
-        return kept, broken
+        settled = self.clearing.settle(self.clock, [*kept.values()], broken)
+        for index in compress(kept, settled):
+            self.deals[index] = self.deals[index]._replace(ending=Ending.AGREED)
 
     # State and results --------------------------------------------------------------------------
 

@@ -15,6 +15,7 @@ class Ending(StrEnum):
     BROKEN_OFF = "broken off"  # a random event ended the negotiation
     STUCK = "stuck"  # the procedure ended without a deal, for example because no party conceded
     BREACHED = "breached"  # a party broke the signed deal
+    UNSETTLED = "unsettled"  # both parties kept the deal, but the ledger did not settle it
     INVALID = "invalid"  # a party, such as a language model, gave no valid answer
     OUTBID = "outbid"  # a party has signed with others as many deals as it can
     REFUSED = "refused"  # a language model refused to answer

@@ -83,8 +83,8 @@ class Clearing:
         self.halved: list[Violation] = []
         self._numbers: set[tuple[int, int]] = set()  # payer and number of each settled transfer
 
-    def settle(self, period: int, deals: Sequence[Agreed], broken: Sequence[Broken] = ()) -> None:
-        """Settle the deals of a period.
+    def settle(self, period: int, deals: Sequence[Agreed], broken: Sequence[Broken] = ()) -> list[bool]:
+        """Settle the deals of a period, and return whether each of `deals` was settled completely.
 
         Parameters
         ----------
@@ -105,7 +105,7 @@ class Clearing:
         if entry is None:
             self.missing.append(period)
             self.stolen.append(0)
-            return
+            return [False] * len(deals)
         before = book.accounts.totals
         book.add(entry)
         if book.accounts.totals != before:
@@ -116,6 +116,10 @@ class Clearing:
         if self._committee.alone is not None and self._proofs and deals:
             # honest traders compare the block that they were shown with the one that the server committed
             self.convict(book.signed(self._committee.alone, each.block.header) for each in (proposed, entry))
+        return [
+            place >= 0 and bool(entry.results[place] == Result.SETTLED)
+            for place in entry.draft.places.tolist()
+        ]
 
     def convict(self, statements: Iterable[Statement]) -> None:
         """Keep the evidence in some statements, and exclude the servers that it convicts."""

@@ -72,6 +72,8 @@ class PriceSearch:
     contradictions : dict
         The traders whose bids for one unit differ between honest traders that can compare them. Each entry has the
         number of the unit, and the lowest and the highest of these bids.
+    misquoting : set of int
+        The liars that told an honest trader a false price in the latest period, and were not excluded.
     sent : int
         Number of bids, prices and hashes that traders have sent to each other.
     """
@@ -90,6 +92,7 @@ class PriceSearch:
         self._owners = self._units = np.empty(0, dtype=np.intp)
         self._bids = np.empty((0, len(buys)))
         self.contradictions: dict[int, tuple[int, float, float]] = {}
+        self.misquoting: set[int] = set()
         self._excluded: frozenset[int] | None = None
         self._rounds = 1
         self._heard = np.full((len(forwarding.liars), len(buys)), np.nan)  # the liars' latest prices
@@ -162,11 +165,16 @@ class PriceSearch:
         """Find a price for this period. Some traders can be excluded; their bids and prices then do not count."""
         if self._excluded != (excluded := frozenset(excluded)):
             self._excluded, self.prices = excluded, self._clearing(excluded)
+        liars, honest = self._forwarding.liars, self._forwarding.camp >= 0
+        self.misquoting = set()
         for _ in range(_ROUNDS):
             self._rounds += 1
             heard = self._forwarding.heard(self._rounds, self.prices, self._opening)
-            self._heard = heard[self._forwarding.liars]
+            self._heard = heard[liars]
             heard[list(excluded)] = np.nan
+            if len(liars):
+                errors = np.abs(heard[liars][:, honest] - self.prices[liars, None])
+                self.misquoting.update(liars[(errors > 0).any(axis=1)].tolist())  # silence is no false price
             np.fill_diagonal(heard, np.nan)
             self.prices = np.clip(self._rule(self.prices, heard, self._weights), *self._ends)
             self.sent += len(self.prices) * self._forwarding.copies

@@ -15,6 +15,7 @@ from ...agents.messages.protocols import Problem, Protocol, protocols
 from ...agents.opinions.rules import Rule, rules
 from ..deals.base import DealingScenario
 from ..limits import PARTIES, PLACED, SETTLED, TRADER_PAIRS, Sizes
+from ..market.price_range import spreads
 from ..market.supply_demand import Schedules
 from ..market.valuations import Valuation, valuations
 from ..messages.idle_conducts import misread
@@ -29,6 +30,9 @@ from ..placements import Placement, placements
 from ..stores.ledgers.scenario import ServersScenario
 
 __all__ = ["SettlementScenario"]
+
+_FEW_TICKS = 5  # `docs/settlement.md` has the measurements behind these two limits
+_LEAST_SHARE = 0.2  # of the range of prices, for the values that can trade
 
 
 class SettlementScenario(DealingScenario):
@@ -191,14 +195,40 @@ class SettlementScenario(DealingScenario):
             )
         return sentences
 
+    def cautions(self) -> list[str]:
+        """Also warn if a control run has lying servers, and if the range or the step of prices does not suit."""
+        sentences, faulty = super().cautions(), self.voting.traitors
+        if faulty and self.faulty_servers is None and self.server_conduct.lies and not self.conduct.lies:
+            sentences.append(
+                f"conduct=honest is no run without lies, because traitors={self.traitors} also makes {faulty} of "
+                f"{self.servers} servers faulty; set faulty_servers, such as faulty_servers=0, or also use "
+                "server_conduct=honest"
+            )
+        (spread,) = spreads(self.valuation)
+        traded = f"the values and costs that can trade ({spread.cheapest:g} to {spread.dearest:g})"
+        if 0 < spread.span < _FEW_TICKS * self.tick:
+            sentences.append(
+                f"{traded} span few ticks, so rounding can decide the results; use tick={spread.span / 100:.1g}"
+            )
+        if (
+            self.traitors
+            and self.conduct.lies
+            and 0 < spread.span < _LEAST_SHARE * (spread.high - spread.low)
+        ):
+            sentences.append(
+                f"{traded} fill little of the range of prices from {spread.low:g} to {spread.high:g}, on which lies "
+                "and the tolerance depend; give the valuation a narrower range with low and high"
+            )
+        return sentences
+
     def planned_steps(self) -> dict[str, int]:
         """Return one step for each period."""
         return {"periods": self.periods}
 
     def price_ranges(self) -> list[str]:
         """Return the range of the valuation, with the tick."""
-        schedules = build(self.valuation, np.random.default_rng(0))
-        return [f"prices from {schedules.low:g} to {schedules.high:g} in steps of {self.tick:g}"]
+        (spread,) = spreads(self.valuation)
+        return [f"prices from {spread.low:.12g} to {spread.high:.12g} in steps of {self.tick:g}"]
 
     def numbers_of_traitors(self) -> dict[str, int]:
         """Return the numbers of lying traders and of faulty servers."""

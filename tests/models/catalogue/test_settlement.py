@@ -354,3 +354,36 @@ def test_a_convicted_server_excludes_no_trader() -> None:
     model = small("a", conduct=GREEDY, faulty_servers=2, server_placement="first", periods=8)
     assert model.frame_columns("evidence")["label"].tolist() == ["server 0", "server 1"]
     assert (model.outcome()["faulty"], model.outcome()["covered"], model.price) == (2, False, 3.75)
+
+
+@pytest.mark.parametrize(
+    ("settings", "words"),
+    [
+        ({"traitors": 11, "conduct": "honest"}, "also makes 2 of 4 servers faulty"),
+        ({"traitors": 5, "conduct": "honest"}, ""),
+        ({"traitors": 11, "conduct": "honest", "faulty_servers": 1}, ""),
+        ({"traitors": 11, "conduct": "honest", "server_conduct": "honest"}, ""),
+        ({"tick": 0.6}, "(0.75 to 3.25) span few ticks"),
+        ({"tick": 0.5}, ""),
+        ({"valuation": Schedules(((8,), (5,)), ((3,),), 0, 26), "traitors": 1}, "(3 to 8) fill little"),
+        ({"valuation": Schedules(((8,), (5,)), ((3,),), 0, 24), "traitors": 1}, ""),
+        ({"valuation": Schedules(((8,), (5,)), ((3,),), 0, 26)}, ""),
+    ],
+)
+def test_cautions(settings: dict[str, object], words: str) -> None:
+    found = [words in sentence for sentence in Settlement.Scenario(**settings).cautions()]
+    assert found == ([True] if words else [])
+
+
+def test_only_settled_deals_are_agreed() -> None:
+    model = Settlement(quorum=False, faulty_servers=2, traitors=3, conduct="breach", periods=4, rng=2).run()
+    endings = [deal.ending for deal in model.deals]
+    assert set(endings) == {"agreed", "breached", "unsettled"}
+    assert endings.count("agreed") == model.outcome()["trades"]
+
+
+@pytest.mark.parametrize(
+    ("conduct", "lies"), [("stubborn(value=1)", 3 * 4), ("silent", 0), ("equivocating", 3)]
+)
+def test_false_prices_count_in_each_period_until_a_conviction(conduct: str, lies: int) -> None:
+    assert Settlement(traitors=3, conduct=conduct, periods=4, rng=1).run().outcome()["lies"] == lies
