@@ -19,6 +19,7 @@ from ...models.agreement import AgreementModel
 from ...models.mesa_model import accepting
 from ...models.networks.built import build
 from ...models.networks.network import Network
+from ...models.networks.topologies import Topology
 from ...models.networks.topologies.given import Given
 from ...models.parties.table_parts import FromFrame, FromTable, table_parts
 from ...models.placements.worst import Worst
@@ -90,6 +91,8 @@ class Plan:
         The warnings about the settings of all points.
     resized : dict
         The network of each point at which the model chose its size.
+    drawn : list
+        The points whose network is random.
     """
 
     model: type[AgreementModel]
@@ -104,6 +107,7 @@ class Plan:
     speaking: dict[int, list[Speaker]] = field(default_factory=dict, repr=False, compare=False)
     warnings: SettingWarnings = field(default_factory=SettingWarnings, repr=False, compare=False)
     resized: dict[int, Parameters] = field(default_factory=dict, repr=False, compare=False)
+    drawn: list[int] = field(default_factory=list, repr=False, compare=False)
 
     @classmethod
     def of(
@@ -406,14 +410,17 @@ class Plan:
         for number in range(size):
             if number == _PROBED and size > 50 * _PROBED:
                 self._probe(number)
-            scenario = self._scenario(number)
+            scenario = self.scenario(number)
             if number < _MOST_SCENARIOS and is_kept and not has_own_code(scenario):
                 self.checked[number] = scenario
             if found := speakers(scenario):
                 self.speaking[number] = found
             self.warnings.add(scenario)
+            network: Any = scenario.__dict__.get("network")
             if getattr(scenario, "is_resized", False):
-                self.resized[number] = scenario.__dict__["network"]
+                self.resized[number] = network
+            if isinstance(network, Topology) and network.is_random:
+                self.drawn.append(number)
 
     def _probe(self, first: int) -> None:
         """Check some of the points from `first` to the last. If one is invalid, name the point where this begins.
@@ -424,25 +431,27 @@ class Plan:
         probes = np.unique(np.geomspace(first, points[-1], _PROBED).astype(int)).tolist()
         for valid, probe in pairwise([first - 1, *probes]):
             if self._is_invalid(probe):
-                self._scenario(bisect_left(points, True, valid + 1, probe, key=self._is_invalid))
+                self.scenario(bisect_left(points, True, valid + 1, probe, key=self._is_invalid))
 
     def _is_invalid(self, point: int) -> bool:
         try:
-            self._scenario(point)
+            self.scenario(point)
         except InputError:
             return True
         return False
 
-    def _scenario(self, point: int) -> Scenario:
+    def scenario(self, point: int) -> Scenario:
         """Return the scenario of a point, or raise an InputError that names the point."""
-        values = self.design.point(point)
         try:
-            return self.model.Scenario(**values)
+            return self.model.Scenario(**self.design.point(point))
         except InputError as error:
-            named = ", ".join(
-                f"{shortened(factor)}={shortened(label(each))}" for factor, each in values.items()
-            )
-            raise InputError(f"{error} (at the point {named})") from None
+            raise self.at_point(error, point) from None
+
+    def at_point(self, error: InputError, point: int) -> InputError:
+        """Return an error that also names the levels of a point."""
+        values = self.design.point(point).items()
+        named = ", ".join(f"{shortened(factor)}={shortened(label(level))}" for factor, level in values)
+        return InputError(f"{error} (at the point {named})")
 
 
 def check_integer(name: str, value: Any, least: int) -> None:

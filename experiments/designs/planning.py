@@ -25,6 +25,7 @@ from ...models.agreement import AgreementModel
 from ...models.mesa_model import accepting
 from ..user_code.loading import load_model
 from .design import Design, paired
+from .draws import check_draws
 from .factors import field_of, with_defaults, with_sizes
 from .levels import are_same, levels
 from .nesting import implied
@@ -116,6 +117,7 @@ def planned(
         plan = Plan.of(model, whole, replicates, seed, record, where, control)
     except InputError as error:
         raise _with_brackets(error, model, factors) from None
+    check_draws(plan)
     if plan.resized:
         plan = replace(plan, design=with_sizes(plan.design, plan.resized))
     if most is not None:

@@ -18,7 +18,7 @@ Examples
 ('Ada', 'Bob', 'Cleo')
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
 from hashlib import sha256
@@ -96,8 +96,10 @@ def _network(given: Any, directed: bool | None = None) -> Network:
     )
 
 
-def _is_edge(each: Any) -> bool:
-    return isinstance(each, Iterable) and not isinstance(each, str) and len(tuple(each)) in (2, 3)
+def _is_edge(item: Any) -> bool:
+    """Return whether an item is two nodes, perhaps with a weight. A small graph, matrix or table is no edge."""
+    is_row = (isinstance(item, Sequence) and not isinstance(item, str)) or getattr(item, "ndim", 0) == 1
+    return is_row and len(item) in (2, 3)
 
 
 def _of_edges(edges: list[tuple[Any, ...]], *, directed: bool) -> Network:

@@ -1,0 +1,90 @@
+"""The check of the points of a sweep whose network is random.
+
+A scenario checks its settings against a network only if this network is the same in all runs. For a random network, a
+sweep therefore tries the settings on a ring and on a complete network, which is quick. If one of them is refused, the
+model is set up on real draws. The sweep is refused only if all these draws fail, and if more luck would not help: even
+a complete network is refused, or the number of links is fixed. If a lucky draw could fit, the sweep only warns.
+"""
+
+import re
+from typing import Any
+from warnings import catch_warnings, warn
+
+import numpy as np
+
+from ...agents.errors import InputError, SettingWarning
+from ...agents.parameters import name_of
+from ...models.networks.built import size_of
+from ...models.placements.worst import Worst
+from ...models.seeds import Seed, many_runs
+from .plan import Plan
+
+__all__ = ["check_draws"]
+
+_POINTS = 100  # number of points that are tried in a large sweep, besides the first and the last one
+_NODES = 50  # size of the networks that stand for larger ones, whose checks can take minutes
+_DRAWS = 100  # least number of draws that must fail, unless the network is large
+_DRAWN = 1_000_000  # largest number of nodes and links in all draws, unless three draws have more
+_NEVER_DENSER = (
+    "barabasi-albert",
+    "gnm",
+    "random-regular",
+    "watts-strogatz",
+)  # their number of links is fixed
+
+
+def check_draws(plan: Plan) -> None:
+    """Raise InputError if no draw of the random network can fit the settings of some point."""
+    points = np.random.default_rng(0).permutation(plan.drawn)[:_POINTS].tolist()
+    excused = set[tuple[Any, ...]]()  # the doubts that were checked on real draws
+    for point in sorted({*plan.drawn[:1], *points, *plan.drawn[-1:]}):
+        scenario: Any = plan.checked.get(point) or plan.scenario(point)
+        network, traitors = scenario.network, scenario.numbers_of_traitors().get("traitors", 0)
+        nodes = int(size_of(network)[0])
+        fewer = {"traitors": 1} if nodes > _NODES and 1 < traitors < nodes - 1 else {}
+        with many_runs(), catch_warnings(action="ignore"):  # warnings about other networks would mislead
+            ring, complete = (_refusal(scenario, shape, nodes, fewer) for shape in ("ring", "complete"))
+            is_unusable = hasattr(network, "of") and not scenario.has_dynamic_links
+            doubt = type(network), nodes, ring, complete, max(traitors, nodes - 2)
+            if not (ring or complete or is_unusable) or doubt in excused:
+                continue
+            errors = _errors(plan, point)
+        if len(errors) == 1 and (complete or is_unusable or name_of(type(network)) in _NEVER_DENSER):
+            raise plan.at_point(errors[0], point)
+        if errors and complete and 2 <= nodes <= _NODES:
+            raise plan.at_point(InputError(complete.replace(f"complete(n={nodes})", str(network), 1)), point)
+        if errors:
+            sentence = f"all tried draws of the network fail: {plan.at_point(errors[0], point)}"
+            warn(sentence, SettingWarning, stacklevel=2)
+        excused.add(doubt)
+
+
+def _refusal(scenario: Any, shape: str, nodes: int, changes: dict[str, int]) -> str:
+    """Return why the changed scenario is refused on a small network of this shape; empty if it is not."""
+    try:
+        scenario.but(network=f"{shape}(n={min(nodes, _NODES)})", **changes)
+    except InputError as error:
+        return str(error)
+    return ""
+
+
+def _errors(plan: Plan, point: int) -> list[InputError]:
+    """Return one error for each reason for which draws fail; empty if some draw does not fail."""
+    scenario: Any = plan.scenario(point)
+    if point in plan.speaking and isinstance(vars(scenario).get("placement"), Worst):
+        return []  # the search for this placement would ask questions
+    affordable = max(3, int(_DRAWN // (1 + sum(size_of(scenario.network)))))
+    is_giant = str(getattr(scenario.network, "connected", "")).startswith(
+        "giant"
+    )  # its size differs between draws
+    errors: dict[str, InputError] = {}
+    for replicate in range(min(max(plan.replicates, _DRAWS), affordable)):
+        try:
+            plan.model(scenario, rng=Seed(int(plan.design.seeds(point, plan.seed)), replicate))
+        except InputError as error:
+            errors.setdefault(re.sub(r"\d+", "", str(error)) if is_giant else str(error), error)
+        except Exception:  # the run will record this failure
+            return []
+        else:
+            return []
+    return [*errors.values()]
