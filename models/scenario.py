@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 from functools import lru_cache
 from logging import getLogger
+from math import ceil
 from os import PathLike
 from typing import TYPE_CHECKING, Any, ClassVar, Literal, NamedTuple, Self
 
@@ -152,14 +153,14 @@ class Scenario(Parameters):
         default, the only one says that the default of `max_steps` cuts the `planned_steps`.
         """
         return [
-            f"{name}={getattr(self, name)} can need {steps} steps, but a run ends after max_steps={self.max_steps}; "
-            f"use max_steps={min(steps, _MOST_STEPS)}"
+            f"{name}={getattr(self, name)} plans a longer run than max_steps={self.max_steps} allows; use "
+            f"max_steps={ceil(min(steps, _MOST_STEPS))} or more"
             for name, steps in self.planned_steps().items()
             # another limit than the default is a cut that the user has chosen
             if steps > self.max_steps == type(self).model_fields["max_steps"].default
         ]
 
-    def planned_steps(self) -> dict[str, int]:
+    def planned_steps(self) -> Mapping[str, float]:
         """Return the steps that a run needs for a parameter that plans its length, such as ``{"periods": 1500}``."""
         return {}
 

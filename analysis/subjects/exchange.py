@@ -93,7 +93,7 @@ def wealth(
     >>> wealth(Coin(), Breach(), 1, Complete(n=2), 2, 0.5).traitor
     1.0
     """
-    if getattr(network, "connected", None) == "any" or isnan(mean_wealth):
+    if getattr(network, "connected", None) == "any" or not mean_wealth > 0:
         return Wealth()
     n, mean = int(nodes), mean_wealth + debt
     scale = mean / mean_wealth  # debt keeps the differences between parties, but lowers their mean

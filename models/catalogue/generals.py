@@ -19,8 +19,10 @@ from numpy.typing import NDArray
 from pydantic import Field
 
 from ...agents.errors import InputError, shortened
-from ...agents.messages.machine import Message, Value
+from ...agents.messages.keys import Keys
+from ...agents.messages.machine import Message, Seat, Value
 from ...agents.messages.protocols import Problem
+from ...agents.parameters import is_of_accord
 from ...agents.party import General, Traitor
 from ...agents.party.machine import messages_for
 from ...agents.party.stage import Stage, acting_parts
@@ -29,6 +31,7 @@ from ..messages.base import MessageModel, MessageScenario
 from ..messages.batch import BatchResult, batch_results
 from ..messages.guarantees import are_bound
 from ..messages.judge import PROPERTIES, judge
+from ..networks.built import size_of
 from ..networks.routes import connectivity
 from ..openings import Opening, openings
 from ..records import Column, Detail, Record
@@ -73,6 +76,14 @@ class GeneralsScenario(MessageScenario):
                 "consensus, such as phase-king"
             )
         return sentences
+
+    def planned_steps(self) -> dict[str, float]:
+        """Return the time that the protocol needs, if it has a fixed number of rounds."""
+        protocol, nodes = self.protocol, int(size_of(self.network)[0])
+        if not (nodes and is_of_accord(type(protocol)) and {"rounds", "phases"} & vars(protocol).keys()):
+            return {}
+        machine: Any = protocol.machine(Seat(0, nodes, self.tolerated(nodes), 0, Keys((0,))))
+        return {"protocol": machine.rounds * self.pace}
 
     def _has_chosen_inputs(self) -> bool:
         """Return whether the parties have different inputs that are not drawn at random."""

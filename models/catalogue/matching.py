@@ -76,6 +76,10 @@ class MatchingScenario(DealingScenario):
                 )
         return self
 
+    def planned_steps(self) -> dict[str, int]:
+        """Return one step for each round, if the institution has a fixed number of them."""
+        return {"matching": self.matching.rounds} if isinstance(self.matching, Replacement) else {}
+
     def hinders(self, conduct: Conduct) -> str:
         """Return why a single conduct cannot act, with a fix; empty if it can act."""
         if isinstance(conduct, Stubborn) and conduct.value is None and type(self.matching) is Replacement:

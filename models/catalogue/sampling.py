@@ -71,6 +71,10 @@ class SamplingScenario(Scenario):
     def limited_sizes(self) -> Sizes:
         return {PARTIES: self.voters}
 
+    def planned_steps(self) -> dict[str, int]:
+        """Return one step for each round that a voter needs before it can decide."""
+        return {"beta": self.beta}
+
     @model_validator(mode="after")
     def _fits(self) -> "SamplingScenario":
         """Check that the numbers fit together."""

@@ -24,6 +24,7 @@ from ...agents.stores.command import Command
 from ..declarations import Feature
 from ..limits import CONNECTIONS, Sizes
 from ..messages.base import MessageModel, MessageScenario
+from ..messages.channels.constant import Constant
 from ..messages.guarantees import are_bound, effective_traitors, most_tolerated
 from ..messages.idle_conducts import idle_clients
 from ..networks.built import size_of
@@ -145,6 +146,13 @@ class StoreScenario(MessageScenario):
     def idle_settings(self) -> list[str]:
         """Return a sentence for each conduct of servers or clients that cannot act."""
         return [*super().idle_settings(), *idle_clients(self)]
+
+    def planned_steps(self) -> dict[str, float]:
+        """Return the time of the commands, if each needs only one message to the servers and one back."""
+        if self.rate is not None:
+            return {"commands": self.warmup + self.clients * self.commands / self.rate}
+        trip = 2 * self.channel.delay if isinstance(self.channel, Constant) else 0
+        return {"commands": self.warmup + self.commands * trip + (self.commands - 1) * self.pause}
 
     def tolerated(self, nodes: int) -> int:
         """Return the number of faulty servers that the protocol is configured to tolerate among `nodes` servers."""

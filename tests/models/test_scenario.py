@@ -3,6 +3,7 @@
 import pytest
 from accord.agents.errors import InputError
 from accord.models import Averaging, Generals
+from accord.models.catalogue import models
 from accord.models.networks.topologies.ring import Ring
 
 Setting = Averaging.Scenario
@@ -44,3 +45,24 @@ def test_a_parameter_is_given_once(network: object) -> None:
     with pytest.raises(InputError, match=r"network\.n is given twice"):
         Setting(**{"network": network, "network.n": 12})
     assert str(Setting(**{"network": network, "network.n": 9}).network) == "ring(n=9)"
+
+
+@pytest.mark.parametrize(
+    ("model", "settings", "steps"),
+    [
+        ("settlement", {"periods": 1500}, 1500),
+        ("settlement", {"periods": 1000}, None),
+        ("settlement", {"periods": 1500, "max_steps": 999}, None),  # the user has chosen this cut
+        ("legislature", {"deadline": 1001}, 1001),
+        ("matching", {"matching": "replacement(rounds=12000)"}, 12000),
+        ("sampling", {"beta": 1200}, 1200),
+        ("generals", {"protocol": "phase-king(phases=300)", "pace": 2.5}, 1500),
+        ("servers", {"commands": 400, "pause": 1, "warmup": 7}, 1206),
+        ("registers", {"commands": 200, "clients": 3, "rate": 0.5}, 1200),
+    ],
+)
+def test_the_default_step_limit_cuts_no_planned_length_silently(
+    model: str, settings: dict[str, object], steps: int | None
+) -> None:
+    fixes = [sentence.partition("; ")[2] for sentence in models[model].Scenario(**settings).cautions()]
+    assert fixes == ([f"use max_steps={steps} or more"] if steps else [])

@@ -130,6 +130,10 @@ class LegislatureScenario(PartyScenario):
             self.continuation(np.random.default_rng(0))
         return self
 
+    def planned_steps(self) -> dict[str, int]:
+        """Return one step for each round before the deadline."""
+        return {"deadline": self.deadline} if self.deadline else {}
+
     def reading_notes(self, others: Sequence[Scenario] = ()) -> list[str]:
         """Return the notes of all scenarios with parties, and the unit of votes if weights have decimals."""
         scale = scale_of([*self.weights.by_name.values()])

@@ -87,3 +87,10 @@ def test_until_needs_the_earlier_commands_too(tmp_path: Path) -> None:
     for place, session in enumerate(result.sessions):
         session["command"] = f"{LARGER} --until final_mean=9" if place else FIRST
     assert f"```\n{FIRST}\n{LARGER} --until final_mean=9\n```" in provenance(result)
+
+
+def test_the_design_states_a_few_ranges_of_prices() -> None:
+    factors = {"tick": [0.01, 0.02, 0.05, 0.1, 0.25], "quorum": [False], "periods": 1}
+    [line] = [line for line in design(sweep("settlement", factors)) if "permit" in line]
+    assert line.startswith("The runs permit prices from 0 to 4 in steps of 0.01; prices from 0 to 4 in")
+    assert "steps of 0.05; and at least 2 other ranges. Results can depend on" in line
