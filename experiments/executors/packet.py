@@ -110,9 +110,7 @@ class Packet:
             "steps": _lay_out([(run, record.steps) for run, record in records], buffers),
             "parties": _lay_out([(run, record.parties) for run, record in records], buffers),
             **{
-                frame: _lay_out(
-                    _filled([(run, record.frames.get(frame, {})) for run, record in records]), buffers
-                )
+                frame: _lay_out([(run, record.frames.get(frame, {})) for run, record in records], buffers)
                 for frame in dict.fromkeys(frame for _, record in records for frame in record.frames)
             },
         }
@@ -233,17 +231,6 @@ def _plain(name: str, value: Any) -> Any:
 def _text(text: str | None) -> str | None:
     """Return a text that UTF-8 can encode. Undecodable bytes, as in some file names, become escape sequences."""
     return None if text is None else text.encode("utf-8", "backslashreplace").decode()
-
-
-def _filled(frames: list[tuple[int, Mapping[str, Any]]]) -> list[tuple[int, Mapping[str, Any]]]:
-    """Give the frames of some runs the same columns. For example, a random domain can have other issues in each run."""
-    names = dict.fromkeys(name for _, columns in frames for name in columns)
-
-    def filled(columns: Mapping[str, Any]) -> Mapping[str, Any]:
-        rows = len(next(iter(columns.values())))
-        return {name: columns[name] if name in columns else np.full(rows, np.nan) for name in names}
-
-    return [(run, filled(columns)) for run, columns in frames if columns]
 
 
 def _lay_out(frames: Sequence[tuple[int, Mapping[str, Any]]], buffers: list[bytes]) -> dict[str, Any] | None:
