@@ -447,7 +447,8 @@ def test_a_complete_network_changes_nothing(case):
     network = f"complete(n={case.run.row['nodes']})"
     for institution in (*CALLS[1:], "uniform-price"):
         free = case.but(institution=institution)
-        assert_same(free.but(network=network).run, free.run, f"{THEORY} surplus revenue network_surplus")
+        surplus = "" if case.has("ceiling", "floor") else "surplus"  # lots ration the orders at a limit
+        assert_same(free.but(network=network).run, free.run, f"{THEORY} {surplus} revenue network_surplus")
     assert case.but(network=network).warns("price_rule")
 
 
