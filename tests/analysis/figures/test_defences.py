@@ -1,6 +1,7 @@
 import pandas as pd
 import pytest
 from accord import sweep
+from accord.agents import SettingWarning
 from accord.analysis.figures.defences import defences
 from matplotlib.figure import Figure
 
@@ -56,7 +57,8 @@ def test_the_page_compares_random_with_chosen_places() -> None:
 @pytest.mark.slow
 def test_of_many_sets_of_defences_the_page_shows_those_near_the_first() -> None:
     factors = {**FACTORS, "rule": ["w-msr", "linear"], "quorum": [True, False], "proofs": [True, False]}
-    result = sweep("settlement", factors, control={"conduct": "honest"}, seed=1, record=())
+    with pytest.warns(SettingWarning, match="1 of 4 servers faulty"):
+        result = sweep("settlement", factors, control={"conduct": "honest"}, seed=1, record=())
     (ax,) = defences.page(result).axes
     assert [line.get_label() for line in ax.lines] == [
         "Trimmed averaging",
@@ -68,6 +70,7 @@ def test_of_many_sets_of_defences_the_page_shows_those_near_the_first() -> None:
 
 
 def test_the_page_of_an_earlier_version_shows_the_gains() -> None:
-    result = sweep("settlement", FACTORS, control={"conduct": "honest"}, seed=1, record=())
+    with pytest.warns(SettingWarning, match="1 of 4 servers faulty"):
+        result = sweep("settlement", FACTORS, control={"conduct": "honest"}, seed=1, record=())
     result.runs = result.runs.drop(columns=["price_range", "imbalance", "imbalance_bound", "balance"])
     assert defences.page(result).axes[0].lines[0].get_ydata()[0] == 1
