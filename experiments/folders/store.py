@@ -23,8 +23,9 @@ from ..designs.parts import Needed, Part
 from ..designs.plan import Plan
 from ..executors.packet import Packet
 from ..maintenance.answers import lost_answers, packed
-from ..maintenance.corrections import CORRECTIONS, check_mixture
+from ..maintenance.corrections import CORRECTIONS
 from ..maintenance.growing import grow
+from ..maintenance.mixtures import check_mixture
 from ..maintenance.rewriting import SHARD_RUNS, compact, complete, forget_runs
 from ..maintenance.verifying import mend
 from ..user_code.model_source import ModelSource

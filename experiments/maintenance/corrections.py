@@ -2,48 +2,35 @@
 
 A folder can contain runs from before a correction. accord still opens it, but adds no runs, because the results would
 be a mixture. The manifest of a folder lists the corrections that all its runs include.
-
-One correction changed only how the values of Mesa models are stored. Such folders get new runs, with a warning.
 """
 
-from collections.abc import Callable, Collection, Iterator, Mapping
-from contextlib import suppress
-from logging import getLogger
-from pathlib import Path
+from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
 import numpy as np
-import pyarrow as pa
-import pyarrow.compute as pc
 
+from ...agents.bargaining.solutions import solve
 from ...agents.by_party import parts_of
 from ...agents.conducts.misreport import Misreport
-from ...agents.errors import InputError
 from ...agents.opinions.rules import Contact
-from ...agents.parameters import Parameters, name_of
+from ...agents.parameters import name_of
 from ...models.bargaining.domains.trade import Trade
+from ...models.bargaining.procedures.alternating_offers import AlternatingOffers
+from ...models.bargaining.procedures.sealed_offers import SealedOffers
+from ...models.market.institutions.uniform_price import UniformPrice
+from ...models.market.price_range import spreads
 from ...models.market.valuations.shocks import Shocks
-from ...models.mesa_model import MesaModel
 from ...models.networks.built import build, size_of
 from ...models.networks.changing import ChangingTopology
 from ...models.networks.laplacian import own_weights
 from ...models.networks.schemes.trust import Trust
 from ...models.opinions.setup import same_in_all_runs
-from ..designs.plan import Plan
-from ..folders.file_names import shard_numbers
-from ..folders.layout import Layout
-from ..folders.manifest import read_manifest
-from ..folders.shards import read_shards, read_statuses
-from .inputs import are_read_differently
 
-__all__ = ["CORRECTIONS", "check_mixture"]
+__all__ = ["ANY", "CORRECTIONS", "MESA"]
 
-_MOST = 1000  # largest number of points that are all checked
-_MESA = "any Mesa model"
-_ANY = "any model of accord"
-_COLLECTION = r"^\w*[\[({]|\n"  # the text of a collection or of a pandas object
-_COLLECTION_IN_TABLE = r'[\[ ]"\w*[\[({]|\\n'  # the same inside JSON
-_LOG = getLogger(__name__)
+MESA = "any Mesa model"
+ANY = "any model of accord"
+_DRAWS = 5  # of a random domain, to find ties
 
 
 class Correction(NamedTuple):
@@ -57,11 +44,14 @@ class Correction(NamedTuple):
         What has changed, as the end of a sentence.
     concerns
         Whether the results of a scenario can have changed.
+    frame
+        The only frame that has changed; empty for any frames.
     """
 
     model: str
     meaning: str
     concerns: Callable[[Any], bool]
+    frame: str = ""
 
 
 def _has_weights(scenario: Any) -> bool:
@@ -80,9 +70,11 @@ def _network(scenario: Any) -> Any:
     return same_in_all_runs(scenario.network, scenario.weights)[0]
 
 
-def _plays_equilibrium(scenario: Any) -> bool:
-    own = scenario.tactics.by_name.values()
-    return any(name_of(type(each)) == "equilibrium" for each in (scenario.tactic, scenario.rivals, *own))
+def _plays(scenario: Any, name: str) -> bool:
+    """Return whether some party has the tactic with this name."""
+    first = getattr(scenario.tactic, "by_node", [scenario.tactic])
+    tactics = (*first, scenario.rivals, *scenario.tactics.by_name.values())
+    return any(name_of(type(tactic)) == name for tactic in tactics)
 
 
 def _misreports_a_limit(scenario: Any) -> bool:
@@ -118,6 +110,33 @@ def _ignored_links(scenario: Any) -> bool:
     return rule.contact is not Contact.ALL and rule.uses_weights and isinstance(scenario.weights, Trust)
 
 
+def _has_ties(scenario: Any) -> bool:
+    """Return whether the order of a domain's values decided between outcomes, or between solutions."""
+    if isinstance(scenario.domain, Trade):
+        return False
+    for seed in range(_DRAWS if scenario.domain.is_random else 1):
+        bargain = build(scenario.domain, np.random.default_rng(seed))
+        if any(profile.has_ties for profile in bargain.profiles):
+            return True
+        problem = bargain.utilities, bargain.disagreement
+        is_price = bargain.is_about_price and bargain.space.issues[0].is_ordered
+        if not is_price and solve(*problem)[1:] != solve(*problem, by_party=True)[1:]:
+            return True
+    return False
+
+
+def _caught_otherwise(scenario: Any) -> bool:
+    """Return whether two traitors can break one deal, or a session can end before the first offer of a traitor."""
+    if not (scenario.traitors and scenario.conduct.lies):
+        return False
+    if scenario.traitors > 1 and scenario.conduct.defines("honours"):
+        return True
+    if type(scenario.procedure) is not AlternatingOffers or scenario.deadline == 1 or scenario.break_off:
+        return True
+    domain = scenario.domain
+    return not isinstance(domain, Trade) and len(build(domain, np.random.default_rng(0)).profiles) > 2
+
+
 CORRECTIONS: Mapping[str, Correction] = {
     "random-neighbours": Correction(
         "averaging",
@@ -137,7 +156,7 @@ CORRECTIONS: Mapping[str, Correction] = {
     "break-off": Correction(
         "negotiation",
         "the tactic equilibrium includes the risk that the negotiation breaks off",
-        lambda scenario: bool(scenario.break_off) and _plays_equilibrium(scenario),
+        lambda scenario: bool(scenario.break_off) and _plays(scenario, "equilibrium"),
     ),
     "one-answer": Correction(
         "negotiation",
@@ -189,91 +208,79 @@ CORRECTIONS: Mapping[str, Correction] = {
         lambda scenario: False,  # the frames correct earlier runs when they are read, so new runs fit them
     ),
     "one-reader": Correction(
-        _ANY,
+        ANY,
         "a table of these runs is now read in another way, such as its totals, thousands, ids or codes for nobody",
         lambda scenario: False,  # only a repeated run shows whether it concerns a table
     ),
     "complete-values": Correction(
-        _MESA,
+        MESA,
         "large arrays are complete, and the lists of agents and tables have the values of their step",
         lambda scenario: True,
     ),
+    "one-price": Correction(
+        "market",
+        "uniform-price has one price on every network",
+        lambda scenario: (
+            isinstance(scenario.institution, UniformPrice)
+            and (scenario.network, scenario.roles) != (None, None)
+        ),
+    ),
+    "table-roles": Correction(
+        "market",
+        "roles from a table no longer give the institution the rules of a network",
+        lambda scenario: scenario.network is None and scenario.roles is not None,
+    ),
+    "shock-range": Correction(
+        "market",
+        "a shock widens the range of prices only from its own period on",
+        lambda scenario: len({(stage.low, stage.high) for stage in spreads(scenario.valuation)}) > 1,
+    ),
+    "trade-range": Correction(
+        "negotiation",
+        "the prices of the domain trade follow the limits if no default price permits a deal",
+        lambda scenario: isinstance(scenario.domain, Trade) and scenario.domain.needs_other_range,
+    ),
+    "sealed-k": Correction(
+        "negotiation",
+        "the tactic chatterjee-samuelson uses the k of the procedure",
+        lambda scenario: (
+            isinstance(scenario.procedure, SealedOffers)
+            and scenario.procedure.k != 0.5
+            and _plays(scenario, "chatterjee-samuelson")
+        ),
+    ),
+    "ties": Correction(
+        "negotiation", "lots decide between equally good outcomes, and not the order of the values", _has_ties
+    ),
+    "tied-drafts": Correction(
+        "treaty",
+        "lots decide between equally good drafts, and not the order of the values",
+        lambda scenario: build(scenario.domain, np.random.default_rng(0)).profiles[0].has_ties,
+    ),
+    "second-breach": Correction(
+        "negotiation",
+        "each traitor is caught by its own breach or silence",
+        _caught_otherwise,
+    ),
+    "played-rivals": Correction(
+        "negotiation",
+        "with a capacity and without roles, the column rivals has the tactic that played",
+        lambda scenario: False,  # the frames correct earlier runs when they are read
+    ),
+    "repeated-lies": Correction(
+        "settlement",
+        "the column lies counts the false prices of a trader in each period",
+        lambda scenario: scenario.traitors > 0 and scenario.conduct.quotes and scenario.periods > 1,
+    ),
+    "unsettled-deals": Correction(
+        "settlement",
+        "deals that the ledger did not settle have the ending unsettled",
+        lambda scenario: bool(
+            scenario.voting.traitors
+            or (scenario.traitors and scenario.conduct.lies and not scenario.proofs)
+            or scenario.patience < scenario.default_of("patience")
+        ),
+        frame="deals",
+    ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""
-
-
-def check_mixture(folder: Path, plan: Plan, retry: Collection[str] = ()) -> None:
-    """Raise InputError if new runs would not fit those in a folder, because they include a correction.
-
-    Finished runs with a status in `retry` will be repeated. For a Mesa model, the logger "accord" only warns.
-    """
-    manifest, layout = read_manifest(folder)
-    is_mesa = issubclass(plan.model, MesaModel)
-    missing = [each for name, each in CORRECTIONS.items() if name not in manifest.get("corrections", ())]
-    missing = [
-        each for each in missing if each.model in ((_MESA,) if is_mesa else (name_of(plan.model), _ANY))
-    ]
-    statuses = read_statuses(folder, layout)[1] if missing else []
-    kept = sum(status not in retry for status in statuses)
-    if not 0 < kept < int(plan.layout.wanted.sum()):
-        return
-    if is_mesa:
-        if columns := _collections(folder, layout):
-            _LOG.warning(
-                "%s has runs from before a correction of accord, which stored %s as text; only in new runs, %s; to "
-                "compute all runs again, repeat the sweep with another folder",
-                *(folder, ", ".join(columns), "; ".join(each.meaning for each in missing)),
-            )
-        return
-    scenarios = list(_scenarios(plan))
-    for each in missing:
-        if (
-            are_read_differently(folder, layout, plan)
-            if each.model == _ANY
-            else any(map(each.concerns, scenarios))
-        ):
-            raise InputError(
-                f"{folder} has runs from before a correction of accord, and new runs would not fit them: "
-                f"{each.meaning}; to compute all runs again, repeat the sweep with another folder"
-            )
-    if "model_source" not in manifest["identity"]["code"]:  # all later commits record this key
-        _LOG.warning(
-            "%s has runs of the first commit of accord 0.1.0, whose errors accord cannot all detect; docs/upgrading.md "
-            "lists them, and accord replay says whether a run has other results today",
-            folder,
-        )
-
-
-def _collections(folder: Path, layout: Layout) -> list[str]:
-    """Return the reporters whose texts look like collections, and "tables" if a table has such texts."""
-    found = set()
-    with suppress(InputError):  # the session reports damaged shards later, and repeats their runs
-        for tables in read_shards(folder, shard_numbers(folder), layout):
-            for frame, table in tables.items():
-                if frame == "tables":
-                    found |= {frame} if _has(table["columns"], _COLLECTION_IN_TABLE) else set()
-                    continue
-                reporters = {*table.column_names} - layout.columns[frame].keys()
-                found |= {name for name in reporters if _has(table[name], _COLLECTION)}
-    return sorted(found)
-
-
-def _has(column: pa.ChunkedArray, pattern: str) -> bool:
-    return pa.types.is_string(column.type) and bool(pc.any(pc.match_substring_regex(column, pattern)).as_py())
-
-
-def _scenarios(plan: Plan) -> Iterator[Any]:
-    """Yield the scenarios of the design, or of one point for each level if there are too many."""
-    points = np.arange(len(plan.design))
-    if len(points) > _MOST:
-        places = plan.design.places(points)
-        varied = [
-            each
-            for each, levels in plan.design.levels.items()
-            if isinstance(levels[0], Parameters | str | None)
-        ]
-        points = np.unique(
-            np.concatenate([[0], *(np.unique(places[each], return_index=True)[1] for each in varied)])
-        )
-    for point in points.tolist():
-        yield plan.model.Scenario(**plan.constants, **plan.design.point(point))

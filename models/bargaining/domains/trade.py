@@ -95,7 +95,7 @@ class Trade(Domain):
 
     def _with_range(self) -> Self:
         if not self._has_given_range:
-            vars(self)["low"], vars(self)["high"] = self._zone if self._needs_other_range else _USUAL
+            vars(self)["low"], vars(self)["high"] = self._zone if self.needs_other_range else _USUAL
         return self
 
     @property
@@ -119,7 +119,7 @@ class Trade(Domain):
         )
 
     @property
-    def _needs_other_range(self) -> bool:
+    def needs_other_range(self) -> bool:
         """Whether the default range permits no deal, with the given and with the default number of steps."""
         return self._blocks(*_USUAL, self.steps) and self._blocks(*_USUAL, 100)
 
@@ -130,7 +130,7 @@ class Trade(Domain):
         if field in ("low", "high") and (self.low, self.high) == _USUAL:
             # a sweep can still add the limits; `canonical` gives all parameters, also those that the user omitted
             is_chosen = len(self.model_fields_set) < len(type(self).model_fields)
-            if self._needs_other_range or (is_chosen and (self.is_random or self.reads_limits)):
+            if self.needs_other_range or (is_chosen and (self.is_random or self.reads_limits)):
                 return None
         return super().default_of(field)
 

@@ -6,6 +6,8 @@ the folder `tables`.
 
 A second archive has a folder for each of the three commits of version 0.1.0. It contains the sweep `ZIP` with two
 replicates, the first of its two parts (except for 4da5140, which had no parts), and a run file of `generals`.
+
+The commit c6e0ccd0 wrote the third archive, with three replicates and the deals of each sweep in `LATER`.
 """
 
 import json
@@ -17,7 +19,7 @@ from typing import Any
 
 import pytest
 from accord import __version__
-from accord.agents import InputError, NoEffectWarning
+from accord.agents import InputError, NoEffectWarning, SettingWarning
 from accord.experiments import Result, VersionWarning, compare, merge, read_run, resume, sweep, verify
 from accord.experiments.maintenance.corrections import CORRECTIONS
 
@@ -55,13 +57,67 @@ SWEEPS: dict[str, tuple[str, dict[str, Any]]] = {
     "idle-inputs": ("generals", {"initial": [[0, 1, 1, 1]]}),
 }
 
+TIES = """[issues]
+place = ["a", "b", "c"]
+[parties.ann]
+values.place = [1, 1, 0]
+[parties.bob]
+values.place = [0.2, 1, 0]
+"""
+CALL = {"institution": "call-auction", "trader": "truthful", "periods": 1}
+SEALED = {
+    "tactic": "chatterjee-samuelson",
+    "rivals": "chatterjee-samuelson",
+    "procedure": "sealed-offers(k=1)",
+}
+THREE = {"network": "complete(n=3)", "domain": "random(issues=1, levels=9, parties=3)", "deadline": 9}
+LATER: dict[str, tuple[str, dict[str, Any]]] = {
+    "one-price": ("market", {**CALL, "institution": "uniform-price", "network": "complete(n=22)"}),
+    "table-roles": (
+        "market",
+        {
+            **CALL,
+            "valuation": "uniform(buyers=3, sellers=3, units=3)",
+            "parties": "people.csv",
+            "roles": "role",
+        },
+    ),
+    "shock-range": ("market", {"valuation": "shocks([smith, shift(smith, demand=2)])", "periods": 2}),
+    "trade-range": ("negotiation", {"domain": "trade(value=8000, cost=3000)"}),
+    "sealed-k": ("negotiation", {"domain": "trade(value=70, cost=10)", **SEALED}),
+    "ties": ("negotiation", {"domain": "flat"}),
+    "tied-drafts": ("treaty", {"domain": "ties.toml", "network": "complete(n=2)"}),
+    "second-breach": ("negotiation", {**THREE, "traitors": 2, "conduct": "breach"}),
+    "repeated-lies": (
+        "settlement",
+        {"traitors": 3, "conduct": "stubborn(value=1)", "periods": 2, "faulty_servers": 0},
+    ),
+    "unsettled-deals": ("settlement", {"faulty_servers": 2, "periods": 1}),
+    "played-rivals": (
+        "negotiation",
+        {"tactic": "micro", "rivals": "time-dependent", "capacity": 2, "deadline": 9},
+    ),
+    "pairs": ("market", {**CALL, "network": "complete(n=22)"}),
+    "one-liar": ("negotiation", {"domain": "trade(value=80, cost=20)", "traitors": 1, "conduct": "bluff"}),
+}
+
+
+def later_sweep(name: str, replicates: int, out: Path | None = None, **changes: Any) -> Result:
+    """Run a sweep of `LATER`, with its input files in the current folder."""
+    Path("ties.toml").write_text(TIES)
+    Path("people.csv").write_text("name,role\na,buyer\nb,seller\nc,buyer\nd,seller\ne,buyer\nf,seller\n")
+    model, factors = LATER[name]
+    record = () if model == "treaty" else ("deals",)
+    return sweep(model, factors | changes, replicates=replicates, seed=1, record=record, out=out)
+
 
 ZIP = {"trader": "zip", "periods": 1}
 COMMITS = ["4da5140", "457ae360", "714d4108"]
 
 
 def released(name: str, place: Path) -> Path:
-    file = "released_commits.tar.xz" if name in COMMITS else "released_714d4108.tar.xz"
+    writer = "commits" if name in COMMITS else "c6e0ccd0" if name in LATER else "714d4108"
+    file = f"released_{writer}.tar.xz"
     with tarfile.open(Path(__file__).with_name(file)) as archive:
         for member in archive:
             if member.isfile() and member.name.startswith(f"{name}/"):
@@ -125,7 +181,52 @@ def test_the_page_of_upgrades_names_714d4108_for_the_corrections_that_it_lacks(t
     included = Result.open(released("714d4108", tmp_path) / "zip").manifest["corrections"]
     page = (Path(__file__).parents[3] / "docs" / "upgrading.md").read_text()
     commits = dict(re.findall(r"^\| `([\w-]+)` \| (.*?) \|", page, re.MULTILINE))
-    assert [name for name in CORRECTIONS if not re.search("all|714d4108", commits[name])] == included
+    assert [name for name in CORRECTIONS if not re.search("all|714d4108|c6e0ccd0", commits[name])] == included
+    included = Result.open(released("pairs", tmp_path)).manifest["corrections"]
+    assert [name for name in CORRECTIONS if "c6e0ccd0" not in commits[name]] == included
+    assert set(CORRECTIONS) - set(included) <= set(LATER)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", [name for name in LATER if name in CORRECTIONS and name != "played-rivals"])
+def test_runs_of_c6e0ccd0_from_before_a_correction_open_but_get_no_new_ones(tmp_path, monkeypatch, name):
+    monkeypatch.chdir(tmp_path)
+    folder, new = released(name, tmp_path), later_sweep(name, 3)
+    old = Result.open(folder)
+    assert not verify(folder)
+    assert resume(folder).runs.equals(old.runs)
+    frame = CORRECTIONS[name].frame or "runs"
+    before, now = (getattr(result, frame).drop(columns="seconds", errors="ignore") for result in (old, new))
+    results = [column for column in before if column not in old.factors]
+    assert not before[results].equals(now[results])
+    with pytest.raises(InputError, match="repeat the sweep with another folder") as caught:
+        later_sweep(name, 4, folder)
+    assert CORRECTIONS[name].meaning in str(caught.value)
+
+
+@pytest.mark.slow
+def test_correct_runs_of_c6e0ccd0_grow_and_lack_only_the_new_columns(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    deals = later_sweep("one-liar", 4, released("one-liar", tmp_path)).deals
+    assert deals["issue_price"].isna().tolist() == [True, True, True, False]
+    folder, pairs = released("pairs", tmp_path), "call-auction(price_rule=pairs)"
+    old = Result.open(folder).runs
+    grown = later_sweep("pairs", 4, folder, institution=pairs).runs
+    assert grown["institution"].tolist() == [pairs] * 4
+    assert grown["alpha"][:3].equals(old["alpha"])
+    assert grown["alpha"].equals(later_sweep("pairs", 4, institution=pairs).runs["alpha"])
+    assert grown["network_surplus"].isna().tolist() == [True, True, True, False]
+    with pytest.raises(InputError, match="institution"):
+        later_sweep("pairs", 5, folder, institution="call-auction(price_rule=competitive)")
+
+
+@pytest.mark.slow
+def test_old_runs_with_a_capacity_name_the_rival_that_played(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    folder = released("played-rivals", tmp_path)
+    assert set(Result.open(folder).runs["rivals"]) == {"micro"}
+    with pytest.warns(SettingWarning, match="rivals"):
+        assert later_sweep("played-rivals", 4, folder).runs["rivals"].tolist() == ["micro"] * 4
 
 
 @pytest.mark.slow

@@ -1,0 +1,131 @@
+"""Mixtures: a folder gets no new runs if a correction concerns its old ones.
+
+One correction changed only how the values of Mesa models are stored. Such folders get new runs, with a warning.
+"""
+
+import json
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import suppress
+from logging import getLogger
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+import pyarrow as pa
+import pyarrow.compute as pc
+
+from ...agents.errors import InputError
+from ...agents.parameters import Parameters, name_of
+from ...models.mesa_model import MesaModel
+from ..designs.plan import Plan
+from ..folders.file_names import shard_numbers
+from ..folders.layout import Layout
+from ..folders.manifest import another_run, read_manifest
+from ..folders.shards import read_shards, read_statuses
+from .corrections import ANY, CORRECTIONS, MESA, Correction
+from .inputs import are_read_differently
+from .verifying import verify
+
+__all__ = ["check_mixture", "is_final"]
+
+_MOST = 1000  # largest number of points that are all checked
+_COLLECTION = r"^\w*[\[({]|\n"  # the text of a collection or of a pandas object
+_COLLECTION_IN_TABLE = r'[\[ ]"\w*[\[({]|\\n'  # the same inside JSON
+_LOG = getLogger(__name__)
+
+
+def check_mixture(folder: Path, plan: Plan, retry: Collection[str] = ()) -> None:
+    """Raise InputError if new runs would not fit those in a folder, because they include a correction.
+
+    Finished runs with a status in `retry` will be repeated. For a Mesa model, the logger "accord" only warns.
+    """
+    manifest, layout = read_manifest(folder)
+    is_mesa = issubclass(plan.model, MesaModel)
+    missing = _missing(manifest, plan)
+    statuses = read_statuses(folder, layout)[1] if missing else []
+    kept = sum(status not in retry for status in statuses)
+    if not 0 < kept < int(plan.layout.wanted.sum()):
+        return
+    if is_mesa:
+        if columns := _collections(folder, layout):
+            _LOG.warning(
+                "%s has runs from before a correction of accord, which stored %s as text; only in new runs, %s; to "
+                "compute all runs again, repeat the sweep with another folder",
+                *(folder, ", ".join(columns), "; ".join(each.meaning for each in missing)),
+            )
+        return
+    scenarios = list(_scenarios(plan))
+    for each in missing:
+        if (
+            are_read_differently(folder, layout, plan)
+            if each.model == ANY
+            else any(map(each.concerns, scenarios))
+        ):
+            raise InputError(
+                f"{folder} has runs from before a correction of accord, and new runs would not fit them: "
+                f"{each.meaning}; to compute all runs again, repeat the sweep with another folder"
+            )
+    if "model_source" not in manifest["identity"]["code"]:  # all later commits record this key
+        _LOG.warning(
+            "%s has runs of the first commit of accord 0.1.0, whose errors accord cannot all detect; docs/upgrading.md "
+            "lists them, and accord replay says whether a run has other results today",
+            folder,
+        )
+
+
+def is_final(folder: Path, plan: Plan) -> bool:
+    """Return whether a folder is complete and intact, and a correction has changed what its levels mean."""
+    manifest, layout = read_manifest(folder)
+    return (
+        any(any(map(correction.concerns, _scenarios(plan))) for correction in _missing(manifest, plan))
+        and bool(another_run(manifest["identity"], json.loads(json.dumps(plan.identity()))))
+        and not verify(folder)
+        and len(read_statuses(folder, layout)[1]) == layout.wanted.sum()
+    )
+
+
+def _missing(manifest: Mapping[str, Any], plan: Plan) -> list[Correction]:
+    """Return the corrections of a plan's model and frames that the runs in a folder lack."""
+    models = (MESA,) if issubclass(plan.model, MesaModel) else (name_of(plan.model), ANY)
+    return [
+        correction
+        for name, correction in CORRECTIONS.items()
+        if name not in manifest.get("corrections", ())
+        and correction.model in models
+        and correction.frame in ("", *plan.record)
+    ]
+
+
+def _collections(folder: Path, layout: Layout) -> list[str]:
+    """Return the reporters whose texts look like collections, and "tables" if a table has such texts."""
+    found = set()
+    with suppress(InputError):  # the session reports damaged shards later, and repeats their runs
+        for tables in read_shards(folder, shard_numbers(folder), layout):
+            for frame, table in tables.items():
+                if frame == "tables":
+                    found |= {frame} if _has(table["columns"], _COLLECTION_IN_TABLE) else set()
+                    continue
+                reporters = {*table.column_names} - layout.columns[frame].keys()
+                found |= {name for name in reporters if _has(table[name], _COLLECTION)}
+    return sorted(found)
+
+
+def _has(column: pa.ChunkedArray, pattern: str) -> bool:
+    return pa.types.is_string(column.type) and bool(pc.any(pc.match_substring_regex(column, pattern)).as_py())
+
+
+def _scenarios(plan: Plan) -> Iterator[Any]:
+    """Yield the scenarios of the design, or of one point for each level if there are too many."""
+    points = np.arange(len(plan.design))
+    if len(points) > _MOST:
+        places = plan.design.places(points)
+        varied = [
+            each
+            for each, levels in plan.design.levels.items()
+            if isinstance(levels[0], Parameters | str | None)
+        ]
+        points = np.unique(
+            np.concatenate([[0], *(np.unique(places[each], return_index=True)[1] for each in varied)])
+        )
+    for point in points.tolist():
+        yield plan.model.Scenario(**plan.constants, **plan.design.point(point))
