@@ -26,9 +26,10 @@ from accord.commands.options import (
 )
 
 if TYPE_CHECKING:
+    from accord.analysis.reports.document import Report
     from accord.experiments import Result, Study
 
-__all__ = ["odd", "plot", "show_result", "show_summary", "study_of", "write_report"]
+__all__ = ["odd", "plot", "show_report", "show_result", "show_summary", "study_of", "write_report"]
 
 _WIDTH = 110  # characters in a line of an answer
 
@@ -67,8 +68,8 @@ def plot(
 ) -> None:
     """Compute measures of results, draw figures, and write a report.
 
-    A sweep that is not a study defines no measures and no figures. Its report says how each factor changes the headline
-    results of the model, and the command lists the measures and figures that you can also select. Some
+    A sweep that is not a study defines no measures and no figures. Its report compares the headline results of the
+    model between the settings, and the command lists the measures and figures that you can also select. Some
     figures repeat runs. If the runs used your own model, these figures need --model.
 
     \b
@@ -92,6 +93,8 @@ def plot(
             entries = tuple(name for name in names if name not in columns)
             study = study.but(**{f"{kind}s": entries})
             asked += entries
+    if measure:
+        study = study.but(answer=None)  # it needs the tables of the study
     write_report(
         result, study, out or folder, workers, levels_of(levels, None), asked, [*dict.fromkeys(columns)]
     )
@@ -209,8 +212,7 @@ def write_report(
 
     report = write_report(result, study, folder, only, workers=workers, columns=columns)
     text, is_complete = report.read_text(encoding="utf-8"), True
-    _show_answer(text)
-    typer.echo(f"report   {report}")
+    show_report(report)
     for name in asked:
         missing = re.search(
             rf"{re.escape(heading(name))}(?:\.\*\*)?\s+\*Not available: (.+)\.\*$", text, re.MULTILINE
@@ -225,16 +227,34 @@ def write_report(
         raise typer.Exit(1)
 
 
-def _show_answer(report: str) -> None:
-    """Show the answer of a report as plain text."""
-    answer = report.partition("\n## Answer\n")[2].partition("\n## ")[0]
-    # the warnings were shown before the runs, and the command lists the measures itself
-    paragraphs = [
-        each for each in answer.split("\n") if each and not each.startswith(("**Warning", "Available "))
-    ]
-    for place, paragraph in enumerate(paragraphs):
-        plain = unescape(re.sub(r"\\(.)|\*\*|`", r"\1", paragraph))
-        _show("" if place else "answer", "\n".join(wrap(plain, _WIDTH, break_on_hyphens=False)))
+def show_report(report: "Report") -> None:
+    """Show the first screen of a report as plain text, and name its files."""
+    from accord.analysis.reports.first_screen import MOST_ROWS
+    from accord.analysis.reports.tables import plain
+
+    def wrapped(paragraphs: Sequence[str]) -> list[str]:
+        return [
+            line
+            for text in paragraphs
+            for line in wrap(text.replace("`", ""), _WIDTH, break_on_hyphens=False)
+        ]
+
+    first = report.first_screen
+    words = [unescape(re.sub(r"\\(.)|\*\*", r"\1", text)) for text in first.own_words]
+    has_table = not first.is_complete and len(first.table)
+    parts = {
+        "question": wrapped([first.question] if "?" in first.question else []),
+        "answer": wrapped([*first.answer, *(line for text in words for line in text.split("\n"))]),
+        "table": [*wrapped([first.heading]), *plain(first.table.head(MOST_ROWS)).split("\n")]
+        if has_table
+        else [],
+        "caveats": wrapped([" ".join([*first.caveats, *(first.signs if has_table else ())])]),
+    }
+    for label, lines in parts.items():
+        if lines:
+            _show(label, "\n".join(lines))
+    typer.echo(f"report   {report}")
+    typer.echo(f"open     {report.with_suffix('.html')}")
 
 
 def show_summary(result: "Result") -> None:

@@ -86,7 +86,7 @@ def run(
 ) -> None:
     """Run a study and write its report.
 
-    Results, figures and report.md are written to results/STUDY, or to the folder given with --out. If the study is
+    Results, figures and the report are written to results/STUDY, or to the folder given with --out. If the study is
     interrupted, the same command continues it.
 
     \b

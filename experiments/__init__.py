@@ -5,6 +5,8 @@ from typing import TYPE_CHECKING
 from ..lazy import attach
 
 if TYPE_CHECKING:
+    from .answer import Answer as Answer
+    from .answer import cell as cell
     from .environments import environment as environment
     from .executors.dry import dry_run as dry_run
     from .frames.estimates import estimates as estimates

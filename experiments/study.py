@@ -12,11 +12,12 @@ from ..agents.parameters import Parameters, parse
 from ..agents.permissions import has_file
 from ..models import files
 from ..models.records import Detail
+from .answer import Answer, cell
 
 if TYPE_CHECKING:
     from .result import Result
 
-__all__ = ["Small", "Study", "is_folder_name", "read_study"]
+__all__ = ["Answer", "Small", "Study", "cell", "is_folder_name", "read_study"]
 
 
 def is_folder_name(name: str) -> bool:
@@ -109,6 +110,8 @@ class Study(Parameters):
     measures: tuple[str, ...] = Field((), description="names of the measures that summarise the results")
     figures: tuple[str, ...] = Field((), description="names of the figures that show the results")
     small: Small = Field(Small(), description="the changes for the small version")
+    answer: Answer | None = Field(None, description="the answer in words, from cells of the study's tables")
+    preview: bool = Field(False, description="whether this is the small version")
 
     def but(self, **changes: Any) -> Any:
         """Return a copy with some fields changed. Factors that `changes` does not name keep their levels."""
@@ -132,6 +135,7 @@ class Study(Parameters):
             factors=self.small.factors,
             replicates=self.small.replicates or self.replicates,
             points=self.small.points or self.points,
+            preview=True,
         )
         return small
 
@@ -155,7 +159,8 @@ class Study(Parameters):
             where=self.where, control=self.control,
             design=self.design, points=self.points, nested=self.nested, until=self.until, most=self.most,
         )  # fmt: skip
-        record = self.model_dump(include={"name", "question", "measures", "figures"}, mode="json")
+        kept = {"name", "question", "measures", "figures", "answer", "preview"}
+        record = self.model_dump(include=kept, mode="json")
         return run_plan(
             plan,
             workers=workers,

@@ -2,9 +2,9 @@
 
 The first parameter of the function is the DataFrame `runs`, which has one row for each run. If the function has a
 second parameter, it must be `steps` or `parties`, and the function gets the DataFrame with this name. The decorator
-`measure` states which columns the function reads, and how the report describes the table in words::
+`measure` states which columns the function reads, and which part of the table a report shows::
 
-    @measure(needs=("seconds",), answer=lambda table: f"The longest run took {table['seconds'].max()} seconds.")
+    @measure(needs=("seconds",), digest=lambda table: table[["rule", "seconds"]])
     def my_measure(runs):
         return ...
 
@@ -23,7 +23,7 @@ from ...agents.catalogue import Catalogue
 from ...models.declarations import Feature, Theory, members
 
 if TYPE_CHECKING:
-    from pandas import DataFrame
+    from pandas import DataFrame, Series
 
     from ...experiments.result import Result
 
@@ -47,11 +47,15 @@ class Measure:
         A function that takes the frame of runs and returns those that the measure uses, which are all runs by default.
         The steps or parties of other runs are not read from the folder, which saves memory and time.
     answer
-        Function that describes the table in words for the report. By default, the report has no such text.
+        Function that describes the table in words for the report. accord's own measures have none, because a measure
+        can serve several questions. The author of a study writes its `Answer`.
     digest
-        Function that returns a shorter table for the report. By default, the report shows the whole table.
+        Function that returns the main table, which reports show. By default, this is the whole table.
     counted
         Function that returns rows of the table in which each run counts once. By default, these are all rows.
+    check
+        For a measure that tests the runs against theory, a function that marks the rows which contradict the theory.
+        Reports show such measures last, unless a row fails.
     """
 
     def __init__(
@@ -67,13 +71,15 @@ class Measure:
         answer: "Callable[[DataFrame], str] | None",
         digest: "Callable[[DataFrame], DataFrame] | None",
         counted: "Callable[[DataFrame], DataFrame] | None" = None,
+        check: "Callable[[DataFrame], Series[bool]] | None" = None,
     ) -> None:
         update_wrapper(self, take)
         self._take = take
         self.features, self.theory = members(Feature, features), members(Theory, theory)
         self.needs, self.needs_steps, self.needs_parties = map(tuple, (needs, needs_steps, needs_parties))
         self._cases = cases or (lambda runs: runs)
-        self._answer = answer or (lambda table: "")
+        self._answer = answer
+        self.check = check
         self.digest = digest or (lambda table: table)
         self._counted = counted or (lambda table: table)
         # name of the second frame that the measure reads; empty if it reads only `runs`
@@ -85,6 +91,16 @@ class Measure:
         from ..drawing.labels import caption
 
         return caption(self.__doc__)
+
+    @property
+    def title(self) -> str:
+        """The line that says what the table compares: the first sentence of `caption`."""
+        return "".join(self.caption.partition(". ")[:2]).strip()
+
+    @property
+    def has_words(self) -> bool:
+        """Whether the measure describes its table in its own words."""
+        return self._answer is not None
 
     def of(self, result: "Result", runs: "DataFrame | None" = None) -> "DataFrame":
         """Return the measure's table for a result, or for some of its runs.
@@ -148,12 +164,16 @@ class Measure:
             return self._cases(runs)
 
     def answer(self, table: "DataFrame") -> str:
-        """Return a description of the table in words; an empty text if there is no description or no finished run.
+        """Return the main table as text, under the line `title`.
 
-        The last sentence says how many runs failed or were cut, if there are any.
+        If the measure has its own words, return these instead; they are empty if no run has finished. Their last
+        sentence says how many runs failed or were cut, if there are any.
         """
+        from ..reports.tables import plain
         from ..statistics.endings import counts_in_words
 
+        if self._answer is None:
+            return f"{self.title}\n{plain(self.digest(table))}"
         if "runs" not in table.columns:
             return self._answer(table)
         text = self._answer(table) if table["runs"].any() else ""
@@ -178,6 +198,7 @@ def measure(
     answer: "Callable[[DataFrame], str] | None" = None,
     digest: "Callable[[DataFrame], DataFrame] | None" = None,
     counted: "Callable[[DataFrame], DataFrame] | None" = None,
+    check: "Callable[[DataFrame], Series[bool]] | None" = None,
 ) -> "Callable[[Callable[..., DataFrame]], Measure]":
     """Turn the decorated function into a measure. The parameters are those of `Measure`."""
     return lambda take: Measure(
@@ -191,6 +212,7 @@ def measure(
         answer=answer,
         digest=digest,
         counted=counted,
+        check=check,
     )
 
 

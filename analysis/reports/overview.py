@@ -25,6 +25,7 @@ from ..statistics.effects import effects
 from ..statistics.endings import outcome_of, title_of
 from ..statistics.of_result import summary_of, varied
 from .answer import answer
+from .first_screen import FirstScreen
 from .plain_text import escaped, image, link
 from .short_summary import for_readers
 from .tables import ROWS, latex, markdown, write_csv
@@ -40,14 +41,14 @@ _EXPLAINED = (
 )
 
 
-def overview(result: Result, folder: Path, columns: Sequence[str] = ()) -> tuple[str, list[str]]:
+def overview(result: Result, folder: Path, columns: Sequence[str] = ()) -> tuple[FirstScreen, list[str]]:
     """Return the answer in words, and the lines with tables and figures. Write the tables and figures to `folder`.
 
     The `columns` of the runs replace the headline results.
     """
     runs = result.runs
     if finished(runs).empty:
-        return "No run has finished.", []
+        return FirstScreen("", ["No run has finished."]), []
     shown = Headlines(tuple(columns)) if columns else headlines(result)
     names = list(shown.names[:_MOST])
     # the file for other programs has the verdicts too
@@ -60,7 +61,7 @@ def overview(result: Result, folder: Path, columns: Sequence[str] = ()) -> tuple
     table = effects(runs, varied(result), {name: outcome_of(runs, name).values for name in shown.names})
     brackets = "Brackets contain 95 % confidence intervals, and the numbers of runs that a mean leaves out."
     more = len(shown.names) > _MOST
-    return answer(result, shown), [
+    return FirstScreen("", [answer(result, shown)]), [
         "## Means",
         "",
         f"{_MEANS} {one_replicate(result) or brackets}",

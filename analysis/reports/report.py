@@ -1,12 +1,14 @@
-"""The report of a study: its question, its answer, the runs, the tables and the figures.
+"""The report of a study: its first screen, the runs, the tables, the figures and the checks against theory.
 
-The report is a Markdown file next to the results. Its tables are also written as CSV and LaTeX files, and its figures
-as PNG and PDF files. If a measure or figure fails, the report shows the reason instead, and still contains everything
-else.
+The report is a Markdown file and a page of HTML next to the results. Its tables are also written as CSV and LaTeX
+files, and its figures as PNG and PDF files. If a measure or figure fails, the report shows the reason instead, and
+still contains everything else.
 """
 
+import re
 import traceback
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import lru_cache, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -24,12 +26,15 @@ from ..measures import measures
 from ..runs.frames import finished
 from ..runs.scenarios import described, recorded_model, setting_warnings, settings, spelled_out
 from ..statistics import by_factor
+from .document import Report, figure_lines, write_document
+from .first_screen import FirstScreen, caveats_of
 from .methods import design, number_of_replicates, provenance, random_numbers, table_of_factors
 from .overview import overview
 from .plain_text import code, code_block, escaped
 from .prompts import prompts
 from .side_by_side import side_by_side
 from .sources import sources
+from .study_answer import filled
 from .tables import ROWS, markdown, write_csv, write_latex
 
 if TYPE_CHECKING:
@@ -53,15 +58,22 @@ class _Part(NamedTuple):
     ----------
     lines
         The text.
+    table, digest
+        The complete table of a measure, and the one that readers see; None if the measure failed.
     answer
-        The answer of a measure in words.
-    is_partial
-        Whether a figure shows only some levels of a factor.
+        The answer of a user's measure in its own words.
+    failures
+        For a check against theory, the number of rows that contradict it; None for other parts.
+    is_drawn
+        Whether this is a figure that could be drawn.
     """
 
     lines: list[str]
+    table: pd.DataFrame | None = None
+    digest: pd.DataFrame | None = None
     answer: str = ""
-    is_partial: bool = False
+    failures: int | None = None
+    is_drawn: bool = False
 
 
 def write_report(
@@ -72,7 +84,7 @@ def write_report(
     *,
     workers: int = 1,
     columns: Sequence[str] = (),
-) -> Path:
+) -> Report:
     """Write the report of a study's results, its tables and its figures.
 
     Parameters
@@ -82,13 +94,13 @@ def write_report(
     study
         The study, with its question and the names of its measures and figures.
     folder
-        Folder for ``report.md``, ``tables/`` and ``figures/``. It is created if necessary.
+        Folder for ``report.md``, ``report.html``, ``tables/`` and ``figures/``. It is created if necessary.
     only
         Levels of factors, as in `Result.select`. The measures and figures use only runs with these levels.
     workers
         Number of parallel processes for the measures and figures; see `side_by_side`. The report does not depend on it.
     columns
-        Columns of the runs. The report says how each factor changes them, as it does for the headline results.
+        Columns of the runs. The report compares them between the settings, as it does for the headline results.
 
     Returns
     -------
@@ -106,35 +118,40 @@ def write_report(
     folder = Path(folder)
     folder.mkdir(parents=True, exist_ok=True)
     measured, drawn = _parts(some, study, folder, workers)
-    answers = "\n\n".join(each.answer for each in measured if each.answer)
-    general: list[str] = []
-    is_plain = not study.measures and not study.figures
-    if is_plain or columns:
-        effects, general = overview(some, folder, columns)
-        answers = "\n\n".join(filter(None, [answers, effects, *(_available(some) if is_plain else ())]))
+    first, general = overview(some, folder, columns) if columns or not study.measures else (None, [])
+    figure = next((part for part in drawn if part.is_drawn), None)
+    if study.measures:
+        general = ["## Results that you named", "", *first.lines()[4:], *general] if first else []
+        first, remarks = _first_screen(some, study, measured)
+    else:
+        remarks = [] if study.figures else [*_available(some)]
+    assert first is not None
+    if figure is not None and not first.figure:
+        first = replace(first, figure=figure.lines)
+    question = study.question or heading(study.name)
+    if study.preview:
+        question += f" (Preview with {number_of_replicates(result)})"
+    first = replace(first, question=question, warnings=setting_warnings(some.runs))
+    # the main table stays among the tables, even if it is a check
+    checks = [part for part in measured[1:] if part.failures == 0]
+    tables = [part for part in measured if not any(part is check for check in checks)]
     levels = []
     if result.factors:
         write_latex(table_of_factors(result), "Factors and their levels.", folder / "tables" / "factors.tex")
         levels = ["For papers, the table of levels is also in [tables/factors.tex](tables/factors.tex).", ""]
     lines = [
-        f"# {escaped(study.question or heading(study.name))}",
-        "",
-        *([f"Study: {code(study.name)}.", ""] if study.question else []),
-        "## Answer",
-        "",
-        *(line for each in setting_warnings(some.runs) for line in (f"**Warning.** {escaped(each)}.", "")),
-        *([answers] if answers else _unanswered(study)),
-        "",
         "## What was run",
         "",
         *design(result),
         "",
+        *([f"Study: {code(study.name)}.", ""] if study.question else []),
+        *remarks,
         *levels,
         *_selected(only or {}),
         *_failures(result),
-        *_tables(measured),
+        *_tables(tables),
         *general,
-        *_figures(some, study, drawn, folder, general),
+        *_figures(some, study, drawn, folder, [*first.figure, *general]),
         *prompts(result),
         "## How to reproduce",
         "",
@@ -143,9 +160,43 @@ def write_report(
         "",
         *_citation(result, folder),
     ]
-    path = folder / "report.md"
-    path.write_text("\n".join(lines).rstrip() + "\n", encoding="utf-8", newline="\n")
-    return path
+    if checks:
+        lines += ["", "## Checks against theory", "", *(line for check in checks for line in check.lines)]
+    return write_document(first, lines, folder / "report.md")
+
+
+def _first_screen(result: "Result", study: "Study", measured: list[_Part]) -> tuple[FirstScreen, list[str]]:
+    """Return the answer, the table and the caveats of a study with measures, and why its own answer is missing."""
+    parts = dict(zip(study.measures, measured, strict=True))
+    tables = {name: part.table for name, part in parts.items() if part.table is not None}
+    own, remarks = "", []
+    if study.answer is not None:
+        try:
+            own = filled(study.answer, result, tables)
+        except InputError as error:
+            remarks = [escaped(f"The study's answer is not shown, because {error}."), ""]
+    words = [part.answer for part in measured if part.answer]
+    failed = [
+        f"The check `{name}` contradicts the theory in {plural(part.failures, 'row')} of its table."
+        for name, part in parts.items()
+        if part.failures
+    ]
+    name, digest = next(((name, parts[name].digest) for name in tables), ("", None))
+    fallback = "The study's answer does not fit these runs. See the table." if remarks else "See the table."
+    first = FirstScreen(
+        "",
+        [own]
+        if own
+        else []
+        if words
+        else [fallback if name else "No table could be computed; the reasons follow."],
+        table=pd.DataFrame() if digest is None else digest,
+        title=measures[name].title if name else "",
+        caveats=[*failed, *caveats_of(result.runs)],
+        is_complete=bool(own or words),
+        own_words=words,
+    )
+    return first, remarks
 
 
 @lru_cache(maxsize=1)  # the report and the command line both call this
@@ -173,13 +224,6 @@ def _works(make: Callable[[str], object], name: str) -> bool:
     return True
 
 
-def _unanswered(study: "Study") -> list[str]:
-    """Return the reason why there is no answer in words."""
-    return [
-        "There is no answer in words. See the tables below." if study.measures else "No measure was selected."
-    ]
-
-
 def _available(result: "Result") -> Iterator[str]:
     """Yield a sentence with the measures and figures that the user can select."""
     fit = fitting(result)
@@ -191,6 +235,7 @@ def _available(result: "Result") -> Iterator[str]:
     if available:
         example = " ".join(f"--{kind} {names[0]}" for kind, names in fit.items() if names)
         yield f"{available} To select some of them, use `accord plot FOLDER {example}`."
+        yield ""
 
 
 def _parts(result: "Result", study: "Study", folder: Path, workers: int) -> tuple[list[_Part], list[_Part]]:
@@ -216,10 +261,11 @@ def _measured(
         measure = measures[name]
         table = measure.of(result)
         shown = table if legible is None else legible(table)
-        answer = measure.answer(_escaped_texts(shown))
+        answer = measure.answer(_escaped_texts(shown)) if measure.has_words else ""
+        failures = None if measure.check is None else int(measure.check(table).sum())
         if by_factor.suits(result, shown):
             control = {each: result.factors[each][-1] for each in result.design.control}
-            return _by_factor(name, table, shown, answer, folder, control)
+            return _by_factor(name, table, shown, answer, folder, control)._replace(failures=failures)
         digest = measure.digest(shown)
     except OSError:
         raise  # the reason may be a full disk, which is not a bug
@@ -238,7 +284,7 @@ def _measured(
         f"[tables/{name}.tex](tables/{name}.tex).",
         "",
     ]
-    return _Part(lines, answer)
+    return _Part(lines, table, digest, answer, failures)
 
 
 def _by_factor(
@@ -265,7 +311,7 @@ def _by_factor(
         f"table. ([PDF](figures/{pdf.name}))",
         "",
     ]
-    return _Part(lines, answer if len(answer) < _LONG else "")
+    return _Part(lines, table, digest, answer if len(answer) < _LONG else "")
 
 
 def _tables(measured: list[_Part]) -> list[str]:
@@ -325,20 +371,12 @@ def _drawn(result: "Result", name: str, folder: Path) -> _Part:
     """Draw and save a figure."""
     try:
         figure = figures[name]
-        page = figure.page(result)
-        png, pdf = save(page, folder / "figures" / name)
+        lines = figure_lines(figure.page(result), heading(name), figure.caption, folder / "figures" / name)
     except OSError:
         raise  # the reason may be a full disk, which is not a bug
     except Exception as error:  # the report still shows the other figures
         return _Part([f"**{escaped(heading(name))}.** {_reason(error)}", ""])
-    choice = escaped(" ".join(page.get_suptitle().split()))
-    lines = [
-        f"![{heading(name)}](figures/{png.name})",
-        "",
-        f"**{heading(name)}.** {figure.caption} {f'{choice} ' if choice else ''}([PDF](figures/{pdf.name}))",
-        "",
-    ]
-    return _Part(lines, is_partial=choice.startswith(("Shown", "Not shown")))
+    return _Part(lines, is_drawn=True)
 
 
 def _figures(
@@ -346,7 +384,7 @@ def _figures(
 ) -> list[str]:
     """Return the section of the report with the figures. It also names figures of earlier reports in the folder.
 
-    `general` are the lines of the overview, whose pictures can have the names of figures.
+    `general` are the lines of the first screen and of the overview, whose pictures can have the names of figures.
     """
     shown = "".join(general)
     left = [
@@ -365,8 +403,9 @@ def _figures(
             + "Marks that would hide each other are drawn next to each other.",
             "",
         ]
-    section += [line for part in drawn for line in part.lines]
-    if any(part.is_partial for part in drawn):
+    later = [part for part in drawn if part.lines[0] not in general]
+    section += [line for part in later for line in part.lines]
+    if any(re.search(r" (Not s|S)hown\b", part.lines[2]) for part in drawn if part.is_drawn):
         section += [
             "Some figures show only some levels of a factor. To draw others, use "
             "`accord plot FOLDER --set FACTOR=LEVEL`.",

@@ -1,35 +1,16 @@
-"""The report of a result, for users of Python: its study, its folder, and its display in a notebook."""
+"""The report of a result, for users of Python: its study and its folder."""
 
 import re
-from base64 import b64encode
 from itertools import count
 from pathlib import Path
-from urllib.parse import unquote
 
 from ...experiments.result import Result
+from ...experiments.studies import studies
 from ...experiments.study import Study, is_folder_name
-from ...models.files.safe_names import file_name
+from .document import Report
 from .report import write_report
 
 __all__ = ["Report", "report_of", "study_of"]
-
-
-class Report(type(Path())):  # type: ignore[misc]  # `Path` itself has no subclasses before Python 3.12
-    """The path of a report. A notebook shows the report with its figures."""
-
-    def _repr_html_(self) -> str | None:
-        from markdown_it import MarkdownIt
-
-        if self.name != "report.md":  # such as the folder of the report
-            return None
-        html: str = MarkdownIt("commonmark", {"html": False}).enable("table").render(self.read_text("utf-8"))
-
-        def embedded(found: re.Match[str]) -> str:
-            picture = self.parent / "figures" / f"{file_name(unquote(found[1]))}.png"
-            content = b64encode(picture.read_bytes()).decode() if picture.is_file() else ""
-            return f'<img style="max-width: 600px" src="data:image/png;base64,{content}"'
-
-        return re.sub(r'<img src="figures/([^"/\\]+)\.png"', embedded, html)
 
 
 def study_of(result: Result) -> Study:
@@ -39,7 +20,12 @@ def study_of(result: Result) -> Study:
     study = study or {"name": name, "question": ""}
     if not is_folder_name(study["name"]):  # earlier versions accepted such names
         study = {**study, "name": name}
-    return Study(**study, model=plan["model"], factors={}, record=plan["record"])
+    answer, preview = (result.manifest.get(f"study_{key}") for key in ("answer", "preview"))
+    if study["name"] in studies and (own := studies[study["name"]]).question == study["question"]:
+        answer = own.answer  # folders of earlier versions have none
+    return Study(
+        **study, answer=answer, preview=bool(preview), model=plan["model"], factors={}, record=plan["record"]
+    )
 
 
 def report_of(result: Result, folder: Path | str | None = None) -> Report:
@@ -48,7 +34,7 @@ def report_of(result: Result, folder: Path | str | None = None) -> Report:
         name = _name(result)
         folders = (Path("results") / (name if number == 1 else f"{name}-{number}") for number in count(1))
         folder = next(each for each in folders if not each.exists())
-    return Report(write_report(result, study_of(result), result.folder if folder is None else folder))
+    return write_report(result, study_of(result), result.folder if folder is None else folder)
 
 
 def _name(result: Result) -> str:

@@ -23,6 +23,7 @@ __all__ = [
     "latex",
     "markdown",
     "markdown_row",
+    "plain",
     "tex",
     "without_absolute_paths",
     "write_csv",
@@ -94,6 +95,19 @@ def markdown(table: pd.DataFrame, *, equal: bool = False) -> list[str]:
         f"|{'|'.join('---:' if _is_numeric(table[each]) else ':---' for each in columns)}|",
         *map(markdown_row, rows),
     ]
+
+
+def plain(table: pd.DataFrame) -> str:
+    """Return the first 40 rows of a table as a text with aligned columns.
+
+    >>> print(plain(pd.DataFrame({"rule": ["linear"], "share": [0.5], "share_low": [0.2], "share_high": [0.8]})))
+    Rule    Share
+    linear  0.5 (0.2 to 0.8)
+    """
+    columns = [[heading(str(name)), *texts] for name, texts in cells(_filled(table)).items()]
+    widths = [max(map(len, column)) for column in columns]
+    lines = ["  ".join(map(str.ljust, row, widths)).rstrip() for row in zip(*columns, strict=True)]
+    return "\n".join(lines + ([f"The first {ROWS} of {len(table):,} rows."] if len(table) > ROWS else []))
 
 
 def markdown_row(cells: Iterable[str]) -> str:

@@ -50,6 +50,9 @@ class StorageError(InputError, OSError):
     """Results could not be written to the folder. All results that were written before can still be read."""
 
 
+_BESIDE_STUDY = ("answer", "preview")
+
+
 class Store:
     """A folder of results that is open for writing.
 
@@ -90,7 +93,9 @@ class Store:
             self._manifest = claimed(folder, plan)
             self.plan = replace(plan, constants=first_defaults(self._manifest))
             if study is not None:
-                self._manifest["study"] = dict(study)
+                # earlier versions refuse a study with further keys
+                self._manifest["study"] = {name: study[name] for name in study if name not in _BESIDE_STUDY}
+                self._manifest |= {f"study_{name}": study.get(name) for name in _BESIDE_STUDY}
             if isinstance(plan.part, Part):
                 self._manifest["part"] = str(plan.part)
             self._manifest.pop("needed", None)

@@ -19,7 +19,7 @@ _RESULT: Final = re.compile(
     rf"""((part-\d+-of-\d+|{SWEEP.pattern})/)?(
     (\.(draft|ready)/)?(\.?manifest\.json|checksums\.txt|replaced(-copy)?\.txt|journal-\d+|({"|".join(FRAMES)})-\d+\.parquet)
     |\.lock|\.writer|packet-\w+
-    |report\.md|citations\.bib|odd\.md|references\.bib|estimates\.csv|sensitivity-[-.\w]+\.md
+    |report\.(md|html)|citations\.bib|odd\.md|references\.bib|estimates\.csv|sensitivity-[-.\w]+\.(md|html)
     |tables/[^/]+\.(csv|tex)|figures/[^/]+\.(png|pdf)|shrunk/[^/]+\.(json|svg)
     |answers/(packed\.txt|[0-9a-f]{{64}}\.txt|[0-9a-f]{{32}}\.tmp|set-aside-[0-9a-f]+\.txt|\.lock)
     |search\.json|search/\d+-\d+\.json|strategies\.csv|worst-run\.json|\.gitattributes
