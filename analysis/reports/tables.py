@@ -12,9 +12,9 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
+from ...experiments.frames.summary_names import ENDS, GAPS
 from ...experiments.user_code.stored_files import StoredFiles
 from ..drawing.labels import heading, number
-from ..statistics.endings import GAPS
 from .plain_text import csv_text, escaped
 
 __all__ = [
@@ -196,15 +196,17 @@ def _filled(table: pd.DataFrame) -> pd.DataFrame:
 
 
 def cells(table: pd.DataFrame, *, equal: bool = False) -> dict[Any, list[str]]:
-    """Return the texts of each column that has values. Intervals and gaps are in the column of their value.
+    """Return the texts of each column that has values. Ranges, intervals and gaps are in the column of their value.
 
     With `equal`, all numbers of a column with intervals have equally many decimals.
 
     >>> table = pd.DataFrame({"x": [0.5, 12], "x_low": [0.25, 9], "x_high": [0.75, 15], "x_unfinished": [0, 3]})
     >>> cells(table, equal=True)
     {'x': ['0.50 (0.25 to 0.75)', '≥ 12.00 (3 unfinished)']}
+    >>> cells(pd.DataFrame({"x": [0, 1], "x_upper": [0.7, 1], "x_inconclusive": [14, 0]}))
+    {'x': ['0–0.7 (14 inconclusive)', '1']}
     """
-    ends = {f"{each}_{end}" for each in table.columns for end in ("low", "high", *GAPS)}
+    ends = {f"{each}{end}" for each in table.columns for end in ENDS}
     shown, is_change = table.head(ROWS), "against" in table.attrs
     rows, columns = shown.to_dict("records"), {}
     for each in (each for each in table.columns if each not in ends):
@@ -230,7 +232,9 @@ def _with_equal_decimals(table: pd.DataFrame, column: Any) -> Callable[[Any], st
 def _cell(row: dict[Any, Any], column: Any, written: Callable[[Any], str], is_change: bool) -> str:
     """Return a value with its interval, and with the numbers of runs that lack it. A lower bound has no interval."""
     value = written(row[column])
-    low, high = (written(row.get(f"{column}_{end}")) for end in ("low", "high"))
+    upper, low, high = (written(row.get(f"{column}_{end}")) for end in ("upper", "low", "high"))
+    if value and upper and upper != value:
+        value = f"{value}–{upper}"
     counts = {gap: row.get(f"{column}_{gap}", 0) for gap in GAPS}
     # an empty cell already says that all values are missing
     notes = [f"{number(n)} {gap}" for gap, n in counts.items() if n > 0 and (value or gap != "missing")]
@@ -251,5 +255,5 @@ def _typeset(numbers: str) -> str:
     >>> print(_typeset("-0.5 (-1.5e-07 to 2)"))
     $-$0.5 ($-$1.5$\cdot 10^{-7}$ to 2)
     """
-    signed = re.sub(r"(?<![\w.])-(?=\d)", "$-$", numbers.replace("≥", r"$\geq$"))
+    signed = re.sub(r"(?<![\w.])-(?=\d)", "$-$", numbers.replace("≥", r"$\geq$")).replace("–", "--")
     return re.sub(r"e([+-]\d+)", lambda power: rf"$\cdot 10^{{{int(power[1])}}}$", signed)

@@ -2,17 +2,18 @@
 
 =================  =====================================================================================================
 Failed             The run has another status than "ok". It has no values.
-Cut                A limit of steps or events stopped the run before it ended. Its results describe this moment.
-Untested           A property held only because the run did not test it. This is no success.
-Inconclusive       The run did not decide a property, or it was cut before an event that could still come. This is no
-                   failure.
+Cut                A limit of steps or events stopped the run before it ended. Its results describe this moment. A run
+                   that ended at its planned length was not cut.
+Untested           A property held only because the run did not test it. The run leaves the denominator of the share.
+Inconclusive       The run did not decide a property, or it was cut before an event that could still come. The share is
+                   then a range, from counting such runs as failures to counting them as successes.
 Unfinished         A duration had not ended. A mean that includes such runs is a lower bound.
 Missing            A finished run has no value, such as a price without deals.
 =================  =====================================================================================================
 
-A share is therefore the share among the runs that decided it. All other runs are counted, and each table, figure or
-sentence says how many they are. Over time, a run that ended keeps its last value. A run that was cut has no value at
-later steps.
+Each table and figure says how many such runs it has. A negotiation that ended without a deal counts as no agreement,
+although its verdict is inconclusive. Over time, a run that ended keeps its last value. A run that was cut has no value
+at later steps.
 """
 
 from collections.abc import Mapping, Sequence
@@ -35,6 +36,7 @@ from ...experiments.frames.outcomes import (
     is_stopped,
     is_unfinished,
     marks,
+    with_failed_negotiations,
 )
 from ...experiments.frames.summary_names import GAPS
 from ...experiments.user_code.loading import known_model
@@ -68,19 +70,30 @@ class Outcome(NamedTuple):
     Parameters
     ----------
     values
-        The numbers; 1 or 0 for a share. NaN if the run failed, or if it has no such result.
+        The numbers; 1 or 0 for a share. NaN if the run failed, is inconclusive, or has no such result.
     is_share
         Whether the mean of the values is a share of runs.
     gaps
         For some of the names in `GAPS`, the finished runs to which the name applies.
     bounds
         The smallest and the greatest possible mean; None if there is none.
+    possible
+        The smallest and the greatest value that each inconclusive run could have. The default is `bounds`.
     """
 
     values: "pd.Series[float]"
     is_share: bool = False
     gaps: Mapping[str, Marks] = {}
     bounds: tuple[float | None, float | None] = (None, None)
+    possible: "tuple[pd.Series[float] | float, pd.Series[float] | float] | None" = None
+
+    def ends(self) -> "tuple[pd.Series[float], pd.Series[float]]":
+        """Return the values twice: with the inconclusive runs as failures, and with them as successes."""
+        least, most = self.possible or self.bounds
+        if "inconclusive" not in self.gaps or least is None or most is None:
+            return self.values, self.values
+        is_open = self.gaps["inconclusive"]
+        return self.values.mask(is_open, least), self.values.mask(is_open, most)
 
 
 def held(runs: pd.DataFrame, *properties: str, fails: Marks | None = None) -> Outcome:
@@ -98,8 +111,10 @@ def held(runs: pd.DataFrame, *properties: str, fails: Marks | None = None) -> Ou
     return Outcome(values, True, gaps, (0, 1))
 
 
-def outcome_of(runs: pd.DataFrame, name: str) -> Outcome:
+def outcome_of(runs: pd.DataFrame, name: str, *, as_stored: bool = False) -> Outcome:
     """Return a property, a column with numbers, or one of `quantities`, under the rule of this module.
+
+    With `as_stored`, the agreement of a negotiation without a deal stays inconclusive.
 
     >>> runs = pd.DataFrame({"termination": ["held", "inconclusive"], "steps": [3, 9]})
     >>> outcome_of(runs, "steps").gaps["unfinished"].tolist()
@@ -110,6 +125,8 @@ def outcome_of(runs: pd.DataFrame, name: str) -> Outcome:
     InputError
         If the runs have no such result, or if it has texts.
     """
+    if not as_stored and (name == "agreement" or name in quantities):
+        runs = with_failed_negotiations(runs)
     if name not in runs.columns:
         if name in quantities:
             return _of_quantity(runs, name, quantities[name])
@@ -215,7 +232,9 @@ def counts_in_words(table: pd.DataFrame, name: str = "") -> str:
     parts = [f"{counts[each]:,} {verb[counts[each] > 1]}" for each, verb in verbs.items() if counts.get(each)]
     listed = f"{', '.join(parts[:-1])}, and {parts[-1]}" if len(parts) > 1 else "".join(parts)
     sentences = [f"Of {plural(total, 'run')}, {listed}."] if parts else []
-    if counts.get("untested") or counts.get("inconclusive"):
+    if f"{name}_upper" in later:
+        sentences.append("A range counts inconclusive runs first as failures, and then as successes.")
+    elif counts.get("untested") or counts.get("inconclusive"):
         sentences.append("Only the runs that decided it count.")
     if counts.get("unfinished"):
         sentences.append(
@@ -239,9 +258,9 @@ def _of_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome:
         gaps["inconclusive"] = is_cut(runs) & (values < 1)
     if quantity.tested:
         gaps["untested"] = ok & ~marks(quantity.tested(runs)) & (values == 0)
-    values = values.mask(np.any([*gaps.values()], axis=0))
     is_share = quantity.is_share or not ((values > 0) & (values < 1)).any()
-    return Outcome(values, is_share, gaps, (0, 1))
+    known = values.mask(np.any([*gaps.values()], axis=0))
+    return Outcome(known, is_share, gaps, (0, 1), None if is_share else (values, 1))
 
 
 def _has_zeros_and_ones(values: "pd.Series[float]") -> bool:

@@ -15,7 +15,7 @@ from ..runs.frames import finished, group_numbers, require
 from ..runs.scenarios import Row, recorded_model, settings
 from .endings import GAPS, Outcome, is_cut, outcome_of
 from .intervals import mean_intervals, share_interval
-from .tallies import decided, hits
+from .tallies import denominator, hits
 
 __all__ = [
     "factors",
@@ -82,6 +82,8 @@ def summarise(
     DataFrame
         The columns of `by`; `runs`, the number of finished runs, on which shares and means are based; `failed`, the
         number of runs that failed, crashed or timed out; and `name`, `name_low`, `name_high` for each share and mean.
+        If some runs are inconclusive, `name` counts them as failures, `name_upper` counts them as successes, and the
+        interval covers both.
         The ends of an interval are NaN if there is no interval. Further counts have a column only if they are not all
         0: `cut`, and `name_untested`, `name_inconclusive`, `name_unfinished` and `name_missing`. If `by` has
         a column `cut`, the first count is `cut_runs`. A column of `by` that has one of the other names ends in
@@ -139,19 +141,28 @@ def summarise(
     is_random = np.ones(len(total), dtype=bool)
     if not chance and any(each.is_share for each in results.values()):
         is_random = ~_without_chance(ended, groups, place, len(total))
-    for result, outcome in results.items():
-        name = names.results[result]
-        values = _of(ended, outcome.values)
+
+    def estimate(given: "pd.Series[float]", is_share: bool) -> tuple[NDArray[Any], ...]:
+        values = _of(ended, given)
         known = ~np.isnan(values)
         counts = np.bincount(place, weights=known, minlength=len(groups))
         sums = np.bincount(place, weights=np.where(known, values, 0.0), minlength=len(groups))
         observed: tuple[Places, Any, Any] = groups[counts > 0], sums[counts > 0], counts[counts > 0]
-        if outcome.is_share:
-            table[name], *ends = _share_intervals(*observed, is_random, confidence)
-        else:
-            table[name], *ends = mean_intervals(*observed, len(total), confidence)
+        if is_share:
+            return _share_intervals(*observed, is_random, confidence)
+        return mean_intervals(*observed, len(total), confidence)
+
+    for result, outcome in results.items():
+        name, (lower, upper) = names.results[result], outcome.ends()
+        table[name], low, high = estimate(lower, outcome.is_share)
+        if not lower.equals(upper):
+            table[f"{name}_upper"], _, high = estimate(upper, outcome.is_share)
+            # if the values of only one end are all equal, that end is its own limit
+            has_interval = ~(np.isnan(low) & np.isnan(high))
+            low = np.where(has_interval & np.isnan(low), table[name], low)
+            high = np.where(has_interval & np.isnan(high), table[f"{name}_upper"], high)
         table[f"{name}_low"], table[f"{name}_high"] = np.clip(
-            ends, *(ranges or {}).get(result, outcome.bounds)
+            [low, high], *(ranges or {}).get(result, outcome.bounds)
         )
         for gap in GAPS:
             if gap in outcome.gaps:
@@ -297,7 +308,7 @@ def row_name(
 
 
 def spread(table: pd.DataFrame, column: str, value: str) -> pd.DataFrame:
-    """Return one value of a summary with a column for each level of a setting, and with the gaps of each level.
+    """Return one value of a summary with a column for each level of a setting, and with its upper ends and gaps.
 
     >>> table = pd.DataFrame({"rule": ["a", "a", "b"], "traitors": [0, 1, 1], "runs": 9, "solved": [1.0, 0.5, 0.2]})
     >>> spread(table, "traitors", "solved")
@@ -308,7 +319,7 @@ def spread(table: pd.DataFrame, column: str, value: str) -> pd.DataFrame:
     by = [each for each in keys(table) if each != column]
     points = table[by].drop_duplicates()
     place = table.groupby(by, sort=False, dropna=False).ngroup() if by else pd.Series(0, index=table.index)
-    gaps = [each for each in (f"{value}_{kind}" for kind in GAPS) if each in table.columns]
+    gaps = [each for each in (f"{value}_{kind}" for kind in ("upper", *GAPS)) if each in table.columns]
     wide = table.assign(place=place).pivot(index="place", columns=column, values=[value, *gaps])
     columns = {
         f"{column}={level}{name.removeprefix(value)}": wide[name][level].to_numpy()
@@ -348,9 +359,10 @@ def under_worst(table: pd.DataFrame, share: str, by: Sequence[str], harm: Sequen
     -------
     DataFrame
         The columns of `by`, and three columns for the worst combination: `hits`, the number of runs in which the
-        condition of the share held; `runs`, the number of runs that decided it; and the share. The gaps of the share,
-        such as `solved_inconclusive`, count the runs of all combinations, because each of them could be the worst. Rows
-        are in the order in which points first appear. Points without finished runs are left out.
+        condition of the share held; `runs`, the number of runs that tested it; and the share. With inconclusive runs,
+        a column such as `solved_upper` has the smallest upper end. The gaps, such as `solved_inconclusive`, count the
+        runs of all combinations, because each of them could be the worst. Rows are in the order in which points first
+        appear. Points without finished runs are left out.
 
     Examples
     --------
@@ -360,15 +372,20 @@ def under_worst(table: pd.DataFrame, share: str, by: Sequence[str], harm: Sequen
     """
     harm = [each for each in harm if each in table.columns]
     gaps = [each for each in (f"{share}_{kind}" for kind in GAPS) if each in table.columns]
-    counted = table.assign(hits=hits(table, share), runs=decided(table, share))[table["runs"] > 0]
+    counted = table.assign(hits=hits(table, share), runs=denominator(table, share))[table["runs"] > 0]
     sums = (
         counted.groupby([*by, *harm], sort=False, dropna=False)[["hits", "runs", *gaps]].sum().reset_index()
     )
     sums[share] = sums["hits"] / sums["runs"]
     points = group_numbers(sums, by)
+    upper = [f"{share}_upper"] if f"{share}_inconclusive" in gaps else []
+    for name in upper:
+        sums[name] = (
+            ((sums["hits"] + sums[f"{share}_inconclusive"]) / sums["runs"]).groupby(points).transform("min")
+        )
     sums[gaps] = sums[gaps].groupby(points).transform("sum")
     worst = sums.loc[sums[share].fillna(np.inf).groupby(points).idxmin()]
-    return worst[[*by, "hits", "runs", share, *gaps]].reset_index(drop=True)
+    return worst[[*by, "hits", "runs", share, *upper, *gaps]].reset_index(drop=True)
 
 
 def _evaluated(runs: pd.DataFrame, ended: pd.DataFrame, name: str, given: Values) -> pd.Series:

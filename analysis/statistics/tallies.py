@@ -1,7 +1,7 @@
 """Tallies: the rule of `accord.analysis.statistics.endings` for the events, times and sentences of measures.
 
-A share in a summary leaves out the runs that did not decide it. Its number of runs is therefore not the column `runs`.
-The functions here count with the right number, and name the other runs.
+A share in a summary leaves out the runs that did not test it. Its number of runs is therefore not the column `runs`.
+The functions here count with the right number.
 """
 
 from typing import Any
@@ -19,6 +19,7 @@ __all__ = [
     "awaited",
     "by_step",
     "decided",
+    "denominator",
     "duration",
     "gap",
     "gaps_in_words",
@@ -30,10 +31,11 @@ __all__ = [
     "tally",
     "terminated",
     "undecided_in_words",
+    "where_known",
 ]
 
 UNDECIDED = ("untested", "inconclusive", "missing")
-"""The ways in which a finished run can be left out of a share."""
+"""The ways in which a finished run can leave a share undecided."""
 
 
 def awaited(runs: pd.DataFrame, happened: pd.Series) -> Outcome:
@@ -58,6 +60,12 @@ def opposite(outcome: Outcome) -> Outcome:
     return outcome._replace(values=1 - outcome.values)
 
 
+def where_known(condition: pd.Series) -> Outcome:
+    """Return a share among the runs to which a condition applies. A missing value leaves the denominator."""
+    values = _numbers(condition)
+    return Outcome(values, True, {"missing": values.isna()}, (0, 1))
+
+
 def safe(runs: pd.DataFrame) -> Outcome:
     """Return whether all safety properties held. A run without two decisions to compare did not test this."""
     return held(runs, *safety_properties(runs))
@@ -75,13 +83,18 @@ def gap(table: pd.DataFrame, name: str, *kinds: str) -> "pd.Series[int]":
 
 
 def decided(table: pd.DataFrame, name: str) -> "pd.Series[int]":
-    """Return for each row of a summary the number of runs on which a share is based."""
+    """Return for each row of a summary the number of runs that decided a share."""
     return table["runs"] - gap(table, name, *UNDECIDED)
+
+
+def denominator(table: pd.DataFrame, name: str) -> "pd.Series[int]":
+    """Return for each row of a summary the denominator of a share, which includes the inconclusive runs."""
+    return table["runs"] - gap(table, name, "untested", "missing")
 
 
 def hits(table: pd.DataFrame, name: str) -> "pd.Series[int]":
     """Return for each row of a summary the number of runs in which the condition of a share held."""
-    counts: pd.Series[int] = (table[name].fillna(0) * decided(table, name)).round().astype(int)
+    counts: pd.Series[int] = (table[name].fillna(0) * denominator(table, name)).round().astype(int)
     return counts
 
 
@@ -96,7 +109,7 @@ def tally(table: pd.DataFrame, name: str, *, percent: bool = False) -> str:
 
     With `percent`, the text also has the share, if all runs decided it.
 
-    >>> table = pd.DataFrame({"runs": [10, 10], "agreed": [0.5, 1.0], "agreed_inconclusive": [0, 8]})
+    >>> table = pd.DataFrame({"runs": [10, 10], "agreed": [0.5, 0.2], "agreed_inconclusive": [0, 8]})
     >>> tally(table, "agreed"), tally(table[:1], "agreed", percent=True)
     ('7 of 20 runs (8 inconclusive)', '5 of 10 runs (50 %)')
     """
@@ -108,7 +121,7 @@ def tally(table: pd.DataFrame, name: str, *, percent: bool = False) -> str:
 def percentage(table: pd.DataFrame, name: str, of: str = "runs") -> str:
     """Return a share of some rows of a summary in percent. If some runs did not decide it, return their `tally`.
 
-    >>> table = pd.DataFrame({"runs": [10, 10], "agreed": [0.5, 1.0], "agreed_inconclusive": [0, 8]})
+    >>> table = pd.DataFrame({"runs": [10, 10], "agreed": [0.5, 0.2], "agreed_inconclusive": [0, 8]})
     >>> percentage(table[:1], "agreed"), percentage(table[1:], "agreed")
     ('50 % of runs', '2 of 10 runs (8 inconclusive)')
     """

@@ -32,6 +32,7 @@ __all__ = [
     "judges_termination",
     "marks",
     "outcome_values",
+    "with_failed_negotiations",
 ]
 
 NO_OUTCOMES = ("run", "control", "replicate", "seed", "model_seed")
@@ -184,6 +185,18 @@ def decided(
     untested = _names(runs, properties[0]) & is_judged & ~failed & ~is_open
     values = (~failed).astype(float).where(is_judged & ~is_open & ~untested)
     return values, {"untested": untested, "inconclusive": is_open}
+
+
+def with_failed_negotiations(runs: "pd.DataFrame") -> "pd.DataFrame":
+    """Return the runs with a violated agreement for each negotiation or legislature that ended without a deal.
+
+    The stored verdict of such a run is inconclusive, because no protocol guarantees a deal.
+    """
+    is_bargaining = {"deals", "tables"} <= {*runs} or {"proposals", "proposer_share"} <= {*runs}
+    if not (is_bargaining and is_property(runs, "agreement") and judges_termination(runs)):
+        return runs
+    has_failed = marks(runs["agreement"] == "inconclusive") & marks(runs["termination"] == "held")
+    return runs.assign(agreement=runs["agreement"].astype(object).mask(has_failed, "violated"))
 
 
 def is_unfinished(runs: "pd.DataFrame", name: str) -> "Marks | None":

@@ -10,7 +10,7 @@ __all__ = ["ENDS", "GAPS", "SummaryNames", "summary_names"]
 GAPS = ("untested", "inconclusive", "unfinished", "missing")
 """The ways in which a finished run can lack a result. A summary counts them in columns such as `agreement_untested`."""
 
-ENDS = ("_low", "_high", *(f"_{gap}" for gap in GAPS))
+ENDS = ("_upper", "_low", "_high", *(f"_{gap}" for gap in GAPS))
 """The endings of the columns that a summary derives from the name of a result."""
 
 

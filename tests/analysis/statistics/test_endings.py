@@ -14,7 +14,7 @@ from mesa.examples import BoltzmannWealth
 VOTERS = {"network": "complete(n=10)", "rule": "voter", "initial": "halves"}
 
 
-def test_a_share_counts_only_the_runs_that_decided_it() -> None:
+def test_a_share_with_inconclusive_runs_is_a_range_without_the_untested_runs() -> None:
     runs = pd.DataFrame(
         {
             "group": 0,
@@ -25,9 +25,9 @@ def test_a_share_counts_only_the_runs_that_decided_it() -> None:
     )
     row = summarise(runs, ["group"], outcomes=["validity"]).iloc[0]
     assert row[["runs", "failed", "validity_untested", "validity_inconclusive"]].tolist() == [6, 1, 2, 1]
-    # Clopper and Pearson's interval for 2 of 3
-    assert row[["validity", "validity_low", "validity_high"]].tolist() == pytest.approx(
-        [2 / 3, 0.0943, 0.9916], abs=1e-4
+    # Clopper and Pearson's lower limit for 2 of 4, and their upper limit for 3 of 4
+    assert row[["validity", "validity_upper", "validity_low", "validity_high"]].tolist() == pytest.approx(
+        [2 / 4, 3 / 4, 0.0676, 0.9937], abs=1e-4
     )
 
 

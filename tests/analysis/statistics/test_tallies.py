@@ -22,14 +22,14 @@ RUNS = pd.DataFrame(
 def test_a_wide_table_keeps_the_counts() -> None:
     table = summarise(RUNS, ["network", "traitors"], shares={"agreed": held(RUNS, "agreement")})
     assert markdown(spread(table, "traitors", "agreed"))[2] == (
-        "| karate | 1 | 1 (3 inconclusive) | (4 inconclusive) |"
+        "| karate | 1 | 0.25–1 (3 inconclusive) | 0–1 (4 inconclusive) |"
     )
 
 
 def test_the_worst_share_counts_the_undecided_runs_of_all_attacks() -> None:
     table = summarise(RUNS, ["network", "traitors"], shares={"agreed": held(RUNS, "agreement")})
     worst = under_worst(table, "agreed", ["network"], ["traitors"])
-    assert worst.to_numpy().tolist() == [["karate", 4, 4, 1, 7]]
+    assert worst.to_numpy().tolist() == [["karate", 0, 4, 0, 1, 7]]
     assert under_worst(table, "agreed", ["traitors"], [])["runs"].tolist() == [4, 1, 0]
 
 
