@@ -5,7 +5,7 @@ their methods import `accord.analysis` when they are called. A class that users 
 """
 
 import sys
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from importlib import import_module
 from io import TextIOWrapper
@@ -98,10 +98,11 @@ class Summarised(Displayed):
 
     def plot(
         self,
-        y: str = "",
+        y: str | Sequence[str] = "",
         *more: str,
         x: str = "",
         by: str = "",
+        against: Mapping[str, Any] | None = None,
         figure: str = "",
         ax: "Axes | None" = None,
         width: float | None = None,
@@ -116,14 +117,17 @@ class Summarised(Displayed):
         ----------
         y
             A column of the frame `runs` or `steps`, a property such as "agreement", or a quantity such as "tolerated".
-            The default is the first headline result of the model. A picture shows one result, so `more` is refused.
-            The name of a figure means the same as `figure`, and that of a factor the same as `x`.
+            The default is the first headline result of the model. A list gives each result its own panels, and
+            `more` is refused. The name of a figure means the same as `figure`, and that of a factor the same as `x`.
         x
             The factor on the horizontal axis, or "step" for values over time. The default is the first factor whose
             levels are numbers, or else the first one that varies.
         by
             The factor that colours show. Up to two further factors have panels. If even more factors vary, their levels
             are combined, and the note names them.
+        against
+            The level of a factor, such as ``{"traitors": 0}``. The picture then has the paired differences to this
+            level, as in `summary`.
         figure
             The name of a figure in the catalogue, such as "tolerance-map", which then draws the result.
         ax
@@ -145,19 +149,21 @@ class Summarised(Displayed):
             If there is no such column, factor or figure, if no run has a value, or if `ax` is given for a picture with
             several panels.
         """
-        columns = (y, *more) if y or more else ()
+        columns = (y, *more) if more else (y,)
         return _analysis("pictures").plot(
-            self, *columns, x=x, by=by, figure=figure, ax=ax, width=width, **options
+            self, *columns, x=x, by=by, against=against, figure=figure, ax=ax, width=width, **options
         )
 
-    def summary(self, *columns: str, against: Mapping[str, Any] | None = None) -> "pd.DataFrame":
+    def summary(
+        self, *columns: str | Sequence[str], against: Mapping[str, Any] | None = None
+    ) -> "pd.DataFrame":
         """Return the means of some results with their 95 % intervals, in one row for each setting.
 
         Parameters
         ----------
         *columns
-            Columns with numbers, properties such as "agreement", or quantities such as "tolerated". By default, these
-            are the headline results of the model.
+            Columns with numbers, properties such as "agreement", or quantities such as "tolerated", or a list of
+            them. By default, these are the headline results of the model.
         against
             The level of a factor, such as ``{"traitors": 0}``. The table then has the paired differences to this level:
             each run minus the run with this level, the same other settings and the same random numbers. With
@@ -167,9 +173,11 @@ class Summarised(Displayed):
         -------
         DataFrame
             The factors that vary, the numbers of finished `runs` and of `failed` runs, and `name`, `name_low` and
-            `name_high` for each result. Further columns count runs that did not end normally, if there are any: `cut`
-            by a limit, and `name_untested`, `name_inconclusive` and `name_missing`, which the mean leaves out.
-            `name_unfinished` counts durations that had not ended. Their mean is a lower bound.
+            `name_high` for each result. With inconclusive runs, `name` and `name_upper` are the ends of a range.
+            Further columns count runs that did not end normally, if there are any: `cut` by a limit,
+            `name_inconclusive`, and `name_untested` and `name_missing`, which the mean leaves out. `name_unfinished`
+            counts durations that had not ended. Their mean is a lower bound. The frame has the levels of `runs`, and
+            prints them with the labels of figures.
 
         Raises
         ------
@@ -184,15 +192,17 @@ class Summarised(Displayed):
            traitors  runs  failed  efficiency  efficiency_low  efficiency_high
         0         8    20       0       -0.55           -0.63            -0.48
         """
-        table: pd.DataFrame = _analysis("statistics.of_result").summary_of(self, columns, against)
+        table: pd.DataFrame = _analysis("reports.short_summary").printable_summary(self, columns, against)
         return table
 
-    def latex(self, *columns: str, against: Mapping[str, Any] | None = None) -> str:
+    def latex(self, *columns: str | Sequence[str], against: Mapping[str, Any] | None = None) -> str:
         """Return the table of `summary` in LaTeX, with one column for each result. It needs the package booktabs."""
         text: str = _analysis("reports.overview").latex_of(self, columns, against)
         return text
 
-    def report(self, folder: "Path | str | None" = None) -> "Path":
+    def report(
+        self, folder: "Path | str | None" = None, *, against: Mapping[str, Any] | None = None
+    ) -> "Path":
         """Write the report with its tables and figures, as `accord plot` does, and return the path of `report.md`.
 
         A notebook shows the report if this call is the last line of a cell.
@@ -202,6 +212,9 @@ class Summarised(Displayed):
         folder
             The folder for the report. By default, this is the folder of the results. If that folder is temporary, it is
             a new folder in `results`.
+        against
+            The baseline of the answer, such as ``{"traitors": 0}``. By default, this is the control, or else the first
+            level of the first factor.
         """
-        path: Path = _analysis("reports.shown").report_of(self, folder)
+        path: Path = _analysis("reports.shown").report_of(self, folder, against)
         return path

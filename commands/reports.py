@@ -59,6 +59,13 @@ def plot(
             help="Use only the runs with these levels of a factor: weights=uniform or traitors=0,1.",
         ),
     ] = None,
+    against: Annotated[
+        list[str] | None,
+        typer.Option(
+            metavar="FACTOR=LEVEL",
+            help="Compare all settings with this level: traitors=0. Default: the control, or the first level.",
+        ),
+    ] = None,
     out: Annotated[
         Path | None,
         typer.Option(metavar="FOLDER", help="Folder for the report. Default: the folder of results."),
@@ -74,7 +81,7 @@ def plot(
 
     \b
     accord plot results/traitors
-    accord plot results/first --measure final_mean
+    accord plot results/first --measure final_mean --against traitors=0
     accord plot results/first --measure tolerance --figure tolerance-map --figure disagreement
     accord plot results/first --figure disagreement --set rule=w-msr --out results/w-msr
     """
@@ -96,7 +103,14 @@ def plot(
     if measure:
         study = study.but(answer=None)  # it needs the tables of the study
     write_report(
-        result, study, out or folder, workers, levels_of(levels, None), asked, [*dict.fromkeys(columns)]
+        result,
+        study,
+        out or folder,
+        workers,
+        levels_of(levels, None),
+        asked,
+        [*dict.fromkeys(columns)],
+        levels_of(against, None) or None,
     )
     if not study.measures and not study.figures:
         from accord.analysis.reports.report import fitting
@@ -205,12 +219,13 @@ def write_report(
     only: dict[str, Any] | None = None,
     asked: Sequence[str] = (),
     columns: Sequence[str] = (),
+    against: dict[str, Any] | None = None,
 ) -> None:
     """Write the report of a study, and name its file. The user has `asked` for these measures and figures."""
     from accord.analysis.drawing.labels import heading
     from accord.analysis.reports.report import BUG, write_report
 
-    report = write_report(result, study, folder, only, workers=workers, columns=columns)
+    report = write_report(result, study, folder, only, workers=workers, columns=columns, against=against)
     text, is_complete = report.read_text(encoding="utf-8"), True
     show_report(report)
     for name in asked:

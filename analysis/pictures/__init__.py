@@ -7,6 +7,7 @@
 `one_run` draws a model, `many_runs` draws the result of a sweep, and `notebook` has the texts for notebooks.
 """
 
+from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any
 
 import mesa
@@ -23,7 +24,11 @@ __all__ = ["html", "plot"]
 
 
 def plot(
-    drawn: Any, *columns: str, ax: "Axes | None" = None, width: float | None = None, **options: Any
+    drawn: Any,
+    *columns: str | Sequence[str],
+    ax: "Axes | None" = None,
+    width: float | None = None,
+    **options: Any,
 ) -> Any:
     """Draw a run or the result of a sweep. Fonts, sizes and colours that you have set in matplotlib are used.
 
@@ -32,8 +37,8 @@ def plot(
     drawn
         A model of accord or of Mesa, before, during or after its run. Or the result of a sweep.
     *columns
-        For a result: the column to draw, such as "steps" or the name of a reporter. By default, this is the first
-        headline result of the model.
+        For a result: the column to draw, such as "steps" or the name of a reporter, or a list of columns. By
+        default, this is the first headline result of the model.
     ax
         Your own Axes, for a picture with one panel.
     width
@@ -58,7 +63,7 @@ def plot(
 
         if len(columns) > 1:
             raise InputError(
-                'a picture shows one column; name factors as in plot("steps", x="traitors", by="rule")'
+                'plot takes one column, or one list; name factors as in plot("steps", x="traitors", by="rule")'
             )
         return draw(drawn, *columns, ax=ax, width=width, **options)
     if isinstance(drawn, mesa.Model):

@@ -7,7 +7,7 @@ import numpy as np
 import pandas as pd
 
 from ...agents.errors import InputError
-from ...experiments.frames.outcomes import has_lists, judges_termination
+from ...experiments.frames.outcomes import has_lists, is_stopped, judges_termination
 from ...experiments.result import Result
 from ..drawing.labels import heading
 from ..runs.frames import group_numbers
@@ -21,7 +21,9 @@ from ..statistics.endings import (
     outcome_of,
     title_of,
 )
+from ..statistics.of_result import Pairs
 from ..statistics.summary import summarise
+from ..statistics.tallies import gap
 
 __all__ = ["STEP", "Estimates", "by_setting", "over_time"]
 
@@ -42,7 +44,8 @@ class Estimates(NamedTuple):
         One row for each point, with the levels of its factors. Points of a curve also have the column `step`.
     numbers
         For each point: `mean`, `low` and `high`, which are NaN if there is none, and `is_bound` for a lower bound.
-        Shares also have `among`, a text with the number of runs that decided them, if these are not all.
+        With inconclusive runs, the mean is a range that ends at `mean_upper`. Shares also have `among`, a text with the
+        number of runs that tested them, if these are not all.
     values
         The value of each run. For curves, there is a column for each step.
     label
@@ -64,27 +67,31 @@ class Estimates(NamedTuple):
     span: tuple[float, ...] = ()
 
 
-def by_setting(runs: pd.DataFrame, name: str, factors: Sequence[str]) -> Estimates:
+def by_setting(
+    runs: pd.DataFrame, name: str, factors: Sequence[str], outcome: Outcome | None = None
+) -> Estimates:
     """Return the mean or share of a result for each combination of the levels of some factors.
+
+    An `outcome`, such as paired differences, replaces the values of the runs.
 
     Raises
     ------
     InputError
         If the runs have no such result, if it has texts, or if no run has a value.
     """
-    outcome = outcome_of(runs, name)
-    reasons = [marks.any() for gap, marks in outcome.gaps.items() if gap != "missing"]
+    outcome = outcome or outcome_of(runs, name)
+    reasons = [marks.any() for kind, marks in outcome.gaps.items() if kind != "missing"]
     if outcome.values.isna().all() and not any(reasons):
         raise InputError(f"no run has a value of {name}; draw another result")
     groups = group_numbers(runs, factors)
     table = summarise(runs.assign(**{_GROUP: groups}), [_GROUP], outcomes={_NAME: outcome})
     numbers = pd.DataFrame({end: table[f"{_NAME}{suffix}"] for end, suffix in _ENDS.items()})
+    numbers["mean_upper"] = table.get(f"{_NAME}_upper", numbers["mean"])
     if not outcome.is_share:  # equal values have a bar without length
-        numbers = numbers.fillna({"low": numbers["mean"], "high": numbers["mean"]})
+        numbers = numbers.fillna({"low": numbers["mean"], "high": numbers["mean_upper"]})
     numbers["is_bound"] = table.get(f"{_NAME}_unfinished", 0) > 0
     if outcome.is_share:
-        decided = table["runs"] - table.filter([f"{_NAME}_untested", f"{_NAME}_inconclusive"]).sum(axis=1)
-        counts = zip(decided.astype(int), table["runs"], strict=True)
+        counts = zip(table["runs"] - gap(table, _NAME, "untested"), table["runs"], strict=True)
         numbers["among"] = [f"{some} of {every} runs" if some < every else "" for some, every in counts]
     label = title_of(name, list(runs.columns))
     if outcome.is_share and not label.startswith("Share"):
@@ -99,11 +106,13 @@ def by_setting(runs: pd.DataFrame, name: str, factors: Sequence[str]) -> Estimat
         )
     elif outcome.bounds == (0, 1):
         span = (0,) if (outcome.values > 0).any() and not outcome.is_share else (0, 1)
-    return Estimates(levels, numbers, outcome.values.to_frame(), label, note, outcome.is_share, span)
+    return Estimates(levels, numbers, outcome.ends()[0].to_frame(), label, note, outcome.is_share, span)
 
 
-def over_time(result: Result, name: str, factors: Sequence[str]) -> Estimates:
+def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | None = None) -> Estimates:
     """Return the mean of a column of the frame of steps, for each combination of levels and for up to 1,000 steps.
+
+    With `pairs`, the values are the differences between the runs and their partners.
 
     Raises
     ------
@@ -119,13 +128,16 @@ def over_time(result: Result, name: str, factors: Sequence[str]) -> Estimates:
     every = np.sort(steps[STEP].unique())
     wanted = every[_spaced(len(every), int(np.clip(_VALUES // len(runs), 20, _STEPS)))]
     values = at_steps(steps, runs, name, wanted)
+    if pairs is not None:
+        runs = runs.iloc[pairs.treated]
+        values = values.iloc[pairs.treated] - values.to_numpy()[pairs.partners]
     groups = group_numbers(runs, factors)
     outcomes = {str(place): Outcome(values.iloc[:, place]) for place in range(len(wanted))}
     table = summarise(runs.assign(**{_GROUP: groups}), [_GROUP], outcomes=outcomes)
 
     # After the limit of a setting, only its fastest runs have values. Their mean would say nothing about the setting.
     last = runs["run"].map(steps.groupby("run")[STEP].max())
-    stopped = is_cut(runs) if judges_termination(runs) else last.notna()
+    stopped = is_stopped(runs) if judges_termination(runs) else last.notna()
     ends = last.where(stopped).groupby(groups).max().fillna(np.inf).to_numpy(dtype=float)
     is_shown = (wanted[np.newaxis] <= ends[:, np.newaxis]).ravel()
     numbers = pd.DataFrame(

@@ -1,7 +1,9 @@
 """The labels of a factor's levels. They show what differs between the levels, in the same form for all of them."""
 
-from collections.abc import Hashable
+from collections.abc import Hashable, Mapping, Sequence
 from typing import Any
+
+import pandas as pd
 
 from ...agents.errors import InputError, UnknownNameError
 from ...agents.fields import entries
@@ -12,7 +14,7 @@ from ...experiments.result import Result
 from ...experiments.user_code.loading import known_model
 from ..drawing.labels import number
 
-__all__ = ["factor_labels"]
+__all__ = ["factor_labels", "run_labels", "setting_name"]
 
 
 def factor_labels(result: Result, factor: str) -> dict[Any, str]:
@@ -45,6 +47,24 @@ def factor_labels(result: Result, factor: str) -> dict[Any, str]:
     labels = short if is_distinct else {level: _visible(str(level)) for level in levels}
     # the frame has only texts if the levels have different types
     return {str(level): label for level, label in labels.items()} if factor_dtype(levels) == "str" else labels
+
+
+def run_labels(result: Result, factors: Sequence[str], places: Sequence[int]) -> pd.DataFrame:
+    """Return the labels of some factors for the runs at some places. These places are the index."""
+    labels = pd.DataFrame(index=list(places))
+    for factor in factors:
+        known, levels = factor_labels(result, factor), result.runs[factor].iloc[list(places)]
+        labels[factor] = ["none" if pd.isna(level) else known.get(level) or number(level) for level in levels]
+    return labels
+
+
+def setting_name(levels: Mapping[Any, str]) -> str:
+    """Return a text with some factors and the labels of their levels.
+
+    >>> setting_name({"rule": "linear", "traitors": "2"})
+    'rule = linear, traitors = 2'
+    """
+    return ", ".join(f"{factor} = {label}" for factor, label in levels.items())
 
 
 def _visible(text: str) -> str:

@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
+import pandas as pd
 
 from ...agents.errors import InputError, UnknownNameError, quoted
 from ...experiments.result import Result
@@ -14,17 +15,19 @@ from ...models.records import free_names
 from ..drawing.fitting import check_place, fit_axes
 from ..drawing.labels import heading
 from ..drawing.lettering import formulas_in, keep_as_text
-from ..drawing.style import font_size, style
+from ..drawing.style import GREY, font_size, style
 from ..figures import figures
-from ..runs.frames import finished, require
+from ..runs.frames import finished, group_numbers, require
 from ..runs.headlines import headlines
 from ..runs.outcomes import numbers, properties
 from ..runs.quantities import quantities
-from ..statistics.by_factor import are_many_numbers
-from ..statistics.of_result import varied
+from ..statistics.by_factor import is_sample
+from ..statistics.endings import outcome_of, title_of
+from ..statistics.of_result import Pairs, column_names, pairs_against, varied
 from . import marks
 from .estimates import STEP, Estimates, by_setting, over_time
-from .panels import GRID_OPTIONS, Factor, Panels, colours
+from .factor_labels import run_labels, setting_name
+from .panels import GRID_OPTIONS, RESULT, Factor, Panels, colours
 from .seaborn_marks import KINDS, observations, seaborn_marks
 
 if TYPE_CHECKING:
@@ -32,7 +35,7 @@ if TYPE_CHECKING:
     from matplotlib.figure import Figure
     from seaborn import FacetGrid
 
-__all__ = ["draw"]
+__all__ = ["draw", "without_pooling"]
 
 _COLOURS = 7  # largest number of levels that different colours can show
 _LEVELS = 24  # largest number of levels that have a panel each, or an entry in the legend
@@ -51,10 +54,11 @@ class _Roles(NamedTuple):
 
 def draw(
     result: Result,
-    y: str = "",
+    y: str | Sequence[str] = "",
     *,
     x: str = "",
     by: str = "",
+    against: Mapping[str, Any] | None = None,
     figure: str = "",
     ax: "Axes | None" = None,
     width: float | None = None,
@@ -62,26 +66,29 @@ def draw(
 ) -> "FacetGrid | Figure | Axes":
     """Draw a result of a sweep against its factors. `accord.Result.plot` explains the parameters."""
     check_place(ax, width)
+    y, *more = column_names([] if y is None else [y]) or [""]
+    if more and ax is not None:
+        raise InputError("ax is one panel, but each result needs its own; leave out ax, or name one result")
     is_result = y in quantities or y in {*result.runs.columns, *_recorded(result)} - {*result.design.levels}
-    if y and not (figure or x or is_result):  # the name of a figure, or of a factor
+    if y and not (more or figure or x or is_result):  # the name of a figure, or of a factor
         is_factor = y in varied(result)
-        if figures.get(y) and not (by or options):
+        if figures.get(y) and not (by or against or options):
             with suppress(InputError) if is_factor else nullcontext():
                 return figures[y](result, ax=ax, width=width)
         x, y = (y, "") if is_factor else (x, y)
     if figure:
-        if y or x or by or options:
+        if y or x or by or against or options:
             raise InputError(
                 f"figure {figure} chooses its own columns; give either figure or the other arguments"
             )
         return figures[figure](result, ax=ax, width=width)
-    if "against" in options:
-        raise InputError("plot shows no differences; use summary(against=...), which returns them as a table")
     for name in sorted({"hue", "col", "row"} & {*options}):
         raise InputError(
             f'{name} cannot be given; by="FACTOR" chooses the colours, and further factors have panels'
         )
+    pairs = None if against is None else pairs_against(result, against).complete()
     result = result.without_absolute_paths()
+    baseline = "" if pairs is None else _name(result, pairs.factors, int(pairs.partners[0]))
     if STEP in varied(result):  # this name belongs to the steps of the runs
         name = free_names([STEP], {*result.runs.columns}, "_level")[STEP]
         result, by = _renamed(result, STEP, name), name if by == STEP else by
@@ -91,28 +98,71 @@ def draw(
         if factor not in (*varied(result), STEP):
             raise UnknownNameError("factor with several levels", factor, [*varied(result), STEP])
     require(finished(result.runs), (), "plot")
+    runs = result.runs if pairs is None else result.runs.iloc[pairs.treated]
     # a selection of runs can have fewer levels than its sweep
-    factors = [
-        each for each in varied(result) if each in (x, by) or result.runs[each].nunique(dropna=False) > 1
-    ]
+    factors = [name for name in varied(result) if name in (x, by) or runs[name].nunique(dropna=False) > 1]
+    if pairs is not None and not {*factors} - {by}:  # the only other level is on the axis
+        factors += [name for name in varied(result) if name not in (by, *pairs.shared)][:1]
     y, remark = (y, "") if y else _default(result, x)
-    x = STEP if _is_over_time(result, y, x, by, factors) else x
-    roles = _roles(result, x, by, factors, has_one_panel=ax is not None)
+    for name in (y, *more) * 2:  # if one result needs the steps, all others need them too
+        x = STEP if _is_over_time(result, name, x, by, factors) else x
+    shown = copy(result)
+    vars(shown).update(runs=runs)
+    roles = _roles(shown, x, by, factors, has_one_panel=ax is not None)
     if ax is not None and roles.panels:
         name = roles.panels[0]
-        level = result.runs[name].tolist()[0]
+        level = runs[name].tolist()[0]
         chosen = f"{name}={level!r}" if name.isidentifier() else f"**{ ({name: level})!r}"
         raise InputError(
             f"ax is one panel, but each level of {name} needs its own; leave out ax, or choose one level first, as in "
             f"result.select({chosen})"
         )
     places = [each for each in (roles.x, roles.by, *roles.panels) if each not in ("", STEP)]
-    if x == STEP:
-        estimates = over_time(result, y, places or ["model"])
-    else:
-        estimates = by_setting(result.runs, y, factors if roles.is_sample else places)
+    places = factors if roles.is_sample else places or ["model"]
+    estimates = {name: _estimates(result, name, places, pairs, is_over_time=x == STEP) for name in (y, *more)}
+    remark = f"{remark} Paired differences to {baseline}.".strip() if baseline else remark
     with style():
-        return _drawn(result, y, roles, estimates, remark, ax=ax, width=width, options=options)
+        return _drawn(
+            shown, roles, estimates, remark, ax=ax, width=width, options=options, has_zero=bool(baseline)
+        )
+
+
+def without_pooling(result: Result, x: str = "") -> tuple[Result, str]:
+    """Return the runs with the first level of each factor that a picture would combine, and these levels."""
+    runs = result.runs
+    factors = [name for name in varied(result) if runs[name].nunique(dropna=False) > 1]
+    roles = _roles(result, x, "", factors, has_one_panel=False)
+    separate = group_numbers(runs, [name for name in factors if name not in roles.combined])
+    if is_sample(result) or separate.equals(group_numbers(runs, factors)):
+        return result, ""
+    first = runs["run"][group_numbers(runs, roles.combined) == 0]
+    return result.only(first), _name(result, roles.combined, 0)
+
+
+def _name(result: Result, factors: Sequence[str], place: int) -> str:
+    """Return the levels of some factors in the run at a place, as text."""
+    return setting_name(run_labels(result, factors, [place]).iloc[0].to_dict())
+
+
+def _estimates(
+    result: Result, name: str, places: Sequence[str], pairs: Pairs | None, *, is_over_time: bool
+) -> Estimates:
+    """Return the means of a result, or of its differences in some pairs."""
+    if pairs is None:
+        return over_time(result, name, places) if is_over_time else by_setting(result.runs, name, places)
+    if is_over_time:
+        estimates = over_time(result, name, places, pairs)
+    else:
+        change = pairs.difference(outcome_of(result.runs, name))
+        estimates = by_setting(result.runs.iloc[pairs.treated], name, places, change)
+    title = title_of(name, [*result.runs.columns])
+    # a difference of lower bounds is no lower bound
+    note = estimates.note.replace("Means with unfinished", "Differences of unfinished")
+    note = note.replace("are lower bounds", "are uncertain in both directions")
+    label = f"Change: {title[:1].lower()}{title[1:]}"
+    return estimates._replace(
+        numbers=estimates.numbers.assign(is_bound=False), label=label, note=note, span=(0,)
+    )
 
 
 def _renamed(result: Result, factor: str, name: str) -> Result:
@@ -164,64 +214,79 @@ def _roles(result: Result, x: str, by: str, factors: Sequence[str], *, has_one_p
     runs, design = result.runs, result.design
     counts = {each: runs[each].nunique(dropna=False) for each in factors}
     numeric = [each for each in factors if runs[each].dtype.kind in "iuf"]
-    many = sum(are_many_numbers(result.factors[each]) for each in factors)
-    is_sample = bool(factors) and (design.own_seeds or (design.side_by_side and many > 1))
-    if is_sample:
+    has_points = bool(factors) and is_sample(result)
+    if has_points:
         numeric.sort(key=lambda each: counts[each] <= _COLOURS)
     x = x or next((each for each in (*numeric, *factors) if each != by), "model")
     others = [each for each in factors if each not in (x, by)]
     # in a sample, a level of a group must be shared by several points
     free = [
-        each for each in others if counts[each] <= (min(_COLOURS, len(design) // 2) if is_sample else _LEVELS)
+        each
+        for each in others
+        if counts[each] <= (min(_COLOURS, len(design) // 2) if has_points else _LEVELS)
     ]
     if not by:
         few = [each for each in free if counts[each] <= _COLOURS]
-        shades = [] if is_sample else [each for each in others if each in numeric]
+        shades = [] if has_points else [each for each in others if each in numeric]
         by = next(iter([*few, *shades, *(free if has_one_panel else ())]), "")
     panels = [each for each in free if each != by][:2]
     return _Roles(
-        x, by, panels, [each for each in others if each not in (by, *panels)], is_sample and x != STEP
+        x, by, panels, [each for each in others if each not in (by, *panels)], has_points and x != STEP
     )
 
 
 def _drawn(
     result: Result,
-    y: str,
     roles: _Roles,
-    estimates: Estimates,
+    results: dict[str, Estimates],
     remark: str,
     *,
     ax: "Axes | None",
     width: float | None,
     options: Mapping[str, Any],
+    has_zero: bool,
 ) -> "FacetGrid | Axes":
     along = None if roles.x == STEP else Factor.of(result, roles.x, options.get("order"))
     hue = Factor.of(result, roles.by, options.get("hue_order")) if roles.by else None
     shades = colours(hue, options)
     own = {name: value for name, value in options.items() if name not in GRID_OPTIONS}
     if "errorbar" in own and own["errorbar"] is None and len(own) == 1:
-        estimates, own = estimates._replace(numbers=estimates.numbers.assign(low=np.nan, high=np.nan)), {}
+        own = {}
+        for y, estimates in results.items():
+            results[y] = estimates._replace(numbers=estimates.numbers.assign(low=np.nan, high=np.nan))
     if own.get("kind", "line") not in KINDS:
         raise InputError(f"kind={quoted(own['kind'])} is unknown; use one of {', '.join(KINDS)}")
-    frame = observations(result.runs, y, estimates) if own else estimates.levels
+    frames = {
+        y: observations(result.runs, y, estimates)
+        if own
+        else estimates.levels.assign(**{y: estimates.numbers["mean"]})
+        for y, estimates in results.items()
+    }
     grid, formulas = None, set() if ax is None else formulas_in(ax)
     if ax is None:
         orders = (options.get("col_order"), options.get("row_order"))
         panels = [Factor.of(result, *each) for each in zip(roles.panels, orders, strict=False)]
-        grid = Panels(
-            frame if own else frame.assign(**{y: estimates.numbers["mean"]}),
-            panels,
-            width,
-            options,
-            0 if along is None else along.needed,
-        )
+        if len(results) > 1:
+            panels.append(Factor(RESULT, [*results], [estimates.label for estimates in results.values()]))
+            frames = {y: frame.assign(**{RESULT: y}) for y, frame in frames.items()}
+        data = pd.concat(frames.values(), ignore_index=True)
+        grid = Panels(data, panels, width, options, 0 if along is None else along.needed)
     key: dict[str, Any] = {}
-    for panel, rows in [(ax, np.ones(len(frame), dtype=bool))] if grid is None else grid.parts(frame):
-        assert panel is not None
-        if own:
-            key |= seaborn_marks(panel, frame[rows], y, along, hue, shades, estimates.is_share, own)
-        else:
-            key |= _by_accord(panel, estimates, rows, along, hue, shades, is_sample=roles.is_sample)
+    notes = [remark]
+    for y, estimates in results.items():
+        frame = frames[y]
+        for panel, rows in [(ax, np.ones(len(frame), dtype=bool))] if grid is None else grid.parts(frame):
+            assert panel is not None
+            if len(results) > 1 and not rows.any():  # the panel of another result
+                continue
+            if own:
+                key |= seaborn_marks(panel, frame[rows], y, along, hue, shades, estimates.is_share, own)
+            else:
+                key |= _by_accord(panel, estimates, rows, along, hue, shades, is_sample=roles.is_sample)
+            if has_zero:
+                panel.axhline(0, color=GREY, linewidth=0.6, zorder=0)
+        note = " ".join(filter(None, [estimates.note, *_explained(roles, estimates, bool(own))]))
+        notes.append(f"{estimates.label}: {note}" if note and len(results) > 1 else note)
     if hue is not None:
         some = hue.labels[:: -(-len(hue.labels) // _LEVELS)]
         key = {
@@ -230,8 +295,8 @@ def _drawn(
             if each in key and (each in some or each not in hue.labels)
         }
     key = key if options.get("legend", True) else {}
-    note = " ".join(filter(None, [remark, estimates.note, *_explained(roles, estimates, bool(own))]))
-    labels = heading(roles.x), estimates.label
+    note = " ".join(filter(None, notes))
+    labels = heading(roles.x), estimates.label if len(results) == 1 else ""
     if grid is not None:
         grid.finish(*labels, note, key, roles.by)
         marks.drop_crowded_remarks(grid.figure.axes)
@@ -251,6 +316,10 @@ def _drawn(
 def _explained(roles: _Roles, estimates: Estimates, by_seaborn: bool) -> list[str]:
     """Return sentences that explain unusual marks, and name the factors that the picture does not separate."""
     means, sentences = estimates.numbers["mean"], []
+    if (estimates.numbers.get("mean_upper", means) > means).any():
+        sentences.append(
+            "The marks show only the lower ends." if by_seaborn else "Broad bars show the ranges."
+        )
     if not by_seaborn and roles.x != STEP:
         if (estimates.numbers["is_bound"] & means.notna()).any():
             sentences.append("They have open marks.")

@@ -12,6 +12,7 @@ from ...models.verdict import Verdict
 from ..drawing.labels import heading
 from ..reports.short_summary import short_summary
 from ..runs.outcomes import equal_replicates
+from .factor_labels import factor_labels
 from .one_run import picture
 
 __all__ = ["of_model", "of_result", "of_verdict"]
@@ -41,9 +42,10 @@ def of_model(model: AgreementModel) -> str:
 def of_result(result: Result) -> str:
     """Return the design of a sweep, the number of runs by status, and the means of its headline results."""
     counts = ", ".join(f"{count:,} {status}" for status, count in result.counts.items())
+    labels = {factor: [*factor_labels(result, factor).values()] for factor in result.factors}
     factors = "".join(
-        f"<li>{escape(factor)}: {escape(', '.join(map(str, levels[:8])))}{', ...' if len(levels) > 8 else ''}</li>"
-        for factor, levels in result.factors.items()
+        f"<li>{escape(factor)}: {escape(', '.join(levels[:8]))}{', ...' if len(levels) > 8 else ''}</li>"
+        for factor, levels in labels.items()
     )
     name = escape(result.manifest["identity"]["model"])
     table = ""

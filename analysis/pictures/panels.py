@@ -1,6 +1,7 @@
 """Panels: the grid for the picture of a sweep, with its axes, colours and legend."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import product
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -18,13 +19,16 @@ from ..drawing.lettering import keep_as_text
 from ..drawing.style import COLUMN, PAGE, colour_map, font_size, palette
 from .factor_labels import factor_labels
 
-__all__ = ["GRID_OPTIONS", "Factor", "Panels", "colours"]
+__all__ = ["GRID_OPTIONS", "RESULT", "Factor", "Panels", "colours"]
 
 GRID_OPTIONS = (
     *("height", "aspect", "col_wrap", "facet_kws", "sharex", "sharey", "margin_titles", "legend_out"),
     *("legend", "palette", "color", "order", "hue_order", "col_order", "row_order"),
 )
 """The options of seaborn that arrange a picture. All other options change its marks."""
+
+RESULT = "(result)"
+"""The name of the last factor of a picture with several results. Each result has its own vertical axis."""
 
 _TICKS = 13  # largest number of levels that each have a tick
 
@@ -109,7 +113,7 @@ class Panels(sns.FacetGrid):
     data
         The table of the picture.
     factors
-        Up to two factors. The first one has the columns, and the second one the rows.
+        The first factor has the columns, and the second one the rows. More factors have one sequence of panels.
     width
         Width in inches. By default, it depends on the number of panels.
     options
@@ -130,17 +134,22 @@ class Panels(sns.FacetGrid):
         counts = [len(each.levels) for each in factors]
         own = {name: options[name] for name in ("col_wrap", "sharex", "sharey") if name in options}
         own |= options.get("facet_kws") or {}
+        if factors and factors[-1].name == RESULT:
+            own["sharey"] = False
         roles = dict(zip(("col", "row"), factors, strict=False))
         orders: dict[str, Any] = {f"{role}_order": each.levels for role, each in roles.items()}
         names: dict[str, Any] = {role: each.name for role, each in roles.items()}
         is_narrow = bool(counts) and (
             counts[0] > 6 if width is None else width / counts[0] < max(NARROWEST, needed)
         )
-        if is_narrow and len(counts) == 2:  # one sequence of panels, each with both levels in its title
-            pairs = [(column, row) for row in factors[1].levels for column in factors[0].levels]
-            both = zip(data[factors[0].name], data[factors[1].name], strict=True)
-            data = data.assign(panel=pd.Series(list(both), index=data.index))
-            names, orders = {"col": "panel"}, {"col_order": pairs}
+        if len(counts) > 2:
+            is_narrow = True
+            own.setdefault("col_wrap", panels_across(counts[0], width or PAGE, needed))
+        if is_narrow and len(counts) > 1:  # one sequence of panels, each with all its levels in its title
+            order = [levels[::-1] for levels in product(*(factor.levels for factor in reversed(factors)))]
+            given = zip(*(data[factor.name] for factor in factors), strict=True)
+            data = data.assign(panel=pd.Series(list(given), index=data.index))
+            names, orders = {"col": "panel"}, {"col_order": order}
         if is_narrow:
             own.setdefault("col_wrap", panels_across(int(np.prod(counts)), width or PAGE, needed))
         super().__init__(data, **names, **orders, **{"despine": False, **own})
@@ -168,9 +177,18 @@ class Panels(sns.FacetGrid):
 
     def finish(self, x: str, y: str, note: str, key: Mapping[str, Any], title: str) -> None:
         """Add the labels of the axes, the titles, a note above the panels and a legend below them."""
-        for ax, levels in self._levels():
-            ax.set_title("\n".join(each.title(at) for each, at in zip(self._factors, levels, strict=True)))
         self.set_axis_labels(x, y)
+        of_result: dict[int, list[Axes]] = {}
+        for ax, levels in self._levels():
+            titled = zip(self._factors, levels, strict=True)
+            ax.set_title("\n".join(factor.title(at) for factor, at in titled if factor.name != RESULT))
+            if levels and self._factors[-1].name == RESULT:
+                of_result.setdefault(levels[-1], []).append(ax)
+        for place, axes in of_result.items():
+            axes[0].set_ylabel(self._factors[-1].labels[place], visible=True)
+            limits = [ax.get_ylim() for ax in axes if ax.has_data()] or [(0, 1)]
+            for ax in axes:
+                ax.set_ylim(np.min(limits), np.max(limits))
         if note:
             self.figure.suptitle(note, fontsize=font_size(6.5))
         if key:

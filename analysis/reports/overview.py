@@ -5,6 +5,7 @@ figures contain it.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from itertools import product
 from pathlib import Path
 from typing import Any
@@ -16,24 +17,31 @@ from ...agents.errors import InputError
 from ...experiments.result import Result
 from ...models.files.safe_names import file_name
 from ..drawing.labels import axis_label, heading, number
-from ..drawing.style import save
-from ..pictures.many_runs import draw
+from ..pictures.many_runs import draw, without_pooling
 from ..runs.frames import finished
 from ..runs.headlines import Headlines, headlines
-from ..runs.outcomes import one_replicate, properties
+from ..runs.outcomes import equal_replicates, one_replicate, properties
+from ..runs.scenarios import recorded_model
+from ..statistics import by_factor
+from ..statistics.directions import baseline_of
 from ..statistics.effects import effects
 from ..statistics.endings import outcome_of, title_of
-from ..statistics.of_result import summary_of, varied
-from .answer import answer
-from .first_screen import FirstScreen
-from .plain_text import escaped, image, link
+from ..statistics.of_result import column_names, summary_of, varied
+from .answer import Comparison
+from .document import figure_lines
+from .first_screen import FirstScreen, caveats_of
+from .plain_text import code, escaped
 from .short_summary import for_readers
 from .tables import ROWS, latex, markdown, write_csv
 
 __all__ = ["latex_of", "overview"]
 
-_MOST = 8  # largest number of results with figures
-_MEANS = "The values are those at the end of each run."
+_MOST = 8  # largest number of results with a line, a table and figures
+_CLEAR = (
+    "A change compares runs with the same random numbers. It is clear if it is significant at 5 %, with Holm's "
+    "correction for the settings of its result, or if it is the same in every replicate. A change that is not clear "
+    "can still be real. Square brackets count the runs of a mean that leaves some out."
+)
 _EXPLAINED = (
     "`explains` is the share of the differences between runs that a factor explains alone, corrected for chance. "
     "`least` and `most` are the smallest and the largest mean over the levels of the factor, without the runs that "
@@ -41,49 +49,51 @@ _EXPLAINED = (
 )
 
 
-def overview(result: Result, folder: Path, columns: Sequence[str] = ()) -> tuple[FirstScreen, list[str]]:
-    """Return the answer in words, and the lines with tables and figures. Write the tables and figures to `folder`.
+def overview(
+    result: Result, folder: Path, columns: Sequence[str] = (), against: Mapping[str, Any] | None = None
+) -> tuple[FirstScreen, list[str]]:
+    """Return the first screen, and the lines with further tables and figures. Write their files to `folder`.
 
-    The `columns` of the runs replace the headline results.
+    The `columns` of the runs replace the headline results, and `against` chooses the baseline.
     """
-    runs = result.runs
-    if finished(runs).empty:
+    if finished(result.runs).empty:
         return FirstScreen("", ["No run has finished."]), []
     shown = Headlines(tuple(columns)) if columns else headlines(result)
     names = list(shown.names[:_MOST])
-    # the file for other programs has the verdicts too
-    whole = summary_of(result, [*shown.names, *properties(result), "steps"])
-    write_csv(whole, folder / "tables" / "means.csv")
-    main = summary_of(result, names)
-    (folder / "tables" / "means.tex").write_text(
-        _latex(result, main, names) + "\n", encoding="utf-8", newline="\n"
+    is_sample = by_factor.is_sample(result)
+    pairs = baseline_of(result, against) if against or result.design.control or not is_sample else None
+    compared = [Comparison(result, name, pairs) for name in names]
+    main = next((comparison for comparison in compared if comparison.differs), compared[0])
+    others = [comparison for comparison in compared if comparison is not main]
+    pictures = list(_pictures(result, [comparison.name for comparison in (main, *others)], folder))
+    table, title = main.table()
+    first = FirstScreen(
+        "",
+        [comparison.line() for comparison in compared],
+        pictures[0] if pictures else (),
+        table,
+        title,
+        [*filter(None, _caveats(result, shown))],
     )
-    table = effects(runs, varied(result), {name: outcome_of(runs, name).values for name in shown.names})
-    brackets = "Brackets contain 95 % confidence intervals, and the numbers of runs that a mean leaves out."
-    more = len(shown.names) > _MOST
-    return FirstScreen("", [answer(result, shown)]), [
-        "## Means",
-        "",
-        f"{_MEANS} {one_replicate(result) or brackets}",
-        "",
-        *markdown(for_readers(result, main, names), equal=True),
-        "",
-        *_meanings(result, names),
-        f"{_first_rows(main)}For papers, this table is also in [tables/means.tex](tables/means.tex). "
-        "[tables/means.csv](tables/means.csv) has all rows, and also the verdicts.",
-        "",
-        *_effects(table, folder),
-        "## Figures",
-        "",
-        *([f"The report shows {_MOST} of the {len(shown.names)} results.", ""] if more else []),
-        *_pictures(result, names, folder),
-    ]
+    lines = []
+    if pairs is not None:
+        lines = ["## Changes", "", _CLEAR, ""]
+        for table, title in (comparison.table() for comparison in others):
+            lines += [escaped(title), "", *markdown(table), ""]
+    if is_sample:
+        first, sampled = _of_sample(result, first, compared, folder, has_pairs=pairs is not None)
+        lines += sampled
+    lines += _means(result, shown.names, folder)
+    further = [line for picture in pictures if picture is not first.figure for line in picture]
+    return first, [*lines, *(["## Figures", "", *further] if further else [])]
 
 
-def latex_of(result: Result, columns: Sequence[str], against: Mapping[str, Any] | None) -> str:
+def latex_of(
+    result: Result, columns: Sequence[str | Sequence[str]], against: Mapping[str, Any] | None
+) -> str:
     """Return the table that `Result.latex` documents."""
-    result = result.without_absolute_paths()
-    return _latex(result, summary_of(result, columns, against), columns or headlines(result).names)
+    result, names = result.without_absolute_paths(), column_names(columns)
+    return _latex(result, summary_of(result, names, against), names or headlines(result).names)
 
 
 def _latex(result: Result, table: pd.DataFrame, names: Sequence[str]) -> str:
@@ -103,47 +113,99 @@ def _latex(result: Result, table: pd.DataFrame, names: Sequence[str]) -> str:
     return latex(for_readers(result, table, names), caption, "differences" if levels else "means", equal=True)
 
 
-def _meanings(result: Result, names: Sequence[str]) -> list[str]:
-    """Return a list with the meaning of each result that is a declared column."""
-    declared = result.columns["runs"]
+def _caveats(result: Result, shown: Headlines) -> Iterator[str]:
+    """Yield what a reader must know about the runs. Some texts are empty."""
+    yield from (*caveats_of(result.runs), shown.remark, one_replicate(result), equal_replicates(result))
+    if len(shown.names) > _MOST:
+        yield f"The report shows {_MOST} of the {len(shown.names)} results."
+    kind, factors = recorded_model(result.runs), result.factors
+    field = None if kind is None else kind.Scenario.model_fields.get("conduct")
+    if field and any(factors.get("traitors", ())) and not any(name.startswith("conduct") for name in factors):
+        yield f"The traitors have the default conduct, {code(field.default)}."
+
+
+def _of_sample(
+    result: Result, first: FirstScreen, compared: Sequence[Comparison], folder: Path, *, has_pairs: bool
+) -> tuple[FirstScreen, list[str]]:
+    """Return the first screen of a sample, and the section about its factors. Only a sample combines its points."""
+    runs, names = result.runs, [comparison.name for comparison in compared]
+    found = effects(runs, varied(result), {name: outcome_of(runs, name).ends()[0] for name in names})
+    if found.empty:
+        return first, []
+    write_csv(found, folder / "tables" / "effects.csv")
+    whole = f"{_first_rows(found)}The table is also in [tables/effects.csv](tables/effects.csv)."
+    lines = ["## Which factor changes what", "", _EXPLAINED, "", *markdown(found), "", whole, ""]
+    if has_pairs:
+        return first, lines
+    # a factor without any effect rarely explains more than this by chance
+    strong = found[found["explains"] > min(10 / len(result.design), 0.9)].groupby("outcome")["factor"].first()
+    answer = [
+        f"{line} The strongest factor is {code(strong[name])}." if name in strong else line
+        for name, line in zip(names, first.answer, strict=True)
+    ]
+    points = summary_of(result, names[:4])
+    table = by_factor.by_factor(for_readers(result, points, names[:4]))
+    if table.empty:
+        return replace(first, answer=answer), lines
+    order = found.sort_values("outcome", key=lambda outcomes: outcomes.map(names.index), kind="stable")
+    ranks = {heading(factor): rank for rank, factor in enumerate(order["factor"].unique())}
+    table = table.sort_values("factor", key=lambda factors: factors.map(heading).map(ranks), kind="stable")
+    lines += [by_factor.CAPTION, "", *markdown(table), ""] if len(table) > by_factor.MOST else []
+    return replace(first, answer=answer, table=table.drop(columns="runs"), title=by_factor.CAPTION), lines
+
+
+def _means(result: Result, names: Sequence[str], folder: Path) -> list[str]:
+    """Return the section with the means of all settings, and write its files."""
+    # the file for other programs has the verdicts too
+    write_csv(summary_of(result, [*names, *properties(result), "steps"]), folder / "tables" / "means.csv")
+    names = names[:_MOST]
+    table = summary_of(result, names)
+    text = _latex(result, table, names) + "\n"
+    (folder / "tables" / "means.tex").write_text(text, encoding="utf-8", newline="\n")
+    brackets = "Brackets contain 95 % confidence intervals, and the numbers of runs that a mean leaves out."
+    declared, runs = result.columns["runs"], finished(result.runs)
     items = [
         f"- **{escaped(axis_label(heading(name), declared[name].unit))}**: {escaped(declared[name].meaning)}."
         for name in names
         if name in declared and declared[name].meaning != name
     ]
-    return [*items, ""] if items else []
+    counts = {name: int((runs[name] == "violated").sum()) for name in properties(result)}
+    items += [
+        f"- {count:,} of {len(runs):,} runs violated {code(name)}." for name, count in counts.items() if count
+    ]
+    return [
+        "## Means",
+        "",
+        f"The values are those at the end of each run. {'' if one_replicate(result) else brackets}".strip(),
+        "",
+        *markdown(for_readers(result, table, names), equal=True),
+        "",
+        *([*items, ""] if items else []),
+        f"{_first_rows(table)}For papers, this table is also in [tables/means.tex](tables/means.tex). "
+        "[tables/means.csv](tables/means.csv) has all rows, and also the verdicts.",
+        "",
+    ]
 
 
 def _first_rows(table: pd.DataFrame) -> str:
     return f"These are the first {ROWS} of {len(table)} rows. " if len(table) > ROWS else ""
 
 
-def _effects(table: pd.DataFrame, folder: Path) -> list[str]:
-    if table.empty:
-        return []
-    write_csv(table, folder / "tables" / "effects.csv")
-    whole = f"{_first_rows(table)}The table is also in [tables/effects.csv](tables/effects.csv)."
-    return ["## Which factor changes what", "", _EXPLAINED, "", *markdown(table), "", whole, ""]
-
-
-def _pictures(result: Result, outcomes: Sequence[str], folder: Path) -> Iterator[str]:
-    """Draw outcomes against the factors, and over time if they were recorded in each step."""
+def _pictures(result: Result, outcomes: Sequence[str], folder: Path) -> Iterator[list[str]]:
+    """Draw outcomes against the factors, and over time if they were recorded in each step. Yield the lines of each."""
     files: list[str] = []
     marks = "Each setting has only one run." if one_replicate(result) else "Means with 95 % intervals."
     for outcome, (kind, x) in product(outcomes, (("", ""), ("over time", "step"))):
         if kind and outcome not in result.columns.get("steps", ()):
             continue
+        some, levels = without_pooling(result, x)
         try:
-            grid: Any = draw(result, outcome, x=x)
+            grid: Any = draw(some, outcome, x=x)
         except InputError:  # for example, a column that has only missing values
             continue
         words = f"{outcome} {kind}" if kind else outcome
         files.append(file_name(words.lower().replace(" ", "-").replace("_", "-"), files))
-        png, pdf = save(grid.figure, folder / "figures" / f"{files[-1]}.png")
-        plt.close(grid.figure)
         title = f"{title_of(outcome, [*result.runs.columns])} {kind}".strip()
-        yield image(title, png)
-        yield ""
-        which = " A run that ended keeps its last value." if kind else ""
-        yield f"**{escaped(title)}.** {marks}{which} ({link('PDF', pdf)})"
-        yield ""
+        caption = f"{marks} Shown for {code(levels)}." if levels else marks
+        yield figure_lines(grid.figure, title, caption, folder / "figures" / f"{files[-1]}.png")
+        plt.close(grid.figure)

@@ -84,6 +84,7 @@ def write_report(
     *,
     workers: int = 1,
     columns: Sequence[str] = (),
+    against: Mapping[str, Any] | None = None,
 ) -> Report:
     """Write the report of a study's results, its tables and its figures.
 
@@ -101,6 +102,8 @@ def write_report(
         Number of parallel processes for the measures and figures; see `side_by_side`. The report does not depend on it.
     columns
         Columns of the runs. The report compares them between the settings, as it does for the headline results.
+    against
+        The baseline of these comparisons, as in `Result.summary`.
 
     Returns
     -------
@@ -118,7 +121,9 @@ def write_report(
     folder = Path(folder)
     folder.mkdir(parents=True, exist_ok=True)
     measured, drawn = _parts(some, study, folder, workers)
-    first, general = overview(some, folder, columns) if columns or not study.measures else (None, [])
+    first, general = (
+        overview(some, folder, columns, against) if columns or against or not study.measures else (None, [])
+    )
     figure = next((part for part in drawn if part.is_drawn), None)
     if study.measures:
         general = ["## Results that you named", "", *first.lines()[4:], *general] if first else []

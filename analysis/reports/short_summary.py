@@ -1,7 +1,8 @@
-"""The summary of a sweep in few columns, for the terminal, notebooks and papers."""
+"""The summary of a sweep in few columns, for the terminal, notebooks and papers. Levels have their labels."""
 
 from collections.abc import Mapping, Sequence
 from itertools import chain, count
+from typing import Any
 
 import pandas as pd
 
@@ -12,25 +13,59 @@ from ..pictures.factor_labels import factor_labels
 from ..runs.headlines import headlines
 from ..runs.outcomes import one_replicate
 from ..statistics.endings import title_of
-from ..statistics.of_result import summary_of, varied
+from ..statistics.of_result import column_names, summary_of, varied
+from .first_screen import FirstScreen
 from .tables import cells
 
-__all__ = ["for_readers", "labelled", "short_summary"]
+__all__ = ["for_readers", "printable_summary", "short_summary"]
 
 _ROWS = 12
 _RESULTS = 4
 
 
-def labelled(result: Result, table: pd.DataFrame, columns: Mapping[str, str] | None = None) -> pd.DataFrame:
-    """Return a table in which the levels that are texts have the same labels as in figures.
+class _Summary(pd.DataFrame):
+    """A data frame that prints its labels, its remark and all its columns. pandas would hide those in the middle."""
 
-    `columns` has the column of each factor. By default, it has the name of the factor.
-    """
+    @property
+    def _constructor(self) -> type["_Summary"]:
+        return _Summary
+
+    def __repr__(self) -> str:
+        with pd.option_context("display.max_columns", None):
+            return "\n".join(filter(None, [repr(self._printed()), self.attrs.get("remark")]))
+
+    def _repr_html_(self) -> Any:
+        return self._printed()._repr_html_()  # type: ignore[operator]
+
+    def _printed(self) -> pd.DataFrame:
+        return _labelled(pd.DataFrame(self), self.attrs.get("labels", {}))
+
+
+def printable_summary(
+    result: Result, columns: Sequence[str | Sequence[str]], against: Mapping[str, Any] | None
+) -> pd.DataFrame:
+    """Return the table that `Result.summary` documents. It keeps the levels of the runs, but prints their labels."""
+    table = summary_of(result, columns, against)
+    labels = _labels(result, table, column_names(columns) or headlines(result).names)
+    summary = _Summary(table)
+    summary.attrs = {**table.attrs, **({"labels": labels} if labels else {})}
+    return summary
+
+
+def _labels(result: Result, table: pd.DataFrame, names: Sequence[str]) -> dict[str, dict[str, str]]:
+    """Return for the columns of a summary the levels that have other labels in figures, with these labels."""
+    labels = {
+        column: {level: label for level, label in factor_labels(result, factor).items() if label != level}
+        for factor, column in summary_names(varied(result), names).factors.items()
+        if not pd.api.types.is_numeric_dtype(table[column])
+    }
+    return {column: changed for column, changed in labels.items() if changed}
+
+
+def _labelled(table: pd.DataFrame, labels: Mapping[str, Mapping[str, str]]) -> pd.DataFrame:
     table = table.copy()
-    for factor in result.factors:
-        column = factor if columns is None else columns.get(factor)
-        if column in table.columns and not pd.api.types.is_numeric_dtype(table[column]):
-            table[column] = table[column].map(factor_labels(result, factor)).fillna(table[column])
+    for column in labels.keys() & {*table.columns}:
+        table[column] = table[column].astype(object).replace(labels[column])
     return table
 
 
@@ -40,7 +75,7 @@ def for_readers(result: Result, table: pd.DataFrame, names: Sequence[str]) -> pd
     All columns get different headings. Only the intervals and gaps of results keep endings such as `_low`.
     """
     columns = summary_names(varied(result) or ["model"], names)
-    table = labelled(result, table, columns.factors)
+    table = _labelled(table, _labels(result, table, names))
     needless = [*([] if varied(result) else ["model"]), *([] if table["failed"].any() else ["failed"])]
     table = table.drop(columns=needless)
     counts = ("runs", "failed", columns.cut)
@@ -75,7 +110,7 @@ def short_summary(result: Result) -> tuple[pd.DataFrame, str]:
     remarks = [
         one_replicate(result).replace("`", "") or "Means with 95 % intervals.",
         f"These are the first {_ROWS} of {len(table):,} settings." if len(table) > _ROWS else "",
-        "≥ marks a lower bound." if any("≥" in cell for cell in texts.to_numpy().flat) else "",
+        *FirstScreen("", (), table=texts).signs,
         shown.remark,
     ]
     return texts, " ".join(filter(None, remarks))

@@ -1,8 +1,10 @@
 """The report of a result, for users of Python: its study and its folder."""
 
 import re
+from collections.abc import Mapping
 from itertools import count
 from pathlib import Path
+from typing import Any
 
 from ...experiments.result import Result
 from ...experiments.studies import studies
@@ -28,13 +30,17 @@ def study_of(result: Result) -> Study:
     )
 
 
-def report_of(result: Result, folder: Path | str | None = None) -> Report:
+def report_of(
+    result: Result, folder: Path | str | None = None, against: Mapping[str, Any] | None = None
+) -> Report:
     """Write the report that `Result.report` documents, and return its path."""
     if folder is None and result.is_temporary:
         name = _name(result)
         folders = (Path("results") / (name if number == 1 else f"{name}-{number}") for number in count(1))
         folder = next(each for each in folders if not each.exists())
-    return write_report(result, study_of(result), result.folder if folder is None else folder)
+    return write_report(
+        result, study_of(result), result.folder if folder is None else folder, against=against
+    )
 
 
 def _name(result: Result) -> str:

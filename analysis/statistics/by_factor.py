@@ -16,8 +16,8 @@ import pandas as pd
 from ...agents.errors import InputError
 from ...agents.parameters import parse
 from ...experiments.frames.columns import factor_dtype
+from ...experiments.frames.summary_names import ENDS
 from ..drawing.labels import heading, level_labels, number
-from .endings import GAPS
 from .summary import keys
 
 if TYPE_CHECKING:
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
     from ...experiments.result import Result
 
-__all__ = ["CAPTION", "MOST", "are_many_numbers", "by_factor", "draw", "suits"]
+__all__ = ["CAPTION", "MOST", "are_many_numbers", "by_factor", "draw", "is_sample", "suits"]
 
 CAPTION = (
     "Each row has the mean over all points with these levels of one factor, while the other factors vary. The CSV file "
@@ -44,10 +44,16 @@ def are_many_numbers(levels: Collection[Any]) -> bool:
     return len(levels) > MOST and factor_dtype(levels) in ("int64", "float64")
 
 
+def is_sample(result: "Result") -> bool:
+    """Return whether the points of a sweep differ in several factors at once, or in their random numbers."""
+    many = sum(map(are_many_numbers, result.factors.values()))
+    return result.design.own_seeds or (result.design.side_by_side and many > 1)
+
+
 def suits(result: "Result", table: pd.DataFrame) -> bool:
     """Return whether a table is a summary of many points of a sample, which has many numbers and no grid."""
-    is_sample = result.design.side_by_side and any(map(are_many_numbers, result.factors.values()))
-    return is_sample and "runs" in table.columns and len(table) > MOST and bool(_quantities(table))
+    has_points = result.design.side_by_side and any(map(are_many_numbers, result.factors.values()))
+    return has_points and "runs" in table.columns and len(table) > MOST and bool(_quantities(table))
 
 
 def by_factor(table: pd.DataFrame, control: Mapping[str, Any] = MappingProxyType({})) -> pd.DataFrame:
@@ -71,18 +77,21 @@ def by_factor(table: pd.DataFrame, control: Mapping[str, Any] = MappingProxyType
         The level of each factor of the control. Control points count only in the rows of these factors.
     """
     rows = []
-    quantities = _quantities(table)
+    # the mean of ranges is a range, and the mean of lower bounds is a lower bound
+    quantities = [*table.filter([name + end for name in _quantities(table) for end in ("", "_upper")])]
+    unfinished = [*table.filter([f"{name}_unfinished" for name in quantities])]
     for factor, levels in _factors(table, control):
         for name, part in _groups(table, levels):
             row = {"factor": factor, "levels": name, "points": len(part), "runs": part["runs"].sum()}
             row |= {"failed": part["failed"].sum()} if "failed" in part.columns else {}
-            rows.append({**row, **{each: _mean(part, each) for each in quantities}})
+            row |= {quantity: _mean(part, quantity) for quantity in quantities}
+            rows.append(row | {column: part[column].sum() for column in unfinished})
     return pd.DataFrame(rows)
 
 
 def _quantities(table: pd.DataFrame) -> list[str]:
     """Return the columns with means and shares."""
-    ends = {f"{each}_{end}" for each in table.columns for end in ("low", "high", *GAPS)}
+    ends = {f"{column}{end}" for column in table.columns for end in ENDS}
     later = table.columns[len(keys(table)) + 1 :].difference([*ends, "failed", "cut", "cut_runs"], sort=False)
     return [
         each for each in later if pd.api.types.is_numeric_dtype(table[each]) and table[each].notna().any()

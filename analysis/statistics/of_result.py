@@ -1,10 +1,11 @@
 """The summary of a sweep: the mean of some results at each setting, or their paired differences to one level."""
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any, NamedTuple
 
 import numpy as np
 import pandas as pd
+from numpy.typing import NDArray
 
 from ...agents.errors import InputError, UnknownNameError, quoted
 from ...experiments.result import Result
@@ -14,19 +15,56 @@ from ..runs.outcomes import one_replicate
 from .endings import Outcome, outcome_of
 from .summary import summarise
 
-__all__ = ["summary_of", "varied"]
+__all__ = ["Pairs", "column_names", "pairs_against", "pairs_of", "summary_of", "varied"]
 
 
-class _Summary(pd.DataFrame):
-    """A data frame that prints all its columns, and its remark. pandas would hide the results in the middle."""
+class Pairs(NamedTuple):
+    """The runs of a sweep that are compared with a baseline. Partners have the same random numbers.
 
-    @property
-    def _constructor(self) -> type["_Summary"]:
-        return _Summary
+    Parameters
+    ----------
+    factors
+        The factors that define the baseline.
+    shared
+        The factors whose levels partners share.
+    is_baseline
+        For each run, whether it belongs to the baseline.
+    treated, partners
+        The positions of all other runs, and of their partners; -1 if a run has no partner.
+    """
 
-    def __repr__(self) -> str:
-        with pd.option_context("display.max_columns", None):
-            return "\n".join(filter(None, [super().__repr__(), self.attrs.get("remark")]))
+    factors: list[str]
+    shared: list[str]
+    is_baseline: NDArray[np.bool_]
+    treated: NDArray[np.intp]
+    partners: NDArray[np.intp]
+
+    def complete(self) -> "Pairs":
+        """Return the pairs without the runs that have no partner."""
+        has_partner = self.partners >= 0
+        return self._replace(treated=self.treated[has_partner], partners=self.partners[has_partner])
+
+    def difference(self, outcome: Outcome) -> Outcome:
+        """Return the value of each run minus that of its partner. A pair has the gaps of both runs."""
+        index, has_partner = outcome.values.index[self.treated], self.partners >= 0
+
+        def minus(own: "pd.Series[float]", other: "pd.Series[float]") -> "pd.Series[float]":
+            changes = own.to_numpy()[self.treated] - other.to_numpy()[self.partners]
+            return pd.Series(np.where(has_partner, changes, np.nan), index=index)
+
+        lower, upper = outcome.ends()
+        least, most = minus(lower, upper), minus(upper, lower)
+        gaps, counted = {}, pd.Series(False, index=index)
+        for name, marks in outcome.gaps.items():
+            flags = marks.to_numpy()
+            gaps[name] = (flags[self.treated] | (flags[self.partners] & has_partner)) & ~counted
+            if name == "inconclusive":  # the pair has no range if the other run has no value
+                gaps[name] &= least.notna()
+            counted |= gaps[name]
+        gaps["missing"] = gaps.get("missing", False) | (least.isna() & ~counted)
+        low, high = outcome.bounds
+        bounds = (None, None) if low is None or high is None else (low - high, high - low)
+        return Outcome(minus(outcome.values, outcome.values), False, gaps, bounds, (least, most))
 
 
 def varied(result: Result) -> list[str]:
@@ -34,77 +72,78 @@ def varied(result: Result) -> list[str]:
     return [factor for factor, levels in result.factors.items() if len(levels) > 1]
 
 
+def column_names(columns: Iterable[Any]) -> list[str]:
+    """Return the different names in some arguments, each of which is a name or a list of names.
+
+    >>> column_names([["price", "steps"], "price"])
+    ['price', 'steps']
+    """
+    lists = (given if pd.api.types.is_list_like(given) else [given] for given in columns)
+    names = [name for given in lists for name in given]
+    for name in names:
+        if not isinstance(name, str):
+            raise InputError(f'{quoted(name)} is no result of the runs; name results as in summary("steps")')
+    return list(dict.fromkeys(names))
+
+
 def summary_of(
-    result: Result, columns: Sequence[str] = (), against: Mapping[str, Any] | None = None
+    result: Result, columns: Sequence[str | Sequence[str]] = (), against: Mapping[str, Any] | None = None
 ) -> pd.DataFrame:
     """Return the table that `Result.summary` documents."""
     runs = result.runs
     require(runs, (), "a summary")
-    chosen = headlines(result) if not columns else None
-    names = list(dict.fromkeys(columns if chosen is None else chosen.names))
-    by = varied(result) or ["model"]
+    given = column_names(columns)
+    names, remark = (given, "") if given else headlines(result)
     for name in names:
-        if not isinstance(name, str) or name in varied(result):
+        if name in varied(result):
             raise InputError(f'{quoted(name)} is no result of the runs; name results as in summary("steps")')
     outcomes = {name: outcome_of(runs, name) for name in names}
     if against is None:
-        table = _Summary(summarise(runs, by, outcomes=outcomes))
+        table = summarise(runs, varied(result) or ["model"], outcomes=outcomes)
     else:
-        treated, partners = _pairs(result, against)
-        changes = {name: _difference(each, treated, partners) for name, each in outcomes.items()}
-        table = _Summary(summarise(runs.iloc[treated], by, outcomes=changes))
+        pairs = pairs_against(result, against)
+        changes = {name: pairs.difference(outcome) for name, outcome in outcomes.items()}
+        table = summarise(runs.iloc[pairs.treated], varied(result), outcomes=changes)
         table.attrs["against"] = dict(against)
-    if remark := " ".join(filter(None, [chosen.remark if chosen else "", one_replicate(result)])):
+    if remark := " ".join(filter(None, [remark, one_replicate(result)])):
         table.attrs["remark"] = remark
     return table
 
 
-def _pairs(result: Result, against: Mapping[str, Any]) -> tuple[Any, Any]:
-    """Return the positions of the runs with other levels, and of their partners; -1 if a run has no partner.
-
-    Partners have the same random numbers, and the same levels of the other factors. A factor does not count if all
-    runs of the baseline have the same level of it, as with the conduct of runs without traitors.
-    """
+def pairs_against(result: Result, against: Mapping[str, Any]) -> Pairs:
+    """Return the pairs for the baseline that a user has named. Raise InputError if there are none."""
     if not isinstance(against, Mapping) or not against:
         raise InputError(
             f"against={quoted(against)} must name the level of a factor, such as {{'traitors': 0}}"
         )
-    factors, runs = varied(result), result.runs
     for factor, level in against.items():
-        if factor not in factors:
-            raise UnknownNameError("factor with several levels", factor, factors)
+        if factor not in varied(result):
+            raise UnknownNameError("factor with several levels", factor, varied(result))
         if isinstance(level, list | tuple | range) and len(level) > 1:
             raise InputError(f"against has several levels of {factor}; name one, such as {quoted(level[0])}")
-    is_baseline = runs["run"].isin(result.select(**against).runs["run"]).to_numpy()
+    is_baseline = result.runs["run"].isin(result.select(**against).runs["run"]).to_numpy()
     if is_baseline.all() or not is_baseline.any():
         raise InputError(f"against={quoted(against)} leaves no two runs to compare; name another level")
-    same = [
-        each for each in factors if each not in against and runs[each][is_baseline].nunique(dropna=False) > 1
-    ]
-    keys = group_numbers(runs, [*same, "seed", "replicate"]).to_numpy()
-    partner = np.full(keys.max() + 1, -1)
-    partner[keys[is_baseline]] = np.flatnonzero(is_baseline)
-    treated = np.flatnonzero(~is_baseline)
-    if (partner[keys[treated]] < 0).all():
+    pairs = pairs_of(result, list(against), is_baseline)
+    if (pairs.partners < 0).all():
         raise InputError(
             f"against={quoted(against)}: no run has a partner with this level, the same other settings and the same "
             f"random numbers; repeat the sweep with control={quoted(dict(against))}"
         )
-    return treated, partner[keys[treated]]
+    return pairs
 
 
-def _difference(outcome: Outcome, treated: Any, partners: Any) -> Outcome:
-    """Return the value of each run minus that of its partner. A pair has the gaps of both runs."""
-    index, has_partner = outcome.values.index[treated], partners >= 0
-    values = outcome.values.to_numpy()
-    changes = pd.Series(np.where(has_partner, values[treated] - values[partners], np.nan), index=index)
-    gaps, counted = {}, pd.Series(False, index=index)
-    for name, marks in outcome.gaps.items():
-        flags = marks.to_numpy()
-        gaps[name] = pd.Series(flags[treated] | (flags[partners] & has_partner), index=index) & ~counted
-        counted |= gaps[name]
-    gaps["missing"] = gaps.get("missing", False) | (changes.isna() & ~counted)
-    low, high = outcome.bounds
-    return Outcome(
-        changes, False, gaps, (None, None) if low is None or high is None else (low - high, high - low)
-    )
+def pairs_of(result: Result, factors: list[str], is_baseline: NDArray[np.bool_]) -> Pairs:
+    """Return the pairs for the runs with one level of each of some factors.
+
+    Partners have the same levels of the other factors. A factor does not count if all runs of the baseline have the
+    same level of it, as with the conduct of runs without traitors.
+    """
+    runs = result.runs
+    others = [factor for factor in varied(result) if factor not in factors]
+    shared = [factor for factor in others if runs[factor][is_baseline].nunique(dropna=False) > 1]
+    keys = group_numbers(runs, [*shared, "seed", "replicate"]).to_numpy()
+    partner = np.full(keys.max() + 1, -1)
+    partner[keys[is_baseline]] = np.flatnonzero(is_baseline)
+    treated = np.flatnonzero(~is_baseline)
+    return Pairs(factors, shared, is_baseline, treated, partner[keys[treated]])

@@ -55,14 +55,13 @@ def test_the_axis_does_not_magnify_errors_of_convergence_or_small_changes_of_a_f
 
 
 @pytest.mark.slow
-def test_a_share_of_few_runs_has_their_number_and_a_lower_bound_no_upper_end() -> None:
+def test_a_share_with_cut_runs_has_a_range_and_a_lower_bound_no_upper_end() -> None:
     factors = {**VOTERS, "network": "complete", "network.n": [10, 80], "max_steps": 30}
     result = sweep("averaging", factors, replicates=30, record=())
-    assert [each.get_text() for each in result.plot().ax.texts] == ["8 of 30 runs"]
+    (broad,) = result.plot().ax.collections[-1].get_segments()
+    assert broad[:, 1] == pytest.approx([8 / 30, 1])
     bar = result.plot("steps").ax.collections[0].get_segments()[1]
     assert bar[:, 1].max() == pytest.approx(26.93, abs=0.01)
-    with pytest.raises(InputError, match="use summary"):
-        result.plot(against={"network.n": 10})
 
 
 @pytest.mark.slow
@@ -70,7 +69,7 @@ def test_a_share_of_few_runs_has_their_number_and_a_lower_bound_no_upper_end() -
 def test_numbers_of_runs_do_not_overlap(levels: int, labels: int) -> None:
     factors = {"network": "petersen", "max_steps": range(1, levels + 1)}
     result = sweep("averaging", factors, replicates=2, record=())
-    result.runs["agreement"] = ["held", "inconclusive"] * levels
+    result.runs["agreement"], result.runs["vacuous"] = "held", ["", "agreement"] * levels
     grid = result.plot("agreement")
     assert len(grid.ax.texts) == labels
     assert "as few as 1 of 2 runs" in " ".join(grid.figure.get_suptitle().split())

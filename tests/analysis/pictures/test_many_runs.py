@@ -6,7 +6,7 @@ from typing import Any
 import accord
 import pytest
 from accord.agents.errors import InputError
-from accord.analysis.pictures.many_runs import draw
+from accord.analysis.pictures.many_runs import draw, without_pooling
 from accord.analysis.statistics.intervals import mean_interval, share_interval
 from accord.experiments.result import Result
 from matplotlib import pyplot as plt
@@ -86,7 +86,7 @@ def test_a_wrong_name_gets_a_suggestion(result: Result, columns: list, options: 
     ("columns", "options", "told"),
     [
         (["steps"], {"figure": "tolerance-map"}, "chooses its own columns"),
-        (["steps", "validity"], {}, "shows one column"),
+        (["steps", "validity"], {}, "one column, or one list"),
         ([], {"x": "rule", "by": "rule"}, "another factor for by"),
         ([], {"hue": "rule"}, "chooses the colours"),
         (["validity"], {"x": "step"}, "one number for each run"),
@@ -134,8 +134,11 @@ def test_cut_runs_are_counted_and_marked() -> None:
     assert grid.ax.lines[1].get_xydata().tolist() == [[2, 2]]
     grid = cut.plot()
     assert "3 were inconclusive" in _note(grid)
+    assert "Broad bars show the ranges" in _note(grid)
+    assert grid.ax.lines[0].get_xydata().tolist() == [[2, 0], [500, 1]]
+    grid = accord.sweep("market", {"periods": 1, "traitors": [0, 2]}, record=()).plot("traitor_gain")
     assert "A cross on the axis" in _note(grid)
-    assert [list(line.get_xdata()) for line in grid.ax.lines if line.get_marker() == "x"] == [[2]]
+    assert [list(line.get_xdata()) for line in grid.ax.lines if line.get_marker() == "x"] == [[0]]
 
 
 def test_a_missing_headline_is_named(result: Result, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -190,3 +193,21 @@ def test_four_factors_with_long_labels_fit_a_column(flaws: Callable[[Any], list[
     with plt.rc_context({"font.family": "serif"}):
         assert flaws(result.plot("steps", x="network", width=3.4).figure) == []
         assert flaws(result.plot("steps", by="network", width=3.4).figure) == []
+
+
+@pytest.mark.slow
+def test_a_list_of_results_and_their_paired_differences() -> None:
+    factors = {"conduct": "breach", "traitors": [0, 2, 8], "periods": 1}
+    result = accord.sweep("market", factors, replicates=3, record=())
+    names, against = ["efficiency", "honest_gain"], {"traitors": 0}
+    table, grid = result.summary(names, against=against), result.plot(names, against=against)
+    for name, ax in zip(names, grid.axes.flat, strict=True):
+        assert ax.lines[0].get_xydata().tolist() == table[["traitors", name]].to_numpy().tolist()
+        assert ax.get_ylabel() == f"Change: {name.replace('_', ' ')}"
+
+
+def test_a_report_draws_one_level_of_the_factors_that_have_no_room() -> None:
+    factors = {"periods": [1, 2], "shouts": [1, 2], "escrow": [False, True], "traitors": [0, 1]}
+    result = accord.sweep("market", {**factors, "conduct": ["bluff", "breach"]}, record=())
+    some, levels = without_pooling(result)
+    assert (levels, len(some.runs)) == ("conduct = bluff", 16)

@@ -1,4 +1,4 @@
-"""The answer in words, for a model whose effects are known."""
+"""The answer of a sweep, for a model whose effects are known."""
 
 from pathlib import Path
 from typing import Any
@@ -6,14 +6,14 @@ from typing import Any
 import accord
 import mesa
 import pytest
-from accord.analysis.reports.answer import answer
-from accord.analysis.runs.headlines import headlines
+from accord.analysis.reports.answer import Comparison
+from accord.analysis.statistics.directions import baseline_of, directions
+from accord.analysis.statistics.endings import outcome_of
 
 SHAPES = {
     "line": lambda a, b, c: 10 - 2 * a,
-    "hill": lambda a, b, c: 5 * (a == 1),
     "match": lambda a, b, c: 1 if a == b else -1,
-    "parity": lambda a, b, c: (a + b + c) % 2,
+    "step": lambda a, b, c: int(a > 0),
     "flat": lambda a, b, c: 3,
 }
 
@@ -30,89 +30,85 @@ class Known(mesa.Model):
         self.running = False
 
 
-def said(model: Any, factors: dict[str, Any], replicates: int = 5, **options: Any) -> str:
-    result = accord.sweep(model, factors, replicates=replicates, **options)
-    return answer(result, headlines(result))
+def compared(result: accord.Result, name: str = "y", **against: Any) -> Comparison:
+    return Comparison(result, name, baseline_of(result, against or None))
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("factors", "sentence"),
-    [
-        ({"a": [2, 0, 1]}, "**y**: the mean falls from 10 to 6 as `a` goes from 0 to 2."),
-        ({"a": [0, 1], "b": [0, 1]}, "It shows no clear effect of `b`."),
-        ({"shape": "hill", "a": [0, 1, 2]}, "is highest with `a` = 1 (5), and lowest with `a` = 0 (0)."),
-        (
-            {"shape": "match", "a": [0, 1], "b": [0, 1]},
-            "depends on `a` and `b` together: if `a` changes from 0 to 1, it goes from 1 to -1 with `b` = 0, but "
-            "from -1 to 1 with `b` = 1.",
-        ),
-        ({"shape": "match", "a": [0, 1], "b": [0, 1], "noise": 0.2}, "depends on `a` and `b` together"),
-        ({"shape": "parity", "a": [0, 1], "b": [0, 1], "c": [0, 1]}, "depends on the factors together"),
-        ({"shape": "flat", "a": [0, 1]}, "the mean is 3 in every setting."),
-        ({"shape": "flat"}, "the mean is 3.\n\nNo factor varies"),
-    ],
-)
-def test_known_effects(factors: dict[str, Any], sentence: str) -> None:
-    assert sentence in said(Known, factors)
+def cells_of(result: accord.Result, name: str = "y") -> Any:
+    return directions(result, outcome_of(result.runs, name), baseline_of(result))
 
 
-@pytest.mark.slow
-def test_chance_is_rarely_called_an_effect() -> None:
-    texts = [said(Known, {"shape": "flat", "a": [0, 1], "noise": 1.0}, seed=seed) for seed in range(12)]
-    # each answer is wrong with probability 0.05, so more than three wrong ones have the probability 0.002
-    assert sum("but this can be chance." in each for each in texts) >= 9
+def test_opposite_directions_do_not_cancel() -> None:
+    result = accord.sweep(Known, {"shape": "match", "a": [0, 1], "b": [0, 1]}, replicates=2)
+    assert "higher in 1 setting (+2; clear), lower in 1 (-2; clear)" in compared(result).line()
+    table, _ = compared(result, b=1).table()
+    assert [*table.columns] == ["a", "B = 1", "B = 0"]
+    assert table.to_numpy().tolist() == [["0", "-1", "1 (+2)*"], ["1", "1", "-1 (-2)*"]]
 
 
-def test_a_large_effect_that_few_replicates_leave_uncertain_has_its_means() -> None:
-    result = accord.sweep(Known, {"a": [0, 1], "b": [0, 1], "c": [0, 1]}, replicates=3)
-    runs = result.runs
-    runs["y"] += runs["b"] * (1 + runs["replicate"])  # the paired t-test of 1, 2 and 3 has p = 0.074
-    text = answer(result, headlines(result))
-    assert "It may also depend on `b`: it is 9 with `b` = 0, and 11 with `b` = 1. More replicates" in text
-    assert "It shows no clear effect of `c`." in text
+def test_means_and_changes_are_those_of_the_summary_in_an_uneven_grid() -> None:
+    factors = {"a": [0, 1, 2], "b": [0, 1, 2], "noise": 1.0}
+    result = accord.sweep(Known, factors, where="a + b < 3", replicates=3)
+    cells, changes = cells_of(result), result.summary("y", against={"a": 0})
+    assert cells["mean"].tolist() == result.summary("y")["y"].tolist()
+    for end in ("", "_low", "_high"):
+        assert cells[f"change{end}"].dropna().tolist() == changes[f"y{end}"].tolist()
+    assert (compared(result).table()[0] == "not run").sum().sum() == 3
 
 
-def test_a_sample_has_ranges() -> None:
-    text = said(Known, {"a": "0.0..4.0", "b": [0, 1], "noise": 0.1}, 1, design="latin-hypercube", points=40)
-    assert "the mean falls from 8.99 to 2.98 as `a` goes from `0.00" in text
-    assert "no clear effect of `b`" in text
+def test_the_control_is_the_baseline() -> None:
+    result = accord.sweep(Known, {"b": [0, 1], "a": [1, 3]}, control={"a": 2})
+    assert cells_of(result)["change"].dropna().tolist() == [2, -2, 2, -2]
+    assert "clear" not in compared(result).line()  # one replicate
 
 
 def test_paired_levels_are_not_told_apart() -> None:
-    text = said(Known, {"a": [0, 1, 2], "b": [0, 1, 2]}, design="paired")
-    assert "depends on the factors together. It lies between 6 (`a` = 2, `b` = 2) and 10" in text
+    result = accord.sweep(Known, {"a": [0, 1], "b": [0, 2]}, design="paired")
+    assert "`a = 1, b = 2`, compared with `a = 0, b = 0`: lower (-2)" in compared(result).line()
 
 
-def test_one_replicate_gets_a_caveat() -> None:
-    assert said(Known, {"a": [0, 1]}, 1).endswith("With one replicate, every difference can be chance.")
+def test_holm_corrects_for_the_number_of_settings() -> None:
+    result = accord.sweep(Known, {"shape": "flat", "a": [0, 1], "b": [0, 1, 2]}, replicates=3)
+    runs = result.runs
+    # the paired t tests have p = 0.0033, 0.035 and 0.074
+    runs["y"] += runs["a"] * (runs["b"].map({0: 9, 1: 2, 2: 1}) + runs["replicate"])
+    assert cells_of(result)["is_clear"].tolist()[3:] == [True, False, False]
 
 
-def test_cut_runs_are_counted_and_give_a_lower_bound() -> None:
-    voters = {
-        "network": "complete",
-        "network.n": [10, 80],
-        "rule": "voter",
-        "initial": "halves",
-        "max_steps": 30,
-    }
-    text = said("averaging", voters, 30, record=())
-    assert "among the runs that decided it, the share is 100 %" in text
-    assert "to at least 26.9 as" in text
-    assert "This concerns 22 of 30 runs with `network.n` = 80." in text
+@pytest.mark.parametrize("replicates", [2, 3])
+def test_a_share_that_always_changes_is_clear_with_three_replicates(replicates: int) -> None:
+    result = accord.sweep(Known, {"shape": "step", "a": [0, 1]}, replicates=replicates)
+    assert cells_of(result)["is_clear"].tolist() == [False, replicates == 3]
 
 
-def test_violations_and_the_default_conduct_are_named() -> None:
-    text = said("averaging", {"network": "complete(n=5)", "traitors": [0, 1]}, record=())
-    assert (
-        "Of 10 runs, 3 violated `validity` and 5 violated `average`. The traitors have the default conduct, `stubborn`."
-        in text
-    )
+def test_a_long_table_keeps_the_baseline_and_the_extreme_changes() -> None:
+    result = accord.sweep(Known, {"a": [7, *range(7), *range(8, 15)]})
+    table, title = compared(result).table()
+    assert table["a"].astype(int).tolist() == [7, 0, 1, 2, 3, 4, 5, 10, 11, 12, 13, 14]
+    assert "Of 15 rows" in title
 
 
-def test_errors_of_convergence_are_no_effect() -> None:
-    text = said("biased-averaging", {"bias": [0, 0.2]}, record=())
-    assert "**Final disagreement**: the mean is 0 in every setting, apart from errors below 1e-06." in text
+def test_undecided_runs_give_ranges_and_bounds() -> None:
+    factors = {"network": ["ring(n=12)", "complete(n=12)"], "max_steps": [5, 6]}
+    result = accord.sweep("averaging", factors, replicates=3, record=())
+    assert compared(result, "tolerated").table()[0].iloc[0].tolist() == ["5", "0–100 %", "100 %"]
+    assert compared(result, "steps").table()[0].iloc[0].tolist() == ["5", "≥ 5", "2 (-3 or lower)*"]
+    assert cells_of(result, "tolerated")["way"].dropna().tolist() == ["open"] * 2
+    changes = result.summary("tolerated", against={"network": "ring(n=12)"})
+    assert changes[["tolerated", "tolerated_upper"]].to_numpy().tolist() == [[0, 1]] * 2
+    ring = result.select(network="ring(n=12)")
+    assert cells_of(ring, "steps")["way"].dropna().tolist() == ["open"]  # two lower bounds
+
+
+def test_failed_runs_leave_the_mean_visibly() -> None:
+    result = accord.sweep(Known, {"a": [0, 1]}, replicates=3)
+    result.runs.loc[5, "status"] = "failed"
+    assert compared(result).table()[0]["y"].tolist() == ["10", "8 [2 runs] (-2)*"]
+
+
+def test_errors_of_convergence_are_no_change() -> None:
+    result = accord.sweep("biased-averaging", {"bias": [0, 0.2]}, record=())
+    assert not compared(result, "final_disagreement").differs
 
 
 class Counting(mesa.Model):
@@ -135,22 +131,4 @@ def test_a_model_can_use_the_names_of_the_counts(tmp_path: Path) -> None:
         [2, 3, 0, 4],
     ]
     assert "Failed mean" in result._repr_html_()
-    assert "rises from 2 to 4 as `runs` goes from 1 to 2" in result.report(tmp_path).read_text()
-
-
-def test_two_lower_bounds_show_no_direction() -> None:
-    voters = {
-        "network": "complete",
-        "network.n": [30, 80],
-        "rule": "voter",
-        "initial": "halves",
-        "max_steps": 25,
-    }
-    assert "so the direction of this effect is unknown" in said("averaging", voters, 40, record=())
-
-
-def test_a_factor_with_values_at_one_level_is_not_said_to_have_no_effect() -> None:
-    factors = {"traitors": [0, 1], "conduct": "bluff", "rivals": ["stubborn", "time-dependent(beta=5)"]}
-    text = said("negotiation", factors | {"placement": "first", "deadline": 10})
-    assert "`rivals`" in text.partition("Traitor gain")[2]
-    assert "effect of `traitors`" not in text.partition("Traitor gain")[2]
+    assert "| 2 | 4 (+2)" in result.report(tmp_path).read_text()

@@ -1,4 +1,4 @@
-"""The report on any model says which factor changes which outcome."""
+"""The report on any model compares its settings with a baseline."""
 
 import re
 from pathlib import Path
@@ -10,18 +10,18 @@ from mesa.examples import BoltzmannWealth
 
 
 @pytest.mark.slow
-def test_the_strongest_effect_is_named_first(tmp_path: Path, capsys) -> None:
+def test_the_report_of_a_mesa_model_has_the_baseline_of_the_user(tmp_path: Path, capsys) -> None:
     factors = {"n": [10, 100], "width": [10, 11], "max_steps": 30}
     accord.sweep(BoltzmannWealth, factors, replicates=6, out=tmp_path / "wealth", progress=False)
     with pytest.raises(SystemExit) as end:
-        main(["plot", str(tmp_path / "wealth")])
+        main(["plot", str(tmp_path / "wealth"), "--against", "n=100"])
     assert not end.value.code
     report = (tmp_path / "wealth" / "report.md").read_text()
-    assert re.search(r"\*\*Gini\*\*: the mean rises from 0\.\d+ to 0\.\d+ as `n` goes from 10 to 100", report)
+    assert "Gini with `n = 10`, compared with `n = 100`: lower in 2 settings" in report
     assert "no measure fits" not in capsys.readouterr().out
-    assert "## Which factor changes what" in report
+    assert not (tmp_path / "wealth" / "tables" / "effects.csv").exists()
     assert "| 10 | 10 |" in report  # the means of each combination
-    for file in ("tables/effects.csv", "tables/means.csv", "figures/gini.png", "figures/gini-over-time.pdf"):
+    for file in ("tables/means.csv", "figures/gini.png", "figures/gini-over-time.pdf"):
         assert (tmp_path / "wealth" / file).stat().st_size > 0
 
 
@@ -30,11 +30,21 @@ def test_the_strongest_effect_is_named_first(tmp_path: Path, capsys) -> None:
 def test_the_report_of_a_market_is_about_its_headlines(tmp_path: Path) -> None:
     result = accord.sweep("market", {"conduct": "breach", "traitors": [0, 8]}, replicates=5, record=())
     report = result.report(tmp_path).read_text()
-    assert "## Answer\n\n**Efficiency**: the mean falls from" in report
+    assert "## Answer\n\n- Efficiency with `traitors = 8`, compared with `traitors = 0`: lower" in report
     assert re.findall(r"!\[(.+?)\]", report) == ["Efficiency", "Honest gain", "Price"]
     assert "- **Price (money)**: mean price of the deals" in report
     assert (tmp_path / "tables" / "means.tex").read_text() == result.latex() + "\n"
     assert "agreement_inconclusive" in (tmp_path / "tables" / "means.csv").read_text()
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
+def test_a_sample_is_shown_by_factor(tmp_path: Path) -> None:
+    factors = {"width": "5..30", "n": "2..40", "max_steps": 2}
+    result = accord.sweep(BoltzmannWealth, factors, design="latin-hypercube", points=20, record=())
+    table = result.report(tmp_path).first_screen.table
+    assert table.groupby("factor")["points"].sum().to_dict() == {"n": 20, "width": 20}
+    assert (tmp_path / "tables" / "effects.csv").exists()
 
 
 def test_the_table_in_latex_has_few_columns_and_equal_decimals() -> None:

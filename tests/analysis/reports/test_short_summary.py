@@ -11,8 +11,8 @@ def test_it_has_the_first_settings_and_marks_lower_bounds() -> None:
     result = accord.sweep("averaging", {"network": "petersen", "max_steps": range(1, 16)}, record=())
     texts, remarks = short_summary(result)
     assert [*texts.columns] == ["Max steps", "Runs", "Cut", "Agreed and stayed valid", "Steps"]
-    assert texts.iloc[1].tolist() == ["2", "1", "1", "(1 inconclusive)", "≥ 2.0 (1 unfinished)"]
-    assert remarks.endswith(" These are the first 12 of 15 settings. ≥ marks a lower bound.")
+    assert texts.iloc[1].tolist() == ["2", "1", "1", "0.00–1.00 (1 inconclusive)", "≥ 2.0 (1 unfinished)"]
+    assert " These are the first 12 of 15 settings. ≥ marks a lower bound. A range" in remarks
     assert "≥ 2.0" in result._repr_html_()
 
 
@@ -26,3 +26,13 @@ def test_one_replicate_promises_no_intervals(replicates: int, tmp_path: Path) ->
         assert ("only one run" in text and "--replicates 20" in text) == (replicates == 1)
     for text in (remarks, report):
         assert ("95 %" in text) == (replicates > 1)
+
+
+def test_tables_print_labels_and_keep_levels() -> None:
+    factors = {"periods": 1, "network": "complete(n=22)", "reputation": ["accusers", "accusers(q=1)"]}
+    result = accord.sweep("market", factors, record=())
+    table = result.summary(["efficiency", "price"])
+    assert table.equals(result.summary("efficiency", "price"))
+    assert table["reputation"].tolist() == ["accusers", "accusers(q=1)"]
+    for text in (str(table.round(2)), table._repr_html_(), result.latex(["price"]), result._repr_html_()):
+        assert "accusers(q=3)" in text

@@ -1,0 +1,115 @@
+"""Directions: whether a result is higher or lower at each setting than at its baseline, and whether this is clear.
+
+No mean covers two settings. A change compares runs with the same random numbers. If runs are inconclusive or
+unfinished, the change is a range, and it has a direction only if the whole range has.
+"""
+
+from collections.abc import Mapping
+from typing import Any
+
+import numpy as np
+import pandas as pd
+from scipy.special import bdtr, stdtr
+
+from ...experiments.result import Result
+from ..runs.frames import group_numbers
+from .endings import Outcome
+from .of_result import Pairs, pairs_against, pairs_of, varied
+from .summary import summarise
+
+__all__ = ["baseline_of", "directions"]
+
+_ROUNDING = 1e-9  # smaller relative changes are rounding errors
+
+
+def baseline_of(result: Result, against: Mapping[str, Any] | None = None) -> Pairs | None:
+    """Return the pairs for `against`, or else for the control, or else for the first level of the first factor.
+
+    The result is None if no two settings share their random numbers.
+    """
+    if against is not None:
+        return pairs_against(result, against).complete()
+    runs, control = result.runs, list(result.design.control)
+    choices = [([factor], group_numbers(runs, [factor]) == 0) for factor in varied(result)]
+    if control:
+        choices.insert(0, (control, runs["run"] == runs["control"]))
+    found = (pairs_of(result, factors, marks.to_numpy(dtype=bool)).complete() for factors, marks in choices)
+    return next((pairs for pairs in found if len(pairs.treated)), None)
+
+
+def directions(result: Result, outcome: Outcome, pairs: Pairs | None) -> pd.DataFrame:
+    """Return the mean of a result at each setting, and its change from the baseline.
+
+    Returns
+    -------
+    DataFrame
+        The index has the place of each setting's first run. `mean`, `mean_upper`, `mean_low`, `mean_high` and
+        `mean_unfinished` are as in a summary, and the `change` has the same columns. `counted` is the number of runs in
+        the mean, or 0 if it has all. `least` and `most` bound the change; they are infinite if durations are
+        unfinished. `way` is "higher", "lower", "same" or "open", or missing if no pair has values. `is_clear` marks
+        the changes that are significant at 5 %, or equal in all replicates.
+    """
+    runs = result.runs
+    settings = group_numbers(runs, varied(result) or ["model"])
+    table = _summary(runs, settings, "mean", outcome)
+    counts = outcome.ends()[0].groupby(settings).agg(["count", "size"])
+    table["counted"] = counts["count"].where(counts["count"] < counts["size"], 0)
+    if pairs is not None:
+        change = pairs.difference(outcome)
+        own = settings.iloc[pairs.treated]
+        table = table.join(_summary(runs.iloc[pairs.treated], own, "change", change))
+        table = table.join(_tested(outcome, change, pairs, own))
+        table["is_clear"] = table["is_clear"].eq(True)
+    return table.set_axis(np.flatnonzero(~settings.duplicated()))
+
+
+def _summary(runs: pd.DataFrame, settings: "pd.Series[int]", name: str, outcome: Outcome) -> pd.DataFrame:
+    """Return the summary of one result. It has the same columns, however the runs ended."""
+    table = summarise(runs.assign(**{"": settings}), [""], outcomes={name: outcome}).set_index("")
+    table = table.reindex(columns=[name + end for end in ("", "_upper", "_low", "_high", "_unfinished")])
+    return table.fillna({f"{name}_upper": table[name]})
+
+
+def _tested(outcome: Outcome, change: Outcome, pairs: Pairs, settings: "pd.Series[int]") -> pd.DataFrame:
+    """Return the bounds and the direction of the change at each setting, and whether it is clear."""
+    sizes = outcome.values.abs().replace(np.inf, np.nan).fillna(0).to_numpy()
+    rounding = pd.Series(
+        _ROUNDING * np.maximum(sizes[pairs.treated], 1e-3 * min(sizes.max(), 1)), settings.index
+    )
+    least, most = (end.mask(end.abs() <= rounding, 0) for end in change.ends())
+    if "unfinished" in outcome.gaps:
+        is_unfinished = outcome.gaps["unfinished"].to_numpy()
+        least, most = (
+            least.mask(is_unfinished[pairs.partners], -np.inf),
+            most.mask(is_unfinished[pairs.treated], np.inf),
+        )
+    ends = pd.DataFrame({"least": least, "most": most})
+    table = ends.groupby(settings).mean()
+    table = table.mask(table.abs().le(rounding.groupby(settings).mean(), axis=0), 0)
+    ways = {
+        "higher": table["least"] > 0,
+        "lower": table["most"] < 0,
+        "same": (table == 0).all(axis=1),
+        "open": table.notna().any(axis=1),
+    }
+    table["way"] = pd.Series(np.select([*ways.values()], [*ways], ""), table.index).replace("", None)
+    # the end of each range that is nearer to 0 must differ from it
+    rises = least.where(settings.map(ways["higher"]), -most).replace([np.inf, -np.inf], np.nan)
+    chances = _chances(rises, settings, outcome.is_share).where(ways["higher"] | ways["lower"], 1)
+    chances = chances[ways["open"] & ~ways["same"]].sort_values()
+    table["is_clear"] = (chances * np.arange(len(chances), 0, -1)).cummax() < 0.05  # Holm's correction
+    return table
+
+
+def _chances(rises: "pd.Series[float]", settings: "pd.Series[int]", is_share: bool) -> "pd.Series[float]":
+    """Return the two-sided p-value of the mean rise at each setting: a sign test for shares, and else a t test."""
+    groups = rises.groupby(settings)
+    count, mean, error = groups.count(), groups.mean(), groups.sem()
+    if is_share:
+        falls, moves = (marks.groupby(settings).sum() for marks in (rises < 0, rises.abs() > 0))
+        chances = bdtr(falls, moves, 0.5)
+    else:
+        chances = stdtr(count - 1, -mean / error)
+    # two tosses of a coin are too often equal, so a share needs three
+    is_certain = (error <= _ROUNDING * mean) & (count >= (3 if is_share else 2))
+    return pd.Series(2 * chances, count.index).fillna(1).mask(is_certain, 0)
