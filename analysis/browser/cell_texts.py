@@ -5,10 +5,11 @@ from collections.abc import Mapping
 import pandas as pd
 
 from ..drawing.labels import number
+from ..questions.tally import remark_on
 from ..runs.quantities import quantities
 from ..statistics.endings import outcome_of
 
-__all__ = ["AT_LEAST", "NO_VALUE", "cell_label", "is_share", "run_texts"]
+__all__ = ["AT_LEAST", "NO_VALUE", "cell_label", "is_share", "remark_with_ranges", "run_texts", "span"]
 
 AT_LEAST = "≥ "
 """The sign before a lower bound."""
@@ -42,6 +43,20 @@ def cell_label(value: str, valued: int, counts: Mapping[str, int]) -> str:
     )
 
 
+def remark_with_ranges(counts: Mapping[str, int], *, advice: bool = True) -> str:
+    """Return how many runs did not end normally. Unlike a question, a map has upper ends, which the text explains."""
+    return remark_on({**counts, "value_upper": 0}, advice=advice)
+
+
+def span(lower: str, upper: str) -> str:
+    """Return the two ends of a share or a mean as one text.
+
+    >>> span("0 %", "70 %"), span("70 %", "70 %")
+    ('0–70 %', '70 %')
+    """
+    return lower if lower == upper else f"{lower.rstrip(' %')}–{upper}"
+
+
 def is_share(runs: pd.DataFrame, name: str) -> bool:
     """Return whether a result is true or false in each run. A number that happens to be 0 or 1 is not."""
     if name not in runs.columns:
@@ -63,6 +78,8 @@ def run_texts(runs: pd.DataFrame, name: str, index: "pd.Index[int]") -> list[str
         gap = next((gap for gap, marks in outcome.gaps.items() if marks.at[place]), "")
         if pd.isna(value):
             texts.append(_REASONS.get(gap, ""))
+        elif name == "agreement" and runs.at[place, name] == "inconclusive":
+            texts.append("no deal")
         elif is_share(runs, name):
             texts.append(words[int(value)])
         else:

@@ -13,11 +13,12 @@ from matplotlib.colors import to_hex
 from ...experiments.result import Result
 from ..drawing.labels import heading, level_labels, number, plural, share
 from ..drawing.style import VALUES, VERMILION, ink
-from ..questions.tally import has_gaps, marks_of, remark_on
+from ..questions.tally import has_gaps, marks_of
 from ..runs.outcomes import properties
 from ..statistics.endings import Outcome, outcome_of
 from ..statistics.summary import summarise
-from .cell_texts import AT_LEAST, NO_VALUE, cell_label, is_share
+from ..statistics.tallies import opposite
+from .cell_texts import AT_LEAST, NO_VALUE, cell_label, is_share, remark_with_ranges, span
 from .selection import Selection, level_texts, outcomes, places, worst
 from .views import Chart
 
@@ -36,11 +37,11 @@ class Cell(NamedTuple):
     row, column
         The indices of the levels on the two axes. The index is 0 if the map has no factor on this axis.
     value
-        A share or a mean; None if no run has a value.
+        A share or a mean; None if no run has a value. It counts inconclusive runs as failures.
     low, high
         The ends of the 95 % interval of a share, or NaN if it has none. For a mean, the smallest and the largest value.
     valued, successes
-        The number of runs with a value, and the number of runs whose value is true (0 for a mean).
+        The number of runs on which the value is based, and the number of runs whose value is true (0 for a mean).
     runs
         The number of runs.
     unfinished
@@ -53,6 +54,8 @@ class Cell(NamedTuple):
         The numbers of runs that did not end normally, by the names of `accord.analysis.questions.tally`.
     open
         The number of runs with other harmful settings, if none of the runs with these settings has a result.
+    upper
+        The value if inconclusive runs count as successes; None if this changes nothing.
     """
 
     row: int
@@ -68,6 +71,7 @@ class Cell(NamedTuple):
     unanswered: float = 0.0
     counts: Mapping[str, int] = {}
     open: int = 0
+    upper: float | None = None
 
 
 class Cells:
@@ -122,7 +126,7 @@ class Cells:
         for each in self.cells:
             total.update(each.counts)
         is_partial = any(0 < each.valued < each.runs for each in self.cells)
-        return remark_on(total) + " In a cell, n is the number of runs with a result." * is_partial
+        return remark_with_ranges(total) + " In a cell, n is the number of runs that count." * is_partial
 
     @property
     def option(self) -> Chart:
@@ -184,7 +188,7 @@ class Cells:
             return item
         colour = colormaps[VALUES]((cell.value - least) / ((most - least) or 1))
         item["value"] = [cell.column, cell.row, cell.value]
-        text = self._written(cell.value) + "*" * bool(cell.unanswered) + "†" * bool(cell.open)
+        text = self._span(cell.value, cell.upper) + "*" * bool(cell.unanswered) + "†" * bool(cell.open)
         item["label"] = {
             "formatter": cell_label(text, cell.valued, cell.counts),
             "color": ink(colour),
@@ -206,12 +210,14 @@ class Cells:
         if cell.value is None:
             lines.append(f"{self.title}: no run has a value")
         elif self.shares:
-            lines.append(f"{self.title} in {cell.successes:,} of {runs}, {self._written(cell.value)}")
+            lines.append(
+                f"{self.title} in {cell.successes:,} of {runs}, {self._span(cell.value, cell.upper)}"
+            )
             if not np.isnan(cell.low):
                 lines.append(f"95 % interval {self._written(cell.low)} to {self._written(cell.high)}")
         else:
             bound = AT_LEAST * bool(cell.counts["unfinished"])
-            lines.append(f"{self.title} of {runs}: {bound}{self._written(cell.value)}")
+            lines.append(f"{self.title} of {runs}: {bound}{self._span(cell.value, cell.upper)}")
             lines.append(f"smallest {self._written(cell.low)}, largest {self._written(cell.high)}")
         if cell.unanswered:
             lines.append(f"{share(cell.unanswered)} of the commands got no answer")
@@ -220,10 +226,13 @@ class Cells:
         if cell.open:
             lines.append(f"no result in {plural(cell.open, 'run')} with other harmful settings")
         if cell.counts["cut"] or has_gaps(cell.counts):
-            lines += remark_on(cell.counts, advice=False).replace(". ", ".\n").splitlines()
+            lines += remark_with_ranges(cell.counts, advice=False).replace(". ", ".\n").splitlines()
         elif cell.unfinished:
             lines.append(f"{plural(cell.unfinished, 'run')} did not finish")
         return lines
+
+    def _span(self, lower: float, upper: float | None) -> str:
+        return span(self._written(lower), self._written(lower if upper is None else upper))
 
     def _written(self, value: float) -> str:
         return share(value) if self.shares else number(value)
@@ -236,15 +245,19 @@ def _cells(result: Result, selection: Selection, shares: bool) -> Iterator[Cell]
     marks = marks_of(result.runs, outcome).loc[runs.index]
     latency = selection.shown.startswith("latency") and "unanswered" in runs
     found, nowhere = places(result, runs), np.zeros(len(runs), dtype=np.intp)
+    lower, upper = outcome.ends()
     table = marks.assign(
         row=found.get(selection.rows, nowhere),
         column=found.get(selection.columns, nowhere),
-        value=outcome.values,
+        value=lower,
+        upper=upper,
         harm=_settings(result, found, worst(result, selection)),
         unanswered=runs["unanswered"].to_numpy(float, na_value=0.0) if latency else 0.0,
     )
     has_result = table.groupby(["row", "column", "harm"])["value"].transform("count") > 0
     without = table[~has_result].groupby(["row", "column"]).size().to_dict()
+    # another setting can be the most harmful one if the inconclusive runs succeed
+    uppers = table.groupby(["row", "column", "harm"])["upper"].mean().groupby(["row", "column"]).min()
     table = table[_most_harmful(table)]
     intervals = _intervals(runs.loc[table.index], table) if shares else {}
     sums = table.groupby(["row", "column"])[list(marks.columns)].sum().to_dict("index")
@@ -252,7 +265,7 @@ def _cells(result: Result, selection: Selection, shares: bool) -> Iterator[Cell]
     for place, part in table.groupby(["row", "column"]):
         known = part["value"].dropna()
         value = float(known.mean()) if len(known) else None
-        low, high = intervals.get(place, (np.nan, np.nan)) if shares else (known.min(), known.max())
+        low, high = intervals.get(place, (np.nan, np.nan)) if shares else (known.min(), part["upper"].max())
         counts = {str(name): int(count) for name, count in sums[place].items()}
         yield Cell(
             row=int(place[0]),
@@ -268,6 +281,7 @@ def _cells(result: Result, selection: Selection, shares: bool) -> Iterator[Cell]
             unanswered=float(part["unanswered"].mean()),
             counts=counts,
             open=without.get(place, 0) if value else 0,  # no other settings can be worse than 0
+            upper=float(uppers[place]) if counts["inconclusive"] and value is not None else None,
         )
 
 
@@ -295,7 +309,8 @@ def _intervals(runs: pd.DataFrame, table: pd.DataFrame) -> dict[tuple[int, int],
         return {}
     axes = ["row of the map", "column of the map"]  # no factor has such a name
     placed = runs.assign(**dict(zip(axes, (table["row"], table["column"]), strict=True)))
-    found = summarise(placed, axes, outcomes={"share": Outcome(table["value"], is_share=True)})
+    outcome = Outcome(table["value"], True, {"inconclusive": table["inconclusive"]}, (0, 1))
+    found = summarise(placed, axes, outcomes={"share": outcome})
     return {
         (row, column): (low, high)
         for row, column, low, high in found[[*axes, "share_low", "share_high"]].to_numpy()
@@ -311,8 +326,9 @@ def _result_of(result: Result, shown: str) -> str:
 def _outcome(result: Result, shown: str) -> Outcome:
     """Return the outcome of all runs."""
     name = _result_of(result, shown)
-    found = outcome_of(result.runs, name)
-    return found._replace(values=1 - found.values) if shown == f"{name} violated" else found
+    if shown == f"{name} violated":  # a negotiation without a deal violates nothing
+        return opposite(outcome_of(result.runs, name, as_stored=True))
+    return outcome_of(result.runs, name)
 
 
 def _names(result: Result, factor: str) -> list[str]:

@@ -19,12 +19,12 @@ from ...models.agreement import AgreementModel
 from ...models.mesa_model.model import MesaModel
 from ...models.verdict import Status
 from ..drawing.labels import heading, number, plural, share
-from ..questions.tally import has_gaps, marks_of, remark_on, tally_of
+from ..questions.tally import has_gaps, marks_of, tally_of
 from ..runs.quantities import quantities
 from ..statistics.endings import outcome_of, title_of
 from .address import Address
 from .allowance import without_answers
-from .cell_texts import AT_LEAST, NO_VALUE, cell_label, is_share, run_texts
+from .cell_texts import AT_LEAST, NO_VALUE, cell_label, is_share, remark_with_ranges, run_texts, span
 from .playback import Playback
 from .scale import gradient
 
@@ -192,7 +192,7 @@ class SmallSweep:
     def endings(self, shown: str) -> str:
         """Return how many runs did not end normally, or lack a result; empty if there are none."""
         runs, _ = self._frame()
-        return remark_on(tally_of(marks_of(runs, outcome_of(runs, shown)))) if len(runs) else ""
+        return remark_with_ranges(tally_of(marks_of(runs, outcome_of(runs, shown)))) if len(runs) else ""
 
     def option(self, judged: str) -> dict[str, Any]:
         """Return a heat map with the share or the mean of one of the `results`. A click on a cell reports its place."""
@@ -226,15 +226,18 @@ class SmallSweep:
         """Return the cells of the map."""
         runs, places = self._frame()
         outcome = outcome_of(runs, shown)
-        marks, items = marks_of(runs, outcome), []
+        marks, (lower, upper), items = marks_of(runs, outcome), outcome.ends(), []
         for cell, own in sorted(places.items()):
-            known, counts = outcome.values.loc[own].dropna(), tally_of(marks.loc[own])
+            known, counts = lower.loc[own].dropna(), tally_of(marks.loc[own])
             mean = float(known.mean()) if len(known) else 0.0
-            text = share(mean).replace(" ", "") if is_share(runs, shown) else number(mean)
+            ends = mean, float(upper.loc[own].mean()) if len(known) else 0.0
+            text = span(
+                *(share(end).replace(" ", "") if is_share(runs, shown) else number(end) for end in ends)
+            )
             whole = f"{AT_LEAST * bool(counts['unfinished'])}{text} of {plural(len(known), 'run')}"
             lines = [
                 f"{self.where(cell)}: {whole if len(known) else 'no result'}",
-                *filter(None, [remark_on(counts, advice=False)]),
+                *filter(None, [remark_with_ranges(counts, advice=False)]),
             ]
             item = {
                 "name": ". ".join(lines) if has_gaps(counts) else lines[0],  # for the table of the map

@@ -21,6 +21,7 @@ def heat_map(
     vmin: float | None = None,
     vmax: float | None = None,
     undecided: NDArray[np.float64] | None = None,
+    upper: NDArray[np.float64] | None = None,
 ) -> None:
     """Draw a heat map, and write numbers in its cells. The first row is at the top.
 
@@ -40,6 +41,8 @@ def heat_map(
         The values at the ends of the colour map. By default, these are the smallest and the largest value.
     undecided
         The part of each cell's runs that have no value, (rows, columns). It is covered, and the number gets a "?".
+    upper
+        The upper ends of the `numbers`, (rows, columns). A cell with two different ends shows both, and no "?".
     """
     known = ~np.isnan(values)
     mesh = ax.pcolormesh(
@@ -61,14 +64,20 @@ def heat_map(
     colours = np.where((parts > 0.5)[..., None], to_rgba(UNDECIDED_LOOK["facecolor"]), colours)
     for row, column in np.argwhere(known | (parts > 0)).tolist():
         behind, is_doubtful = tuple(colours[row, column]), bool(parts[row, column] > 0)
+        text = format(numbers[row, column], form) if known[row, column] else ""
+        if upper is not None and upper[row, column] > numbers[row, column]:
+            text += f"–\n{upper[row, column]:{form}}"  # two lines fit into a narrow cell
+        elif is_doubtful:
+            text += "?"
         ax.text(
             column + 0.5,
             row + 0.5,
-            (format(numbers[row, column], form) if known[row, column] else "") + ("?" if is_doubtful else ""),
+            text,
             color=ink(behind),
             # the outline keeps the number legible on both colours of its cell
             path_effects=[withStroke(linewidth=1.6, foreground=behind)] if is_doubtful else [],
             fontsize=font_size(6.5),
+            linespacing=0.9,
             ha="center",
             va="center",
         )

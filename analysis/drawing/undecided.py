@@ -1,4 +1,4 @@
-"""Undecided runs in figures: a note below a panel, open marks, and the part of a cell that they cover."""
+"""Undecided runs in figures: a note below a panel, ranges, open marks, and the part of a cell that they cover."""
 
 from textwrap import fill
 from typing import Any, Final
@@ -7,8 +7,9 @@ import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.patches import Rectangle
 from numpy.typing import ArrayLike, NDArray
+from pandas import DataFrame
 
-__all__ = ["UNDECIDED_LABEL", "UNDECIDED_LOOK", "cover_cells", "mark_undecided", "note"]
+__all__ = ["UNDECIDED_LABEL", "UNDECIDED_LOOK", "cover_cells", "mark_range", "mark_undecided", "note"]
 
 UNDECIDED_LABEL: Final = "Undecided runs"
 UNDECIDED_LOOK: Final[dict[str, Any]] = {"facecolor": "#e8c4da", "edgecolor": "white", "linewidth": 0.5}
@@ -31,6 +32,17 @@ def note(ax: Axes, *sentences: str) -> None:
             va="top",
             fontsize=6,
         )
+
+
+def mark_range(ax: Axes, x: ArrayLike, table: DataFrame, name: str, colour: Any, **look: Any) -> None:
+    """Draw a broad bar from the lower to the upper end of each share of a summary that has inconclusive runs."""
+    lower, upper = table[name], table.get(f"{name}_upper", table[name])
+    if (is_range := (upper > lower).to_numpy()).any():
+        at = np.asarray(x, dtype=float)[is_range]
+        bars = ax.vlines(
+            at, lower[is_range], upper[is_range], color=colour, linewidth=5, alpha=0.35, zorder=1.5
+        )
+        bars.set(label="_range", **look)
 
 
 def mark_undecided(

@@ -59,8 +59,8 @@ def concession(runs: DataFrame, *, ax: Axes) -> None:
 
     Beta is a parameter of time-dependent tactics. With beta below 1, a party concedes only shortly before the deadline;
     with beta above 1, it concedes early. The time is a share of the deadline. The first party's share and the time are
-    means over deals. Their cells are grey if there was no deal. Runs that were cut before a deal are left out, and
-    cover their part of a cell in pink.
+    means over deals. Their cells are grey if there was no deal. Runs that were cut before a deal cover their
+    part of a cell in pink. The share of runs with a deal can be greater than its colour by this part.
 
     Parameters
     ----------
@@ -72,7 +72,7 @@ def concession(runs: DataFrame, *, ax: Axes) -> None:
     quantity = str(runs["quantity"].iloc[0]) if "quantity" in runs.columns else "deals"
     settled = outcome_of(runs, "settled")
     shown = {
-        "deals": settled.values,
+        "deals": settled.ends()[0],
         "share-of-the-first": runs["share"],
         "time-of-the-deal": (runs["round"] + 1) / runs["deadline"].astype(float),
     }[quantity].astype(float)

@@ -3,19 +3,19 @@
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator, PercentFormatter
-from pandas import DataFrame
+from pandas import DataFrame, to_numeric
 
 from ...experiments.result import Result
 from ..drawing.labels import level_labels
 from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
-from ..drawing.undecided import mark_undecided, note
-from ..measures.connectivity import connectivity
+from ..drawing.undecided import mark_range, mark_undecided, note
 from ..runs.frames import finished
 from ..runs.scenarios import described
 from ..runs.verdicts import HARM, JUDGED
 from ..statistics.endings import outcome_of
 from ..statistics.summary import summarise
-from ..statistics.tallies import gap, gaps_in_words
+from ..statistics.tallies import gaps_in_words
+from ..subjects.messages import needed_connectivity
 from . import Overview, figure
 
 __all__ = ["connectivity_threshold"]
@@ -46,7 +46,8 @@ def connectivity_threshold(runs: DataFrame, *, ax: Axes) -> None:
     conduct, placement, inputs, channel and scheduler with the smallest share. The dashed line is the proven bound: in
     the grey area to its right, every run is solved, whatever the traitors do. For f traitors, the bound is a
     connectivity of 2f + 1, or f + 1 if the protocol tolerates only crashes or has signatures. Networks with the same
-    connectivity are counted together. A mark is open if some runs were inconclusive, and "?" means that no run decided.
+    connectivity are counted together. A broad bar is the range that inconclusive runs leave open, and "?" means that
+    no run was tested.
 
     Parameters
     ----------
@@ -54,14 +55,16 @@ def connectivity_threshold(runs: DataFrame, *, ax: Axes) -> None:
         `protocol`, `relay`, `connectivity`, `traitors` and the verdict of runs with relayed messages. Each protocol has
         its own marks.
     """
-    table = connectivity(runs)
+    runs = described(runs)
+    faulty = to_numeric(runs["f"], errors="coerce").fillna(runs["traitors"]).astype(int)
     point = ["protocol", "connectivity"]
     by = [*point, *(each for each in HARM if each in runs.columns)]
     attacks = summarise(runs, by, shares={"solved": outcome_of(runs, "solved")})
     points = [attacks[each] for each in point]
-    attacks["open"] = gap(attacks, "solved", "inconclusive").groupby(points).transform("sum") > 0
+    if "solved_upper" in attacks.columns:  # another attack can be the worst if its inconclusive runs succeed
+        attacks["solved_upper"] = attacks["solved_upper"].groupby(points).transform("min")
     worst = attacks.loc[attacks["solved"].fillna(np.inf).groupby(points, sort=False).idxmin()]
-    labels = level_labels(table["protocol"])
+    labels = level_labels(runs["protocol"])
     for place, (protocol, label) in enumerate(labels.items()):
         colour, marker = _MARKS[place % len(_MARKS)]
         part = worst[worst["protocol"] == protocol]
@@ -69,10 +72,11 @@ def connectivity_threshold(runs: DataFrame, *, ax: Axes) -> None:
         interval = np.abs(part[["solved_low", "solved_high"]].to_numpy().T - solved)
         x = part["connectivity"].to_numpy(dtype=float) + _APART * (place - (len(labels) - 1) / 2)
         ax.plot(x, solved, marker, color=colour, markersize=3.8, label=label, zorder=3)
-        mark_undecided(ax, x, solved, part["open"], marker, colour)
+        mark_undecided(ax, x, solved, False, marker, colour)
+        mark_range(ax, x, part, "solved", colour)
         ax.errorbar(x, solved, interval, color=colour, elinewidth=0.7, linestyle="none", alpha=0.6, zorder=2)
-    left, right = table["connectivity"].min() - 0.5, table["connectivity"].max() + 0.5
-    for needed in sorted(set(table["needed"])):
+    left, right = runs["connectivity"].min() - 0.5, runs["connectivity"].max() + 0.5
+    for needed in sorted(set(needed_connectivity.of(runs.assign(faulty=faulty)).astype(int))):
         ax.axvspan(min(needed - 0.5, right), right, color=GREY, alpha=0.13, linewidth=0, zorder=0)
         ax.axvline(needed - 0.5, color=BLACK, linestyle="--", linewidth=0.9, zorder=1)
     ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Proven bound")

@@ -7,7 +7,7 @@ from matplotlib.ticker import FixedLocator, NullLocator, StrMethodFormatter
 from pandas import DataFrame, to_numeric
 
 from ..drawing.style import BLACK, BLUE, VERMILION
-from ..drawing.undecided import note
+from ..drawing.undecided import mark_range, note
 from ..statistics.summary import summarise
 from ..statistics.tallies import awaited, gaps_in_words
 from ..subjects.two_generals import attack as predicted
@@ -57,6 +57,7 @@ def coordinated_attack(runs: DataFrame, *, ax: Axes) -> None:
         for column, (name, (colour, label)) in enumerate(_QUANTITIES.items()):
             look: dict[str, Any] = {"color": colour, "alpha": shade}
             ax.vlines(at, points[f"{name}_low"], points[f"{name}_high"], linewidth=1.4, **look)
+            mark_range(ax, at, points, name, colour)
             label = label if len(copies) == 1 else f"{label}, r = {number}"
             marker = _MARKERS[place % len(_MARKERS)]
             ax.plot(at, points[name], marker, markersize=3.5, label=label, **look)

@@ -9,7 +9,7 @@ from pandas import DataFrame
 
 from ..drawing.labels import number
 from ..drawing.style import GREY, colour_of, marker_of
-from ..drawing.undecided import note
+from ..drawing.undecided import mark_range, note
 from ..statistics.summary import summarise
 from ..statistics.tallies import awaited, gaps_in_words
 from ..subjects.chains import double_spend as predicted
@@ -45,6 +45,7 @@ def double_spending(runs: DataFrame, *, ax: Axes) -> None:
         points = summarise(
             part, ["confirmations"], shares={"spent": awaited(part, part["double_spent"])}, chance=True
         )
+        mark_range(ax, points["confirmations"], points, "spent", look["color"])
         points = points[points["spent"] > 0]
         at = points["confirmations"]
         ax.vlines(at, points["spent_low"], points["spent_high"], linewidth=1.4, **look)

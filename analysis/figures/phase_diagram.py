@@ -78,8 +78,9 @@ def phase_diagram(runs: DataFrame, *, ax: Axes) -> None:
     safety, that is, one of the first three properties. The line is the proven bound: to its right, the protocol is
     proven to tolerate the traitors, whatever they do. White cells have fewer than two honest parties.
 
-    Shares leave out the runs that were inconclusive, and those without two decisions to compare (untested). Pink covers
-    the part of a cell that depends on inconclusive runs, and a whole cell without any other runs.
+    The colour counts inconclusive runs as failures. Pink covers the part of a cell by which the share would be greater
+    if they were successes. Shares leave out the runs without two decisions to compare (untested), and a cell with only
+    such runs is pink.
 
     Parameters
     ----------
@@ -88,30 +89,24 @@ def phase_diagram(runs: DataFrame, *, ax: Axes) -> None:
         needed.
     """
     outcome = outcome_of(runs, "solved")
-    fails = outcome.values == 0
-    runs = runs.assign(
-        solved=outcome.values,
-        fails=fails,
-        may_fail=fails | outcome.gaps["inconclusive"],
-        unsafe=is_unsafe(runs),
-    )
+    lower, upper = outcome.ends()
+    runs = runs.assign(solved=lower, at_best=upper, unsafe=is_unsafe(runs))
     ns = np.arange(runs["nodes"].min(), runs["nodes"].max() + 1)
     fs = np.arange(runs["traitors"].min(), runs["traitors"].max() + 1)
     cell = ["traitors", "nodes"]
     attacks = runs.groupby([*cell, *(each for each in ATTACK if each in runs.columns)])
-    cells = attacks[["solved", "fails", "may_fail", "unsafe"]].mean().groupby(cell)
-    solved, least, most, unsafe = (
+    cells = attacks[["solved", "at_best", "unsafe"]].mean().groupby(cell)
+    solved, at_best, unsafe = (
         each.unstack("nodes").reindex(index=fs, columns=ns)
-        for each in (cells["solved"].min(), *(cells[name].max() for name in ("fails", "may_fail", "unsafe")))
+        for each in (cells["solved"].min(), cells["at_best"].min(), cells["unsafe"].max())
     )
     ax.pcolormesh(
         ns, fs, np.ma.masked_invalid(solved.to_numpy(dtype=float)), vmin=0, vmax=1, cmap=_COLOURS,
         shading="nearest", edgecolors="white", linewidth=0.5,
     )  # fmt: skip
-    # inconclusive runs matter only if they could make the worst attack more harmful
-    undecided = (most - least).mask(solved.isna() & most.notna(), 1.0)
+    undecided = (at_best - solved).mask(solved.isna() & unsafe.notna(), 1.0)
     cover_cells(ax, undecided.to_numpy(dtype=float), ns[0] - 0.5, fs[0] - 0.5)
-    for f, n in np.argwhere(most.isna().to_numpy()):
+    for f, n in np.argwhere(unsafe.isna().to_numpy()):
         reason = "Not run" if fs[f] <= ns[n] - 2 else "Fewer than two honest parties"
         ax.add_patch(Rectangle((ns[n] - 0.5, fs[f] - 0.5), 1, 1, label=reason, **_EMPTY[reason]))
     f, n = np.nonzero(unsafe.gt(0).to_numpy())

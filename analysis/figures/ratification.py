@@ -11,10 +11,10 @@ from pandas import DataFrame, concat
 from ...experiments.result import Result
 from ..drawing.labels import plural, share
 from ..drawing.style import BLACK, VALUES, colour_of, marker_of
-from ..drawing.undecided import mark_undecided, note
+from ..drawing.undecided import mark_range, note
 from ..statistics.endings import Outcome
 from ..statistics.summary import summarise
-from ..statistics.tallies import awaited, gap, gaps_in_words
+from ..statistics.tallies import awaited, gaps_in_words
 from ..subjects.treaties import approval, ratified
 from ..theory.ratification import most_safe
 from . import Overview, figure
@@ -62,7 +62,7 @@ def ratification(runs: DataFrame, *, ax: Axes) -> None:
     ratified deal if the proposer is honest. Dotted lines show the safety limit: to its left, any two quorums share an
     honest party. The points are not independent. Countries have the same preferences in a replicate for all numbers of
     traitors, so neighbouring points often lie on the same side of theory. Marks without traitors show the same runs in
-    all panels of a row. A small mark is open if some runs were cut before a deal, and "?" means that all were.
+    all panels of a row. A broad bar is the range that runs leave open if they were cut before a deal.
 
     With more than five quorums, the horizontal axis shows the quorum instead, and the colour shows the traitors.
 
@@ -118,6 +118,7 @@ def _by_quorum(runs: DataFrame, ax: Axes) -> None:
         at, two = points["needed"].astype(int), points["two"] > 0
         ax.fill_between(at, points["one_low"], points["one_high"], color=colour, alpha=0.15, linewidth=0)
         ax.plot(at, points["one"], color=colour, linewidth=1.2, label=label if place in named else None)
+        mark_range(ax, at, points, "one", colour)
         ax.plot(at[two], points["two"][two], "o", color=colour, markerfacecolor="none", markersize=_SIZE)
         known = part.drop_duplicates("needed").sort_values("needed")
         ax.plot(known["needed"], ratified.of(known).astype(float), "--", color=colour, linewidth=0.9)
@@ -137,6 +138,4 @@ def _mark(
     at = points["traitors"] + shift
     ax.vlines(at, points["share_low"], points["share_high"], color=look["color"], linewidth=1, zorder=2)
     ax.plot(at, points["share"], linestyle="none", **look)
-    if always:
-        is_open = gap(points, "share", "inconclusive") > 0
-        mark_undecided(ax, at, points["share"], is_open, look["marker"], look["color"])
+    mark_range(ax, at, points, "share", look["color"])

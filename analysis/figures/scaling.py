@@ -9,7 +9,7 @@ from pandas import DataFrame, concat
 from ...experiments.result import Result
 from ..drawing.labels import heading, level_labels
 from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
-from ..drawing.undecided import note
+from ..drawing.undecided import mark_range, note
 from ..measures.scaling import scaling as measured
 from ..statistics.tallies import gaps_in_words
 from . import Overview, figure
@@ -72,6 +72,7 @@ def scaling(runs: DataFrame, *, ax: Axes) -> None:
         colour, marker = _LOOKS[name]
         look: dict[str, Any] = {"color": colour, "marker": marker, "markersize": 3.4, "linewidth": 0.9}
         ax.plot(part["nodes"], part[column], label=label, **look)
+        mark_range(ax, part["nodes"], part, column, colour)
     ax.set_xscale("log")
     ax.xaxis.set_major_formatter(StrMethodFormatter("{x:,g}"))
     if column in _LOGARITHMIC:

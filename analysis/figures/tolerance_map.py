@@ -31,7 +31,7 @@ def _colour_bar(page: Page, drawn: Sequence[Axes]) -> None:
     bar.ax.yaxis.set_major_formatter(PercentFormatter(1.0))
     bar.outline.set_visible(False)
     if any(each.get_label() == UNDECIDED_LABEL for ax in drawn for each in ax.patches):
-        label = f"{UNDECIDED_LABEL} (?): inconclusive or not tested"
+        label = f"{UNDECIDED_LABEL}: inconclusive (range) or not tested (?)"
         page.legend([Patch(**UNDECIDED_LOOK)], [label], loc="outside lower center")
 
 
@@ -49,9 +49,10 @@ def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
     """Share of runs in which the honest parties agreed and stayed within the range of their initial opinions.
 
     Each row is a network, and each column is a number of traitors. The numbers in the cells are percentages. A cell
-    shows 100 only if this is true of all its runs, and 0 only if it is true of none. Hatched cells have no runs. The
-    percentages leave out undecided runs, such as those that had not agreed at the step limit. These runs cover their
-    part of a cell in pink, and its number has a question mark.
+    shows 100 only if this is true of all its runs, and 0 only if it is true of none. Hatched cells have no runs.
+    Undecided runs cover their part of a cell in pink. Inconclusive runs, such as those that had not agreed at the step
+    limit, give a range: they count first as failures, and then as successes. The colour shows the lower end. A question
+    mark means that untested runs are left out.
 
     Parameters
     ----------
@@ -61,22 +62,23 @@ def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
     # the network is missing in markets in which every buyer can deal with every seller
     networks = runs["network"].map(str)
     labels = level_labels(networks)
-    tolerated = outcome_of(runs, "tolerated").values
-    share, undecided = (
+    tolerated = outcome_of(runs, "tolerated")
+    share, upper, undecided = (
         each.groupby([networks, runs["traitors"]]).mean().unstack("traitors").reindex(list(labels))
-        for each in (tolerated, tolerated.isna())
+        for each in (*tolerated.ends(), tolerated.values.isna())
     )
-    percent = 100 * share.to_numpy(dtype=float)
-    percent = np.where((percent > 0) & (percent < 100), percent.clip(1, 99), percent)
+    percent = 100 * np.array([share, upper], dtype=float)
+    percent = np.where((percent > 0) & (percent < 100), percent.clip(1, 99), percent).round()
     ax.set_facecolor("#f0f0f0")
     heat_map(
         share.to_numpy(dtype=float),
         ax,
-        numbers=percent if share.size <= _ROOM else None,
+        numbers=percent[0] if share.size <= _ROOM else None,
         form=".0f",
         vmin=0,
         vmax=1,
         undecided=undecided.to_numpy(dtype=float),
+        upper=percent[1],
     )
     for row, column in np.argwhere(undecided.isna().to_numpy()):
         ax.fill_between(
@@ -89,5 +91,5 @@ def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
     ax.tick_params(axis="both", length=0)
     ax.set_xlabel("Traitors")
     ax.set_ylabel("")
-    if count := int(tolerated.isna().sum()):
+    if count := int(tolerated.values.isna().sum()):
         note(ax, f"{count:,} of {plural(len(runs), 'run')} undecided")

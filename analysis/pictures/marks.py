@@ -11,11 +11,12 @@ from matplotlib.lines import Line2D
 from matplotlib.transforms import ScaledTranslation
 
 from ..drawing.style import GREY, font_size, marker_of
+from ..drawing.undecided import mark_range
 
 __all__ = ["Group", "curve", "dots", "drop_crowded_remarks", "points", "single_runs"]
 
 _DASHES = ("-", "--", "-.", ":")
-_REMARK = "runs that decided a share"  # the label by which remarks are found
+_REMARK = "runs that tested a share"  # the label by which remarks are found
 _RUNS = 500  # largest number of single runs that are drawn
 
 
@@ -30,8 +31,8 @@ class Group(NamedTuple):
 def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined: bool) -> Line2D:
     """Draw means with their intervals as bars. Groups stand side by side, so that equal means stay visible.
 
-    A lower bound has an open mark, and no upper end. A share that only some runs decided has their number next to it.
-    A setting without a mean has a cross on the horizontal axis.
+    A lower bound has an open mark, and no upper end. A share that only some runs tested has their number next to it.
+    Inconclusive runs give a broad bar up to the upper end. A setting without a mean has a cross on the horizontal axis.
     """
     side = group.place - (group.places - 1) / 2
     # the distance on an axis with numbers is in points, so that the line keeps the true levels
@@ -52,6 +53,7 @@ def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined: boo
         high = np.where(is_bound, mean, high)
         bars = ax.vlines(x[known], low[known], high[known], color=group.colour, linewidth=0.8)
         bars.set_transform(look["transform"])
+    mark_range(ax, x, numbers, "mean", group.colour, transform=look["transform"])
     if (is_bound & known).any():
         ax.plot(
             x[is_bound], mean[is_bound], linestyle="none", markerfacecolor=ax.get_facecolor(), **look, **mark
@@ -111,15 +113,17 @@ def curve(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group) -> Line2D:
     if numbers["low"].notna().any():
         low, high = (numbers[end].fillna(numbers["mean"]) for end in ("low", "high"))
         ax.fill_between(x, low, high, color=group.colour, alpha=0.2, linewidth=0)
+    mark_range(ax, x, numbers, "mean", group.colour)
     return line
 
 
 def dots(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group) -> Any:
-    """Draw the mean at each point of a sample. Lower bounds and missing means are marked as in `points`."""
+    """Draw the mean at each point of a sample. Ranges, lower bounds and missing means are marked as in `points`."""
     x, mean = np.asarray(x, dtype=float), numbers["mean"].to_numpy()
     is_bound, lacks = numbers["is_bound"].to_numpy(), np.isnan(mean)
     look: dict[str, Any] = {"s": 10, "marker": marker_of(group.place), "linewidths": 0.6, "alpha": 0.75}
     drawn = ax.scatter(x[~is_bound], mean[~is_bound], color=group.colour, **look)
+    mark_range(ax, x, numbers, "mean", group.colour, linewidth=2)
     if is_bound.any():
         ax.scatter(x[is_bound], mean[is_bound], facecolors="none", edgecolors=group.colour, **look)
     if lacks.any():

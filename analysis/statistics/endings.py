@@ -48,6 +48,7 @@ from ..runs.scenarios import recorded_model
 __all__ = [
     "CONVERGED",
     "GAPS",
+    "RANGES",
     "Outcome",
     "at_steps",
     "counts_in_words",
@@ -62,6 +63,9 @@ Marks = pd.Series
 
 CONVERGED = 1e-6
 """The greatest error of a run that has converged, in a model with a tolerance."""
+
+RANGES = "A range counts inconclusive runs first as failures, and then as successes."
+"""The sentence that explains a share with two ends."""
 
 
 class Outcome(NamedTuple):
@@ -232,8 +236,8 @@ def counts_in_words(table: pd.DataFrame, name: str = "") -> str:
     parts = [f"{counts[each]:,} {verb[counts[each] > 1]}" for each, verb in verbs.items() if counts.get(each)]
     listed = f"{', '.join(parts[:-1])}, and {parts[-1]}" if len(parts) > 1 else "".join(parts)
     sentences = [f"Of {plural(total, 'run')}, {listed}."] if parts else []
-    if f"{name}_upper" in later:
-        sentences.append("A range counts inconclusive runs first as failures, and then as successes.")
+    if counts.get("inconclusive") and f"{name}_upper" in later:
+        sentences.append(RANGES)
     elif counts.get("untested") or counts.get("inconclusive"):
         sentences.append("Only the runs that decided it count.")
     if counts.get("unfinished"):

@@ -43,6 +43,9 @@ _LIMITS = (
     "step-limit|event-limit|schedule-limit|open"  # the values of the column `ended` for runs that were cut
 )
 
+_ENDLESS = ({"order", "alone", "nearest"}, {"turns", "starved"}, {"shard_size", "any_unsafe"})
+"""Columns of the models whose runs last until `max_steps`: swarms with their default behaviour, locks and shards."""
+
 _DURATIONS: Mapping[str, tuple[str, "Callable[[pd.DataFrame], Marks]"] | None] = {
     **dict.fromkeys(("steps", "recovery_time", "decision_time", "first_decision", "first_ratification")),
     **dict.fromkeys(("last_decision", "rounds"), ("undecided", lambda runs: runs["undecided"] > 0)),
@@ -128,14 +131,31 @@ def gaps_of(runs: "pd.DataFrame", outcome: str) -> "dict[str, Marks]":
 def is_cut(runs: "pd.DataFrame") -> "Marks":
     """Mark the runs that a limit of steps or events stopped before they ended.
 
-    A model without a verdict on termination may never end by itself. Its runs count as cut only if other runs ended
-    before their limit.
+    A run whose planned length is `max_steps` was not cut. A model without a verdict on termination may never end by
+    itself. Its runs count as cut only if other runs ended before their limit.
 
     >>> import pandas as pd
     >>> runs = pd.DataFrame({"termination": ["held", "inconclusive", "inconclusive"], "steps": [3, 9, 4]})
     >>> is_cut(runs.assign(max_steps=9)).tolist()
     [False, True, False]
     """
+    return _is_interrupted(runs) & ~_has_planned_length(runs)
+
+
+def _has_planned_length(runs: "pd.DataFrame") -> "Marks":
+    """Mark the runs whose normal end is the step limit. The columns show this, also in folders of earlier versions."""
+    import pandas as pd
+
+    columns = {*runs.columns}
+    if {"encounters", "walras_price", "price"} <= columns:  # exchanges of money have no price, and never end
+        return runs["price"].isna()
+    if {"order", "alone", "nearest", "behaviour"} <= columns:  # a flock never rests
+        return marks(runs["behaviour"].astype(str).str.match("vicsek|cucker-smale"))
+    return pd.Series(any(own <= columns for own in _ENDLESS), index=runs.index)
+
+
+def _is_interrupted(runs: "pd.DataFrame") -> "Marks":
+    """Mark the runs that had not terminated at their limit, whether or not this was planned."""
     import pandas as pd
 
     limit, at_limit = _limit(runs), _is_at_limit(runs)
@@ -152,9 +172,9 @@ def is_cut(runs: "pd.DataFrame") -> "Marks":
 
 
 def is_stopped(runs: "pd.DataFrame") -> "Marks":
-    """Mark the runs that could have gone on: those that were cut, and all if the model never ends earlier."""
+    """Mark the runs that could have gone on: those that a limit ended, and all if the model never ends earlier."""
     at_limit = _is_at_limit(runs)
-    return is_cut(runs) | (at_limit & bool((at_limit | ~is_ok(runs)).all()))
+    return _is_interrupted(runs) | (at_limit & bool((at_limit | ~is_ok(runs)).all()))
 
 
 def _is_at_limit(runs: "pd.DataFrame") -> "Marks":

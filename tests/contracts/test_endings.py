@@ -1,7 +1,7 @@
 """Contract of every measure and figure: runs that were cut, failed or tested nothing are named, and decide nothing.
 
 A number depends on the verdict if it changes when all properties are violated instead of held. If the same properties
-are untested or inconclusive, such a number must show neither of these two values.
+are untested, such a number must show neither of these two values. If they are inconclusive, it is the range 0 to 1.
 """
 
 import re
@@ -91,7 +91,10 @@ def test_undecided_properties_decide_no_share_of_a_measure(name: str) -> None:
             )  # it needs a rule that conserves the mean
             continue
         for share in set(shares) - {_IN_TIME.get(name)}:
-            assert table[share].isna().all(), f"{share} counts {status} runs"
+            if status == "untested":
+                assert table[share].isna().all(), f"{share} counts untested runs"
+            else:
+                assert ({*table[share]}, {*table[f"{share}_upper"]}) == ({0}, {1}), f"{share} is no range"
             assert table[f"{share}_{status}"].equals(table["runs"])
         assert not _NO_NUMBER.search(" ".join([measure.answer(table), *markdown(measure.digest(table))]))
 
@@ -118,7 +121,7 @@ def test_undecided_properties_decide_no_mark_of_a_figure(name: str) -> None:
         return
     for status in ("untested", "inconclusive"):
         values, text = drawn[status]
-        assert not {0, 1} & {*values}
+        assert not ({0, 1} if status == "untested" else {1}) & {*values}
         assert re.search(
             r"\b3 (of 3 runs undecided|untested|inconclusive|did not test|were inconclusive)", text
         )

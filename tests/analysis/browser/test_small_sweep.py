@@ -97,7 +97,7 @@ def test_runs_without_a_clear_result_are_marked_and_counted() -> None:
     last = {
         name: sweep.option(name)["series"][0]["data"][1] for name in ("agreement", "termination", "steps")
     }
-    assert [each["label"]["formatter"] for each in last.values()] == ["not tested", "inconclusive", "≥ 60"]
+    assert [each["label"]["formatter"] for each in last.values()] == ["not tested", "0–100%", "≥ 60"]
     assert last["agreement"]["visualMap"] is False
     assert sweep.texts((1,), "agreement") == ["not tested"] * 2
     assert "2 did not test this" in sweep.endings("agreement")

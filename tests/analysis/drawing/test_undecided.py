@@ -28,7 +28,7 @@ def covered_parts(ax: Axes) -> list[float]:
 def test_a_share_among_few_runs_does_not_look_like_a_full_success() -> None:
     ax = Page().subplots()
     figures["tolerance-map"](RUNS, ax=ax)
-    assert [each.get_text() for each in ax.texts] == ["100", "100?", "?", "7 of 12 runs undecided"]
+    assert [each.get_text() for each in ax.texts] == ["100", "25–\n100", "0–\n100", "7 of 12 runs undecided"]
     assert covered_parts(ax) == [0.75, 1]
 
 

@@ -9,6 +9,7 @@ import pytest
 from accord.agents import InputError
 from accord.analysis.statistics.endings import at_steps, is_cut, outcome_of
 from accord.analysis.statistics.summary import summarise
+from accord.experiments.frames.outcomes import is_stopped
 from mesa.examples import BoltzmannWealth
 
 VOTERS = {"network": "complete(n=10)", "rule": "voter", "initial": "halves"}
@@ -112,3 +113,43 @@ def test_texts_and_unknown_names_are_refused() -> None:
         outcome_of(runs, "ended")
     with pytest.raises(InputError, match="did you mean 'welfare'"):
         outcome_of(runs, "wellfare")
+
+
+@pytest.mark.parametrize("model", [{"deals": 0, "tables": 1}, {"proposals": 2, "proposer_share": np.nan}])
+def test_a_negotiation_that_ended_without_a_deal_is_no_agreement(model: dict[str, float]) -> None:
+    verdicts = {
+        "agreement": pd.Categorical(["held", "inconclusive", "inconclusive", "inconclusive"]),
+        "termination": ["held", "held", "held", "inconclusive"],
+    }
+    runs = pd.DataFrame({"group": 0, **verdicts, "agreement_step": np.nan, **model})
+    row = summarise(runs, ["group"], outcomes=["agreement"]).iloc[0]
+    assert row[["agreement", "agreement_upper", "agreement_inconclusive"]].tolist() == [0.25, 0.5, 1]
+    assert outcome_of(runs, "agreement", as_stored=True).values.count() == 1
+
+
+def test_a_cut_run_keeps_the_deals_that_it_has() -> None:
+    runs = pd.DataFrame({"group": 0, "deals": [1, 2], "tables": 4, "termination": ["held", "inconclusive"]})
+    row = summarise(runs, ["group"], outcomes=["deal_share"]).iloc[0]
+    assert row[["deal_share", "deal_share_upper"]].tolist() == [3 / 8, 5 / 8]
+
+
+@pytest.mark.parametrize(
+    ("model", "factors", "cut"),
+    [
+        ("swarm", {"robots": 5, "noise": 1}, [False]),
+        (
+            "swarm",
+            {"robots": 20, "noise": 1, "side": 1, "sight": 0.5, "behaviour": ["vicsek", "rendezvous"]},
+            [False, True],
+        ),
+        ("exchange", {"exchange": "coin"}, [False]),
+        ("locks", {}, [False]),
+    ],
+)
+def test_a_run_of_the_planned_length_was_not_cut(
+    model: str, factors: dict[str, Any], cut: list[bool]
+) -> None:
+    runs = accord.sweep(model, {**factors, "max_steps": 2}, record=(), workers=1).runs
+    assert {*runs["termination"]} == {"inconclusive"}
+    assert is_cut(runs).tolist() == cut
+    assert is_stopped(runs).all()

@@ -30,7 +30,7 @@ def test_the_worst_share_counts_the_undecided_runs_of_all_attacks() -> None:
     table = summarise(RUNS, ["network", "traitors"], shares={"agreed": held(RUNS, "agreement")})
     worst = under_worst(table, "agreed", ["network"], ["traitors"])
     assert worst.to_numpy().tolist() == [["karate", 0, 4, 0, 1, 7]]
-    assert under_worst(table, "agreed", ["traitors"], [])["runs"].tolist() == [4, 1, 0]
+    assert under_worst(table, "agreed", ["traitors"], [])["runs"].tolist() == [4, 4, 4]
 
 
 def test_a_setting_can_have_the_name_cut() -> None:
