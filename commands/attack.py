@@ -15,6 +15,7 @@ from accord.commands.options import (
     levels_of,
     with_own_parts,
 )
+from accord.commands.reports import show_report
 from accord.models.files.safe_names import file_name
 
 __all__ = ["attack"]
@@ -69,7 +70,7 @@ def attack(
     accord attack servers traitors=1 'conduct=crash(at=0..100)' --response latency --workers 2
     """
     from accord.analysis.questions.attack import attack as attack_
-    from accord.analysis.questions.attack_report import answer, theory, write_attack
+    from accord.analysis.questions.attack_report import write_attack
 
     name = f"attack-{model.rpartition(':')[2].lower()}-{response or 'honest_gain'}"
     folder = out or Path("results") / file_name(name)
@@ -87,7 +88,5 @@ def attack(
         time_limit=time_limit,
     )
     report, worst = write_attack(found, folder)
-    for line in (*answer(found), theory(found)):
-        typer.echo(line.replace("`", ""))
-    typer.echo(f"report   {report}")
+    show_report(report)
     typer.echo(f"next     accord replay {worst}")

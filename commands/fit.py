@@ -17,6 +17,7 @@ from accord.commands.options import (
     levels_of,
     with_own_parts,
 )
+from accord.commands.reports import show_report
 from accord.models.files.safe_names import file_name
 
 __all__ = ["fit"]
@@ -85,7 +86,7 @@ def fit(
     accord fit market trader=zero-intelligence --against trader=zip --data sessions.csv --ignore date
     """
     from accord.analysis.questions.fitting.fit import fit as fit_
-    from accord.analysis.questions.fitting.report import summary, write_fit
+    from accord.analysis.questions.fitting.report import write_fit
 
     found = fit_(
         model,
@@ -102,8 +103,7 @@ def fit(
         time_limit=time_limit,
     )
     report, run = write_fit(found)
-    typer.echo(summary(found) + "\n")
-    typer.echo(f"report   {report}")
+    show_report(report)
     typer.echo(f"next     accord replay {run}")
 
 

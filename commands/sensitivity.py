@@ -14,6 +14,7 @@ from accord.commands.options import (
     completing,
     levels_of,
 )
+from accord.commands.reports import show_report
 
 __all__ = ["sensitivity"]
 
@@ -78,6 +79,5 @@ def sensitivity(
     except ResponseError as error:
         typer.echo(f"accord: {error}", err=True)
         raise typer.Exit(1) from None
-    typer.echo(f"{found}\n\n{found.answer}\n{found.noise_in_words}\n")
     typer.echo(f"results  {found.result.folder}")
-    typer.echo(f"report   {found.report}")
+    show_report(found.report)

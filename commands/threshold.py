@@ -15,6 +15,7 @@ from accord.commands.options import (
     completing,
     levels_of,
 )
+from accord.commands.reports import show_report
 from accord.models.files.safe_names import file_name
 
 __all__ = ["threshold"]
@@ -91,10 +92,11 @@ def threshold(
         --factor share --response double_spent --target 0.1
     """
     from accord.analysis.questions.threshold import threshold as threshold_
-    from accord.analysis.questions.threshold_figure import title
-    from accord.analysis.questions.threshold_report import answer
+    from accord.analysis.questions.threshold_report import first_screen
+    from accord.analysis.reports.document import Report
 
     name = Path(study).stem if study.endswith(".toml") else study.rpartition(":")[2].lower()
+    folder = out or Path("results") / "threshold" / file_name(name)
     found = threshold_(
         study,
         factor,
@@ -108,13 +110,10 @@ def threshold(
         seed=seed,
         confidence=confidence,
         workers=workers,
-        out=out or Path("results") / "threshold" / file_name(name),
+        out=folder,
         time_limit=time_limit,
     )
-    typer.echo(f"target   {title(found)}")
-    for line in answer(found):
-        typer.echo(f"         {line}")
-    if found.remark:
-        typer.echo(f"note     {found.remark}")
+    report = Report(folder / "report.md")
+    report.first_screen = first_screen(found)
     typer.echo(f"runs     {found.runs:,} of the {found.grid:,} runs of the full grid")
-    typer.echo(f"report   {found.folder}/report.md")
+    show_report(report)

@@ -1,7 +1,6 @@
 """Report of a search for the worst strategy: the answer, a table, a figure of the progress, and the worst run."""
 
 from collections import Counter
-from collections.abc import Mapping
 from dataclasses import replace
 from importlib.metadata import version
 from pathlib import Path
@@ -14,28 +13,26 @@ from matplotlib.ticker import PercentFormatter
 from ...agents.parameters import owner_of, written
 from ...agents.shell import command
 from ...experiments.sharing.run_file import write_run
-from ..drawing.labels import axis_label, heading, number, plural, share
+from ..drawing.labels import axis_label, heading, number, share
 from ..drawing.lettering import formulas_in, keep_as_text
 from ..drawing.style import BLACK, BLUE, GREY, VERMILION, axes, style
-from ..reports.plain_text import code, code_block
-from ..reports.tables import markdown, without_absolute_paths, write_csv
+from ..reports.document import Report, write_document
+from ..reports.first_screen import FirstScreen
+from ..reports.plain_text import code, code_block, escaped
+from ..reports.tables import without_absolute_paths, write_csv
+from ..statistics.endings import GAPS
 from .attack import Attack
-from .report_parts import figure_lines, reproduction_lines, write_lines
-from .tally import has_gaps, remark_on, undecided
+from .report_parts import figure_lines, reproduction_lines
+from .tally import remark_on, undecided
 
 __all__ = ["answer", "progress", "theory", "write_attack"]
 
 
-def write_attack(found: Attack, folder: Path) -> tuple[Path, str]:
+def write_attack(found: Attack, folder: Path) -> tuple[Report, str]:
     """Write the report of a search, with its figure and a table of all strategies.
 
-    Returns
-    -------
-    Path
-        The path of the report.
-    str
-        The worst run, as `accord replay` accepts it: a run file if the parties send messages, and otherwise a folder
-        and the number of the run.
+    Return the path of the report, and the worst run as `accord replay` accepts it: a run file if the parties send
+    messages, and otherwise a folder and the number of the run.
     """
     model: Any = found.check.replay(found.run)
     strategies, table = without_absolute_paths(found.strategies, found.table)
@@ -48,76 +45,61 @@ def write_attack(found: Attack, folder: Path) -> tuple[Path, str]:
         # readers have the folder of the report, but perhaps in another place
         place = folder.name / place.relative_to(folder.absolute())
     commands = f"{command('accord', 'replay', place, *number)}\n{command('accord', 'watch', *option, place)}"
+    write_csv(strategies, folder / "strategies.csv")
+    caption = (
+        "Each mark is a conduct with its default parameters, or a strategy of the search. The marks on the right show "
+        "the runs with new random numbers. [strategies.csv](strategies.csv) lists all strategies."
+    )
     with style():
-        drawn = progress(found)
-    write_csv(found.strategies, folder / "strategies.csv")
-    lines = [
-        f"# Worst strategy in {owner_of(type(model.scenario))}, by {found.response.name}",
-        "",
-        *(f"- {line}" for line in answer(found)),
-        f"- {theory(found)}",
-        "",
-        *markdown(found.table),
-        "",
-        f"Each row has {plural(found.check.replicates, 'run')} with random numbers that the search did not "
-        "use. Brackets contain 95 % confidence intervals. The last row compares the first two in pairs of runs with "
-        "equal random numbers.",
-        "",
-        *figure_lines(
-            drawn,
-            "Progress of the search",
-            folder,
-            "progress",
-            "Each mark is a strategy of the search. The marks on the right show the runs with new random numbers. "
-            "[strategies.csv](strategies.csv) lists all strategies.",
-        ),
-        "## The worst run",
-        "",
-        code_block(commands),
-        "",
-        *(
-            []
-            if is_file
-            else [
-                f"In the browser, click on the cell of the worst strategy, and then on run {found.run}.",
-                "",
-            ]
-        ),
-        *reproduction_lines(found.check),
-        f"Optuna {version('optuna')} proposed the strategies.",
-    ]
-    return write_lines(lines, folder / "report.md"), run
+        figure = figure_lines(progress(found), "Progress of the search", folder, "progress", caption)
+    name, (text, *caveats) = code(found.response.name), answer(found)
+    gaps = {f"mean_{gap}": [*(tally.get(gap, 0) for tally in found.tallies), 0] for gap in GAPS}
+    question = f"Which strategy of the traitors is the worst for {name} in {owner_of(type(model.scenario))}?"
+    what = f"Share that {_event(found)}" if found.response.is_share else f"Mean of {name}"
+    title = f"{what} in {found.check.replicates:,} new runs, with 95 % intervals. The difference is paired."
+    first = FirstScreen(question, [text], figure, table.assign(**gaps), title, caveats)
+    hint = f"In the browser, click on the cell of the worst strategy, and then on run {found.run}."
+    lines = ["## The worst run", "", code_block(commands), "", *([] if is_file else [hint, ""])]
+    lines += [*reproduction_lines(found.check), f"Optuna {version('optuna')} proposed the strategies.", ""]
+    lines += ["## Checks against theory", "", escaped(theory(found))]
+    return write_document(first, lines, folder / "report.md"), run
 
 
 def answer(found: Attack) -> list[str]:
-    """Return the answer in sentences."""
-    worst, usual, honest, change = found.table.to_dict("records")
-    name, tried, origins = code(found.response.name), _strategies(found), _origins(found)
+    """Return the answer, and then its caveats."""
+    checked, searched = (sum(map(Counter, part), Counter[str]()) for part in (found.tallies, found.searched))
+    counts = {"Final check": remark_on(checked, advice=False), "Search": remark_on(searched, advice=False)}
+    is_proven = found.response.name in found.proven and not found.smallest
+    caveats = [theory(found) if found.broken or is_proven else "A better attack can exist."]
+    wider = [code(f"conduct={written(conduct)}") for conduct in found.beyond]
+    caveats += [f"A wider range may do more damage: {setting}." for setting in wider]
+    caveats += [f"{stage}: {text}" for stage, text in counts.items() if text]
+    if checked["too_short"] or searched["too_short"]:
+        caveats.append("Use a greater max_steps, so that more runs end.")
+    return [_conclusion(found, is_decided=not undecided(checked + searched)), *caveats]
+
+
+def _conclusion(found: Attack, *, is_decided: bool) -> str:
+    worst, usual, _, change = found.table.to_dict("records")
+    name, tried = code(found.response.name), f"{len(found.strategies):,} strategies"
     if found.strategies["value"].isna().all() and np.isnan(worst["mean"]):
-        return [f"No run decided {name}, so the worst of {tried} is unknown. {origins}", *_remarks(found)]
+        return f"The worst of {tried} is unknown, because no run decided {name}."
     if found.response.is_share and not found.strategies["value"].any() and not worst["mean"] > 0:
-        empty = int(found.strategies["value"].isna().sum())
-        doubt = f" For {empty:,} of them, no run has a result." if empty else ""
-        but = ", but some runs did not decide it" * any(map(undecided, (*found.searched, *found.tallies)))
-        return [f"No run {_event(found)}{but}. The search tried {tried}.{doubt} {origins}", *_remarks(found)]
-    values = [_value(found, *each) for each in zip((worst, usual, honest), found.tallies, strict=True)]
+        doubt = "" if is_decided else ", but some runs did not decide it"
+        return f"The search tried {tried}, and no run {_event(found)}{doubt}."
+    settings = [column for column in found.table.columns if not column.startswith(("traitors", "mean"))]
+    strategy = code(" ".join(f"{setting}={written(worst[setting])}" for setting in settings))
+    harm, known, honest = (_value(found, place) for place in range(3))
     is_share = found.response.is_share and not np.isnan(worst["mean"])
-    text = f"{values[0]} of the runs {_event(found)}" if is_share else f"{name} is {values[0]}"
-    sign = -1 if found.smallest else 1
-    ends = [sign * change[each] for each in ("mean_low", "mean_high")]
-    is_worse = min(ends) > 0 or (np.isnan(ends[0]) and sign * change["mean"] > 0)
-    return [
-        f"With the worst of {tried}, {_named(found, worst)}, {text}. {origins}",
-        f"With the worst conduct of the catalogue and its default parameters, {code(usual['conduct'])}, the result is "
-        f"{values[1]}. With honest traitors, it is {values[2]}.",
-        *(
-            []
-            if is_worse or np.isnan(change["mean"])
-            else ["The search found nothing that is significantly worse than the catalogue."]
-        ),
-        *(f"A wider range may do more damage: {code(f'conduct={written(each)}')}." for each in found.beyond),
-        *_remarks(found),
-    ]
+    harm = f"{harm} of the runs {_event(found)}" if is_share else f"{name} is {harm}"
+    text = (
+        f"The worst of {tried} is {strategy}: {harm}. Honest traitors give {honest}, and the worst conduct "
+    )
+    text += f"with default parameters, {code(usual['conduct'])}, gives {known}."
+    least = -change["mean_high"] if found.smallest else change["mean_low"]
+    if np.isnan(least):  # all pairs of runs have the same difference
+        least = -change["mean"] if found.smallest else change["mean"]
+    return f"{text} The search found nothing clearly worse than this conduct." if least <= 0 else text
 
 
 def theory(found: Attack) -> str:
@@ -128,26 +110,14 @@ def theory(found: Attack) -> str:
             "is outside the assumptions of the proof."
         )
     if found.proven:
-        *others, last = map(code, found.proven)
-        names = f"{', '.join(others)} or {last}" if others else last
-        return (
-            f"There is a proof that so many traitors with these conducts cannot violate {names}. No run did."
-        )
+        return f"A proof says that these traitors cannot violate {' or '.join(map(code, found.proven))}. No run did."
     if found.unproven:
         return f"No proof covers all of these strategies: {found.unproven}."
     return "accord knows no proof that limits the damage."
 
 
 def progress(found: Attack, *, ax: Axes | None = None) -> Axes:
-    """Draw the value of each strategy, the worst value so far, and the values with new random numbers.
-
-    Parameters
-    ----------
-    found
-        The result of `attack`.
-    ax
-        The Axes to draw on. By default, a new figure is created.
-    """
+    """Draw the value of each strategy, the worst value so far, and the values with new random numbers."""
     ax = axes() if ax is None else ax
     table, formulas = found.strategies, formulas_in(ax)
     so_far = table["value"].cummin() if found.smallest else table["value"].cummax()
@@ -179,72 +149,15 @@ def progress(found: Attack, *, ax: Axes | None = None) -> Axes:
     return ax
 
 
-def _remarks(found: Attack) -> list[str]:
-    """Return how many runs of the final check and of the search did not end normally."""
-    checked, searched = (sum(map(Counter, each), Counter[str]()) for each in (found.tallies, found.searched))
-    texts = {"Final check": remark_on(checked)}
-    if has_gaps(checked):
-        worst, usual, *_ = found.table.to_dict("records")
-        names = (
-            f"The worst strategy, {_named(found, worst)}",
-            f"The worst conduct of the catalogue, {code(usual['conduct'])}",
-            "Honest traitors",
-        )
-        texts = dict(zip(names, (remark_on(each, advice=False) for each in found.tallies), strict=True))
-    if has_gaps(searched) or searched["failed"] or (searched["cut"] and not checked["cut"]):
-        texts["Search"] = remark_on(searched, advice=False) + _most_undecided(found)
-    is_short = checked["too_short"] or searched["too_short"]
-    advice = ["Use a greater max_steps, so that more runs end."] if is_short else []
-    return [*(f"{name}: {text}" for name, text in texts.items() if text), *advice]
-
-
-def _most_undecided(found: Attack) -> str:
-    """Return a sentence with the strategy that has the most undecided runs in the search; empty if none has any."""
-    counts = [undecided(each) for each in found.searched]
-    if not any(counts):
-        return ""
-    place, most = int(np.argmax(counts)), max(counts)
-    tally, others = found.searched[place], counts.count(most) - 1
-    runs = tally.get("ok", 0) + tally.get("failed", 0)
-    same = (
-        " So does 1 other strategy." if others == 1 else f" So do {others:,} other strategies." * (others > 0)
-    )
-    return (
-        f" The strategy {_named(found, found.strategies.to_dict('records')[place])} has the most undecided runs, "
-        f"{most:,} of {runs:,}.{same}"
-    )
-
-
-def _named(found: Attack, row: Mapping[Any, Any]) -> str:
-    """Return the settings of the strategy in a row of a table."""
-    settings = [each for each in found.table.columns if not each.startswith(("traitors", "mean"))]
-    return code(" ".join(f"{each}={written(row[each])}" for each in settings))
-
-
-def _origins(found: Attack) -> str:
-    """Return a sentence that explains why there are more strategies than the budget allows."""
-    known = int((found.strategies["origin"] == "catalogue").sum())
-    return (
-        f"The strategies are the {len(found.strategies) - known:,} of the budget, and {plural(known, 'conduct')} "
-        "with default parameters."
-    )
-
-
 def _event(found: Attack) -> str:
     """Return what happens in a run if the response is 1."""
     name = code(found.response.name)
     return f"violated {name}" if found.response.is_property else f"had {name}"
 
 
-def _value(found: Attack, row: dict[Any, Any], tally: Mapping[str, int]) -> str:
-    """Return a mean with its interval. A lower bound is marked."""
-    if np.isnan(row["mean"]):
-        return "unknown"
-    form = share if found.response.is_share else number
-    mean, low, high = (form(row[each]) for each in ("mean", "mean_low", "mean_high"))
-    bound = "at least " if tally.get("unfinished") else ""
-    return bound + (f"{mean} ({low} to {high})" if low else mean)
-
-
-def _strategies(found: Attack) -> str:
-    return f"{len(found.strategies):,} strategies"
+def _value(found: Attack, place: int) -> str:
+    """Return the mean in a row of the table. A lower bound is marked."""
+    text = (share if found.response.is_share else number)(found.table["mean"][place])
+    return (
+        f"at least {text}" if text and found.tallies[place].get("unfinished") else text or "an unknown value"
+    )

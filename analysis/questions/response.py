@@ -1,7 +1,8 @@
 """The response of a run: the result that a question is about, as a number, or as true or false.
 
 A *statistic* is a column of the frame of runs, such as "final_mean", or the value of a column of the frame of steps at
-one step, such as "disagreement@4". All responses follow the rule of `accord.analysis.statistics.endings`.
+one step, such as "disagreement@4". `accord.analysis.statistics.endings` says which runs have no result. A share is
+that among the runs that decided the response, according to their stored verdicts.
 """
 
 import re
@@ -15,7 +16,14 @@ from numpy.typing import ArrayLike
 from ...agents.errors import InputError, UnknownNameError, quoted
 from ...experiments.designs.conditions import evaluated
 from ...experiments.frames.columns import schema
-from ...experiments.frames.outcomes import NO_OUTCOMES, is_cut, is_ok, is_unfinished, marks, outcome_values
+from ...experiments.frames.outcomes import (
+    NO_OUTCOMES,
+    is_ok,
+    is_stopped,
+    is_unfinished,
+    marks,
+    outcome_values,
+)
 from ...models.mesa_model import MesaModel
 from ..runs.quantities import quantities
 from ..statistics.endings import Outcome, at_steps, held, outcome_of
@@ -97,7 +105,7 @@ class Response(NamedTuple):
     def outcome(self, runs: pd.DataFrame) -> Outcome:
         """Return the value of each run, and the reasons why some runs have none."""
         if not self.is_property:
-            return outcome_of(runs, self.name)
+            return outcome_of(runs, self.name, as_stored=True)
         found = held(runs, self.name)
         return found._replace(values=1 - found.values)
 
@@ -197,7 +205,7 @@ def statistic_outcome(result: "Result", name: str) -> Outcome:
         values = at_steps(steps, runs, at[1], [int(at[2])]).iloc[:, 0]
         return Outcome(values, gaps={"missing": values.isna() & is_ok(runs)})
     outcome_values(runs, name)  # this refuses unknown names and texts
-    return outcome_of(runs, name)
+    return outcome_of(runs, name, as_stored=True)
 
 
 def is_condition(response: str) -> bool:
@@ -259,13 +267,13 @@ def success_of(runs: pd.DataFrame, response: str) -> Outcome:
         If the response names no column, or is neither true nor false.
     """
     if _is_named(runs, response):
-        return outcome_of(runs, response)
+        return outcome_of(runs, response, as_stored=True)
     found, ok = _evaluated(runs, response), is_ok(runs)
     is_open = pd.Series(False, index=runs.index)
     for later in _continued(runs, response):
         is_open |= marks(_evaluated(later, response) != found)
     if _at_steps(response):
-        is_open |= found.isna() & is_cut(runs)
+        is_open |= found.isna() & is_stopped(runs)
     values = found.astype(float).where(ok & ~is_open)
     return Outcome(
         values, True, {"inconclusive": ok & is_open, "missing": ok & ~is_open & found.isna()}, (0, 1)

@@ -2,9 +2,8 @@
 
 import re
 from collections.abc import Hashable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property
-from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
@@ -13,14 +12,17 @@ from matplotlib.figure import Figure
 
 from ...experiments.result import Result
 from ...models.files.safe_names import file_name
-from ..drawing.labels import caption, heading, plural, share
+from ..drawing.labels import caption, heading, number, plural, share
 from ..drawing.lettering import formulas_in, keep_as_text
 from ..drawing.style import COLUMN, axes, colour_of, marker_of, style
+from ..reports.document import Report, write_document
+from ..reports.first_screen import MOST_ROWS, FirstScreen
 from ..reports.plain_text import code
 from ..reports.references import cited
+from ..reports.tables import plain
 from .indices import METHODS, Index, Method, Noise
 from .ranges import Range
-from .report_parts import figure_lines, range_lines, reproduction_lines, table_lines, write_lines
+from .report_parts import figure_lines, range_lines, reproduction_lines, table_lines
 from .tally import remark_on, undecided
 
 if TYPE_CHECKING:
@@ -29,6 +31,7 @@ if TYPE_CHECKING:
 __all__ = ["Sensitivity"]
 
 _SIGNS = str.maketrans({"<": " below ", ">": " above ", "!": " not ", "=": " is "})  # for the names of files
+_NAMED = 4  # an answer names at most so many parameters in a list
 _NOISY = 0.05  # a greater share of noise in the means visibly increases the indices
 
 
@@ -75,25 +78,26 @@ class Sensitivity:
         columns: dict[str, Any] = {"parameter": [name for name, each in self.ranges.items() if each.varies]}
         for name in self._method.names:
             value, margin = self.indices[name]
-            columns |= {
-                name: value,
-                f"{name}_low": value - margin,
-                f"{name}_high": value + margin,
-            }
+            columns |= {name: value, f"{name}_low": value - margin, f"{name}_high": value + margin}
         table = pd.DataFrame({**columns, "runs": len(self.result.runs)})
         return table.sort_values(self._method.main, ascending=False, kind="stable", ignore_index=True)
 
     @property
-    def report(self) -> Path:
+    def report(self) -> Report:
         """The path of the report. The table and the figure are in the folders `tables` and `figures` next to it."""
         words = re.sub(r"[^-.\w]+", "-", self.response.translate(_SIGNS))
-        reports = self.result.folder.glob("sensitivity-*.md")
-        others = [each.stem for each in reports if not each.read_bytes().startswith(self._title.encode())]
-        return self.result.folder / f"{file_name(f'sensitivity-{words}', others)}.md"
-
-    @property
-    def _title(self) -> str:
-        return f"# Which parameter matters for {code(self.response)}?"
+        first = FirstScreen(
+            f"Which parameter matters for {code(self.response)}?",
+            [self._ranking()],
+            table=self.table.drop(columns="runs"),
+            title=f"{self._method.quantity}, with 95 % intervals. {'. '.join(self._method.names.values())}.",
+            caveats=[f"{remark_on(self.tally)} {self.noise_in_words}".lstrip()],
+        )
+        reports, title = self.result.folder.glob("sensitivity-*.md"), f"# {first.question}".encode()
+        others = [path.stem for path in reports if not path.read_bytes().startswith(title)]
+        report = Report(self.result.folder / f"{file_name(f'sensitivity-{words}', others)}.md")
+        report.first_screen = first
+        return report
 
     @property
     def _method(self) -> type[Method]:
@@ -106,35 +110,30 @@ class Sensitivity:
 
     def _ranking(self) -> str:
         main, rows = self._method.main, self.table.to_dict("records")
-        hidden = [each for each in rows if each[f"{main}_low"] <= each.get("dummy_high", 0)]
-        seen = [each for each in rows if each not in hidden]
+        seen = [row for row in rows if not row[f"{main}_low"] <= row.get("dummy_high", 0)]
         if not seen:
-            return f"No parameter has a visible effect on {code(self.response)}. More samples show smaller effects."
-        first = [each for each in seen if each[f"{main}_high"] >= seen[0][f"{main}_low"]]
-        if len(first) == 1:
-            text = f"{_listed(first)} matters most for {code(self.response)}."
-        else:
-            text = f"{_listed(first)} matter most for {code(self.response)}. Their intervals overlap. More samples "
-            text += "or replicates can rank them."
-        return f"{text} No effect of {_listed(hidden, 'or')} is visible." if hidden else text
+            return f"No parameter has a clear effect on {code(self.response)}. More samples show smaller effects."
+        first = [row for row in seen if not row[f"{main}_high"] < seen[0][f"{main}_low"]]
+        size = f"for {code(self.response)} ({main} = {number(first[0][main])}"
+        text = f"{_listed(first)} matters most {size})."
+        if len(first) > 1:
+            text = f"{_listed(first)} matter most {size} to {number(first[-1][main])}). More samples can rank them."
+        hidden = [row for row in rows if row not in seen]
+        return f"{text} The effect of {_listed(hidden)} is unclear." if hidden else text
 
     @property
     def noise_in_words(self) -> str:
         """How much of the variance is noise, in words."""
-        replicates = self.result.replicates
-        if replicates == 1:
-            return (
-                "Each point has one run, so the effect of random numbers is unknown. It increases the indices. If the "
-                "model is random, use several replicates."
-            )
+        if self.result.replicates == 1:
+            return "Each point has one run. If the model is random, this increases the indices, so use replicates."
         text = (
             f"Random numbers cause {share(self.noise.of_runs)} of the variance of the runs, and "
-            f"{share(self.noise.of_means)} of the variance of the means over {replicates} replicates. The indices are "
-            "those of the means."
+            f"{share(self.noise.of_means)} of that of the means."
         )
-        if undecided(self.tally):
-            text += " The true noise is greater, and the intervals are too narrow, because some runs have no result."
-        return text + " This noise increases them, so use more replicates." * (self.noise.of_means > _NOISY)
+        if self.noise.of_means > _NOISY:
+            text += " This increases the indices, so use more replicates."
+        doubt = " Undecided runs make the noise and the intervals too small." if undecided(self.tally) else ""
+        return text + doubt
 
     def plot(self, *, ax: "Axes | None" = None) -> "Axes":
         """Draw the indices with their 95 % confidence intervals, and return the axes."""
@@ -166,38 +165,25 @@ class Sensitivity:
 
     def __str__(self) -> str:
         """Return the table as text, with the interval after each index."""
-        texts = {"parameter": self.table["parameter"].tolist()}
-        for name in self._method.names:
-            rows = self.table[[name, f"{name}_low", f"{name}_high"]].itertuples(index=False)
-            texts[name] = [
-                f"{value:.3g}" + ("" if np.isnan(low) else f" ({low:.3g} to {high:.3g})")
-                for value, low, high in rows
-            ]
-        return str(pd.DataFrame(texts).to_string(index=False))
+        return plain(self.table.drop(columns="runs"))
 
     def write(self) -> None:
         """Write the report, the table and the figure to the folder of the runs."""
-        folder, name, doc = self.result.folder, self.report.stem, self._method.__doc__
+        folder, report, doc = self.result.folder, self.report, self._method.__doc__
         with style():
             page = Figure(figsize=(COLUMN, self._height), layout="constrained")
             self.plot(ax=page.subplots())
         meaning = re.sub(r" \[\d\]_", "", caption(doc)).replace("the response", code(self.response))
         plan = self.result.manifest["plan"]
         lines = [
-            self._title,
-            "",
-            self.answer,
-            "",
-            *table_lines(self.table, meaning, folder, name),
-            f"Brackets contain 95 % confidence intervals. {self.noise_in_words}",
-            "",
-            *figure_lines(page, "Sensitivity indices", folder, name),
             "## What was run",
             "",
+            *table_lines(self.table, meaning, folder, report.stem, shown=MOST_ROWS),
             f"{plural(len(self.result.runs), 'run')} of the model {code(plan['model_name'])}: "
             f"{plural(self.samples, 'sample')} for the method {code(self.method)}, with "
             f"{plural(len(self.result.design), 'different point')}, {plural(self.result.replicates, 'replicate')} and "
-            f"seed {plan['seed']}. All values of a parameter are equally likely. Other parameters have their defaults.",
+            f"seed {plan['seed']}. The indices are those of the mean at each point. All values of a parameter are "
+            "equally likely. Other parameters have their defaults.",
             "",
             *range_lines(self.ranges, self.result),
             *reproduction_lines(self.result),
@@ -206,7 +192,8 @@ class Sensitivity:
             "",
             *(f"- {each}" for each in cited(doc)),
         ]
-        write_lines(lines, self.report)
+        figure = figure_lines(page, "Sensitivity indices", folder, report.stem)
+        write_document(replace(report.first_screen, figure=figure), lines, report)
 
     @property
     def _caveat(self) -> str:
@@ -223,7 +210,9 @@ class Sensitivity:
         return 0.8 + 0.35 * len(self.table)
 
 
-def _listed(rows: Sequence[Mapping[Hashable, Any]], word: str = "and") -> str:
-    """Return the names of parameters as a list in words."""
-    names = [code(each["parameter"]) for each in rows]
-    return f" {word} ".join([", ".join(names[:-1]), names[-1]] if len(names) > 1 else names)
+def _listed(rows: Sequence[Mapping[Hashable, Any]]) -> str:
+    """Return the names of parameters as a list in words. A long list ends with the number of the others."""
+    *names, last = (code(row["parameter"]) for row in rows)
+    if len(rows) > _NAMED:
+        names, last = names[: _NAMED - 1], f"{len(rows) - _NAMED + 1} others"
+    return f"{', '.join(names)} and {last}" if names else last

@@ -63,11 +63,8 @@ class Threshold:
                 start = "In some settings, no" if len(self.table) > 1 else "No"
                 levels = ", ".join(f"{each:g}" for each in empty)
                 sentences.append(f"{start} run decided it at {self.factor} = {levels}.")
-            if (
-                self.tally.get("inconclusive")
-                and self.response.isidentifier()
-                and self.response not in quantities
-            ):
+            is_column = self.response.isidentifier() and self.response not in quantities
+            if self.tally.get("inconclusive") and is_column:
                 sentences.append(
                     f"To count inconclusive runs as failures, use the response \"{self.response} == 'held'\"."
                 )

@@ -1,99 +1,88 @@
 """The report of a search: the answer in words, the table and the figure."""
 
 from dataclasses import replace
-from math import isinf
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ...experiments.result import Result
 from ..drawing.labels import number, plural
-from ..reports.plain_text import code, escaped
+from ..reports.document import Report, write_document
+from ..reports.first_screen import MOST_ROWS, FirstScreen
+from ..reports.plain_text import code
 from ..reports.tables import without_absolute_paths, write_csv
 from ..statistics.summary import row_name
-from .report_parts import figure_lines, reproduction_lines, table_lines, write_lines
-from .threshold_figure import draw, title
+from .report_parts import figure_lines, reproduction_lines, table_lines
+from .threshold_figure import draw
 
 if TYPE_CHECKING:
     from .threshold_answer import Threshold
 
-__all__ = ["answer", "write_report"]
+__all__ = ["answer", "first_screen", "write_report"]
 
+_FEW = "there are too few runs"
 _NONE = {
-    "above": "above {target} at all levels of {factor}",
-    "below": "below {target} at all levels of {factor}",
-    "several crossings": "no single threshold, because the share crosses {target} more than once",
+    "above": "the share stays above the target",
+    "below": "the share stays below the target",
+    "several crossings": "the share crosses the target more than once",
+    "undecided": "too few runs decided it",
 }
 
 
 def answer(found: "Threshold") -> list[str]:
     """Return one line for each threshold, such as "Karate: traitors = 1 (95 % interval: 1 to 2)"."""
-    lines = []
-    for row in found.table.to_dict("records"):
-        name = row_name(found.table, row)
-        lines.append(f"{name}: {_value(found, row)}" if name else _value(found, row))
-    return lines
+    rows = found.table.to_dict("records")
+    return [": ".join(filter(None, (row_name(found.table, row), _value(found, row)))) for row in rows]
 
 
 def _value(found: "Threshold", row: dict[Any, Any]) -> str:
     """Return a threshold with its interval, or the reason why there is none."""
-    if row["trend"] in _NONE:
-        return _NONE[row["trend"]].format(target=f"{100 * found.target:g} %", factor=found.factor)
-    if row["trend"] == "undecided":
-        return f"unknown, because too few runs decided it at some levels of {found.factor}" + _bound(
-            found, row
-        )
-    low, high = (number(row[f"threshold_{end}"]) for end in ("low", "high"))
-    if isinf(row["threshold_low"]) and isinf(row["threshold_high"]):
-        interval = "unknown, because there are too few runs"
-    elif isinf(row["threshold_low"]):
-        interval = f"up to {high}"
-    elif isinf(row["threshold_high"]):
-        interval = f"from {low}"
+    if row["trend"] in _NONE or not number(row["threshold"]):
+        return f"no threshold is known, because {_NONE.get(row['trend'], _FEW)}"
+    level, low, high = (number(row[f"threshold{end}"]) for end in ("", "_low", "_high"))
+    interval = f"only {low}" if low == high else f"{low} to {high}"
+    return f"{found.factor} = {level} ({100 * found.confidence:g} % interval: {interval})"
+
+
+def first_screen(found: "Threshold") -> FirstScreen:
+    """Return the beginning of the report, without its figure."""
+    (table,) = without_absolute_paths(found.table)
+    levels, trends = table["threshold"].dropna(), table["trend"][table["threshold"].isna()]
+    if len(table) == 1:
+        text = f"At {answer(found)[0]}." if len(levels) else f"{answer(found)[0].capitalize()}."
     else:
-        interval = f"{low} to {high}" if low != high else f"only {low}"
-    theory = number(row["theory"])
-    return (
-        f"{found.factor} = {number(row['threshold']) or 'unknown'} ({100 * found.confidence:g} % interval: {interval}"
-        + (f"; theory: {theory})" if theory else ")")
+        span = " to ".join(dict.fromkeys(map(number, (levels.min(), levels.max()))))
+        text = f"At {found.factor} = {span}, in {len(levels)} of" if span else "No threshold is known in the"
+        text += f" {len(table)} settings."
+        reasons = trends.map(_NONE).fillna(_FEW).value_counts()
+        text += "".join(f" In {count}, {reason}." for reason, count in reasons.items())
+    return FirstScreen(
+        f"At which level of {code(found.factor)} does the share of runs with {code(found.response)} cross "
+        f"{100 * found.target:g} %?",
+        [text],
+        # the ends have their own columns, because they also bound a threshold that is unknown
+        table=table.rename(columns={"threshold_low": "at_least", "threshold_high": "at_most"}),
+        title=f"Thresholds with {100 * found.confidence:g} % intervals. Whole numbers lie just beyond the crossing.",
+        caveats=[f"{found.remark} The intervals assume a single crossing.".lstrip()],
     )
 
 
-def _bound(found: "Threshold", row: dict[Any, Any]) -> str:
-    """Return what the other levels say about a threshold that is unknown."""
-    low, high = row["threshold_low"], row["threshold_high"]
-    if isinf(low) and isinf(high):
-        return ""
-    bound = f"at most {number(high)}" if isinf(low) else f"at least {number(low)}"
-    return f"; if there is a threshold, it is {bound} ({100 * found.confidence:g} % confidence)"
-
-
-def write_report(found: "Threshold", folder: Path, by: str | None = None) -> Path:
+def write_report(found: "Threshold", folder: Path, by: str | None = None) -> Report:
     """Write ``report.md``, the tables and the figure of a search, and return the path of the report."""
     table, shares = without_absolute_paths(found.table, found.shares)
     found = replace(found, table=table, shares=shares)
+    figure = figure_lines(draw(found, by), "Threshold", folder, "threshold")
     caption = (
         f"Threshold of `{found.factor}`: the level at which the share of runs with {found.response} crosses "
-        f"{100 * found.target:g} %."
+        f"{100 * found.target:g} %. `theory` is the threshold that theory guarantees or predicts."
     )
-    write_csv(found.shares, folder / "tables" / "shares.csv")
-    sentences = answer(found)
+    write_csv(shares, folder / "tables" / "shares.csv")
     lines = [
-        f"# {escaped(title(found))}: the threshold of {escaped(found.factor)}",
-        "",
-        escaped(sentences[0]) if len(sentences) == 1 else f"The table has {len(sentences)} thresholds.",
-        "",
-        *([escaped(found.remark), ""] if found.remark else []),
-        *table_lines(found.table, caption, folder, "threshold"),
-        *figure_lines(draw(found, by), "Threshold", folder, "threshold"),
         "## What was run",
         "",
-        f"The search needed {plural(found.runs, 'run')}. The full grid has {found.grid:,}. For whole numbers, the "
-        "threshold is the first number beyond the crossing. Intervals have a coverage of at least "
-        f"{100 * found.confidence:g} %. They assume that the share crosses the target at most once. `theory` is the "
-        "threshold for the share that theory guarantees or predicts.",
-        "",
-        f"[tables/shares.csv](tables/shares.csv) has the number of runs at each level. {code('rounds/')} has all runs.",
+        *table_lines(table, caption, folder, "threshold", shown=MOST_ROWS),
+        f"The search needed {plural(found.runs, 'run')}. The full grid has {found.grid:,}. "
+        "[tables/shares.csv](tables/shares.csv) has the number of runs at each level. `rounds/` has all runs.",
     ]
     if found.folder is not None:
         lines += ["", *reproduction_lines(Result.open(found.folder / "rounds" / "000"))]
-    return write_lines(lines, folder / "report.md")
+    return write_document(replace(first_screen(found), figure=figure), lines, folder / "report.md")

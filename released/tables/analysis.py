@@ -37,7 +37,11 @@ NAMES: dict[str, dict[str, Entry]] = {
     "analysis.questions.fitting.likelihood": {
         "Prediction.draws": Wrapper("fitting:draws", "scipy.stats.multivariate_t with df=10"),
     },
+    "analysis.questions.fitting.report": {
+        "summary": Wrapper("fitting:summary", "Fit.answer and Fit.warnings")
+    },
     "analysis.questions.report_parts": {
+        "write_lines": Wrapper("reports:write_lines", "accord.analysis.reports.document.write_document"),
         "reproduction_lines": Arguments(
             "session", "reports:reproduction_lines", "reproduction_lines(result)"
         ),

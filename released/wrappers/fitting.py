@@ -1,11 +1,20 @@
-"""Released methods of the likelihood of a fit."""
+"""Released functions and methods of fits."""
 
 import numpy as np
 from numpy.typing import NDArray
 
+from ...analysis.questions.fitting.fit_answer import Fit
 from ...analysis.questions.fitting.likelihood import Prediction
+from ...analysis.reports.tables import plain
 
 _FREEDOM = 10
+
+
+def summary(found: Fit) -> str:
+    """Return the tables, the answer and the warnings as plain text, also those of a more probable rival."""
+    best = (found, *found.rivals)[int(found.settings["probability"].argmax())]
+    answers = ["\nwarning  ".join([fit.answer, *fit.warnings]) for fit in dict.fromkeys([found, best])]
+    return "\n\n".join([*(plain(table) for table in (found.settings, found.table) if len(table)), *answers])
 
 
 def draws(self: Prediction, rng: np.random.Generator) -> NDArray[np.float64]:

@@ -2,7 +2,7 @@
 
 import re
 import shlex
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 
 from ...analysis.reports import methods
@@ -23,6 +23,12 @@ def provenance(_: Callable[..., Iterator[str]], result: Result, session: int) ->
 def reproduction_lines(today: Callable[..., list[str]], result: Result, session: int) -> list[str]:
     """Return the section with the command of one session, and with the versions."""
     return [*today(result)[:2], *provenance(methods.provenance, result, session)]
+
+
+def write_lines(lines: Iterable[str], path: Path) -> Path:
+    """Write the lines of a report, and return its path."""
+    path.write_text("\n".join(lines).rstrip() + "\n", encoding="utf-8", newline="\n")
+    return path
 
 
 def page() -> str:

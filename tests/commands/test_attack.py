@@ -16,10 +16,9 @@ def test_attack_writes_a_run_file_that_replay_reads(
     point = ["traitors=1", "network=complete(n=3)", "allow_below_bound=true", "f=0"]
     size = ["--budget", "3", "--replicates", "1", "--checks", "2"]
     assert called("attack", "generals", *point, "--response", "agreement", *size) == 0
-    *told, report, following = capsys.readouterr().out.splitlines()
-    assert any("of the runs violated agreement" in line for line in told)
-    assert any(line.startswith("No proof covers all of these strategies: ") for line in told)
-    assert Path(report.removeprefix("report   ")).exists()
+    *told, report, _, following = capsys.readouterr().out.splitlines()
+    assert "of the runs violated agreement" in " ".join(" ".join(told).split())
+    assert "No proof covers all of these strategies: " in Path(report.removeprefix("report   ")).read_text()
     assert called(*following.removeprefix("next     accord ").split()) == 0
     assert "agreement      violated" in capsys.readouterr().out
 

@@ -53,6 +53,7 @@ def test_a_question_is_verified_packed_and_compared(
     ask(question, "my q", network=str(tmp_path / "net.csv"))
     folder, sweeps = Path("my q"), sweeps_in(Path("my q")) or ["."]
     (folder / sweeps[0]).with_name("._000").write_bytes(b"")
+    assert len([*folder.glob("*.html")]) == 1
     capsys.readouterr()
     assert called("verify", "my q") == 0
     assert capsys.readouterr().out == "verified    my q\n"

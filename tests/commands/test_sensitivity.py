@@ -20,10 +20,9 @@ def test_the_command_gives_the_answer_of_the_python_call(
     # finds all runs in the folder
     found = sensitivity("averaging", {**factors, "max_steps": 9}, "steps", samples=4)
     assert found.result.sessions[-1]["runs"] == []
-    assert shown == (
-        f"{found}\n\n{found.answer}\n{found.noise_in_words}\n\n"
-        "results  results/averaging-sobol\nreport   results/averaging-sobol/sensitivity-steps.md\n"
-    )
+    assert found.report.first_screen.answer[0].replace("`", "") in " ".join(shown.split())
+    assert "results  results/averaging-sobol\n" in shown
+    assert "report   results/averaging-sobol/sensitivity-steps.md\n" in shown
 
 
 def test_errors_say_whether_runs_exist(called: Called, capsys: pytest.CaptureFixture[str]) -> None:

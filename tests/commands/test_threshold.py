@@ -14,9 +14,8 @@ def test_threshold_names_the_level_and_the_report(
     called: Callable[..., int], capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert called("threshold", "averaging", "traitors=0..3", *QUICK, "--response", "tolerated") == 0
-    target, answer, runs, report = capsys.readouterr().out.splitlines()
-    assert target == "target   Agreed and stayed valid in 50 % of runs"
-    assert answer.strip() == "traitors = 1 (50 % interval: only 1)"
+    runs, _, answer, *_, report, _ = capsys.readouterr().out.splitlines()
+    assert answer == "answer   At traitors = 1 (50 % interval: only 1)."
     assert runs.endswith("of the 400 runs of the full grid")
     assert report == "report   results/threshold/averaging/report.md"
     assert "traitors = 1" in Path("results/threshold/averaging/report.md").read_text()

@@ -1,6 +1,7 @@
 from pathlib import Path
 
 import pytest
+from accord.analysis.questions import report_parts
 from accord.analysis.questions.report_parts import reproduction_lines
 from accord.analysis.reports.methods import provenance
 from accord.experiments import sweep
@@ -19,6 +20,11 @@ def test_provenance_has_the_command_of_the_given_session(
     expected = ["```\naccord run b\n```", *list(provenance(result))[1:]]
     assert list(provenance(result, 1)) == expected
     assert reproduction_lines(result, session=1) == ["## How to reproduce", "", *expected]
+
+
+def test_lines_become_a_file(tmp_path: Path) -> None:
+    write_lines = getattr(report_parts, "write_lines")  # noqa: B009  # type checkers do not know released names
+    assert write_lines(["a", "b", ""], tmp_path / "report.md").read_text() == "a\nb\n"
 
 
 def test_one_page_has_the_columns_of_all_models() -> None:

@@ -17,6 +17,8 @@ if TYPE_CHECKING:
 
 __all__ = ["Fit"]
 
+_WITH_INTERVALS = 3  # an answer with more parameters leaves their intervals to the table
+
 
 @dataclass(frozen=True, repr=False, eq=False)
 class Fit:
@@ -91,27 +93,47 @@ class Fit:
 
     @property
     def answer(self) -> str:
-        """The result in words."""
-        sentences = [self._comparison()] if self.rivals else []
+        """The result in words: the `comparison`, the `conclusion` and the `caveats`."""
+        return " ".join([self.comparison, self.conclusion, *self.caveats]).lstrip()
+
+    @property
+    def comparison(self) -> str:
+        """A sentence that names the most probable setting; empty without rivals."""
+        if not self.rivals:
+            return ""
+        if not self.settings["fits"].any():
+            return f"None of the {len(self.settings)} settings reproduces the data, so their probabilities mean little."
+        best = self.settings.iloc[int(self.settings["probability"].argmax())]
+        percent = "more than 99" if best["probability"] > 0.99 else f"{100 * best['probability']:.0f}"
+        doubt = "" if best["fits"] else ", but it does not fit"
+        return f"The most probable of the {len(self.settings)} settings is {best['setting']} ({percent} %){doubt}."
+
+    @property
+    def conclusion(self) -> str:
+        """Whether this setting reproduces the data, and with which values."""
         subject = f"The setting {self.setting}" if len(self.settings) > 1 else "The model"
         if not self.fits:
-            return " ".join(
-                [*sentences, f"{subject} does not reproduce the data.", *self._against_no_change()]
-            )
-        sentences.append(
-            f"{subject} reproduces the observed {'means' if self.observed.panel is None else 'answers'}."
-        )
-        for row in self.table.to_dict("records"):
-            digits = _digits(row["low"], row["high"])
-            median, low, high = (
-                f"{float(f'{row[name]:.{digits}g}'):.12g}" for name in ("median", "low", "high")
-            )
-            value = "is not determined" if row["determined"] < UNDETERMINED else f"is {median}"
-            sentences.append(f"{row['parameter']} {value} (95 % interval: {low} to {high}).")
-        if self.error:
-            sentences.append(f"The error of measurement has the standard deviation {self.error:.2g}.")
-            sentences += ["This is an estimate, which can hide a misfit of the model."] * self.is_estimated
-        return " ".join([*sentences, *self._against_no_change()])
+            return f"{subject} does not reproduce the data."
+        is_open = self.table["determined"] < UNDETERMINED
+        rows = self.table[~is_open].to_dict("records")
+        values = ", ".join(_value(row, has_interval=len(rows) <= _WITH_INTERVALS) for row in rows)
+        text = f"{subject} reproduces the data{values and f' with {values}'}."
+        unknown = ", ".join(self.table["parameter"][is_open])
+        return f"{text} The data do not determine {unknown}." if unknown else text
+
+    @property
+    def caveats(self) -> list[str]:
+        """Sentences about the error of measurement, and whether the model beats the first wave of a panel."""
+        sentences = []
+        if self.fits and self.error:
+            doubt = ", an estimate that can hide a misfit" if self.is_estimated else ""
+            sentences.append(f"The error of measurement has the standard deviation {self.error:.2g}{doubt}.")
+        if (persons := self.persons) is not None and persons["first"].notna().any():
+            model, rival = (float(f"{error:.3g}") for error in errors_of(persons))
+            verdict = "beats" if model < rival else "does not beat"
+            text = f'The model {verdict} the rival "nobody changes" (errors {model:g} and {rival:g})'
+            sentences.append(f"{text}, which is no proof of influence." if model < rival else f"{text}.")
+        return sentences
 
     def plot(self) -> "Figure":
         """Return a figure of the posterior. If no parameter is free, it shows the predicted and observed values."""
@@ -123,36 +145,15 @@ class Fit:
             return figures.check_figure(self.check, self.observed)
         return figures.posterior_figure(self.posterior, self.ranges, self.table)
 
-    def _against_no_change(self) -> list[str]:
-        """Return whether the model predicts a panel better than the first wave does."""
-        if (persons := self.persons) is None or persons["first"].isna().all():
-            return []
-        model, rival = (float(f"{each:.3g}") for each in errors_of(persons))
-        verdict = "beats" if model < rival else "does not beat"
-        doubt = [
-            "This alone is no proof of influence, because a mean also removes the errors of the first answers."
-        ]
-        return [
-            f'The model {verdict} the rival "nobody changes": '
-            f"the root mean squared errors are {model:g} and {rival:g}.",
-            *(doubt if model < rival else ()),
-        ]
-
-    def _comparison(self) -> str:
-        if not self.settings["fits"].any():
-            return f"None of the {len(self.settings)} settings reproduces the data, so their probabilities mean little."
-        best = self.settings.iloc[int(self.settings["probability"].argmax())]
-        percent = "more than 99" if best["probability"] > 0.99 else f"{100 * best['probability']:.0f}"
-        doubt = "" if best["fits"] else ", but it does not reproduce the data"
-        return f"The most probable of the {len(self.settings)} settings is {best['setting']} ({percent} %){doubt}."
-
     def __repr__(self) -> str:
         warnings = f" Warnings: {len(self.warnings)}." if self.warnings else ""
         return f"<Fit of {self.model}, {self.runs} runs. {self.answer}{warnings}>"
 
 
-def _digits(low: float, high: float) -> int:
-    """Return the number of significant digits that distinguishes the ends of an interval; at least 3."""
-    size = max(abs(low), abs(high))
+def _value(row: Mapping[Any, Any], *, has_interval: bool) -> str:
+    """Return a fitted value with at least 3 significant digits, which tell the ends of its interval apart."""
+    size = max(abs(row["low"]), abs(row["high"]))
     least = max(3, len(str(int(size))))
-    return next((each for each in range(least, 10) if high - low >= size * 10 ** (1 - each)), least)
+    digits = next((n for n in range(least, 10) if row["high"] - row["low"] >= size * 10 ** (1 - n)), least)
+    median, low, high = (f"{float(f'{row[name]:.{digits}g}'):.12g}" for name in ("median", "low", "high"))
+    return f"{row['parameter']} = {median}" + (f" ({low} to {high})" if has_interval else "")

@@ -1,6 +1,7 @@
 """The report of a fit: the answer in words, its warnings, the tables and figures, and a run to replay."""
 
 import os
+import re
 from pathlib import Path
 
 import pandas as pd
@@ -8,60 +9,55 @@ import pandas as pd
 from ....agents.errors import InputError
 from ....agents.shell import command
 from ....experiments.result import Result
-from ...drawing.labels import number, plural
+from ...drawing.labels import plural
+from ...reports.document import Report, write_document
+from ...reports.first_screen import MOST_ROWS, FirstScreen
 from ...reports.plain_text import code, code_block, escaped
 from ...reports.tables import without_absolute_paths, write_csv
-from ..report_parts import figure_lines, range_lines, reproduction_lines, table_lines, write_lines
+from ..report_parts import figure_lines, range_lines, reproduction_lines, table_lines
 from .diagnosis import FITS
-from .figures import check_figure, persons_figure, posterior_figure
+from .figures import check_figure, persons_figure
 from .fit import Fit
 
-__all__ = ["summary", "write_fit"]
+__all__ = ["write_fit"]
+
+_SETTINGS = (
+    "The probabilities assume that one of the settings is true. A setting fits if its p-value is at least "
+    f"{FITS:g}: the probability that its own data are at least as far from their best prediction."
+)
 
 
-def write_fit(found: Fit) -> tuple[Path, str]:
+def write_fit(found: Fit) -> tuple[Report, str]:
     """Write the report of a fit to its folder, with the tables and figures of each setting.
 
-    Returns
-    -------
-    Path
-        The path of the report.
-    str
-        A run at the best point of the most probable setting, as `accord replay` accepts it.
-
-    Raises
-    ------
-    InputError
-        If the fit has no folder.
+    Return the path of the report, and a run at the best point of the most probable setting, as `accord replay` accepts
+    it. Raise InputError if the fit has no folder.
     """
     folder, observed = found.folder, found.observed
     if folder is None:
         raise InputError("this fit has no folder for a report; repeat it with the argument `out`")
-    fits = (found, *found.rivals)
-    best = _most_probable(found).best
+    fits, winner = (found, *found.rivals), int(found.settings["probability"].argmax())
+    best = fits[winner].best
     run = command(Path(best["folder"]), best["run"])
     # readers have the folder of the report, but perhaps in another place
     inside = Path(folder.absolute().name) / os.path.relpath(best["folder"], folder)
-    (data,) = without_absolute_paths(
-        observed.frame.reset_index() if observed.panel is None else observed.panel
-    )
-    counted = (
-        plural(len(observed.statistics), "statistic")
-        if observed.panel is None
-        else plural(len(data), "answer")
-    )
+    panel = observed.panel
+    (data,) = without_absolute_paths(observed.frame.reset_index() if panel is None else panel)
+    counted = plural(len(observed.statistics), "statistic") if panel is None else plural(len(data), "answer")
     write_csv(data, folder / "tables" / "observed.csv")
-    lines = [
-        f"# Which values of {code(found.model)} reproduce {code(observed.source)}?",
-        "",
-        escaped(found.answer),
-        "",
-        *_comparison(found, folder),
-    ]
-    for place, each in enumerate(fits):
-        lines += [f"## The setting {code(each.setting)}", ""] if found.rivals else []
-        lines += [escaped(each.answer), ""] if place else []
-        lines += _setting(each, folder, f"-{place + 1}" if place else "")
+    (settings,) = without_absolute_paths(found.settings)
+    parts = [_parts(fitted, folder, f"-{place + 1}" if place else "") for place, fitted in enumerate(fits)]
+    drawn, main, title, _ = parts[winner][0]
+    main, title = (settings, _SETTINGS) if found.rivals else (main, title)
+    lines = ["## Test of the fit", ""]
+    lines += table_lines(settings, _SETTINGS, folder, "settings", shown=MOST_ROWS if found.rivals else 0)
+    for place, fitted in enumerate(fits):
+        lines += [f"## The setting {code(fitted.setting)}" if found.rivals else "## The fit", ""]
+        lines += [] if place == winner else [escaped(" ".join([fitted.conclusion, *fitted.caveats])), ""]
+        lines += [line for warning in fitted.warnings for line in (f"**Warning.** {escaped(warning)}", "")]
+        for figure, table, caption, name in parts[place]:
+            lines += [] if figure is drawn else figure
+            lines += table_lines(table, caption, folder, name, shown=MOST_ROWS if table is main else 0)
     lines += [
         "## What was run",
         "",
@@ -72,12 +68,9 @@ def write_fit(found: Fit) -> tuple[Path, str]:
         + "".join(f"{code(each)} is as in the data. " for each in observed.conditions)
         + "Other parameters have their defaults.",
         "",
-        *(
-            [f"Notes on {code(observed.source)}: {escaped('; '.join(observed.notes))}.", ""]
-            if observed.notes
-            else []
-        ),
     ]
+    if observed.notes:
+        lines += [f"Notes on {code(observed.source)}: {escaped('; '.join(observed.notes))}.", ""]
     for each in fits:
         table = range_lines(each.ranges, Result.open(each.best["folder"]))
         lines += [f"{code(each.setting)}:", "", *table] if found.rivals and table else table
@@ -88,99 +81,54 @@ def write_fit(found: Fit) -> tuple[Path, str]:
         "",
         *reproduction_lines(Result.open(best["folder"])),
     ]
-    return write_lines(lines, folder / "report.md"), run
+    first = _first_screen(found, fits[winner], drawn, main, title)
+    return write_document(first, lines, folder / "report.md"), run
 
 
-def summary(found: Fit) -> str:
-    """Return the tables, the answer and the warnings as plain text, also those of a more probable rival."""
-    tables = [found.settings] * bool(found.rivals) + [found.table] * bool(len(found.table))
-    texts = [each.map(number).to_string(index=False) for each in without_absolute_paths(*tables)]
-    best = _most_probable(found)
-    shown = [found] if best is found else [found, best]
-    texts += ["\nwarning  ".join([each.answer, *each.warnings]) for each in shown]
-    return "\n\n".join(texts)
-
-
-def _most_probable(found: Fit) -> Fit:
-    probabilities = found.settings.set_index("setting")["probability"]
-    return max((found, *found.rivals), key=lambda each: probabilities[each.setting])
-
-
-def _comparison(found: Fit, folder: Path) -> list[str]:
-    """Return the table of the competing settings, or the test of the only one."""
-    test = (
-        "the probability that data from the fitted model itself are at least as far from their best prediction. "
-        f"A setting fits if this is at least {FITS:g}."
-    )
-    if not found.rivals:
-        return [
-            f"The p-value of the misfit is {_p_value(found.settings['p_value'].iloc[0])}. It is {test}",
-            "",
-        ]
-    caption = (
-        "The competing settings. The probabilities assume that one of them is true, and that all were equally likely "
-        f"before. The p-value is {test}"
-    )
-    return table_lines(without_absolute_paths(found.settings)[0], caption, folder, "settings")
-
-
-def _p_value(value: float) -> str:
-    return "below 0.001" if value < 0.001 else f"{value:.2g}"
-
-
-def _setting(found: Fit, folder: Path, suffix: str) -> list[str]:
-    """Return the warnings, tables and figures of one setting. The names of its files end with a suffix."""
-    lines = [line for each in found.warnings for line in (f"**Warning.** {escaped(each)}", "")]
-    if len(found.table):
-        write_csv(found.posterior, folder / "tables" / f"posterior{suffix}.csv")
-        lines += table_lines(
-            _with_interval(found.table, "median"),
-            "The median of each parameter with its 95 % credible interval. `determined` is the share of the range that "
-            "the interval excludes."
-            + ("" if found.fits else " The setting does not fit, so these numbers are not reliable."),
-            folder,
-            f"parameters{suffix}",
-        )
-        lines += figure_lines(
-            posterior_figure(found.posterior, found.ranges, found.table),
-            "Posterior of the parameters",
-            folder,
-            f"posterior{suffix}",
-            "Probability of each value before (prior) and after (posterior) the data are known. "
-            + "For pairs of parameters, darker cells are more probable. " * (len(found.table) > 1)
-            + f"[tables/posterior{suffix}.csv](tables/posterior{suffix}.csv) has the draws.",
-        )
-    if (persons := found.persons) is not None:
-        dots = (
-            "Each dot is the answer of a person in a wave, and larger dots are several equal ones. Exact predictions "
-            "are on the line. The errors are root mean squares, for the later answers of the persons in the first wave."
-        )
-        rows = "Each answer, the person's answer in the first wave, and the prediction with its 95 % range."
-        return [
-            *lines,
-            *figure_lines(
-                persons_figure(persons), "Observed and predicted answers", folder, f"check{suffix}", dots
-            ),
-            *table_lines(_with_interval(persons, "predicted"), rows, folder, f"check{suffix}"),
-        ]
-    (check,) = without_absolute_paths(found.check)
-    return [
-        *lines,
-        *figure_lines(
-            check_figure(found.check, found.observed),
-            "Observed and predicted values",
-            folder,
-            f"check{suffix}",
-            "The fitted model expects each observed mean in its range with a probability of 95 %.",
-        ),
-        *table_lines(
-            _with_interval(check, "predicted"),
-            "The observed means, and the predicted means with their 95 % ranges. The last two columns have the "
-            "smallest and the greatest value of all runs.",
-            folder,
-            f"check{suffix}",
-        ),
+def _first_screen(found: Fit, chosen: Fit, figure: list[str], table: pd.DataFrame, title: str) -> FirstScreen:
+    """Return the beginning of the report, about the `chosen` setting. A warning keeps its diagnosis and numbers."""
+    model, data = code(found.model), code(found.observed.source)
+    asked = f"Which values of {model}" if len(found.table) else f"Does {model}"
+    question = f"Which setting of {model} fits {data} best?" if found.rivals else f"{asked} reproduce {data}?"
+    warnings = [
+        sentence
+        for warning in chosen.warnings
+        for place, sentence in enumerate(re.split(r"(?<=\.) (?=[A-Z])", warning))
+        if not place or re.search(r"\d", sentence)
     ]
+    answer = f"{found.comparison} {chosen.conclusion}".lstrip()
+    return FirstScreen(question, [answer], figure, table, title, [*warnings, *chosen.caveats])
+
+
+def _parts(found: Fit, folder: Path, suffix: str) -> list[tuple[list[str], pd.DataFrame, str, str]]:
+    """Return the lines of each figure of a setting, with its table, caption and name. The main figure comes first."""
+    name = f"check{suffix}"
+    if (table := found.persons) is not None:
+        drawn = persons_figure(table)
+        caption = "Each answer, that in the first wave, and the prediction with its 95 % range."
+        marks = (
+            "Larger dots are equal answers. Exact predictions are on the line. Errors are root mean squares."
+        )
+    else:
+        (table,), drawn = without_absolute_paths(found.check), check_figure(found.check, found.observed)
+        caption = "The observed means, and the predicted means with their 95 % ranges."
+        marks = "The fitted model expects each observed mean in its range with a probability of 95 %."
+    figure = figure_lines(drawn, "Observed and predicted values", folder, name, marks)
+    check = figure, _with_interval(table, "predicted"), caption, name
+    if found.table.empty:
+        return [check]
+    name = f"posterior{suffix}"
+    write_csv(found.posterior, folder / "tables" / f"{name}.csv")
+    marks = (
+        "Probability of each value before (prior) and after (posterior) the data are known. For pairs of parameters, "
+        f"darker cells are more probable. [tables/{name}.csv](tables/{name}.csv) has the draws."
+    )
+    figure = figure_lines(found.plot(), "Posterior of the parameters", folder, name, marks)
+    caption = "Medians with 95 % credible intervals. `determined` is the share of the range that the interval excludes."
+    if not found.fits:
+        caption += " The setting does not fit, so these numbers are not reliable."
+    values = figure, _with_interval(found.table, "median"), caption, f"parameters{suffix}"
+    return [values, check] if found.fits else [check, values]
 
 
 def _with_interval(table: pd.DataFrame, column: str) -> pd.DataFrame:

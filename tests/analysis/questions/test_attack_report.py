@@ -9,6 +9,7 @@ from unittest.mock import patch
 import numpy as np
 import pandas as pd
 import pytest
+from accord.analysis.drawing.labels import number
 from accord.analysis.questions.attack import Attack, attack
 from accord.analysis.questions.attack_report import answer, progress, theory, write_attack
 from accord.analysis.questions.response import Response
@@ -22,10 +23,15 @@ def test_the_report_names_the_strategy_and_a_run_that_can_be_repeated(found: Att
     text = report.read_text()
     assert found.table["conduct"][0] in text
     assert f"accord replay {run}" in text
-    folder, number = run.rsplit(" ", 1)
-    again = Result.open(folder).replay(int(number))
+    folder, place = run.rsplit(" ", 1)
+    again = Result.open(folder).replay(int(place))
     assert again.outcome()["final_mean"] == found.check.runs["final_mean"][found.run]
-    assert {each.name for each in tmp_path.iterdir()} == {"report.md", "strategies.csv", "figures"}
+    assert {each.name for each in tmp_path.iterdir()} == {
+        "report.md",
+        "report.html",
+        "strategies.csv",
+        "figures",
+    }
 
 
 def test_the_line_never_goes_back(found: Attack) -> None:
@@ -35,21 +41,23 @@ def test_the_line_never_goes_back(found: Attack) -> None:
     assert (np.diff(np.asarray(line.get_ydata(), dtype=float)) >= 0).all()
 
 
-def test_answers_in_words(found: Attack) -> None:
-    first, second, third = answer(found)
-    assert third == "Final check: Of 9 runs, 9 were cut by a limit."
-    assert first.startswith("With the worst of 24 strategies, `conduct='stubborn(value=")
-    assert second.startswith("With the worst conduct of the catalogue and its default parameters, `stubborn`")
+def test_the_answer_has_the_cells_of_the_table(found: Attack) -> None:
+    text, *caveats = answer(found)
+    assert len(text.split()) <= 50
+    assert found.table["conduct"][0] in text
+    assert all(number(mean) in text for mean in found.table["mean"][:3])
+    assert caveats[0] == "A better attack can exist."
+    assert "clearly worse" not in text
     # traitors that want small values gain nothing from this strategy
-    assert "nothing that is significantly worse" in answer(replace(found, smallest=True))[2]
+    assert "nothing clearly worse" in answer(replace(found, smallest=True))[0]
 
 
-def test_theory_in_words(found: Attack) -> None:
-    assert theory(found) == "accord knows no proof that limits the damage."
-    assert theory(replace(found, unproven="n is 3")) == "No proof covers all of these strategies: n is 3."
-    assert "cannot violate `validity`. No run did." in theory(replace(found, proven=("validity",)))
-    assert "cannot violate `a`, `b` or `c`." in theory(replace(found, proven=("a", "b", "c")))
-    assert "This is a bug in accord" in theory(replace(found, broken=("validity in run 3 of catalogue",)))
+def test_a_proof_is_a_caveat_only_if_it_fails_or_covers_the_response(found: Attack) -> None:
+    assert "n is 3" in theory(replace(found, unproven="n is 3"))
+    proven = replace(found, proven=("validity",))
+    assert theory(proven) not in answer(proven)
+    assert theory(proven) in answer(replace(proven, response=Response("validity", "1", True, True)))
+    assert "This is a bug in accord" in answer(replace(found, broken=("validity in run 3 of catalogue",)))[1]
 
 
 SHORT = {"network": "path(n=5)", "traitors": 1, "conduct": "stubborn(value=0..9)", "max_steps": 2}
@@ -61,14 +69,13 @@ SMALL = {"budget": 3, "replicates": 1, "checks": 2}
 def test_cut_runs_do_not_show_that_agreement_is_safe(tmp_path: Path) -> None:
     found = attack("averaging", SHORT, "agreement", **SMALL, out=tmp_path)
     assert found.strategies["value_inconclusive"].tolist() == [1] * 4
-    first, *others, last = answer(found)
-    assert first == (
-        "No run decided `agreement`, so the worst of 4 strategies is unknown. "
-        "The strategies are the 3 of the budget, and 1 conduct with default parameters."
-    )
-    assert "2 were inconclusive" in others[0]
+    first, _, checked, *_, last = answer(found)
+    assert first == "The worst of 4 strategies is unknown, because no run decided `agreement`."
+    assert "Of 6 runs" in checked
     assert last.startswith("Use a greater max_steps")
-    assert first in write_attack(found, tmp_path)[0].read_text()
+    text = write_attack(found, tmp_path)[0].read_text()
+    assert first in text
+    assert "| (2 inconclusive) |" in text
 
 
 @pytest.mark.slow
@@ -76,12 +83,11 @@ def test_a_strategy_that_stalls_runs_is_named_although_none_violates_the_propert
     point = {"network": "complete(n=4)", "traitors": 1, "conduct": ["silent", "random"], "max_steps": 60}
     with patch.object(Response, "outcome", _stalled_by_random):
         found = attack("averaging", point, "termination", budget=1, replicates=2, checks=4)
-    first, worst, _, search, *_ = answer(found)
-    assert first.startswith("No run violated `termination`, but some runs did not decide it.")
-    assert worst.startswith("The worst strategy, `conduct=random")
-    assert "2 were inconclusive" in worst
-    assert search.startswith("Search: Of 6 runs")
-    assert "`conduct=random placement=random` has the most undecided runs, 1 of 2." in search
+    assert "no run violated `termination`, but some runs did not decide it." in answer(found)[0]
+    assert found.table["conduct"][0].startswith("random")
+    assert found.tallies[0]["inconclusive"] == 2
+    assert found.strategies.set_index("conduct")["value_inconclusive"]["random"].max() == 1
+    assert any(caveat.startswith("Search: Of 6 runs") for caveat in answer(found))
 
 
 def _stalled_by_random(_: Response, runs: pd.DataFrame) -> Outcome:
@@ -94,9 +100,9 @@ def _stalled_by_random(_: Response, runs: pd.DataFrame) -> Outcome:
 def test_a_delay_beyond_the_limit_is_a_lower_bound() -> None:
     # a traitor that says something new in each step keeps the others moving; honest parties agree in a few steps
     point = {"network": "complete(n=4)", "traitors": 1, "conduct": ["random", "silent"], "max_steps": 60}
-    first, second, *_ = answer(attack("averaging", point, "steps", **SMALL))
-    assert "`steps` is at least 60" in first
-    assert "it is at least" not in second
+    text = answer(attack("averaging", point, "steps", **SMALL))[0]
+    assert "`steps` is at least 60" in text
+    assert "Honest traitors give at least" not in text
 
 
 @pytest.mark.usefixtures("blank_figures")

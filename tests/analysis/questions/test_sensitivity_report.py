@@ -14,13 +14,9 @@ from matplotlib import pyplot as plt
 @pytest.mark.parametrize(
     ("total", "error", "answer"),
     [
-        ((0.1, 0.9, 0), 0.01, "`x2` matters most for `y`. No effect of `x3` is visible."),
-        (
-            (0.5, 0.6, 0.2),
-            0.05,
-            "`x2` and `x1` matter most for `y`. Their intervals overlap. More samples or replicates",
-        ),
-        ((0.1, 0.1, 0), 0.3, "No parameter has a visible effect on `y`. More samples show smaller effects."),
+        ((0.1, 0.9, 0), 0.01, "`x2` matters most for `y` (ST = 0.9). The effect of `x3` is unclear."),
+        ((0.5, 0.6, 0.2), 0.05, "`x2` and `x1` matter most for `y` (ST = 0.6 to 0.5)."),
+        ((0.1, 0.1, 0), 0.3, "No parameter has a clear effect on `y`."),
     ],
 )
 def test_the_answer_respects_the_intervals(
@@ -30,13 +26,20 @@ def test_the_answer_respects_the_intervals(
     assert replace(analysed, indices={"S1": index, "ST": index}).answer.startswith(answer)
 
 
-def test_noise_is_explained(analysed: Sensitivity, monkeypatch: pytest.MonkeyPatch) -> None:
-    assert "the effect of random numbers is unknown" in analysed.noise_in_words
+def test_a_long_list_of_parameters_is_counted(analysed: Sensitivity) -> None:
+    ranges = {f"x{place}": analysed.ranges["x1"] for place in range(20)}
+    index = Index(np.repeat([0.1, 0], 10), np.full(20, 0.01))
+    text = replace(analysed, ranges=ranges, indices={"S1": index, "ST": index}).answer
+    assert text.count("and 7 others") == 2
+    assert len(text.split()) <= 50
+
+
+def test_noise_is_a_caveat(analysed: Sensitivity, monkeypatch: pytest.MonkeyPatch) -> None:
+    assert "one run" in analysed.noise_in_words
     monkeypatch.setattr(type(analysed.result), "replicates", 5)
-    assert replace(analysed, noise=Noise(0.3, 0.1)).noise_in_words == (
-        "Random numbers cause 30 % of the variance of the runs, and 10 % of the variance of the means over 5 "
-        "replicates. The indices are those of the means. This noise increases them, so use more replicates."
-    )
+    (caveat,) = replace(analysed, noise=Noise(0.3, 0.1)).report.first_screen.caveats
+    assert all(part in caveat for part in ("30 %", "10 %", "more replicates"))
+    assert "more replicates" not in replace(analysed, noise=Noise(0.1, 0.02)).noise_in_words
 
 
 def test_the_figure_shows_each_index_with_its_interval(analysed: Sensitivity) -> None:
@@ -64,6 +67,7 @@ def test_the_report_has_the_answer_and_all_settings(analysed: Sensitivity) -> No
     ):
         assert part in text
     folder = analysed.report.parent
+    assert "data:image/png;base64,iVBOR" in (folder / "sensitivity-y.html").read_text("utf-8")
     for link in ("figures/sensitivity-y.png", "figures/sensitivity-y.pdf", "tables/sensitivity-y.tex"):
         assert link in text
         assert (folder / link).exists()
@@ -85,6 +89,6 @@ def test_no_response_replaces_the_report_of_another(analysed: Sensitivity) -> No
 def test_the_text_has_an_interval_after_each_index(analysed: Sensitivity) -> None:
     first: Any = analysed.table.iloc[0]
     header, line, *_ = str(analysed).splitlines()
-    assert header.split() == ["parameter", "ST", "S1"]
-    assert line.split()[:2] == [first["parameter"], f"{first['ST']:.3g}"]
-    assert f"({first['ST_low']:.3g} to {first['ST_high']:.3g})" in line
+    assert header.split() == ["Parameter", "ST", "S1"]
+    assert line.split()[:2] == [first["parameter"], f"{first['ST']:.4g}"]
+    assert f"({first['ST_low']:.4g} to {first['ST_high']:.4g})" in line

@@ -138,7 +138,7 @@ def test_cut_runs_make_no_threshold(tmp_path: Path) -> None:
     assert (row["trend"], np.isnan(row["threshold"])) == ("undecided", True)
     assert found.shares.query("runs > 0")["max_steps"].tolist() == [6]
     assert row["inconclusive"] == found.shares["undecided"].sum() == found.runs - row["runs"] > 0
-    assert answer(found)[0].startswith("unknown, because too few runs decided it")
+    assert answer(found) == ["no threshold is known, because too few runs decided it"]
     assert "Use a greater max_steps" in (tmp_path / "report.md").read_text()
     assert threshold("averaging", "max_steps", **question, out=tmp_path).table.equals(found.table)
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import pandas as pd
 import pytest
 from accord.analysis.questions.threshold import Threshold
-from accord.analysis.questions.threshold_report import answer, write_report
+from accord.analysis.questions.threshold_report import answer, first_screen, write_report
 
 
 @pytest.fixture
@@ -33,13 +33,20 @@ def found() -> Threshold:
     )
 
 
-def test_each_threshold_has_an_answer_in_words(found: Threshold) -> None:
-    assert answer(found) == [
-        "Karate: traitors = 2 (95 % interval: 1 to 2; theory: 3)",
-        "Ring: traitors = 1 (95 % interval: only 1)",
-        "Path: traitors = unknown (95 % interval: unknown, because there are too few runs)",
-        "Star: above 50 % at all levels of traitors",
-    ]
+def test_each_threshold_has_a_line(found: Threshold) -> None:
+    karate, ring, path, star = answer(found)
+    assert karate == "Karate: traitors = 2 (95 % interval: 1 to 2)"
+    assert "only 1" in ring
+    assert "too few runs" in path
+    assert "above" in star
+
+
+def test_the_first_screen_counts_the_settings_and_keeps_the_bounds(found: Threshold) -> None:
+    first = first_screen(found)
+    assert first.answer[0].startswith("At traitors = 1 to 2, in 2 of 4 settings.")
+    assert first.answer[0].count("In 1,") == 2
+    assert "| path | 3 | 0 |  | -inf | inf | falls |  |" in first.lines()
+    assert first_screen(replace(found, table=found.table[2:])).answer[0].startswith("No threshold is known")
 
 
 @pytest.mark.slow

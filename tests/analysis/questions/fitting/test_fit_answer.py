@@ -33,11 +33,9 @@ def answer(
 
 
 def test_values_have_enough_digits() -> None:
-    assert answer([True], [1]).endswith("a is 0.312 (95 % interval: 0.2 to 0.4).")
-    assert "1000.2 (95 % interval: 1000.1 to 1000.3)" in answer(
-        [True], [1], ("a", 1000.2, 1000.1, 1000.3, 0.9)
-    )
-    assert "a is not determined" in answer([True], [1], ("a", 0.5, 0, 1, 0.05))
+    assert answer([True], [1]).endswith("a = 0.312 (0.2 to 0.4).")
+    assert "1000.2 (1000.1 to 1000.3)" in answer([True], [1], ("a", 1000.2, 1000.1, 1000.3, 0.9))
+    assert "do not determine a" in answer([True], [1], ("a", 0.5, 0, 1, 0.05))
 
 
 def test_a_setting_that_does_not_fit_gives_no_values() -> None:

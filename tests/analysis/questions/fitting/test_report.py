@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import replace
+from importlib import import_module
 from pathlib import Path
 
 import pandas as pd
@@ -9,7 +10,7 @@ import pytest
 from accord.agents.errors import InputError
 from accord.analysis.questions.fitting.fit import Fit, fit
 from accord.analysis.questions.fitting.observed import read_observed
-from accord.analysis.questions.fitting.report import summary, write_fit
+from accord.analysis.questions.fitting.report import write_fit
 from accord.experiments import Result
 from accord.models import Exchange
 
@@ -32,7 +33,11 @@ def compared(tmp_path_factory: pytest.TempPathFactory) -> Fit:
 def test_the_report_has_each_setting_and_a_run_of_the_most_probable_one(compared: Fit) -> None:
     report, run = write_fit(compared)
     text, folder = report.read_text(), report.parent
-    assert compared.answer in text
+    first = report.first_screen
+    assert first.answer == [f"{compared.comparison} {compared.rivals[0].conclusion}"]
+    assert len(first.answer[0].split()) <= 50
+    assert first.table.equals(compared.settings)
+    assert "posterior-2.png" in first.figure[0]
     assert all(f"**Warning.** {each}" in text for each in compared.warnings)
     assert text.count("## The setting") == 2
     links = {folder / each for each in re.findall(r"\]\((.*?)\)", text)}
@@ -45,10 +50,22 @@ def test_the_report_has_each_setting_and_a_run_of_the_most_probable_one(compared
     assert str(folder) not in text.partition("## How to reproduce")[0]
 
 
-def test_the_summary_has_the_values_of_the_most_probable_setting(compared: Fit) -> None:
-    assert "exchange.propensity is 0." in summary(compared)
+@pytest.mark.usefixtures("blank_figures")
+def test_a_misfit_shows_the_data_first_and_keeps_its_diagnosis(compared: Fit, tmp_path: Path) -> None:
+    alone = replace(compared, settings=compared.settings[:1], rivals=(), folder=tmp_path)
+    warnings = ("Too few groups. There are 3. Add some.",)
+    first = write_fit(replace(alone, warnings=warnings))[0].first_screen
+    assert first.answer == ["The model does not reproduce the data."]
+    assert first.table["observed"].tolist() == pytest.approx([0.2])
+    assert first.caveats == ["Too few groups.", "There are 3."]
+
+
+def test_the_released_summary_has_the_values_of_the_most_probable_setting(compared: Fit) -> None:
     warned = replace(compared, rivals=(replace(compared.rivals[0], warnings=("Too few groups.",)),))
-    assert summary(warned).endswith("warning  Too few groups.")
+    with pytest.deprecated_call():
+        text = import_module(write_fit.__module__).summary(warned)
+    assert "exchange.propensity = 0." in text
+    assert text.endswith("warning  Too few groups.")
 
 
 def test_a_report_needs_a_folder(compared: Fit) -> None:
