@@ -16,12 +16,12 @@ from numpy.typing import NDArray
 from pandas import DataFrame, isna, to_numeric
 from scipy.stats import binom
 
-from ..drawing.labels import level_labels, plural
+from ..drawing.labels import level_labels
 from ..runs.quantities import quantities
 from ..runs.scenarios import described, with_sizes
 from ..statistics.comparisons import significant
 from ..statistics.intervals import stratified
-from ..statistics.summary import factors, row_name, summarise
+from ..statistics.summary import factors, spread, summarise
 from ..theory import quorums
 from . import measure
 
@@ -30,46 +30,21 @@ __all__ = ["availability"]
 Counts = NDArray[Any]
 
 _PROBABILITIES = (0.01, 0.05, *(tenths / 10 for tenths in range(1, 10)))
-_REPORTED = 0.1
-
-
-def _answer(table: DataFrame) -> str:
-    known = table[table["formula"].notna() & table["available"].notna()]
-    text = (
-        f"The availability differs significantly from the formula at {(~known['within']).sum():,} of "
-        f"{plural(len(known), 'point')} (5 % level, Holm's correction)."
-    )
-    if known.empty:
-        text = "The availability cannot be compared with a formula."
-    labels = level_labels(table["protocol"])
-    phrases = [
-        row_name(
-            known, row, f"{labels[row['protocol']]} on {row['nodes']} servers", but=("protocol", "nodes", "p")
-        )
-        + f" {row['available']:.5f} ({row['formula']:.5f})"
-        for row in known[known["p"] == _REPORTED].to_dict("records")
-    ]
-    if phrases:
-        text += (
-            f" Availability (and formula) if each server is down with p = {_REPORTED}: {'; '.join(phrases)}."
-        )
-    if "cut" in table.columns:
-        text += " The store counts as available only if it answered before the limit of the run."
-    return text
 
 
 def _digest(table: DataFrame) -> DataFrame:
-    """Return only the rows for a few values of p, with names that connect the interval to its value."""
-    rows = table[table["p"].isin((0.01, _REPORTED, 0.3, 0.5))]
-    return rows.rename(columns={"low": "available_low", "high": "available_high"})
+    """Return the availability, with a column for each of a few values of p."""
+    rows = table[table["p"].isin((0.1, 0.3, 0.5, 0.7))]
+    return spread(
+        rows.assign(protocol=rows["protocol"].map(level_labels(rows["protocol"]))), "p", "available"
+    )
 
 
 @measure(
     features=("store",),
     needs=("protocol", "nodes", "traitors", "asked", "answered"),
-    answer=_answer,
     digest=_digest,
-    counted=lambda table: table[table["p"] == table["p"].min()],
+    check=lambda table: ~table["within"],
 )
 def availability(runs: DataFrame) -> DataFrame:
     """Probability that all commands are answered if servers are down independently, each with probability p.

@@ -14,13 +14,14 @@ one round.
 import numpy as np
 from pandas import DataFrame, Series, concat
 
-from ..drawing.labels import level_labels
 from ..runs.frames import group_numbers, require
 from ..runs.scenarios import described, with_sizes, without_traitors
 from ..runs.verdicts import ATTACK
 from ..statistics.endings import Outcome
-from ..statistics.summary import factors, row_name, summarise
-from ..statistics.tallies import duration, tally
+from ..statistics.summary import factors, keys, summarise
+from ..statistics.tallies import duration
+from ..subjects.messages import is_lockstep
+from ..subjects.stores import by_protocol
 from ..theory.message_cost import delays, messages
 from . import measure
 
@@ -29,30 +30,21 @@ __all__ = ["command_cost"]
 _COSTS = {"messages": "messages", "bytes": "bytes", "delays": "waited"}
 
 
-def _answer(table: DataFrame) -> str:
-    known = table[table["formula"].notna()]
-    labels = level_labels(table["protocol"])
-    measured = table.dropna(subset="messages")
-    n = measured["nodes"].max()
-    most = measured[measured["nodes"] == n]
-    phrases = [
-        row_name(most, row, labels[row["protocol"]], but=["protocol"])
-        + f" {row['messages']:,.0f} messages, {row['delays']:g} message delays"
-        for row in most.sort_values("messages").to_dict("records")
-    ]
-    return (
-        f"Without traitors, the cost of one more command agreed exactly with the formulas in "
-        f"{tally(known, 'exact')}. With n={n}: {'; '.join(phrases)}."
-    )
+def _digest(table: DataFrame) -> DataFrame:
+    """Return the costs with columns for each protocol. `f` is left out if it follows from the other settings."""
+    has_several = table.duplicated([name for name in keys(table) if name != "f"]).any()
+    return by_protocol(table if has_several else table.drop(columns="f"), "messages", "delays")
 
 
 @measure(
     features=("store",),
     needs=("protocol", "nodes", "asked", "answered", "latency", "messages", "bytes", "replicate"),
-    answer=_answer,
+    digest=_digest,
+    # elections, heartbeats and checkpoints can add messages that the formulas leave out
+    check=lambda table: table["formula_applies"] & (table["messages"] < table["formula"]),
 )
 def command_cost(runs: DataFrame) -> DataFrame:
-    """Cost of one more command without traitors, by number of servers, compared with the formulas.
+    """Messages and message delays for one more command without traitors, by protocol and number of servers.
 
     The formulas assume the default parameters of the protocols. `exact` is the share of runs in which the numbers of
     messages and of message delays equal those of the formulas. If the number of commands varies, the table counts pairs
@@ -65,7 +57,8 @@ def command_cost(runs: DataFrame) -> DataFrame:
         the number of faults that the protocol is set up to tolerate. `runs` is the number of finished runs, and
         `failed` the number of all others. `exact` is a share. `messages`, `bytes` and `delays` (rounds from the command
         to its answer) are means. All four have intervals. `formula` and `formula_delays` are the theoretical numbers of
-        messages and of delays. They are missing if there is no formula.
+        messages and of delays. They are missing if there is no formula. `formula_applies` is true if one client only
+        writes, and each message takes one round on a complete network.
     """
     runs = without_traitors(described(runs))
     waits = (runs["answered"] < runs["asked"]).fillna(False).astype(bool)
@@ -100,7 +93,9 @@ def command_cost(runs: DataFrame) -> DataFrame:
         },
         means={name: duration(marginal[column], waits, least=None) for name, column in _COSTS.items()},
     )
-    return table.merge(marginal[[*by, "formula", "formula_delays"]].drop_duplicates(), on=by)
+    table = table.merge(marginal[[*by, "formula", "formula_delays"]].drop_duplicates(), on=by)
+    applies = runs[by].assign(formula_applies=is_lockstep(runs, clients=1, reads=0))
+    return table.merge(applies.drop_duplicates(by), on=by)
 
 
 def _marginal(runs: DataFrame, same: list[str]) -> DataFrame:

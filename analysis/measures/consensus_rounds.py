@@ -9,70 +9,39 @@ of the verdict.
 
 from pandas import DataFrame
 
-from ..drawing.labels import level_labels, number, plural
 from ..runs.frames import require
 from ..runs.scenarios import described, with_sizes, without_traitors
 from ..runs.verdicts import ATTACK, JUDGED
 from ..statistics.comparisons import significant
-from ..statistics.summary import factors, row_name, summarise
-from ..statistics.tallies import (
-    duration,
-    gap,
-    hits,
-    mean_in_words,
-    opposite,
-    safe,
-    tally,
-    terminated,
-    undecided_in_words,
-)
+from ..statistics.summary import factors, keys, spread, summarise
+from ..statistics.tallies import duration, gap, opposite, safe, terminated
 from ..subjects.messages import rounds as predicted
 from . import measure
 
 __all__ = ["consensus_rounds"]
 
 
-def _answer(table: DataFrame) -> str:
-    unsafe, undecided = int(hits(table, "unsafe").sum()), undecided_in_words(table, "unsafe")
-    text = f"All parties decided in {tally(table, 'decided')}"
-    text += f"; **{plural(unsafe, 'run')} violated safety**" if unsafe else ", and no run violated safety"
-    text += f" ({undecided})." if undecided else "."
-    known = table[table["worst"].notna() & table["rounds"].notna()]
-    if known.empty:
-        return text
-    outside = known[~known["within"]]
-    if outside.empty:
-        every = f"all {len(known)} points" if len(known) > 1 else "the only point"
-        text += (
-            " The mean number of rounds was consistent with the exact best and worst case (for an adversary that sees "
-            f"coins) at {every} (5 % level, Holm's correction)."
-        )
-    else:
-        first = outside.iloc[0]
-        text += (
-            " **The mean number of rounds was inconsistent with the exact best and worst case** (for an adversary that "
-            f"sees coins) at {len(outside)} of {plural(len(known), 'point')}, first at n={first['nodes']}, "
-            f"f={first['f']}, scheduler {first['scheduler']} (5 % level, Holm's correction)."
-        )
-    most = known[known["rounds"] == known["rounds"].max()].iloc[0]
-    same = known[(known["nodes"] == most["nodes"]) & (known["f"] == most["f"])]
-    labels = level_labels(same["scheduler"])
-    means = "; ".join(
-        row_name(same, row, labels[row["scheduler"]].lower(), but=["scheduler"])
-        + f" {mean_in_words(row, 'rounds')}"
-        for row in same.to_dict("records")
-    )
-    return (
-        f"{text} The mean was highest with n={most['nodes']}, f={most['f']}: {means}. The exact means are "
-        f"{number(most['best'])} (best case), {number(most['chance'])} (random delivery) and {number(most['worst'])} "
-        "(worst case, if the adversary does not see coins)."
-    )
+def _digest(table: DataFrame) -> DataFrame:
+    """Return the mean for each scheduler, and the exact means. The largest groups of parties come first."""
+    table = table.sort_values(["nodes", "f"], ascending=False, kind="stable")
+    if table["protocol"].nunique() == 1:
+        table = table.drop(columns="protocol")
+    by = [name for name in keys(table) if name != "scheduler"]
+    exact = table.drop_duplicates(by)[["best", "worst"]].add_suffix("_case").reset_index(drop=True)
+    means = spread(table, "scheduler", "rounds").rename(columns=lambda name: name.removeprefix("scheduler="))
+    return means.join(exact)
 
 
-@measure(features=("messages",), needs=("protocol", "nodes", "rounds", "undecided", *JUDGED), answer=_answer)
+@measure(
+    features=("messages",),
+    needs=("protocol", "nodes", "rounds", "undecided", *JUDGED),
+    digest=_digest,
+    check=lambda table: table["best"].notna() & (~table["within"] | (table["unsafe"] > 0)),
+)
 def consensus_rounds(runs: DataFrame) -> DataFrame:
-    """Mean number of rounds until the last party decided, without traitors, and the exact means in theory.
+    """Mean number of rounds until the last party decided under each scheduler, and the exact means in theory.
 
+    The runs have no traitors.
     The exact means differ in the messages that the parties receive. For `best`, each party receives the messages that
     end the run soonest. For `chance`, each party receives n - f random messages in each phase. For `worst`, an
     adversary chooses these messages before the parties toss the coins of the round. For `worst_seeing_coins`, the

@@ -8,11 +8,11 @@ and 1/k for a random key and k rounds.
 
 from pandas import DataFrame, to_numeric
 
-from ..drawing.labels import plural
+from ..drawing.labels import level_labels
 from ..runs.scenarios import described
 from ..statistics.comparisons import significant
-from ..statistics.summary import factors, row_name, summarise
-from ..statistics.tallies import awaited, percentage
+from ..statistics.summary import factors, keys, summarise
+from ..statistics.tallies import awaited
 from ..subjects.two_generals import attack as predicted
 from . import measure
 
@@ -21,31 +21,27 @@ __all__ = ["coordinated_attack"]
 _SETTINGS = ("strategy", "rounds", "loss", "copies", "cut")
 
 
-def _answer(table: DataFrame) -> str:
-    known = table[table["alone_low"].notna()]
-    differ = int((~known["within"]).sum())
-    text = (
-        f"The shares differ significantly from theory at {differ} of {plural(len(known), 'point')} (5 % level, Holm's "
-        "correction)."
+def _digest(table: DataFrame) -> DataFrame:
+    """Return the shares and their probabilities. The settings that lose most messages come first."""
+    shares = table.filter(regex="^(together|alone)")
+    rows = (
+        table[keys(table)]
+        .join(shares)
+        .sort_values(["loss", "copies"], ascending=[False, True], kind="stable")
     )
-    if known.empty:
-        text = "Too few runs ended for a comparison with theory."
-    most = table[(table["rounds"] == table["rounds"].max()) & (table["runs"] > 0)]
-    for _, part in most.groupby("strategy", sort=False):
-        own = part.head(1)
-        point = row_name(table, own.iloc[0]) or own["strategy"].item()
-        text += (
-            f" {point}: both generals attacked in {percentage(own, 'together')}, and one attacked alone in "
-            f"{percentage(own, 'alone', of='')}."
-        )
-    return text
+    rows["strategy"] = rows["strategy"].map(level_labels(rows["strategy"]))
+    return rows if rows["cut"].any() else rows.drop(columns="cut")
 
 
-@measure(theory=("coordination",), needs=("attackers", "depth"), answer=_answer)
+@measure(
+    theory=("coordination",),
+    needs=("attackers", "depth"),
+    digest=_digest,
+    check=lambda table: ~table["within"],
+)
 def coordinated_attack(runs: DataFrame) -> DataFrame:
     """Share of runs in which two generals attacked together, and share in which one attacked alone.
 
-    `worst` is the probability that one general attacks alone if an adversary destroys the most harmful messages.
     `within` is false if one of the two shares differs significantly from theory (5 % level, with Holm's correction for
     the number of rows).
 
@@ -56,7 +52,8 @@ def coordinated_attack(runs: DataFrame) -> DataFrame:
         `copies` and `cut` (final rounds in which an adversary destroys all messages). `runs` is the number of finished
         runs, and `failed` the number of all others. `together` and `alone` are shares, and `depth` is the mean depth of
         the shared knowledge. All three have intervals. `together_theory` and `alone_theory` are the theoretical
-        probabilities.
+        probabilities. `worst` is the probability that one general attacks alone if an adversary destroys the most
+        harmful messages.
     """
     runs = described(runs)
     by = factors(runs, *_SETTINGS)

@@ -8,81 +8,55 @@ start and from stabilisation, with intervals.
 verdict.
 """
 
-import re
-
 import numpy as np
 from pandas import DataFrame
 
-from ..drawing.labels import level_labels, number, plural
+from ..drawing.labels import level_labels
+from ..runs.frames import group_numbers
 from ..runs.quantities import quantities
 from ..runs.scenarios import described, with_sizes
 from ..runs.verdicts import JUDGED
-from ..statistics.summary import factors, keys, spread, summarise
-from ..statistics.tallies import duration, gap, safe, tally, terminated
-from ..subjects.guarantees import guarantee_counts, guarantee_in_words
+from ..statistics.summary import factors, keys, summarise
+from ..statistics.tallies import duration, gap, safe, terminated
+from ..subjects.guarantees import guarantee_counts
 from ..subjects.messages import stability
 from . import measure
 
 __all__ = ["decision_time"]
 
 
-def _answer(table: DataFrame) -> str:
-    labels = level_labels(table["protocol"])
-    text = guarantee_in_words(table)
-    if table["broken"].any():
-        text += " This must not happen, whatever the network does."
-    stable = table[np.isfinite(table["stable_from"])]
-    if stable["latest"].notna().any():
-        phrases = [
-            f"{labels[protocol]} {_latest(part)}" for protocol, part in stable.groupby("protocol", sort=False)
-        ]
-        text += f" Latest decision of any run, in rounds after stabilisation: {'; '.join(phrases)}."
-    never = table[~np.isfinite(table["stable_from"])]
-    if len(never):
-        phrases = [
-            f"{labels[protocol]} in {tally(part, 'decided')}"
-            for protocol, part in never.groupby("protocol", sort=False)
-        ]
-        text += f" Decisions by all honest parties on networks that never stabilise: {'; '.join(phrases)}."
-    return text
-
-
-def _latest(table: DataFrame) -> str:
-    """Return the time of the latest decision, and the number of runs in which some party had not decided."""
-    waiting = int(gap(table, "after", "unfinished").sum())
-    note = f" (some parties had not decided in {plural(waiting, 'run')})" if waiting else ""
-    return f"{number(table['latest'].max()) or 'none'}{note}"
-
-
-def _column_name(found: re.Match[str]) -> str:
-    return f"mean, stable from {float(found[1]):g}"
-
-
 def _digest(table: DataFrame) -> DataFrame:
-    """Return the mean time after stabilisation, with a column for each stabilisation time, and the latest decision."""
-    stable = table[np.isfinite(table["stable_from"])]
-    if stable.empty:
-        return table
-    wide = spread(stable, "stable_from", "after")
-    wide.columns = [re.sub(r"^stable_from=([^_]+)", _column_name, each) for each in wide.columns]
-    by = [each for each in keys(table) if each != "stable_from"]
-    return wide.assign(
-        **{"latest of all": stable.groupby(by, sort=False, dropna=False)["latest"].max().to_numpy()}
+    """Return the worst results of any scheduler and stabilisation time. Networks that never stabilise have a column."""
+    table = table.assign(protocol=table["protocol"].map(level_labels(table["protocol"])))
+    by = [name for name in keys(table) if name not in ("stable_from", "scheduler")]
+    groups, is_stable = group_numbers(table, by), np.isfinite(table["stable_from"])
+    safety, decisions = (table.filter([name, f"{name}_upper"]) for name in ("safe", "decided"))
+    never = decisions.rename(columns=lambda name: name.replace("decided", "decided_if_never_stable"))
+    shares = safety.join(decisions.where(is_stable)).join(never.mask(is_stable)).groupby(groups).min()
+    worst = (
+        table[by]
+        .groupby(groups)
+        .first()
+        .join(shares)
+        .assign(
+            latest=table["latest"].groupby(groups).max(),
+            latest_unfinished=gap(table, "after", "unfinished").groupby(groups).sum(),
+        )
     )
+    return worst.drop(columns=[name for name in ("nodes", "conduct") if table[name].nunique() == 1])
 
 
 @measure(
     features=("messages",),
     needs=("protocol", "nodes", "covered", "last_decision", *JUDGED),
-    answer=_answer,
     digest=_digest,
+    check=lambda table: table["broken"] > 0,
 )
 def decision_time(runs: DataFrame) -> DataFrame:
-    """Time of the last decision by an honest party, in rounds after message delays became bounded.
+    """Smallest shares of safe and of decided runs in any setting, and latest decision in rounds after stabilisation.
 
-    The time is negative if all honest parties had decided before delays became bounded. In the report, the column
-    `mean, stable from 20` has the mean time of the runs in which delays are bounded from round 20. `latest of all` is
-    the greatest time in any run.
+    Stabilisation is the round from which message delays are bounded. The time is negative if all honest parties had
+    decided before. Each row of the report has the worst results of any scheduler and stabilisation time.
 
     Returns
     -------

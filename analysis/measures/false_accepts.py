@@ -8,47 +8,49 @@ path of d hashes. The table has the mean of this probability over the runs.
 **Input columns.** `protocol`, `keys`, `lies`, `accepted_false`, `hashes`.
 """
 
-from pandas import DataFrame
+from pandas import DataFrame, Series, concat
 
 from ...agents.errors import InputError
-from ..drawing.labels import plural
 from ..runs.quantities import quantities
 from ..runs.scenarios import described
 from ..statistics.comparisons import significant
-from ..statistics.summary import factors, row_name, summarise
+from ..statistics.summary import factors, spread, summarise
 from ..subjects import stores
 from . import measure
 
 __all__ = ["false_accepts"]
 
 
-def _answer(table: DataFrame) -> str:
-    known = table[table["believed_low"].notna()]
-    differ, points = int((~known["within"]).sum()), plural(len(known), "point")
-    far = table.iloc[(table["law"] / 2.0 ** -table["bits"]).argmax()]
-    text = (
-        f"The share differs significantly from theory at {differ} of {points} (5 % level, Holm's correction)."
+def _digest(table: DataFrame) -> DataFrame:
+    """Return the shares in the runs above those in theory, with a column for each number of bits."""
+    measured = spread(table, "bits", "believed")
+    both = concat({"runs": measured, "theory": spread(table, "bits", "law")}, names=["source", "row"])
+    return (
+        both.sort_index(level="row")
+        .reset_index("source")
+        .reset_index(drop=True)
+        .rename(columns={"keys": "blocks"})
     )
-    if far["law"] > 1.5 * 2.0 ** -far["bits"]:
-        text += (
-            f" With {row_name(table, far, plural(far['keys'], 'block'), but=('cut', 'keys', 'bits'))} and every hash "
-            f"truncated to {far['bits']} bits, the share of "
-            f"accepted false blocks was {far['believed']:.3g}. Theory predicts {far['law']:.3g}. If only the root "
-            f"were truncated, it would predict {2.0 ** -far['bits']:.3g}."
-        )
-    return text
+
+
+def _contradicts(table: DataFrame) -> "Series[bool]":
+    """Mark significant differences. The law assumes independent levels, so with very few bits it is an upper bound."""
+    is_bound = (table["cut"] == "every-level") & (table["bits"] < 4)
+    return ~table["within"] & ~(is_bound & (table["believed"] < table["law"]))
 
 
 @measure(
     features=("store",),
     theory=("hashes",),
     needs=("protocol", "keys", "lies", "accepted_false", "hashes"),
-    answer=_answer,
+    digest=_digest,
+    check=_contradicts,
 )
 def false_accepts(runs: DataFrame) -> DataFrame:
-    """Share of runs in which a client accepted a false block with a genuine Merkle path, if hashes are truncated.
+    """Share of runs in which a client accepted a false block if hashes are truncated, and its probability in theory.
 
-    Only runs with exactly one false block count. `cut` shows which hashes are truncated: only the root, or the hashes
+    Only runs with exactly one false block count. The block comes with a genuine Merkle path.
+    `cut` shows which hashes are truncated: only the root, or the hashes
     on every level. `keys` is the number of blocks. `believed` is the share of false blocks that the client accepted.
     `law` is the theoretical probability. `within` is false if the share differs significantly from it (5 % level, with
     Holm's correction for the number of rows).

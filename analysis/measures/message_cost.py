@@ -15,8 +15,9 @@ from ..runs.frames import require
 from ..runs.scenarios import described, with_sizes, without_traitors
 from ..runs.verdicts import ATTACK
 from ..statistics.endings import Outcome
-from ..statistics.summary import factors, keys, row_name, summarise
-from ..statistics.tallies import decided, duration, hits, tally
+from ..statistics.summary import factors, keys, summarise
+from ..statistics.tallies import duration
+from ..subjects.messages import is_lockstep
 from ..theory.message_cost import messages
 from . import measure
 
@@ -25,41 +26,24 @@ __all__ = ["message_cost"]
 _SETTLED = 0.5  # growth counts as polynomial if successive growth exponents differ by less than this
 
 
-def _answer(table: DataFrame) -> str:
-    known = table[table["formula"].notna()]
-    labels = level_labels(table["protocol"])
-    measured = table.dropna(subset="messages")
-    n = measured["nodes"].max()
-    most = measured[measured["nodes"] == n].sort_values("messages")
-    counts = "; ".join(
-        f"{row_name(most, row, labels[row['protocol']], but=['protocol'])} {row['messages']:,.0f}"
-        for row in most.to_dict("records")
-    )
-    return (
-        f"Without traitors, the number of messages agreed exactly with the formula in "
-        f"{tally(known, 'exact')}. Messages per decision with n={n}: {counts}."
-    )
-
-
 def _digest(table: DataFrame) -> DataFrame:
     """Return a row for each protocol, with its cost at the smallest and the largest n, and its growth exponent."""
     by = [each for each in keys(table) if each not in ("nodes", "f")]
     if table.duplicated([*by, "nodes"]).any():  # there are several values of f for the same n
         by.append("f")
     rows = []
+    table = table.assign(protocol=table["protocol"].map(level_labels(table["protocol"])))
     for point, part in table.groupby(by, sort=False, dropna=False):
         part = part.sort_values("nodes")
         first, last = part.iloc[0], part.iloc[-1]
         rows.append(
             {
                 **dict(zip(by, point, strict=True)),
-                "runs": part["runs"].sum(),
-                "exact": hits(part, "exact").sum() / (decided(part, "exact").sum() or np.nan),
                 "smallest_n": first["nodes"],
                 "messages_at_smallest_n": first["messages"],
                 "largest_n": last["nodes"],
                 "messages_at_largest_n": last["messages"],
-                "growth_exponent": _growth(part.groupby("nodes")["messages"].mean()),
+                "growth_exponent": _growth(part.set_index("nodes")["messages"]),
             }
         )
     return DataFrame(rows)
@@ -75,11 +59,11 @@ def _growth(messages: Series) -> float:
 @measure(
     features=("messages",),
     needs=("protocol", "nodes", "undecided", "messages", "bytes"),
-    answer=_answer,
     digest=_digest,
+    check=lambda table: table["formula_applies"] & (table.get("exact_upper", table["exact"]) < 1),
 )
 def message_cost(runs: DataFrame) -> DataFrame:
-    """Mean number of messages for a decision without traitors, compared with the formula.
+    """Mean number of messages for a decision without traitors, at the smallest and the largest number n of parties.
 
     Messages of a party to itself do not count. `exact` is the share of runs with exactly the formula's number of
     messages. The report also has the column `growth_exponent`: the number of messages grows with n to this power,
@@ -94,13 +78,16 @@ def message_cost(runs: DataFrame) -> DataFrame:
         the number of faults that the protocol is set up to tolerate. `runs` is the number of finished runs, and
         `failed` the number of all others. `exact` is a share, and `messages` and `bytes` are means; all three have
         intervals. `formula` is the theoretical number of messages, or missing if there is no formula.
+        `formula_applies` is true if all inputs are 1, and each message takes one round on a complete network.
     """
     runs = without_traitors(described(runs))
     waits = runs["undecided"].fillna(0).astype(int) > 0
     require(runs[~waits], ("f",), "measure message-cost (runs without traitors in which all parties decided)")
     runs = with_sizes(runs).assign(f=runs["f"].astype("Int64").fillna(0).astype(int))
     formula = runs[["protocol", "nodes", "f"]].apply(lambda row: _formula(*row), axis=1).astype(float)
-    runs = runs.assign(formula=formula)
+    runs = runs.assign(
+        formula=formula, formula_applies=formula.notna() & is_lockstep(runs, initial="bits(p=1.0)")
+    )
     by = factors(runs, "protocol", "nodes", "f", pooled=ATTACK)
     exact = runs["messages"] == runs["formula"]
     table = summarise(
@@ -109,7 +96,7 @@ def message_cost(runs: DataFrame) -> DataFrame:
         shares={"exact": Outcome(exact.astype(float).mask(waits), True, {"inconclusive": waits}, (0, 1))},
         means={each: duration(runs[each].mask(waits), waits) for each in ("messages", "bytes")},
     )
-    return table.merge(runs[[*by, "formula"]].drop_duplicates(), on=by)
+    return table.merge(runs[[*by, "formula", "formula_applies"]].drop_duplicates(by), on=by)
 
 
 def _formula(protocol: str, n: int, f: int) -> float:

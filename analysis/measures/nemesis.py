@@ -11,45 +11,17 @@ from math import inf
 
 from pandas import DataFrame
 
-from ..drawing.labels import level_labels, plural, share
 from ..runs.scenarios import described
 from ..runs.verdicts import JUDGED
-from ..statistics.summary import factors, row_name, summarise
-from ..statistics.tallies import decided, hits, mean_in_words, safe, terminated
-from ..subjects.guarantees import guarantee_counts, guarantee_in_words
-from ..subjects.stores import nemeses
+from ..statistics.summary import factors, summarise
+from ..statistics.tallies import safe, terminated
+from ..subjects.guarantees import guarantee_counts
+from ..subjects.stores import by_protocol, nemeses
 from . import measure
 
 __all__ = ["nemesis"]
 
-_NAMED = ("protocol", "nemesis")
 _MEANS = ("latency", "latency_max", "unanswered", "throughput", "reigns")
-
-
-def _answer(table: DataFrame) -> str:
-    labels = level_labels(table["protocol"])
-    text = guarantee_in_words(table)
-    beyond = table[(table["covered"] < table["runs"]) & (table["safe"] < 1)]
-    violations = decided(beyond, "safe") - hits(beyond, "safe")
-    for place, row in enumerate(beyond.to_dict("records")):
-        name = row_name(table, row, row["nemesis"], but=_NAMED)
-        text += (
-            f" {name}, outside the bounds of {labels[row['protocol']]}: safety was violated in "
-            f"{violations.iloc[place]} of {plural(row['runs'], 'run')}."
-        )
-    timed = table[table["latency"].notna()]
-    slowest = timed.loc[timed.groupby("protocol", sort=False)["latency"].idxmax()]
-    phrases = [
-        f"{row_name(table, row, labels[row['protocol']], but=_NAMED)} {mean_in_words(row, 'latency', 1)} "
-        f"({row['nemesis'].lower()}{_unanswered(row['unanswered'])})"
-        for row in slowest.to_dict("records")
-    ]
-    return f"{text} Highest mean latency, in rounds: {'; '.join(phrases) or 'no command got an answer'}."
-
-
-def _unanswered(part: float) -> str:
-    """Return a warning for a latency that omits some commands, because they got no answer."""
-    return f"; {share(part)} of the commands got no answer" if part > 0 else ""
 
 
 @measure(
@@ -58,10 +30,11 @@ def _unanswered(part: float) -> str:
         *("protocol", "covered", "asked", "answered", "latency", "latency_max", "throughput", "reigns"),
         *JUDGED,
     ),
-    answer=_answer,
+    digest=lambda table: by_protocol(table, "latency", "safe"),
+    check=lambda table: table["broken"] > 0,
 )
 def nemesis(runs: DataFrame) -> DataFrame:
-    """Safety, latency and throughput of a store under each nemesis.
+    """Mean latency in rounds and share of safe runs, for each protocol under each nemesis (plan of faults).
 
     `answered` is the share of runs in which all commands were answered. `unanswered` is the share of commands that got
     no answer. Latencies omit these commands. They are in rounds, and the throughput is in commands per round. `reigns`

@@ -11,7 +11,6 @@ number of lies that reached the clients, and the number of lies that the clients
 
 from pandas import DataFrame
 
-from ..drawing.labels import number, plural
 from ..runs.frames import finished
 from ..runs.scenarios import described
 from ..statistics.summary import factors, keys, summarise
@@ -23,57 +22,24 @@ __all__ = ["proof_cost"]
 _COUNTS = ("claims", "lies", "believed")
 
 
-def _answer(table: DataFrame) -> str:
-    lies, believed, broken = (int(table[each].sum()) for each in ("lies", "believed", "broken"))
-    if not lies:
-        text = "No lie reached the clients."
-    elif believed:
-        text = f"Clients rejected {lies - believed:,} of {plural(lies, 'lie')} that reached them."
-    else:
-        text = f"Clients rejected {f'all {lies:,} lies' if lies > 1 else 'the only lie'} that reached them."
-    if broken:
-        text += f" **They accepted {plural(broken, 'lie')} although no hash was truncated.**"
-    known = table[table["hashes_max"].notna()]
-    if known.empty:
-        return f"{text} They accepted no claim."
-    last = known[known["keys"] == known["keys"].max()]
-    most, path = number(last["hashes_max"].max()), number(last["proof_bytes"].mean())
-    within = (known["hashes_max"] <= known["longest"] + 1).sum()
-    return (
-        f"{text} To verify a claim about one of {int(last['keys'].iloc[0]):,} blocks, a client computed at most {most} "
-        f"hashes, and the path had {path} bytes on average. For B blocks, theory allows at most ceil(log2 B) + 1 "
-        f"hashes. This held at {within} of {plural(len(known), 'point')}."
-    )
-
-
 def _digest(table: DataFrame) -> DataFrame:
-    """Return a row for each number of blocks and the other settings that vary, over all conducts."""
-    grouped = table.groupby([each for each in keys(table) if each != "conduct"], sort=False, dropna=False)
-    whole = grouped[["runs", *_COUNTS]].sum()
-    return whole.join(
-        grouped.agg(
-            hashes=("hashes", "mean"),
-            theory=("mean_path", lambda paths: paths.iloc[0] + 1),
-            most=("hashes_max", "max"),
-            most_in_theory=("longest", lambda paths: paths.iloc[0] + 1),
-            proof_bytes=("proof_bytes", "mean"),
-        )
-    ).reset_index()
+    """Return the greatest costs and the numbers of lies under all conducts. The largest disks come first."""
+    table = table.assign(bound=table["longest"] + 1).sort_values("keys", ascending=False, kind="stable")
+    grouped = table.groupby([name for name in keys(table) if name != "conduct"], sort=False, dropna=False)
+    most = grouped.agg(most=("hashes_max", "max"), most_in_theory=("bound", "max"))
+    return most.join(grouped[["lies", "believed"]].sum()).reset_index().rename(columns={"keys": "blocks"})
 
 
 @measure(
     features=("store",),
     needs=("covered", *_COUNTS[:2], "accepted_false", "hashes", "hashes_max", "hashes_read", "proof_bytes"),
-    answer=_answer,
     digest=_digest,
+    check=lambda table: (table["broken"] > 0) | (table["hashes_max"] > table["longest"] + 1),
 )
 def proof_cost(runs: DataFrame) -> DataFrame:
-    """Cost of checking a claim about a block, by number of blocks, and the number of accepted lies.
+    """Most hashes that a client computed to verify a claim about a block, and the lies that it received and believed.
 
-    `keys` is the number of blocks. `hashes` and `proof_bytes` are the mean number of hashes and the mean size of the
-    proof for an accepted claim. `believed` is the number of lies that clients accepted. In the report, each row is for
-    all conducts of the servers together, and `theory` is the mean number of hashes in theory. `most` and
-    `most_in_theory` are the greatest numbers of hashes in the runs and in theory.
+    In the report, each row counts the lies under all conducts of the servers.
 
     Returns
     -------

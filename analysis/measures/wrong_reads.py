@@ -12,41 +12,24 @@ are not independent, so each run counts as one observation in both intervals.
 import numpy as np
 from pandas import DataFrame
 
-from ..drawing.labels import level_labels, plural, share
+from ..drawing.labels import level_labels
 from ..runs.frames import finished
 from ..runs.scenarios import described, with_sizes
 from ..statistics.endings import held, outcome_of
 from ..statistics.intervals import share_interval
-from ..statistics.summary import factors, keys, row_name, summarise
+from ..statistics.summary import factors, keys, summarise
 from ..statistics.tallies import decided
-from ..subjects.guarantees import guarantee_counts, guarantee_in_words
+from ..subjects.guarantees import guarantee_counts
 from . import measure
 
 __all__ = ["wrong_reads"]
-
-
-def _answer(table: DataFrame) -> str:
-    labels = level_labels(table["protocol"])
-    text = guarantee_in_words(table, "Consistency and durability")
-    phrases = []
-    for row in _digest(table).to_dict("records"):
-        at = f"{labels[row['protocol']]} with n={row['nodes']}"
-        at = row_name(table, row, at, but=("protocol", "nodes", "traitors", "conduct"))
-        if not row["reads"]:
-            phrases.append(f"{at} unknown, because no read was answered")
-        elif np.isnan(row["wrong_from"]):
-            phrases.append(f"{at} none")
-        else:
-            phrases.append(
-                f"{at} up to {share(row['worst'])}, with {plural(int(row['wrong_from']), 'liar')} or more"
-            )
-    return f"{text} Wrong reads: {'; '.join(phrases)}."
 
 
 def _digest(table: DataFrame) -> DataFrame:
     """Return a row for each protocol and number of servers, with the fewest traitors that caused wrong reads."""
     by = [each for each in keys(table) if each not in ("traitors", "conduct")]
     rows = []
+    table = table.assign(protocol=table["protocol"].map(level_labels(table["protocol"])))
     for point, part in table.groupby(by, sort=False, dropna=False):
         wrong = part[part["wrong"] > 0]
         kept = part[part["covered"] == part["runs"]]
@@ -54,7 +37,6 @@ def _digest(table: DataFrame) -> DataFrame:
         rows.append(
             {
                 **dict(zip(by, point, strict=True)),
-                "reads": part["reads"].sum(),
                 "covered_up_to": kept["traitors"].max(),
                 "wrong_from": wrong["traitors"].min(),
                 "worst": worst["wrong"],
@@ -63,7 +45,7 @@ def _digest(table: DataFrame) -> DataFrame:
                 "worst_traitors": worst["traitors"] if len(wrong) else np.nan,
             }
         )
-    return DataFrame(rows)
+    return DataFrame(rows).sort_values("nodes", ascending=False, kind="stable", ignore_index=True)
 
 
 @measure(
@@ -78,11 +60,11 @@ def _digest(table: DataFrame) -> DataFrame:
         "consistency",
         "durability",
     ),
-    answer=_answer,
     digest=_digest,
+    check=lambda table: table["broken"] > 0,
 )
 def wrong_reads(runs: DataFrame) -> DataFrame:
-    """Share of wrong reads, by number and conduct of the traitors.
+    """Most liars that a proof covers, fewest liars that caused a wrong read, and the worst share of wrong reads.
 
     In the report, `covered_up_to` is the greatest number of traitors within the proven bounds. `wrong_from` is the
     smallest number of traitors with which a read was wrong, over all conducts. `worst` is the greatest share of wrong

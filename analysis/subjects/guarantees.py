@@ -24,18 +24,17 @@ from ...models.declarations import Feature, Theory
 from ...models.opinions.equal_weights import EqualWeights
 from ...models.opinions.setup import same_in_all_runs
 from ...models.verdict import Kind
-from ..drawing.labels import plural
 from ..runs.frames import finished, group_numbers
 from ..runs.scenarios import recorded_model
 from ..runs.verdicts import is_unsafe
 from ..statistics.endings import Outcome
-from ..statistics.tallies import UNDECIDED, gap, safe
+from ..statistics.tallies import safe
 from ..theory.robustness import tolerated_traitors
 from . import prediction
 from .chains import double_spend
 from .robustness import provably_tolerated
 
-__all__ = ["expected_share", "guarantee_counts", "guarantee_in_words", "guaranteed"]
+__all__ = ["expected_share", "guarantee_counts", "guaranteed"]
 
 _SECONDS = 2.0
 _SESSIONS = ("read_your_writes", "monotonic_reads")  # registers can be correct without them
@@ -152,24 +151,3 @@ def guarantee_counts(
             marks[f"covered_{kind}"] = flags
     counts = DataFrame(marks).groupby(group_numbers(runs, by)).sum().reset_index(drop=True)
     return {name: counts[name].astype(int) for name in sorted(marks, key=lambda each: each == "broken")}
-
-
-def guarantee_in_words(table: DataFrame, subject: str = "Safety") -> str:
-    """Return whether a guarantee held in the runs that it covers.
-
-    >>> guarantee_in_words(DataFrame({"covered": [10], "covered_untested": [4], "broken": [0]}))
-    'Safety held in 6 of the 10 runs within the proven bounds. The other 4 did not test or decide it.'
-    """
-    covered, broken = int(table["covered"].sum()), int(table["broken"].sum())
-    undecided = int(gap(table, "covered", *UNDECIDED).sum())
-    if broken:
-        return f"**A guarantee was violated** in {broken} of the {plural(covered, 'run')} within the proven bounds."
-    if not covered:
-        return "No run is within the proven bounds."
-    if undecided:
-        return (
-            f"{subject} held in {covered - undecided:,} of the {plural(covered, 'run')} within the proven bounds. "
-            f"The other{f' {undecided:,}' if undecided > 1 else ' one'} did not test or decide it."
-        )
-    every = f"all {covered:,} runs" if covered != 1 else "the only run"
-    return f"{subject} held in {every} within the proven bounds."

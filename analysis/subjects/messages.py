@@ -1,20 +1,32 @@
-"""Predictions for message protocols: proven thresholds, and the number of rounds."""
+"""Message protocols: proven and observed thresholds, the number of rounds, and the conditions of cost formulas."""
 
+from collections.abc import Sequence
 from math import inf, nan
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import numpy as np
+from pandas import DataFrame, Series
 
 from ...agents.messages.base import Faults, Protocol
 from ...models.declarations import Theory
 from ...models.messages.channels import Channel, Row
 from ...models.openings import Opening
 from ...models.openings.bits import Bits
+from ..runs.frames import group_numbers
 from ..theory.bounds import least_parties
 from ..theory.connectivity import least_connectivity
 from . import prediction
 
-__all__ = ["Rounds", "Stability", "needed_connectivity", "proven_bound", "rounds", "stability"]
+__all__ = [
+    "Rounds",
+    "Stability",
+    "is_lockstep",
+    "needed_connectivity",
+    "passed_from",
+    "proven_bound",
+    "rounds",
+    "stability",
+]
 
 # if a proof covers the parameters for the smallest number of parties and for this number, it covers all numbers between
 _MANY = 10**6
@@ -55,6 +67,27 @@ def needed_connectivity(protocol: Protocol, faulty: int) -> float:
     return float(
         least_connectivity(faulty, liars=protocol.faults is Faults.BYZANTINE and not protocol.signed)
     )
+
+
+def passed_from(table: DataFrame, by: Sequence[str], size: str, failures: "Series[float]") -> "Series[float]":
+    """Return for each row the smallest tested size in its group from which no row had failures; NaN if there is none.
+
+    A row whose `failures` are missing did not test its size.
+
+    >>> table = DataFrame({"protocol": "bracha", "nodes": [3, 4, 5, 6]})
+    >>> passed_from(table, ["protocol"], "nodes", Series([0, 0.1, nan, 0])).tolist()
+    [6.0, 6.0, 6.0, 6.0]
+    """
+    groups, sizes = group_numbers(table, by), table[size].astype(float)
+    last_failure = sizes.where(failures > 0).groupby(groups).transform("max").fillna(-inf)
+    return sizes.where((failures == 0) & (sizes > last_failure)).groupby(groups).transform("min")
+
+
+def is_lockstep(runs: DataFrame, **settings: Any) -> "Series[bool]":
+    """Mark the runs with these settings in which each message takes one round, as the formulas of costs assume."""
+    assumed = Series({"channel": "constant", "scheduler": "earliest", "pace": 1, "relay": False, **settings})
+    shared = assumed.index.intersection(runs.columns)
+    return runs[shared].eq(assumed[shared]).all(axis=1) & runs["network"].str.match(r"complete(\(|$)")
 
 
 class Stability(NamedTuple):

@@ -1,4 +1,4 @@
-"""Stores: how often truncated hashes let a false block pass, and short names for the faults (nemeses) of a run."""
+"""Stores: how often truncated hashes let a false block pass, short names for faults (nemeses), and their tables."""
 
 from math import isnan, nan
 from typing import Any, NamedTuple
@@ -14,10 +14,11 @@ from ...models.declarations import Theory
 from ...models.messages.channels import Channel, Row
 from ..drawing.labels import level_labels
 from ..runs.scenarios import UNKNOWN, values
+from ..statistics.summary import spread
 from ..theory.merkle import false_accept
 from . import prediction
 
-__all__ = ["Cut", "cut", "false_accepts", "nemeses"]
+__all__ = ["Cut", "by_protocol", "cut", "false_accepts", "nemeses"]
 
 _CONDUCTS = {"hunting": "leaders hunted"}
 _CHANNELS = {"stabilisation": "late stabilisation"}
@@ -56,6 +57,22 @@ def false_accepts(protocol: Protocol, hashes: float) -> float:
     if shortened is None or isnan(hashes):
         return nan
     return false_accept(shortened.bits, 1 if shortened.level == "root" else int(hashes))
+
+
+def by_protocol(table: DataFrame, *results: str) -> DataFrame:
+    """Return some results of a summary, with a column for each result and protocol.
+
+    >>> by_protocol(DataFrame({"nodes": 4, "protocol": ["raft", "pbft"], "runs": 1, "delays": [4, 5]}), "delays")
+       nodes  delays: Raft  delays: PBFT
+    0      4             4             5
+    """
+    table = table.assign(protocol=table["protocol"].map(level_labels(table["protocol"])))
+    columns = {
+        name.replace("protocol=", f"{result}: "): column
+        for result in results
+        for name, column in spread(table, "protocol", result).to_dict("series").items()
+    }
+    return DataFrame(columns)
 
 
 def nemeses(runs: DataFrame) -> "Series[str]":

@@ -9,17 +9,25 @@ needed. Two clients send 3 commands each, and a run ends after at most 60 rounds
 each p, the availability is the mean over all k, weighted by the binomial distribution. The same runs therefore give the
 availability for every p.
 **Expected.** With read-one, the probability is 1 - p^n. With majorities, it is the probability that more than half of
-the servers are up. For p = 0.1 and five servers, this is 0.99144. With majorities, two servers are worse than one. For
-p > 1/2, five servers are worse than three.
+the servers are up. For p > 1/2, five servers are then worse than three.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["availability"]
 
 availability = Study(
     name="availability",
     question="How likely are clients to get an answer if each server is down with a given probability?",
+    answer=Answer(
+        "With 3 servers that are each down with probability 0.1, clients get an answer in {one:.1%} of the cases if "
+        "one server is enough. If they need a majority, they get it in {three:.1%}. A majority of 2 servers gives "
+        "{two:.0%}, which is worse than a single server.",
+        one=cell("available", protocol="read-one", nodes=3, p=0.1),
+        three=cell("available", protocol="abd", nodes=3, p=0.1),
+        two=cell("available", protocol="abd", nodes=2, p=0.1),
+        holds="two < 0.9 < three < one",
+    ),
     model="registers",
     factors={
         "protocol": ["read-one", "abd"],

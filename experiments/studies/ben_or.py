@@ -8,19 +8,29 @@ below n/2. No party crashes, so only late messages delay the decision. There are
 messages in the order of their arrival times, and the second in random order. The third is an adversary that delays all
 messages from and to one party as long as possible. The fourth is a greedy adversary that sees everything. Each point
 has 200 replicates.
-**Expected.** With every scheduler, there are few rounds if f is small compared with the square root of n, and many
-rounds if f is near n/2. The measured mean is between the exact means for the best and for the worst order of messages.
-The worst case is the value of a Markov decision process (`analysis.theory.ben_or`). If f is near n/2 and the inputs are
-mixed, this value is 2^(n-1) + 1 rounds. The greedy adversary does not come near it.
+**Expected.** The mean is between the exact means for the best and for the worst order of messages. The worst case is
+the value of a Markov decision process (`analysis.theory.ben_or`). It is small if f is small compared with the square
+root of n. If f is near n/2 and the inputs are mixed, it is 2^(n-1) + 1 rounds. The greedy adversary does not come near
+it.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["ben_or"]
 
 ben_or = Study(
     name="ben-or",
     question="How many rounds does Ben-Or's randomised consensus take?",
+    answer=Answer(
+        "Few if it must tolerate few crashes, and more if nearly half of the parties may crash. Against a greedy "
+        "adversary, 7 parties needed {few:.1f} rounds on average to tolerate 1 crash, and {many:.1f} to tolerate 3. "
+        "In theory, the worst order of messages raises this to {worst:.0f}.",
+        few=cell("rounds", nodes=7, f=1, scheduler="omniscient"),
+        many=cell("rounds", nodes=7, f=3, scheduler="omniscient"),
+        worst=cell("worst", nodes=7, f=3, scheduler="omniscient"),
+        decided=cell("decided", nodes=7, of_rows="least"),
+        holds="few < 3 < many < worst and decided == 1",
+    ),
     model="generals",
     factors={
         "protocol": "ben-or",

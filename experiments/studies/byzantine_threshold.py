@@ -15,19 +15,32 @@ Two protocols have restrictions. With four or five traitors, the protocol oral-m
 a run. These runs use only conducts that can be simulated on arrays, which is faster. Below its bound, Ben-Or's protocol
 may never end, so these runs stop after 30 steps.
 **Expected.** If n reaches the proven bound, agreement, validity and integrity hold. Termination holds if it is
-guaranteed. If n is smaller, at least one conduct violates safety or prevents a decision. The most harmful conduct
-depends on the protocol, and no conduct reveals every weakness. Bracha's broadcast remains safe even below its bound,
-but its parties no longer decide. For protocols with signatures, the bound is only n = f + 2, so all their runs in this
-study reach it.
+guaranteed. If n is smaller, at least one conduct violates safety or prevents a decision, but no conduct reveals every
+weakness. For protocols with signatures, the bound is only n = f + 2, so all their runs in this study reach it.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["byzantine_threshold"]
+
+# below the bound, no protocol may solve all runs; within it, only Ben-Or's coins may delay a run beyond the limit
+_SURPRISING = (
+    "nodes < least and solved == 1 or nodes >= least and solved < 1 and protocol != 'ben-or-byzantine'"
+)
 
 byzantine_threshold = Study(
     name="byzantine-threshold",
     question="How many traitors can n parties tolerate?",
+    answer=Answer(
+        "Fewer than a third without signatures, and all but two with them. Against 2 traitors, all runs succeeded "
+        "from {oral:.0f} parties with oral messages, and from {signed:.0f} with the signatures of Dolev-Strong. Some "
+        "protocols tolerate fewer: phase king needed {king:.0f} parties for 1 traitor.",
+        oral=cell("solved_from", protocol="oral-messages", traitors=2, nodes=7),
+        signed=cell("solved_from", protocol="dolev-strong", traitors=2, nodes=7),
+        king=cell("solved_from", protocol="phase-king", traitors=1, nodes=7),
+        surprises=cell("solved", where=_SURPRISING, of_rows="count"),
+        holds="oral == 7 and signed == 4 and king > 4 and surprises == 0",
+    ),
     model="generals",
     factors={
         "protocol": [

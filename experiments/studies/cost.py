@@ -13,13 +13,24 @@ It is cubic for protocols with phase kings, because the number of phases grows w
 messages.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["cost"]
 
 cost = Study(
     name="cost",
     question="How many messages does a decision take?",
+    answer=Answer(
+        "Among 13 parties, it takes from {commit:,.0f} messages (two-phase commit) to {oral:,.0f} (oral messages). "
+        "Bracha's broadcast takes {bracha:,.0f}. The runs have no faults, and each protocol is set up for as many "
+        "faults as it tolerates.",
+        commit=cell("messages", protocol="two-phase-commit", nodes=13),
+        oral=cell("messages", protocol="oral-messages", nodes=13),
+        bracha=cell("messages", protocol="bracha", nodes=13),
+        least=cell("messages", nodes=13, of_rows="least"),
+        most=cell("messages", nodes=13, of_rows="greatest"),
+        holds="commit == least and oral == most",
+    ),
     model="generals",
     factors={
         "protocol": [

@@ -7,17 +7,27 @@ message. The first protocol waits for all inputs, and the second for all but one
 the coin replaced by 0. The ways out are Ben-Or's protocol with a fair coin, Paxos, which needs bounded delays only to
 decide, and FloodSet, which always needs them. There are four schedulers. Each point has 100 replicates.
 **Expected.** Waiting for all inputs is safe, but a crash blocks the others. Waiting for all but one input always leads
-to decisions, but they can differ. The three ways out never disagree, and all parties decide in every run. Without the
-coin, some scheduler keeps the parties undecided forever: `accord explore` finds it.
+to decisions, but they can differ. The three ways out neither block nor disagree. Without the coin, some order of
+messages keeps the parties undecided forever: `accord explore` finds it.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["flp"]
 
 flp = Study(
     name="flp",
     question="How do deterministic protocols fail if one party can crash, and what helps?",
+    answer=Answer(
+        "The simplest protocols block or disagree; those with coins or timeouts did neither. Under the most harmful "
+        "scheduler, parties that await all inputs decided in {waiting:.0%} of the runs with a crash. Parties that "
+        "await all but one were safe in {hasty:.0%} of the runs without crashes.",
+        waiting=cell("decided", protocol="minimum", traitors=1, of_rows="least"),
+        hasty=cell("safe", protocol="minimum(missing=1)", traitors=0, of_rows="least"),
+        safe=cell("safe", where="protocol in ['ben-or', 'paxos', 'flood-set']", of_rows="least"),
+        decided=cell("decided", where="protocol in ['ben-or', 'paxos', 'flood-set']", of_rows="least"),
+        holds="waiting < 1 and hasty < 1 and safe == decided == 1",
+    ),
     model="generals",
     factors={
         "protocol": ["minimum", "minimum(missing=1)", "ben-or(coin=zero)", "ben-or", "paxos", "flood-set"],

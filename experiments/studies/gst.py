@@ -8,14 +8,13 @@ parties different things. Before stabilisation, three of ten messages are lost, 
 average. After stabilisation, every message arrives within one round. The messages that were lost before also arrive
 within one round after stabilisation. The network stabilises after 0 to 60 rounds, or never. Each point has 100
 replicates.
-**Expected.** Safety is never violated, whether or not the network stabilises. All parties decide soon after
-stabilisation. Bracha's broadcast decides within 3 times the bound on delays. Once the ballots of Paxos (its attempts to
-decide) no longer interrupt each other, it decides within 4 times the bound. The number of rounds of Ben-Or's consensus
-depends on its coin flips. Without stabilisation, no decision is guaranteed. A broadcast may then never end. Paxos
-repeats its attempts, and one of them succeeds by chance.
+**Expected.** Safety is never violated, whether or not the network stabilises. Bracha's broadcast decides within 3 times
+the bound on delays. Once the ballots of Paxos (its attempts to decide) no longer interrupt each other, it decides
+within 4 times the bound. Without stabilisation, no decision is guaranteed. Paxos then repeats its attempts, and one of
+them can succeed by chance.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["gst"]
 
@@ -24,6 +23,18 @@ _BEFORE = "exponential(mean=5) + loss(p=0.3)"
 gst = Study(
     name="gst",
     question="If the network becomes reliable at an unknown time, when do parties decide?",
+    answer=Answer(
+        "In these runs, at most {bracha:.3g} rounds after that time with Bracha's broadcast, and at most {paxos:.3g} "
+        "with Paxos. Ben-Or's protocols depend on coins, and took up to {coins:.3g} rounds. There are seven parties, "
+        "and at most one is faulty.",
+        bracha=cell("latest", protocol="bracha", where="stable_from < inf", of_rows="greatest"),
+        paxos=cell("latest", protocol="paxos", where="stable_from < inf", of_rows="greatest"),
+        coins=cell(
+            "latest", where="stable_from < inf and protocol.str.contains('ben-or')", of_rows="greatest"
+        ),
+        decided=cell("decided", where="stable_from < inf", of_rows="least"),
+        holds="decided == 1",
+    ),
     model="generals",
     factors={
         "protocol": ["paxos", "bracha", "ben-or", "ben-or-byzantine"],

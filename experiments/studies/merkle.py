@@ -7,21 +7,29 @@ are between them. Three servers lie in one of four ways. They return a wrong blo
 send invented claims before anyone asks (forging), answer as if they were still in an old state (stale), or do not
 answer (silent). One client sends 100 commands. Each of them reads or rewrites a random block, with equal probability.
 Messages take up to three rounds, so an honest server may also have an old state. Each point has 5 replicates.
-**Expected.** The client believes no lie. To check a claim, it computes one hash more than the path has: at most
-ceil(log2 B) + 1. The mean number is near the value in `analysis.theory.merkle`. It varies, because the client does not
-read all blocks. If three of four servers lie and the client asks all servers equally often, it checks about 2.5 claims
-for each read, and needs 2.5 times as many hashes. It needs more hashes if servers send lies before they are asked, and
-fewer if servers begin to lie later. It also rejects an old proof of a block that has not changed, because changes to
-other blocks have changed the hashes in the path.
+**Expected.** To check a claim, the client computes one hash more than the path has. The mean number is near the value
+in `analysis.theory.merkle`. If three of four servers lie and the client asks all servers equally often, it checks about
+2.5 claims for each read. It needs more hashes if servers send lies before they are asked, and fewer if servers begin to
+lie later. It also rejects an old proof of a block that has not changed, because changes to other blocks have changed
+the hashes in the path.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["merkle"]
 
 merkle = Study(
     name="merkle",
     question="How many hashes does a client need to detect every lie about a block?",
+    answer=Answer(
+        "At most ceil(log2 B) + 1 to verify a claim about one of B blocks, which is {most:.0f} for 1,000,000 blocks. "
+        "Rejected claims cost further hashes. The client believed no lie, although three of four servers were faulty.",
+        most=cell("hashes_max", keys=1_000_000, of_rows="greatest"),
+        beyond=cell("hashes_max", where="hashes_max > longest + 1", of_rows="count"),
+        lies=cell("lies", of_rows="greatest"),
+        believed=cell("believed", of_rows="greatest"),
+        holds="most == 21 and beyond == believed == 0 < lies",
+    ),
     model="disks",
     factors={
         "network": "complete(n=4)",

@@ -18,17 +18,14 @@ nemesis is a plan of faults. There are nine of them, including those of Jepsen's
 After a restart, a server has only the state that it persisted. PBFT persists nothing. In the plan in which all servers
 restart, the study therefore only pauses the servers of PBFT, so that they keep their state. If leaders crash, those of
 PBFT lose their state. The protocol tolerates this, because it affects at most two servers.
-**Expected.** Safety holds in every run that a guarantee covers, and all clients get their answers in the end. Every
-nemesis makes commands slower. Without faults, a command takes about 5 rounds in Raft and PBFT, and 10 in HotStuff. Raft
-is slowest with unbounded delays, and in the ring, where it needs ten terms instead of one. PBFT is slowest with the
-bridge, with unbounded delays, and if the primary cannot reach a quorum. HotStuff is slowest whenever some servers are
-down, because these servers still become leader when it is their turn. Raft does not tolerate lost disks. On a network
-without partitions, this has no visible effect, because all servers have the acknowledged commands. In the ring, only a
-bare majority of the servers has them, and about half of the runs end with different ledgers. PBFT and HotStuff tolerate
-two lost disks among seven.
+**Expected.** Safety holds in every run that a guarantee covers, and all clients get their answers in the end. Faults
+make commands slower. HotStuff suffers most if servers are down, because these servers still become leader when it is
+their turn. Raft does not tolerate lost disks. Without partitions, this has no visible effect, because all servers have
+the acknowledged commands. In the ring, only a bare majority has them, and runs can end with different ledgers. PBFT and
+HotStuff tolerate two lost disks among seven.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["nemesis"]
 
@@ -46,6 +43,16 @@ _LOST = "crash(at=40, recover=3, loses=disk, every=23)"
 nemesis = Study(
     name="nemesis",
     question="What do crashes, restarts, partitions and lost disks cost a replicated store, and does safety hold?",
+    answer=Answer(
+        "Faults cost time, but safety held wherever it is proven. Crashing leaders raised HotStuff's mean latency "
+        "from {calm:.1f} to {hunted:.1f} rounds. Raft has no proof for lost disks. If each server also reached a "
+        "different majority, {lost:.0%} of Raft's runs were safe.",
+        calm=cell("latency", protocol="hotstuff", nemesis="Calm"),
+        hunted=cell("latency", protocol="hotstuff", nemesis="Leaders hunted"),
+        lost=cell("safe", protocol="raft", nemesis="Lost disks, majority ring"),
+        proven=cell("safe", where="covered > 0", of_rows="least"),
+        holds="calm < hunted and lost < proven == 1",
+    ),
     model="servers",
     factors={
         "protocol": ["raft", "pbft", "hotstuff"],

@@ -11,22 +11,32 @@ from their initial state. One client sends 20 commands, which are writes or read
 overlaps a write, so all guarantees require the same answer. Messages have heavy-tailed delays, so some servers often
 have an old state. Only the system read-one needs synchronous rounds, so its messages arrive within one round. Each
 point has 100 replicates.
-**Expected.** No read is wrong in the runs that a guarantee covers. Clients of read-one and of majorities believe every
-answer. In these two systems, one liar is enough to cause wrong reads, and the share of wrong reads is about the share
-of servers that lie. Masking quorums were configured to tolerate two liars. They fail with three liars among nine
-servers, with two among eight, and with one among seven. With six servers, some reads return nothing even without liars.
-In dissemination quorums, values are signed, so only old values can deceive a client. For this, more servers must lie
-than the system tolerates, and messages to certain servers must be late. Wrong reads are therefore rare. Clients ignore
-all other lies. If there are too many liars, clients wait forever.
+**Expected.** Clients of read-one and of majorities believe every answer, so one liar is enough to cause wrong reads.
+Masking quorums fail with three liars among nine servers, with two among eight, and with one among seven. With six
+servers, some reads return nothing even without liars. In dissemination quorums, values are signed, so only old values
+can deceive a client. For this, more servers must lie than the system tolerates, and messages to certain servers must be
+late. If there are too many liars, clients wait forever.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["read_quorums"]
+
+_FIVE_OF_NINE = "traitors == 5 and nodes == 9 and reads > 0"
 
 read_quorums = Study(
     name="read-quorums",
     question="How does the share of wrong reads depend on the number of servers that lie?",
+    answer=Answer(
+        "It is zero while a proof covers the liars, and can be large with more. With 5 liars among 9 servers, the "
+        "most harmful conduct made {majority:.0%} of the answered reads wrong with majorities (ABD), and "
+        "{masking:.0%} with masking quorums. With signed values (dissemination), only {signed:.1%} were wrong.",
+        majority=cell("wrong", protocol="abd", where=_FIVE_OF_NINE, of_rows="greatest"),
+        masking=cell("wrong", protocol="masking", where=_FIVE_OF_NINE, of_rows="greatest"),
+        signed=cell("wrong", protocol="dissemination", where=_FIVE_OF_NINE, of_rows="greatest"),
+        proven=cell("wrong", where="covered > 0", of_rows="greatest"),
+        holds="proven == 0 and signed < 0.2 and majority > 0.3 and masking > 0.3",
+    ),
     model="registers",
     factors={
         "protocol": ["read-one", "abd", "dissemination", "masking"],

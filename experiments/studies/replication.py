@@ -13,13 +13,23 @@ in HotStuff. HotStuff therefore sends fewer messages than PBFT if there are at l
 whole blocks and certificates, so it sends fewer bytes only if there are at least 7 servers.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["replication"]
 
 replication = Study(
     name="replication",
     question="How many messages does one command cost in a ledger on many servers?",
+    answer=Answer(
+        "With 10 servers and no faults, a command costs {raft:.0f} messages in Raft, {hotstuff:.0f} in HotStuff and "
+        "{pbft:.0f} in PBFT. The cost grows linearly with the number of servers in Raft and HotStuff, and "
+        "quadratically in PBFT.",
+        raft=cell("messages", where="protocol.str.startswith('raft')", nodes=10),
+        hotstuff=cell("messages", protocol="hotstuff", nodes=10),
+        pbft=cell("messages", protocol="pbft", nodes=10),
+        exact=cell("exact", of_rows="least"),
+        holds="exact == 1",
+    ),
     model="servers",
     factors={
         "protocol": ["raft(heartbeat=9)", "pbft", "hotstuff"],

@@ -9,11 +9,10 @@ different things to different parties, or send random messages. On a complete ne
 each protocol, so only missing links can cause failures. The inputs are random. In additional runs of the consensus
 protocols, all inputs are 1. A party without connection to the others is then least likely to decide correctly by
 chance. The traitors have random positions. Each point has 10 replicates.
-**Expected.** With a connectivity of at least 2f + 1, every run succeeds. This connectivity is sufficient, whatever the
-traitors do. With a lower connectivity, no protocol without signatures is safe against all behaviours of the traitors
-[1]_. Signatures can be checked on every route. A protocol with signatures therefore only needs a network that the
-traitors cannot disconnect [2]_. Dolev-Strong is such a protocol. It has this advantage although messages are forwarded
-without additional signatures.
+**Expected.** A connectivity of 2f + 1 is sufficient, whatever the traitors do. With a lower connectivity, no protocol
+without signatures is safe against all behaviours of the traitors [1]_. Signatures can be checked on every route. A
+protocol with signatures, such as Dolev-Strong, therefore only needs a network that the traitors cannot disconnect [2]_.
+It has this advantage although messages are forwarded without additional signatures.
 
 References
 ----------
@@ -23,13 +22,22 @@ References
        Languages and Systems 4 (1982) 382-401, doi:10.1145/357172.357176, section 6.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["sparse"]
 
 sparse = Study(
     name="sparse",
     question="Which connectivity does a network need to tolerate traitors that forward messages?",
+    answer=Answer(
+        "A connectivity of 2f + 1 was enough for f traitors, and f + 1 with signatures. Against 1 traitor at a random "
+        "place, all runs of Bracha's broadcast succeeded from a connectivity of {bracha:.0f}. With the signatures of "
+        "Dolev-Strong, they succeeded from {signed:.0f}.",
+        bracha=cell("solved_from", protocol="bracha", traitors=1, of_rows="greatest"),
+        signed=cell("solved_from", protocol="dolev-strong", traitors=1, of_rows="greatest"),
+        unsolved=cell("solved", where="connectivity >= needed and solved < 1", of_rows="count"),
+        holds="bracha == 3 and signed <= 2 and unsolved == 0",
+    ),
     model="generals",
     factors={
         "network": [
@@ -56,10 +64,10 @@ sparse = Study(
     small=Small(
         factors={
             "network": ["harary(k=2, n=12)", "harary(k=3, n=12)"],
-            "protocol": ["bracha", "phase-king"],
+            "protocol": ["bracha", "phase-king", "dolev-strong"],
             "traitors": [1],
             "conduct": ["silent", "corrupting"],
         },
-        replicates=3,
+        replicates=2,
     ),
 )

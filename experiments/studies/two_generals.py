@@ -12,13 +12,22 @@ random key, both attack with probability 1 - q, and one attacks alone with proba
 therefore make this attack safer, but never completely safe.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["two_generals"]
 
 two_generals = Study(
     name="two-generals",
     question="Can two generals attack together if messages can be lost?",
+    answer=Answer(
+        "Yes, but without certainty. With 5 rounds and a loss probability of 0.5, a random key let both attack in "
+        "{both:.0%} of the runs, and one attacked alone in {alone:.0%}. With a handshake, both attacked in only "
+        "{handshake:.0%}.",
+        both=cell("together", strategy="random-key", rounds=5, loss=0.5, copies=1),
+        alone=cell("alone", strategy="random-key", rounds=5, loss=0.5, copies=1),
+        handshake=cell("together", strategy="handshake", rounds=5, loss=0.5, copies=1),
+        holds="handshake < both < 1 and alone > 0",
+    ),
     model="two-generals",
     factors={
         "strategy": ["handshake", "random-key"],

@@ -40,7 +40,6 @@ def test_only_runs_with_all_servers_down_may_be_missing() -> None:
     assert at(table, 0.1)["formula"] == pytest.approx(1 - 0.1**3)
     table = availability(runs({0: (1, 1), 2: (1, 1)}))
     assert table["available"].isna().all()
-    assert availability.answer(table) == "The availability cannot be compared with a formula."
 
 
 def test_protocols_without_a_formula() -> None:
@@ -56,11 +55,10 @@ def test_a_quorum_that_depends_on_f_has_a_formula_only_if_f_is_set() -> None:
     assert at(availability(given.assign(f=1)), 0.1)["formula"] == quorums.availability(5, 4, 0.1)
 
 
-def test_answer() -> None:
+def test_a_majority_of_five() -> None:
     table = availability(runs({k: (9 * (k < 3), 9) for k in range(5)}, n=5))
-    answer = availability.answer(table)
-    assert "differs significantly from the formula at 0 of 11 points (5 % level, Holm's correction)" in answer
-    assert "Raft on 5 servers 0.99144 (0.99144)." in answer  # computed independently
+    assert table["within"].all()
+    assert availability.digest(table)["p=0.1"].item() == pytest.approx(0.99144)  # computed independently
 
 
 @pytest.mark.slow

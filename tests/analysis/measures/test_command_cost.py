@@ -34,15 +34,19 @@ def test_cost_is_the_difference_per_command() -> None:
     ]
     assert table["bytes"].tolist() == [9 * 29.5, 9 * 92]
     assert table["delays"].tolist() == pytest.approx([(5 + (5.5 * 5 - 5 * 2) / 3) / 2, 5])
-    answer = command_cost.answer(table)
-    assert "the cost of one more command agreed exactly with the formulas in 2 of 3 runs" in answer
-    assert "With n=7: PBFT 92 messages, 5 message delays." in answer
+    assert command_cost.digest(table)["messages: PBFT"].tolist() == [29.5, 92]
+
+
+def test_fewer_messages_than_the_formula_contradict_it_only_with_one_client() -> None:
+    cheap = pd.DataFrame([run(4, 2, 10), run(4, 5, 40)]).assign(model="servers", reads=0.0)
+    assert command_cost.check is not None
+    assert command_cost.check(command_cost(cheap.assign(clients=1))).all()
+    assert not command_cost.check(command_cost(cheap.assign(clients=2))).any()
 
 
 def test_protocols_without_a_formula() -> None:
     table = command_cost(RUNS.assign(protocol="my-own"))
     assert table["formula"].isna().all()
-    assert "in 0 of 0 runs" in command_cost.answer(table)
 
 
 def test_with_one_number_of_commands_it_is_the_whole_cost_per_command() -> None:

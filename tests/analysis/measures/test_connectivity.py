@@ -59,33 +59,24 @@ def test_a_random_network_has_its_least_connectivity() -> None:
     assert connectivity(frame)["connectivity"].tolist() == [2]
 
 
-def test_answer() -> None:
-    answer = connectivity.answer(connectivity(FRAME))
-    assert "3 of 3 runs (100 %) at or above the proven connectivity" in answer
-    assert "1 of 4 runs (25 %) below the proven connectivity" in answer
-    assert "Bracha 3 (3) for 1 traitor and none (5) for 2 traitors; Ben-Or 2 (2) for 1 traitor." in answer
+def test_digest_has_the_smallest_connectivity_that_was_enough() -> None:
+    assert connectivity.digest(connectivity(FRAME)).fillna(-1).to_numpy().tolist() == [
+        ["Bracha", 1, 3, 3, 4],
+        ["Ben-Or", 1, 2, 2, 2],
+        ["Bracha", 2, -1, 5, 4],
+    ]
 
 
-def test_answer_with_several_conducts() -> None:
+def test_a_connectivity_must_be_enough_under_every_conduct() -> None:
     one = runs(("bracha", 1, 2, "violated"), ("bracha", 1, 3, "held"), conduct="silent")
     other = runs(("bracha", 1, 2, "held"), ("bracha", 1, 3, "held"), conduct="corrupting")
-    answer = connectivity.answer(connectivity(pd.concat([one, other], ignore_index=True)))
-    assert answer.startswith(
-        "Under the most harmful settings (conduct, placement, inputs, channel and scheduler), the protocols solved 1 "
-        "of 1 run (100 %) at or above the proven connectivity and 0 of 1 run (0 %) below the proven connectivity. "
-        "Over all settings, they solved 2 of 2 runs (100 %) and 1 of 2 runs (50 %)."
-    )
+    assert set(connectivity(pd.concat([one, other], ignore_index=True))["solved_from"]) == {3}
 
 
-def test_digest_has_a_column_for_each_connectivity() -> None:
-    digest = connectivity.digest(connectivity(FRAME[:4]))
-    assert digest.columns.tolist() == [
-        "protocol",
-        "traitors",
-        "needed",
-        *(f"connectivity={k}" for k in (2, 3, 4)),
-    ]
-    assert digest.iloc[0, 3:].tolist() == [0.5, 1, 1]
+def test_only_covered_runs_fail_the_check() -> None:
+    assert connectivity.check is not None
+    assert not connectivity.check(connectivity(FRAME)).any()
+    assert connectivity.check(connectivity(runs(("bracha", 1, 3, "violated"), covered=True))).all()
 
 
 def test_runs_without_relayed_messages_are_refused() -> None:
@@ -95,12 +86,8 @@ def test_runs_without_relayed_messages_are_refused() -> None:
         connectivity(FRAME.drop(columns="relay"))
 
 
-def test_an_inconclusive_run_is_no_failure_and_proves_no_connectivity() -> None:
+def test_an_inconclusive_run_proves_no_connectivity() -> None:
     table = connectivity(
         runs(("bracha", 1, 3, "held"), ("bracha", 1, 3, "inconclusive"), ("bracha", 1, 4, "held"))
     )
-    assert table[["solved", "solved_inconclusive"]].to_numpy().tolist() == [[1, 1], [1, 0]]
-    answer = connectivity.answer(table)
-    assert "solved 2 of 2 runs (100 %)" in answer
-    assert "did not decide it (1 inconclusive)" in answer
-    assert "Bracha 4 (3) for 1 traitor" in answer
+    assert table[["solved", "solved_upper", "solved_from"]].to_numpy().tolist() == [[0.5, 1, 4], [1, 1, 4]]

@@ -4,6 +4,7 @@ from typing import Any
 
 import numpy as np
 import pandas as pd
+import pytest
 from accord.analysis.measures.consensus_rounds import consensus_rounds
 from accord.analysis.runs.verdicts import JUDGED
 
@@ -30,31 +31,26 @@ def test_means_between_the_exact_ones() -> None:
     # the worst case is 2**4 + 1 for mixed inputs and 1 for equal inputs; 30 of 32 inputs are mixed
     assert np.allclose(table["worst"], (30 * 17 + 2) / 32)
     assert table["within"].all()
-    answer = consensus_rounds.answer(table)
-    assert answer.startswith(
-        "All parties decided in 3 of 4 runs (1 inconclusive), and no run violated safety."
-    )
-    assert "best and worst case (for an adversary that sees coins) at all 2 points" in answer
-    assert "with n=5, f=2: random at least 3; omniscient 7. The exact means are 1 (best case)" in answer
+    assert table["rounds_unfinished"].tolist() == [1, 0]
+    digest = consensus_rounds.digest(table)
+    assert digest[["random", "random_unfinished", "omniscient", "best_case"]].iloc[
+        0
+    ].tolist() == pytest.approx([3, 1, 7, 1])
 
 
 def test_a_mean_beyond_the_worst_case_is_reported() -> None:
     table = consensus_rounds(pd.DataFrame([run(1000), run(1001), run(1002)]).assign(model="generals"))
     assert not table["within"].any()
-    assert "**The mean number of rounds was inconsistent" in consensus_rounds.answer(table)
-    assert "first at n=5, f=2, scheduler random" in consensus_rounds.answer(table)
+    assert consensus_rounds.check is not None
+    assert consensus_rounds.check(table).all()
 
 
 def test_violated_safety_is_reported() -> None:
-    assert "**1 run violated safety**" in consensus_rounds.answer(
-        consensus_rounds(pd.DataFrame([run(1, agreement="violated"), run(2)]).assign(model="generals"))
-    )
+    table = consensus_rounds(pd.DataFrame([run(1, agreement="violated"), run(2)]).assign(model="generals"))
+    assert consensus_rounds.check is not None
+    assert consensus_rounds.check(table).all()
 
 
 def test_other_protocols_have_no_exact_means() -> None:
     table = consensus_rounds(RUNS.assign(protocol="ben-or-byzantine"))
     assert table["worst"].isna().all()
-    assert consensus_rounds.answer(table) == (
-        "All parties decided in 3 of 4 runs (1 inconclusive), and no run violated safety. Of 4 runs, 1 was cut by a "
-        "limit."
-    )

@@ -24,11 +24,6 @@ def test_shares_and_theory() -> None:
     assert table["alone_theory"].tolist() == pytest.approx([0.25, 0.375])
     assert table["worst"].tolist() == [1, 0.5]
     assert table["within"].all()
-    assert coordinated_attack.answer(table) == (
-        "The shares differ significantly from theory at 0 of 2 points (5 % level, Holm's correction). Handshake: both "
-        "generals attacked in 25 % of runs, and one attacked alone in 25 %. Random key: both generals attacked in "
-        "100 % of runs, and one attacked alone in 0 %."
-    )
 
 
 def test_shares_far_from_theory_are_found() -> None:

@@ -31,29 +31,23 @@ def test_time_after_stabilisation() -> None:
     assert table["after"].fillna(99).tolist() == [1, 4, 99]
     assert table["latest"].fillna(99).tolist() == [3, 4, 99]
     assert table["last_decision"].tolist() == [11, 24, 50]
-    assert table["decided"].tolist() == [1, 1, 1]
+    assert table["decided"].tolist() == [1, 1, 0.5]
     assert table[["decided_inconclusive", "last_decision_unfinished"]].to_numpy().tolist() == [
         [0, 0],
         [0, 0],
         [1, 1],
     ]
     assert table["broken"].tolist() == [0, 0, 0]
-    answer = decision_time.answer(table)
-    assert answer.startswith("Safety held in all 5 runs within the proven bounds.")
-    assert "in rounds after stabilisation: Paxos 4." in answer
-    assert (
-        "all honest parties on networks that never stabilise: Paxos in 1 of 2 runs (1 inconclusive)."
-        in answer
-    )
 
 
 @pytest.mark.parametrize("judged", ["agreement", "termination"])
-def test_a_violated_guarantee_comes_first(judged: str) -> None:
+def test_a_violated_guarantee_fails_the_check(judged: str) -> None:
     table = decision_time(
         pd.DataFrame([run(10, 12, **{judged: "violated"}), run(10, 12)]).assign(model="generals")
     )
     assert table["broken"].tolist() == [1]
-    assert decision_time.answer(table).startswith("**A guarantee was violated** in 1 of the 2 runs")
+    assert decision_time.check is not None
+    assert decision_time.check(table).all()
 
 
 def test_runs_outside_the_bounds_violate_no_guarantee() -> None:
@@ -61,7 +55,6 @@ def test_runs_outside_the_bounds_violate_no_guarantee() -> None:
         pd.DataFrame([run(10, 12, covered=False, agreement="violated")]).assign(model="generals")
     )
     assert table[["safe", "covered", "broken"]].to_numpy().tolist() == [[0, 0, 0]]
-    assert decision_time.answer(table).startswith("No run is within the proven bounds.")
 
 
 def test_a_broadcast_without_delivery_has_no_time() -> None:
@@ -73,10 +66,7 @@ def test_a_broadcast_without_delivery_has_no_time() -> None:
     assert table[["decided", "decided_untested", "after"]].to_numpy().tolist() == [[1, 1, 2]]
 
 
-def test_digest_has_a_column_for_each_stabilisation_time() -> None:
-    digest = decision_time.digest(decision_time(RUNS)).squeeze()
-    assert (digest["mean, stable from 10"], digest["mean, stable from 20"], digest["latest of all"]) == (
-        1,
-        4,
-        4,
-    )
+def test_digest_separates_networks_that_never_stabilise() -> None:
+    digest = decision_time.digest(decision_time(RUNS))
+    columns = ["decided", "decided_if_never_stable", "decided_if_never_stable_upper", "latest"]
+    assert digest[columns].to_numpy().tolist() == [[1, 0.5, 1, 4]]

@@ -29,14 +29,15 @@ def test_shares_and_theory() -> None:
     ]
     assert table["law"].round(4).tolist() == [0.0625, 0.3635, 0.3635]  # from the number of hashes in the runs
     assert table["within"].tolist() == [True, True, False]
-    answer = false_accepts.answer(table)
-    assert "differs significantly from theory at 1 of 3 points (5 % level, Holm's correction)" in answer
-    assert (
-        "With 64 blocks and every hash truncated to 4 bits, the share of accepted false blocks was 0.36. Theory "
-        "predicts 0.363" in answer
-    )
-    assert "If only the root were truncated, it would predict 0.0625." in answer
-    assert "every hash" not in false_accepts.answer(table[:1])
+    assert false_accepts.digest(table)["bits=4"].tolist()[:2] == [0.06, 0.0625]
+
+
+def test_the_law_is_only_an_upper_bound_if_all_hashes_have_two_bits() -> None:
+    few = runs("merkle-disk(bits=2)", 50, 100) + runs(ALL, 5, 100)
+    table = false_accepts(pd.DataFrame(few).assign(model="disks"))
+    assert not table["within"].any()
+    assert false_accepts.check is not None
+    assert false_accepts.check(table).tolist() == [False, True]
 
 
 def test_runs_of_other_kinds_are_left_out_or_refused() -> None:

@@ -27,7 +27,7 @@ def test_shares_and_means() -> None:
     table = nemesis(RUNS)
     assert table["nemesis"].tolist() == ["Calm", "Lost disks"]
     assert table[["latency", "latency_max", "reigns"]].to_numpy().tolist() == [[5, 10, 1], [15, 30, 2]]
-    assert table[["safe", "answered"]].to_numpy().tolist() == [[1, 1], [0.5, 1]]
+    assert table[["safe", "answered"]].to_numpy().tolist() == [[1, 1], [0.5, 0.5]]
     assert table["answered_inconclusive"].tolist() == [0, 1]
     assert table[["covered", "broken"]].to_numpy().tolist() == [[2, 0], [0, 0]]
 
@@ -35,22 +35,15 @@ def test_shares_and_means() -> None:
 def test_latencies_come_with_the_share_of_unanswered_commands() -> None:
     table = nemesis(pd.DataFrame([run(4, answered=30), run(4)]).assign(model="servers"))
     assert table["unanswered"].tolist() == [0.125]
-    assert nemesis.answer(table).endswith("Raft at least 4 (calm; 12.5 % of the commands got no answer).")
-
-
-def test_answer() -> None:
-    assert nemesis.answer(nemesis(RUNS)) == (
-        "Safety held in all 2 runs within the proven bounds. Lost disks, outside the bounds of Raft: safety was "
-        "violated in 1 of 2 runs. Highest mean latency, in rounds: Raft at least 15 (lost disks). Of 4 runs, 1 was "
-        "cut by a limit."
-    )
-    assert nemesis.answer(nemesis(RUNS[:1])).startswith("Safety held in the only run")
-    assert nemesis.answer(nemesis(RUNS[2:])).startswith("No run is within the proven bounds.")
+    assert nemesis.digest(table)[["latency: Raft", "latency: Raft_unfinished"]].to_numpy().tolist() == [
+        [4, 1]
+    ]
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("judged", ["agreement", "linearizability", "durability", "termination"])
-def test_a_violated_guarantee_comes_first(judged: str) -> None:
+def test_a_violated_guarantee_fails_the_check(judged: str) -> None:
     table = nemesis(pd.DataFrame([run(4, **{judged: "violated"}), run(4)]).assign(model="servers"))
     assert table["broken"].tolist() == [1]
-    assert nemesis.answer(table).startswith("**A guarantee was violated** in 1 of the 2 runs")
+    assert nemesis.check is not None
+    assert nemesis.check(table).all()

@@ -42,17 +42,16 @@ def test_reads_are_counted_over_all_runs() -> None:
     assert not table["broken"].any()
 
 
-def test_answer_and_digest() -> None:
+def test_digest_and_check() -> None:
     table = wrong_reads(RUNS)
-    answer = wrong_reads.answer(table)
-    assert "Consistency and durability held in all 2 runs within the proven bounds." in answer
-    assert "Wrong reads: Masking with n=9 up to 50 %, with 3 liars or more." in answer
     digest = wrong_reads.digest(table).squeeze()
     assert (digest["covered_up_to"], digest["wrong_from"], digest["worst_conduct"]) == (2, 3, "forging")
     assert (digest["worst"], digest["of_these_blank"]) == (0.5, 0)
-    assert "Masking with n=9 none" in wrong_reads.answer(wrong_reads(RUNS[:2]))
+    assert wrong_reads.digest(wrong_reads(RUNS[:2]))["wrong_from"].isna().all()
     broken = wrong_reads(pd.DataFrame([run(1, 2)]).assign(model="registers"))
-    assert wrong_reads.answer(broken).startswith("**A guarantee was violated** in 1 of the 1 run")
+    assert wrong_reads.check is not None
+    assert wrong_reads.check(broken).all()
+    assert not wrong_reads.check(table).any()
 
 
 def test_blank_reads_that_are_not_wrong_are_a_share_of_all_reads() -> None:

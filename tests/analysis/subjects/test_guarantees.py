@@ -10,7 +10,6 @@ from accord.analysis.runs.verdicts import JUDGED
 from accord.analysis.subjects.guarantees import (
     expected_share,
     guarantee_counts,
-    guarantee_in_words,
     guaranteed,
 )
 from accord.models import Averaging, Generals
@@ -75,7 +74,6 @@ RUNS = pd.DataFrame(
 def test_only_finished_and_covered_runs_count() -> None:
     table = pd.DataFrame(guarantee_counts(RUNS, ["protocol"]))
     assert table.to_dict("records") == [{"covered": 2, "covered_untested": 1, "broken": 0}]
-    assert guarantee_in_words(table).startswith("Safety held in 1 of the 2 runs within the proven bounds.")
 
 
 def test_a_run_without_its_guaranteed_decisions_breaks_the_guarantee() -> None:

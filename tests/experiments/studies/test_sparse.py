@@ -25,6 +25,6 @@ def test_its_small_size_finds_the_bound() -> None:
     judged = runs[["agreement", "validity", "termination"]]
     solved = (judged == "held").all(axis=1)
     assert solved[runs["connectivity"] == 3].all()
-    assert runs["covered"].equals(runs["connectivity"] == 3)
+    assert runs["covered"].equals((runs["connectivity"] == 3) | (runs["protocol"] == "dolev-strong"))
     for protocol in ("bracha", "phase-king"):
         assert not solved[(runs["connectivity"] == 2) & (runs["protocol"] == protocol)].all()
