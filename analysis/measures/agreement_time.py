@@ -9,42 +9,33 @@ another, as many meetings as there are parties count as one step.
 import numpy as np
 from pandas import DataFrame, Series
 
-from ..drawing.labels import number
 from ..runs.frames import finished
 from ..runs.rebuilding import rebuilt
 from ..runs.scenarios import described, values, without_traitors
 from ..runs.verdicts import ATTACK
+from ..statistics.digests import digest_of
 from ..statistics.endings import held
-from ..statistics.summary import factors, row_name, summarise
-from ..statistics.tallies import duration, mean_in_words, tally
+from ..statistics.summary import factors, summarise
+from ..statistics.tallies import duration
 from ..subjects.opinions import agreement_time as predicted
 from . import measure
 
 __all__ = ["agreement_time"]
 
 
-def _answer(table: DataFrame) -> str:
-    text = f"Without traitors, the parties agreed in {tally(table, 'agreed')}."
-    known = table.dropna(subset="time")
-    if known.empty:
-        return text
-    times = "; ".join(
-        (row_name(known, row) or "mean")
-        + f" {mean_in_words(row, 'time')}"
-        + ("" if np.isnan(row["theory"]) else f" (theory: {number(row['theory'])})")
-        for row in known.to_dict("records")
-    )
-    return f"{text} Mean number of steps until agreement: {times}."
+def _digest(table: DataFrame) -> DataFrame:
+    """Return the times with a column for each scheme of weights, or with theory if there is only one scheme."""
+    return digest_of(table, "time", "agreed", "theory", across="weights" if "weights" in table else None)
 
 
 @measure(
     features=("opinions",),
     theory=("spectrum",),
     needs=("steps", "nodes", "messages", "agreement", "seed", "replicate"),
-    answer=_answer,
+    digest=_digest,
 )
 def agreement_time(runs: DataFrame) -> DataFrame:
-    """Time, and messages for each party, until all parties agree without traitors, and theory where it is known.
+    """Mean number of steps until all parties agree, without traitors.
 
     If random parties meet one after another, as many meetings as there are parties count as one step. With linear
     averaging and symmetric weights, `theory` is an upper bound for each run, which follows from the spectral rate of

@@ -6,37 +6,18 @@ initial value.
 `replicate`.
 """
 
-import numpy as np
 from pandas import DataFrame, Series
 
-from ..drawing.labels import level_labels, number
 from ..runs.frames import finished
 from ..runs.rebuilding import rebuilt
 from ..runs.scenarios import described
+from ..statistics.digests import digest_of
 from ..statistics.endings import held
-from ..statistics.summary import factors, row_name, summarise
+from ..statistics.summary import factors, summarise
 from ..subjects.regulation import final_disagreement
 from . import measure
 
 __all__ = ["bias"]
-
-
-def _answer(table: DataFrame) -> str:
-    ended = table[table["runs"] > 0]
-    names = level_labels(ended["controller"])
-    rows = [
-        f"{row_name(table, row, names[row['controller']], but=['controller'])} {number(row['final_disagreement'])}"
-        for row in ended.to_dict("records")
-    ]
-    known = ended[np.isfinite(ended["theory"])]
-    apart = float((known["final_disagreement"] - known["theory"]).abs().max())
-    text = f"Final disagreement: {'; '.join(rows[:_MOST])}."
-    if known.empty:
-        return text
-    return f"{text} The greatest difference from theory is {number(apart)}."
-
-
-_MOST = 12  # largest number of settings that the text names
 
 
 @measure(
@@ -51,10 +32,10 @@ _MOST = 12  # largest number of settings that the text names
         "seed",
         "replicate",
     ),
-    answer=_answer,
+    digest=lambda table: digest_of(table, "final_disagreement", across="kind"),
 )
 def bias(runs: DataFrame) -> DataFrame:
-    """Disagreement and wrong mean opinions that a bias leaves, by controller and kind of bias.
+    """Mean disagreement at the end of a run, by controller and kind of bias.
 
     Returns
     -------

@@ -2,21 +2,22 @@
 
 **Measures.** The measure computes how far the mean opinion of the honest parties moves towards the traitor's opinion,
 as a share of the initial distance between the two. A run counts as captured if this share is at least 99 %.
-**Input columns.** `traitors`, `rule`, `conduct`, `initial_mean`, `final_mean`, `seed`, `replicate`.
+**Input columns.** `traitors`, `rule`, `conduct`, `steps`, `initial_mean`, `final_mean`, `seed`, `replicate`.
 """
 
+from typing import Any
+
 import numpy as np
-from pandas import DataFrame, Series
+from pandas import DataFrame
 
 from ...agents.conducts.stubborn import Stubborn
 from ...agents.errors import InputError
-from ..drawing.labels import share
 from ..runs.frames import finished
 from ..runs.scenarios import described, values
 from ..runs.starts import starts
 from ..statistics.summary import factors, summarise
-from ..statistics.tallies import awaited, hits, tally
-from ..subjects.opinions import rate, stubborn_value
+from ..statistics.tallies import awaited
+from ..subjects.opinions import decay, rate, stubborn_value
 from ..theory.spectral import steps_to
 from . import measure
 
@@ -26,30 +27,11 @@ _CAPTURED = 0.99
 _ROUNDING = 1e-9
 
 
-def _answer(table: DataFrame) -> str:
-    runs = int(table["runs"].sum())
-    captured = hits(table, "captured").sum()
-    average = (table["way"] * table["runs"]).sum() / max(runs, 1)
-    away = (table["from_average"] * table["runs"]).sum() / max(runs, 1)
-    text = (
-        f"Under linear averaging, a single stubborn traitor captured the honest parties in "
-        f"{tally(table, 'captured')}. "
-        f"On average, the mean honest opinion moved {share(average)} of the way to the traitor's value and "
-        f"ended {away:.3g} away from its initial value."
-    )
-    if captured < runs and np.isfinite(table["longest"].max()):
-        text += (
-            " The other runs reached the step limit first. The spectrum of the matrix without the traitor "
-            f"predicts that all runs would be captured after at most about {table['longest'].max():,.0f} steps."
-        )
-    return text
-
-
 @measure(
     features=("opinions",),
     theory=("spectrum",),
-    needs=("seed", "replicate", "initial_mean", "final_mean"),
-    answer=_answer,
+    needs=("seed", "replicate", "steps", "initial_mean", "final_mean"),
+    check=lambda table: table["too_slow"] > 0,
 )
 def capture(runs: DataFrame) -> DataFrame:
     """How far a single stubborn traitor shifts the honest opinions under linear averaging.
@@ -58,6 +40,7 @@ def capture(runs: DataFrame) -> DataFrame:
     between the two. `captured` is the share of runs in which this shift is at least 99 %. `to_traitor` and
     `from_average` are the final distances of the mean honest opinion from the traitor's opinion and from its own
     initial value. `longest` is the greatest number of steps that a run needs in theory for a shift of 99 %.
+    `too_slow` counts the runs that ended further from the traitor's opinion than theory allows after their steps.
 
     Returns
     -------
@@ -81,13 +64,13 @@ def capture(runs: DataFrame) -> DataFrame:
             "sweep traitors=1 with rule=linear and conduct=stubborn"
         )
     ended = finished(runs)
-    theory = [
-        (stubborn_value(model), steps_to(1 - _CAPTURED, rate(model.matrix, model.traitors)))
-        for model in starts(ended)
-    ]
-    value, longest = (
-        Series([pair[place] for pair in theory], index=ended.index, dtype=float) for place in (0, 1)
+    theory = DataFrame(
+        map(_predicted, starts(ended), ended["steps"]),
+        index=ended.index,
+        columns=["value", "longest", "furthest"],
+        dtype=float,
     )
+    value = theory["value"]
     to_traitor = (ended["final_mean"] - value).abs()
     distance = (ended["initial_mean"] - value).abs()
     rounding = _ROUNDING * np.maximum(value.abs(), ended["initial_mean"].abs())
@@ -103,7 +86,15 @@ def capture(runs: DataFrame) -> DataFrame:
             "from_average": (ended["final_mean"] - ended["initial_mean"]).abs(),
         },
     )
-    greatest = (
-        longest.reindex(runs.index).groupby([runs[each] for each in by], sort=False, dropna=False).max()
+    theory["too_slow"] = (to_traitor > theory["furthest"] + rounding).astype(float)
+    groups = theory.reindex(runs.index).groupby([runs[name] for name in by], sort=False, dropna=False)
+    return table.assign(
+        longest=groups["longest"].max().to_numpy(), too_slow=groups["too_slow"].sum().to_numpy()
     )
-    return table.assign(longest=greatest.to_numpy())
+
+
+def _predicted(model: Any, steps: int) -> tuple[float | None, float, float]:
+    """Return the traitor's opinion, the steps until capture, and the greatest distance from it after `steps`."""
+    law = decay(model)
+    furthest = law.initial * (law.rate**steps + _ROUNDING) if law and law.is_bound else np.inf
+    return stubborn_value(model), steps_to(1 - _CAPTURED, rate(model.matrix, model.traitors)), furthest

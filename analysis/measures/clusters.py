@@ -6,27 +6,25 @@ separates two clusters. A cluster is large if it has at least 5 % of the honest 
 `parties`.
 """
 
+from math import nan
+
 from pandas import DataFrame
 
-from ..drawing.labels import level_labels, number
-from ..runs.scenarios import described
-from ..statistics.summary import factors, row_name, summarise
+from ..runs.scenarios import described, values
+from ..statistics.digests import digest_of
+from ..statistics.summary import factors, summarise
 from ..subjects.opinions import with_clusters
 from . import measure
 
 __all__ = ["clusters"]
 
 
-def _answer(table: DataFrame) -> str:
-    known = table[table["runs"] > 0]
-    if known.empty:
-        return ""
-    names = level_labels(known["rule"])
-    counts = "; ".join(
-        row_name(known, row, names[row["rule"]], but=["rule"]) + f" {number(row['large'])}"
-        for row in known.to_dict("records")
-    )
-    return f"Mean number of large clusters at the end: {counts}."
+def _digest(table: DataFrame) -> DataFrame:
+    """Return the large clusters with a row for each confidence bound, and a column for each rule."""
+    if table["epsilon"].isna().any():
+        return digest_of(table, "large", "clusters")
+    rules = table["rule"].str.replace(r"\(epsilon=[^,]*\)|, epsilon=[^,)]*|epsilon=[^,]*, ", "", regex=True)
+    return digest_of(table.assign(rule=rules).set_index("epsilon").reset_index(), "large", across="rule")
 
 
 @measure(
@@ -34,10 +32,10 @@ def _answer(table: DataFrame) -> str:
     theory=("spectrum",),
     needs=("termination",),
     needs_parties=("run", "step", "role", "opinion"),
-    answer=_answer,
+    digest=_digest,
 )
 def clusters(runs: DataFrame, parties: DataFrame) -> DataFrame:
-    """Clusters of the final honest opinions, by rule.
+    """Mean number of large clusters of final opinions, by rule and confidence bound (epsilon).
 
     A gap of more than 1 % of the initial range separates two clusters. A large cluster has at least 5 % of the honest
     parties.
@@ -50,7 +48,7 @@ def clusters(runs: DataFrame, parties: DataFrame) -> DataFrame:
         before the step limit. `clusters` and `large` are the mean numbers of all clusters and of large clusters. All
         three have intervals.
         `theory` is the approximate number of clusters in the Hegselmann-Krause model with many parties on a complete
-        network. It is missing for other rules.
+        network. It is missing for other rules. `epsilon` is the confidence bound of the rule, if it has one.
     """
     runs = with_clusters(described(runs), parties)
     by = factors(runs, "rule")
@@ -61,4 +59,5 @@ def clusters(runs: DataFrame, parties: DataFrame) -> DataFrame:
         means={each: runs[each] for each in ("clusters", "large")},
     )
     theory = runs["theory"].groupby([runs[each] for each in by], sort=False, dropna=False).mean()
-    return table.assign(theory=theory.to_numpy())
+    bounds = [getattr(rule, "epsilon", nan) for rule in values(runs.drop_duplicates(by), "rule")]
+    return table.assign(theory=theory.to_numpy(), epsilon=bounds)

@@ -11,12 +11,10 @@ import numpy as np
 from pandas import DataFrame, Series
 
 from ...agents.errors import InputError
-from ..drawing.labels import number
 from ..runs.scenarios import described, without_traitors
 from ..runs.verdicts import ATTACK
 from ..statistics.endings import held
 from ..statistics.summary import factors, summarise
-from ..statistics.tallies import tally
 from . import measure
 
 __all__ = ["conservation"]
@@ -24,18 +22,10 @@ __all__ = ["conservation"]
 _LIMIT = 1e-12
 
 
-def _answer(table: DataFrame) -> str:
-    return (
-        f"Without traitors, linear averaging conserved the mean opinion in {tally(table, 'conserved')}. Relative to "
-        f"the scale of the opinions, the mean changed by at most {number(table['greatest_departure'].max())} (limit "
-        f"{_LIMIT:g})."
-    )
-
-
 @measure(
     features=("opinions",),
     needs=("average", "mean_error", "initial_low", "initial_high"),
-    answer=_answer,
+    check=lambda table: table["greatest_departure"] > _LIMIT,
 )
 def conservation(runs: DataFrame) -> DataFrame:
     """Largest change of the mean opinion without traitors, relative to the scale of the initial opinions.

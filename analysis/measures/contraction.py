@@ -15,12 +15,12 @@ from numpy.typing import NDArray
 from pandas import DataFrame
 
 from ...agents.errors import InputError
-from ..drawing.labels import level_labels, number
 from ..runs.frames import finished
 from ..runs.scenarios import described, values, without_traitors
 from ..runs.starts import starts
 from ..runs.verdicts import ATTACK
-from ..statistics.summary import factors, row_name, summarise
+from ..statistics.summary import factors, summarise
+from ..subjects.opinions import decay
 from ..subjects.opinions import rate as spectral_rate
 from ..theory.modes import modal_disagreement
 from ..theory.spectral import steps_to
@@ -31,28 +31,6 @@ __all__ = ["contraction"]
 _TAIL = 10  # the long-run factor is computed from at most this number of steps at the end of a run
 _ROUNDING = 1e-12  # relative to the initial disagreement; smaller values are rounding errors
 _SOLVABLE = 500  # largest number of nodes for which all eigenvectors are computed
-
-
-def _answer(table: DataFrame) -> str:
-    runs = int(table["runs"].sum())
-    met = round((table["within_allowed"] * table["runs"]).sum())
-    slowest = table.loc[table["rate"] == table["rate"].max()].iloc[0]
-    name = row_name(table, slowest, level_labels(table["network"])[slowest["network"]], but=["network"])
-    text = (
-        f"Without traitors, {met} of {runs} runs needed no more steps than the spectral rate of their own matrix "
-        "allows."
-    )
-    if not np.isnan(slowest["measured"]):
-        text += (
-            f" Disagreement shrank most slowly on {name}: in the long run, by the factor {slowest['measured']:.5f} per "
-            f"step; the spectral rate is {slowest['rate']:.5f}."
-        )
-    if table["mismatch"].notna().any():
-        text += (
-            " The eigenvectors of the matrix and the initial opinions predict the disagreement at every step, with a "
-            f"relative error of at most {number(table['mismatch'].max())}."
-        )
-    return text
 
 
 def _cases(runs: DataFrame) -> DataFrame:
@@ -72,7 +50,7 @@ def _cases(runs: DataFrame) -> DataFrame:
     needs=("run", "seed", "replicate"),
     needs_steps=("run", "step", "disagreement"),
     cases=_cases,
-    answer=_answer,
+    check=lambda table: table["too_slow"] > 0,
 )
 def contraction(runs: DataFrame, steps: DataFrame) -> DataFrame:
     """Factor by which disagreement shrinks per step in the long run, without traitors, compared with the spectral rate.
@@ -80,7 +58,8 @@ def contraction(runs: DataFrame, steps: DataFrame) -> DataFrame:
     `rate` is the spectral rate, and `measured` is the factor in the run. `allowed` is the greatest number of steps that
     the spectral rate allows for the same reduction of disagreement. `within_allowed` is the share of runs that needed
     at most this number of steps. `mismatch` is the greatest relative difference between the disagreement at any step
-    and the value that the eigenvectors of a symmetric weight matrix predict.
+    and the value that the eigenvectors of a symmetric weight matrix predict. `too_slow` counts the runs that needed
+    more steps although theory excludes this: the weights are symmetric, and links neither change nor have delays.
 
     Returns
     -------
@@ -97,11 +76,11 @@ def contraction(runs: DataFrame, steps: DataFrame) -> DataFrame:
     histories = {run: disagreement[rows] for run, rows in steps.groupby("run").indices.items()}
     found = DataFrame(
         [
-            _measured(model, histories.get(run))
+            (*_measured(model, histories.get(run)), bool((law := decay(model)) and law.is_bound))
             for run, model in zip(ended["run"], starts(ended), strict=True)
         ],
         index=ended.index,
-        columns=["rate", "measured", "steps", "allowed", "mismatch"],
+        columns=["rate", "measured", "steps", "allowed", "mismatch", "is_bound"],
     )
     by = factors(runs, "network", pooled=ATTACK)
     table = summarise(
@@ -110,13 +89,13 @@ def contraction(runs: DataFrame, steps: DataFrame) -> DataFrame:
         shares={"within_allowed": found["steps"] <= found["allowed"]},
         means={name: found[name] for name in ("rate", "measured", "steps", "allowed")},
     )
-    greatest = (
-        found["mismatch"]
-        .reindex(runs.index)
-        .groupby([runs[each] for each in by], sort=False, dropna=False)
-        .max()
+    found["too_slow"] = (
+        (found["steps"] > found["allowed"]).where(found["is_bound"].astype(bool)).astype(float)
     )
-    return table.assign(mismatch=greatest.to_numpy())
+    groups = found.reindex(runs.index).groupby([runs[name] for name in by], sort=False, dropna=False)
+    return table.assign(
+        mismatch=groups["mismatch"].max().to_numpy(), too_slow=groups["too_slow"].sum().to_numpy()
+    )
 
 
 def _measured(model: Any, disagreement: NDArray[np.float64] | None) -> tuple[float, ...]:

@@ -7,35 +7,25 @@ Nakamoto's approximation.
 
 from pandas import DataFrame
 
-from ..drawing.labels import plural
 from ..runs.scenarios import described
-from ..statistics.comparisons import significant
-from ..statistics.summary import factors, row_name, summarise
-from ..statistics.tallies import awaited, percentage
+from ..statistics.comparisons import contradicts, significant
+from ..statistics.digests import digest_of
+from ..statistics.summary import factors, summarise
+from ..statistics.tallies import awaited
 from ..subjects.chains import double_spend as predicted
 from . import measure
 
 __all__ = ["double_spending"]
 
 
-def _answer(table: DataFrame) -> str:
-    worst = table.sort_values("double_spent", ascending=False, kind="stable").head(1)
-    text = f"The attack succeeded in at most {percentage(worst, 'double_spent')}"
-    name = row_name(table, worst.iloc[0])
-    text += f" ({name})." if name else "."
-    known = table[table["rosenfeld"].notna() & table["double_spent_low"].notna()]
-    if known.empty:
-        return text
-    differ = int((~known["within"]).sum())
-    return (
-        f"{text} The share differs significantly from Rosenfeld's law at {differ} of {plural(len(known), 'point')} "
-        "(5 % level, Holm's correction)."
-    )
-
-
-@measure(theory=("mining",), needs=("share", "double_spent"), answer=_answer)
+@measure(
+    theory=("mining",),
+    needs=("share", "double_spent"),
+    digest=lambda table: digest_of(table, "double_spent", across="share"),
+    check=lambda table: contradicts(table, "double_spent", "rosenfeld"),
+)
 def double_spending(runs: DataFrame) -> DataFrame:
-    """Share of runs in which an attacker spent money twice, with theory.
+    """Share of runs with a double spend, by the attacker's share of the computing power and by confirmations.
 
     Returns
     -------

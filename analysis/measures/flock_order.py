@@ -7,34 +7,21 @@ and almost 0 if directions are random. The table also has the number of groups a
 
 from pandas import DataFrame
 
-from ..drawing.labels import number, plural
 from ..runs.scenarios import described
+from ..statistics.digests import digest_of
 from ..statistics.summary import factors, summarise
 from . import measure
 
 __all__ = ["flock_order"]
 
 
-def _answer(table: DataFrame) -> str:
-    known = table[(table["runs"] > 0) & table["order"].notna()]
-    if known.empty:
-        return ""
-    parts = []
-    for traitors, part in known.groupby("traitors", sort=True):
-        calm, wild = (
-            part.loc[part["noise"] == end, "order"].mean()
-            for end in (part["noise"].min(), part["noise"].max())
-        )
-        parts.append(
-            f"{number(calm)} with noise {number(part['noise'].min())} and {number(wild)} with noise "
-            f"{number(part['noise'].max())} ({plural(int(str(traitors)), 'traitor')})"
-        )
-    return f"Mean order of the flock: {'; '.join(parts)}."
-
-
-@measure(theory=("flocks",), needs=("noise", "traitors", "order", "groups"), answer=_answer)
+@measure(
+    theory=("flocks",),
+    needs=("noise", "traitors", "order", "groups"),
+    digest=lambda table: digest_of(table, "order", across="noise"),
+)
 def flock_order(runs: DataFrame) -> DataFrame:
-    """Order of the honest robots, by noise and number of traitors.
+    """Order of the honest robots (1 if all have the same direction), by noise and number of traitors.
 
     Returns
     -------

@@ -8,34 +8,19 @@ the longest waiting time, and the cache traffic for each turn. A turn is one sta
 
 from pandas import DataFrame
 
-from ..drawing.labels import level_labels, number
 from ..runs.scenarios import described
+from ..statistics.digests import digest_of
 from ..statistics.endings import held
-from ..statistics.summary import factors, summarise
-from ..statistics.tallies import undecided_in_words
+from ..statistics.summary import factors, summarise, without_intervals
 from ..subjects.locks import variance as predicted
 from . import measure
 
 __all__ = ["locks"]
 
 
-def _answer(table: DataFrame) -> str:
-    names = level_labels(table["lock"])
-    unsafe = [names[lock] for lock in names if (table.loc[table["lock"] == lock, "safe"] < 1).any()]
-    text = f"Not safe: {', '.join(unsafe)}." if unsafe else "All locks were safe in all runs."
-    if undecided := undecided_in_words(table, "safe"):
-        text = (
-            f"{text if unsafe else 'No lock was unsafe.'} Some runs say nothing about safety ({undecided})."
-        )
-    most = table[(table["threads"] == table["threads"].max()) & (table["runs"] > 0)].drop_duplicates("lock")
-    waits = "; ".join(
-        f"{names[row['lock']]} {number(row['variance_wait'])} ({number(row['transfers'])}, {number(row['messages'])})"
-        for row in most.to_dict("records")
-    )
-    return (
-        f"{text} Variance of waiting times with {most['threads'].iloc[0]} threads, and in brackets the transfers and "
-        f"the messages for each turn: {waits}."
-    )
+def _digest(table: DataFrame) -> DataFrame:
+    most = without_intervals(table[table["threads"] == table["threads"].max()])
+    return digest_of(most, "safe", "mean_wait", "variance_wait", "transfers", "messages", keep="threads")
 
 
 @measure(
@@ -44,13 +29,13 @@ def _answer(table: DataFrame) -> str:
         *("agreement", "lock", "turns", "mean_wait", "variance_wait", "longest_wait", "starved"),
         *("transfers", "invalidations", "messages"),
     ),
-    answer=_answer,
+    digest=_digest,
 )
 def locks(runs: DataFrame) -> DataFrame:
-    """Safety, waiting times and cache traffic of each lock.
+    """Share of safe runs, waiting time in turns, and cache transfers and messages for each turn, by lock.
 
-    Waiting times are in turns: a thread that enters in every turn waits 1 turn. A transfer copies a word to the cache
-    of a thread. An invalidation removes it from the cache of another thread.
+    The main table has the most threads. A thread that enters in every turn waits 1 turn. A transfer copies a word to
+    the cache of a thread. An invalidation removes it from the cache of another thread.
 
     Returns
     -------

@@ -5,43 +5,33 @@ distance of the worst honest estimate from the optimum. It also has the steps an
 **Input columns.** `algorithm`, `validity`, `agreement`, `optimality`, `distance`, `optimal_steps` and `messages`.
 """
 
-from pandas import DataFrame
+from pandas import DataFrame, Series
 
-from ..drawing.labels import level_labels
 from ..runs.scenarios import described
+from ..statistics.digests import digest_of
 from ..statistics.endings import held
-from ..statistics.summary import factors, row_name, summarise
-from ..statistics.tallies import hits, percentage
+from ..statistics.summary import factors, summarise
 from . import measure
 
 __all__ = ["optimisers"]
 
 
-def _answer(table: DataFrame) -> str:
-    ended = table[table["runs"] > 0]
-    honest = ended[ended["traitors"] == 0] if "traitors" in ended.columns else ended
-    names = level_labels(ended["algorithm"])
-    groups = honest.groupby("algorithm", sort=False)
-    exact = [names[name] for name, part in groups if hits(part, "optimal").equals(part["runs"])]
-    by = [each for each in ("traitors", "rule") if each in ended.columns]
-    text = f"Algorithms that always found the optimum without traitors: {', '.join(exact) or 'none'}."
-    if not by:
-        return text
-    points = ended[[*by, "runs"]]
-    shares = [
-        f"{percentage(part, 'valid', of='')} ({row_name(points, part.iloc[0])})"
-        for _, part in ended.groupby(by, sort=False, dropna=False)
-    ]
-    return f"{text} Runs with a valid result: {', '.join(shares)}."
+def _digest(table: DataFrame) -> DataFrame:
+    """Return the distances with a column for each number of traitors, and the rows of the first network first."""
+    if "network" in table:
+        table = table.sort_values("network", key=lambda levels: Series(levels.factorize()[0]), kind="stable")
+    return digest_of(
+        table, "distance", "valid", "optimal", across="traitors" if "traitors" in table else None
+    )
 
 
 @measure(
     theory=("optimisation",),
     needs=("algorithm", "validity", "agreement", "optimality", "distance", "optimal_steps", "messages"),
-    answer=_answer,
+    digest=_digest,
 )
 def optimisers(runs: DataFrame) -> DataFrame:
-    """How close the honest estimates come to the central optimum, by algorithm.
+    """Mean distance of the worst honest estimate from the optimum, by algorithm.
 
     A result is valid if the mean honest estimate minimises some weighted mean of the honest losses. It is optimal if
     every honest estimate is within the tolerance of the optimum.

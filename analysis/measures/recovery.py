@@ -9,45 +9,33 @@ number of restarts.
 import numpy as np
 from pandas import DataFrame
 
-from ..drawing.labels import level_labels, plural
 from ..runs.scenarios import described
-from ..statistics.comparisons import significant
-from ..statistics.summary import factors, summarise
-from ..statistics.tallies import awaited, gap, hits, mean_in_words, percentage
+from ..statistics.comparisons import contradicts, significant
+from ..statistics.digests import digest_of
+from ..statistics.summary import factors, summarise, without_intervals
+from ..statistics.tallies import awaited, gap
 from ..subjects.deadlock import end as predicted
 from . import measure
 
 __all__ = ["recovery"]
 
 
-def _answer(table: DataFrame) -> str:
-    fewest = table[(table["processes"] == table["processes"].min()) & (table["runs"] > 0)].drop_duplicates(
-        "recovery"
-    )
-    names = level_labels(fewest["recovery"])
-    ends = []
-    for place, row in enumerate(fewest.to_dict("records")):
-        own = fewest.iloc[[place]]
-        time = "never" if hits(own, "repeated").item() == row["runs"] else mean_in_words(row, "recovery_time")
-        failed = f" ({percentage(own, 'inconsistent')} failed)" if row["inconsistent"] > 0 else ""
-        ends.append(f"{names[row['recovery']]} {time}{failed}")
-    known = table[table["recovery_time_low"].notna()]
-    differ = int((~known["within"]).sum())
-    text = f"Mean rounds until {fewest['processes'].iloc[0]} processes recovered: {'; '.join(ends)}."
-    if known.empty:
-        return text
-    return (
-        f"{text} The mean differs significantly from theory at {differ} of {plural(len(known), 'point')} (5 % level, "
-        "Holm's correction)."
-    )
+def _digest(table: DataFrame) -> DataFrame:
+    fewest = table[table["processes"] == table["processes"].min()]
+    return digest_of(without_intervals(fewest), "recovered", "recovery_time", "restarts", keep="processes")
 
 
-@measure(theory=("deadlock",), needs=("recovery", "ended", "recovery_time", "restarts"), answer=_answer)
+@measure(
+    theory=("deadlock",),
+    needs=("recovery", "ended", "recovery_time", "restarts"),
+    digest=_digest,
+    check=lambda table: contradicts(table, "recovery_time", "rounds_theory"),
+)
 def recovery(runs: DataFrame) -> DataFrame:
-    """How often, how fast and with how much lost work processes recover from a deadlock.
+    """Share of runs that recovered from a deadlock, mean time in rounds, and restarts, by recovery.
 
-    A recovery fails if one process carries out a common plan alone. It is repeated forever if the processes return to
-    the same states without random numbers.
+    The main table has the fewest processes. A recovery fails if one process carries out a common plan alone. It is
+    repeated forever if the processes return to the same states without random numbers.
 
     Returns
     -------

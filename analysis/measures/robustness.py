@@ -20,13 +20,12 @@ from pandas import DataFrame, Series
 from ...agents.errors import InputError
 from ...agents.opinions.rules.w_msr import WMSR
 from ...models.networks.network import Network
-from ..drawing.labels import level_labels, plural
 from ..runs.frames import finished
 from ..runs.rebuilding import rebuild
 from ..runs.scenarios import Row, described, values
 from ..statistics.endings import outcome_of
-from ..statistics.summary import factors, row_name, summarise
-from ..subjects.robustness import SAME_TO_ALL, tolerated_with
+from ..statistics.summary import factors, summarise
+from ..subjects.robustness import SAME_TO_ALL, is_covered, tolerated_with
 from ..theory.robustness import r_robustness, tolerated_traitors
 from . import measure
 
@@ -37,40 +36,11 @@ _SECONDS = 2.0
 _OTHER = -1  # marks runs with other rules
 
 
-def _answer(table: DataFrame) -> str:
-    labels = level_labels(table["network"])
-    phrases = [
-        f"{labels[network]} {_described(part)}" for network, part in table.groupby("network", sort=False)
-    ]
-    text = f"Number of traitors that W-MSR tolerated in every run, by network: {'; '.join(phrases)}."
-    runs = int(table["beyond"].sum())
-    shares = table[["split", "unfinished"]].fillna(0).mul(table["beyond"], axis=0)
-    split, unfinished = (round(each) for each in shares.sum())
-    if split:
-        text += (
-            f" Of {runs} runs with more traitors than W-MSR is proven to tolerate, {split} stayed valid and ended in "
-            "disagreement. This is typical of networks that are not robust enough, because parties can then ignore all "
-            "neighbours that disagree with them."
-        )
-    if unfinished:
-        text += f" At the step limit, {plural(unfinished, 'run')} had neither agreed nor come to rest."
-    return text
-
-
-def _described(network: DataFrame) -> str:
-    """Return the tolerated numbers of traitors on a network, by the other settings that vary, and the proven number."""
-    tolerated = [row_name(network, row, f"{row['bore']:.0f}") for row in network.to_dict("records")]
-    r, guaranteed = network["r_robustness"].iloc[0], sorted(network["guaranteed"].unique())
-    proven = " or ".join(f"{each:.0f}" for each in guaranteed)
-    known = "robustness unknown" if np.isnan(r) else f"{r:.0f}-robust, proven {proven}"
-    return f"{', '.join(tolerated)} [{known}]"
-
-
 @measure(
     features=("opinions",),
     theory=("robustness",),
     needs=("seed", "replicate", "agreement", "validity"),
-    answer=_answer,
+    check=lambda table: table["contradicts"],
 )
 def robustness(runs: DataFrame) -> DataFrame:
     """Largest numbers of traitors that W-MSR tolerates on each network, in theory and in the runs.
@@ -80,7 +50,8 @@ def robustness(runs: DataFrame) -> DataFrame:
     of traitors with which a run ended in disagreement or became invalid. `beyond` is the number of runs with more
     traitors than `guaranteed`, or of all runs if `guaranteed` is unknown. `split` is the share of these runs that
     stayed valid but ended in disagreement. `unfinished` is the share of these runs in which opinions had neither agreed
-    nor come to rest at the step limit.
+    nor come to rest at the step limit. `contradicts` is true if a run failed with at most `guaranteed` traitors, on a
+    network that is undirected, is the same in all runs and steps, and has no delays.
 
     Returns
     -------
@@ -107,13 +78,17 @@ def robustness(runs: DataFrame) -> DataFrame:
     }
     more = []
     for _, part in runs.groupby(by, sort=False, dropna=False):
-        r, most = proven[part["network"].iloc[0], part["conduct"].iloc[0]]
-        more.append(_observed(part, r, tolerated_with(part["expected"].iloc[0], most)))
+        r, most, is_certain = proven[part["network"].iloc[0], part["conduct"].iloc[0]]
+        row = _observed(part, r, tolerated_with(part["expected"].iloc[0], most))
+        more.append({**row, "contradicts": is_certain and row["first_failure"] <= row["guaranteed"]})
     return table.assign(**DataFrame(more))
 
 
-def _proven(rows: Sequence[Row]) -> tuple[float, float]:
-    """Return the r-robustness and the proven number of traitors: the minimum over some draws, or NaN if unknown."""
+def _proven(rows: Sequence[Row]) -> tuple[float, float, bool]:
+    """Return the r-robustness, the proven number of traitors, and whether the proof covers every run.
+
+    The numbers are the minimum over some draws, or NaN if they are unknown.
+    """
     networks: list[Network] = []
     for row in rows:
         model = rebuild(row)
@@ -130,9 +105,9 @@ def _proven(rows: Sequence[Row]) -> tuple[float, float]:
                 tolerated_traitors(network, equivocating=equivocating, time_limit=_SECONDS, r=r),
             )
         except TimeoutError:
-            return np.nan, np.nan
+            return np.nan, np.nan, False
         least = np.minimum(least, found)
-    return float(least[0]), float(least[1])
+    return float(least[0]), float(least[1]), is_covered(model)
 
 
 def _observed(runs: DataFrame, r: float, guaranteed: float) -> dict[str, float]:

@@ -9,41 +9,23 @@ from math import inf
 
 from pandas import DataFrame, Series
 
-from ..drawing.labels import number, plural, share
 from ..runs.scenarios import described
+from ..statistics.digests import digest_of
 from ..statistics.endings import Outcome, held
-from ..statistics.summary import factors, row_name, summarise
-from ..statistics.tallies import opposite, undecided_in_words
+from ..statistics.summary import factors, summarise
+from ..statistics.tallies import opposite
 from . import measure
 
 __all__ = ["sampling"]
 
 
-def _answer(table: DataFrame) -> str:
-    finished = table[table["runs"] > 0]
-    fine = finished[finished["decided"] == 1]
-    text = f"All honest voters decided in every run at {len(fine)} of {plural(len(finished), 'point')}"
-    if len(fine):
-        text += (
-            f", after {number(fine['decision_time'].min())} to {number(fine['decision_time'].max())} rounds"
-        )
-    worst = finished.iloc[finished["decided"].argmin()]
-    name = row_name(table, worst)
-    if worst["decided"] < 1:
-        where = f" with {name}" if name else ""
-        text += f". They decided in time least often{where} ({share(worst['decided'])} of runs)"
-    if finished["disagreed"].isna().all():
-        return f"{text}. No run tested agreement, because fewer than two voters decided."
-    untested = undecided_in_words(finished, "disagreed")
-    note = f" that tested agreement ({untested})" if untested else ""
-    return f"{text}. Honest voters disagreed in at most {share(finished['disagreed'].max())} of runs{note}."
-
-
 @measure(
-    theory=("sampling",), needs=("termination", "agreement", "decision_time", "messages"), answer=_answer
+    theory=("sampling",),
+    needs=("termination", "agreement", "decision_time", "messages"),
+    digest=lambda table: digest_of(table, "decided", across="voters"),
 )
 def sampling(runs: DataFrame) -> DataFrame:
-    """How often and how fast voters decide by repeated sampling.
+    """Share of runs in which all honest voters decided before the step limit, by liars (traitors) and voters.
 
     Returns
     -------

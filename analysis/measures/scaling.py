@@ -12,10 +12,10 @@ from math import inf
 
 from pandas import DataFrame
 
-from ..drawing.labels import level_labels, number
 from ..runs.scenarios import described, with_sizes
+from ..statistics.digests import digest_of
 from ..statistics.endings import Outcome, held
-from ..statistics.summary import factors, summarise
+from ..statistics.summary import factors, summarise, without_intervals
 from ..subjects.ledgers import messages as predicted
 from . import measure
 
@@ -25,22 +25,18 @@ _MEANS = ("throughput", "latency", "stale", "messages")
 _JUDGED_AS = {"safe": "agreement", "live": "termination", "untied_live": "termination"}
 
 
-def _answer(table: DataFrame) -> str:
-    largest = table[(table["nodes"] == table["nodes"].max()) & (table["runs"] > 0)].drop_duplicates("ledger")
-    names = level_labels(largest["ledger"])
-    found = []
-    for row in largest.sort_values("throughput", ascending=False).to_dict("records"):
-        risks = [name for name, column in (("unsafe", "safe"), ("can be stopped", "live")) if row[column] < 1]
-        notes = f" ({', '.join(risks)})" if risks else ""
-        found.append(f"{names[row['ledger']]} {number(row['throughput'])}{notes}")
-    return f"Transactions per round with {number(largest['nodes'].max())} nodes: {'; '.join(found)}."
+def _digest(table: DataFrame) -> DataFrame:
+    ends = table[table["nodes"].isin([table["nodes"].min(), table["nodes"].max()])]
+    return digest_of(
+        without_intervals(ends), "throughput", "latency", "messages", "safe", "live", keep="nodes"
+    )
 
 
-@measure(theory=("scaling",), needs=("ledger", "nodes", *_MEANS, "safe", "live"), answer=_answer)
+@measure(theory=("scaling",), needs=("ledger", "nodes", *_MEANS, "safe", "live"), digest=_digest)
 def scaling(runs: DataFrame) -> DataFrame:
-    """Throughput, latency, cost and safety of ledgers, by their number of nodes.
+    """Transactions per round (throughput), rounds until final (latency), and messages per transaction, by ledger.
 
-    A run without liars tests neither safety nor liveness.
+    The main table has the fewest and the most nodes. A run without liars tests neither safety nor liveness.
 
     Returns
     -------

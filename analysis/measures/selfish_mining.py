@@ -8,9 +8,9 @@ then always grows at the same speed.
 
 from pandas import DataFrame
 
-from ..drawing.labels import number, plural
 from ..runs.scenarios import described
-from ..statistics.comparisons import significant
+from ..statistics.comparisons import contradicts, significant
+from ..statistics.digests import digest_of
 from ..statistics.summary import factors, summarise
 from ..subjects.chains import revenue as predicted
 from . import measure
@@ -18,27 +18,14 @@ from . import measure
 __all__ = ["selfish_mining"]
 
 
-def _answer(table: DataFrame) -> str:
-    gains = table[table["revenue_low"] > table["share"]]
-    text = "Miner 0 never gets significantly more than its share of the computing power."
-    if len(gains):
-        text = (
-            f"Miner 0 gets significantly more than its share of the computing power at {len(gains)} of "
-            f"{plural(len(table), 'point')}. The smallest such share is {number(gains['share'].min())}."
-        )
-    known = table[table["revenue_theory"].notna() & table["revenue_low"].notna()]
-    if known.empty:
-        return text
-    differ = int((~known["within"]).sum())
-    return (
-        f"{text} The revenue differs significantly from theory at {differ} of {plural(len(known), 'point')} (5 % "
-        "level, Holm's correction)."
-    )
-
-
-@measure(theory=("mining",), needs=("share", "revenue", "income"), answer=_answer)
+@measure(
+    theory=("mining",),
+    needs=("share", "revenue", "income"),
+    digest=lambda table: digest_of(table, "revenue", across="gamma"),
+    check=lambda table: contradicts(table, "revenue", "revenue_theory"),
+)
 def selfish_mining(runs: DataFrame) -> DataFrame:
-    """Revenue and income of miner 0, with theory.
+    """Share of the blocks that miner 0 gets, by its share of the computing power and its support in ties (gamma).
 
     Returns
     -------

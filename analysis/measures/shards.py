@@ -7,10 +7,10 @@ such a shard. It also has the theoretical values of all three.
 
 from pandas import DataFrame
 
-from ..drawing.labels import number, plural, share
 from ..runs.scenarios import described
-from ..statistics.comparisons import significant
-from ..statistics.summary import factors, row_name, summarise
+from ..statistics.comparisons import contradicts, significant
+from ..statistics.digests import digest_of
+from ..statistics.summary import factors, summarise
 from ..subjects.shards import division as predicted
 from . import measure
 
@@ -19,23 +19,14 @@ __all__ = ["shards"]
 _VALUES = ("throughput", "unsafe", "any_unsafe")
 
 
-def _answer(table: DataFrame) -> str:
-    best = table.iloc[table["throughput"].argmax()]
-    text = f"The greatest throughput was {number(best['throughput'])} transactions in an epoch"
-    name = row_name(table, best)
-    text += f" ({name})" if name else ""
-    known = table[table["unsafe_low"].notna()]
-    differ = int((~known["within"]).sum())
-    return (
-        f"{text}. A shard then had too many liars in {share(best['any_unsafe'])} of all epochs. The share of such "
-        f"shards differs significantly from theory at {differ} of {plural(len(known), 'point')} (5 % level, Holm's "
-        "correction)."
-    )
-
-
-@measure(theory=("shards",), needs=_VALUES, answer=_answer)
+@measure(
+    theory=("shards",),
+    needs=_VALUES,
+    digest=lambda table: digest_of(table.set_index("shards").reset_index(), "any_unsafe", across="traitors"),
+    check=lambda table: contradicts(table, "unsafe", "unsafe_theory"),
+)
 def shards(runs: DataFrame) -> DataFrame:
-    """Throughput and risk by the number of shards, with theory.
+    """Share of epochs in which some shard has too many liars, by the numbers of shards and of liars (traitors).
 
     Returns
     -------

@@ -7,31 +7,24 @@ branch.
 
 from pandas import DataFrame
 
-from ..drawing.labels import number, share
 from ..runs.scenarios import described
-from ..statistics.summary import factors, row_name, summarise
+from ..statistics.digests import digest_of
+from ..statistics.summary import factors, summarise
 from ..subjects.chains import stale as predicted
 from . import measure
 
 __all__ = ["stale_blocks"]
 
 
-def _answer(table: DataFrame) -> str:
-    ends = [table.iloc[place] for place in (table["stale"].argmin(), table["stale"].argmax())]
-    names = [row_name(table, each, but=["lag"]) for each in ends]
-    least, most = (
-        f"{share(each['stale'])}{f' ({name})' if name else ''}"
-        for each, name in zip(ends, names, strict=True)
-    )
-    return (
-        f"Stale blocks: between {least} and {most} of all blocks. The longest stale branch had "
-        f"{number(table['longest_branch'].max())} blocks on average."
-    )
-
-
-@measure(theory=("mining",), needs=("lag", "stale", "longest_branch"), answer=_answer)
+@measure(
+    theory=("mining",),
+    needs=("lag", "stale", "longest_branch"),
+    digest=lambda table: digest_of(
+        table, "stale", "stale_theory", across="network" if "network" in table else None
+    ),
+)
 def stale_blocks(runs: DataFrame) -> DataFrame:
-    """Share of stale blocks, with theory.
+    """Share of stale blocks, by the mean number of rounds between two blocks (interval).
 
     Returns
     -------

@@ -1,42 +1,49 @@
 """Number of traitors that a network tolerates with an opinion rule.
 
 **Measures.** The table has the share of runs in which the honest parties agreed and stayed within the range of their
-initial opinions, with its interval.
+initial opinions, with its interval. It also has the largest number of traitors up to which all runs did this.
 **Input columns.** `network`, `rule`, `placement`, `traitors`, `agreement`, `validity`.
 """
 
+from math import isnan
+
 from pandas import DataFrame
 
-from ..drawing.labels import level_labels
 from ..runs.scenarios import described
+from ..statistics.digests import digest_of
 from ..statistics.endings import outcome_of
-from ..statistics.summary import factors, spread, summarise
-from ..statistics.tallies import tally
+from ..statistics.summary import factors, keys, summarise
 from . import measure
 
 __all__ = ["tolerance"]
 
-
-def _answer(table: DataFrame) -> str:
-    attacked = table[(table["traitors"] > 0) & (table["runs"] > 0)]
-    if attacked.empty:
-        return ""
-    labels = level_labels(attacked["rule"])
-    phrases = "; ".join(
-        f"{labels[rule]} in {tally(part, 'tolerated', percent=True)}"
-        for rule, part in attacked.groupby("rule", sort=False)
-    )
-    return f"With traitors, the honest parties agreed and stayed within the range of their initial opinions: {phrases}."
+_COLUMNS = 4
 
 
 def _digest(table: DataFrame) -> DataFrame:
-    """Return the shares with a column for each number of traitors."""
-    return spread(table, "traitors", "tolerated")
+    """Return the tolerated numbers of traitors, with a column for each rule if there are few rules."""
+    by = [name for name in keys(table) if name != "traitors"]
+    rows = [
+        {**part.iloc[0][by], "runs": part["runs"].sum(), "most": _in_words(part.sort_values("traitors"))}
+        for _, part in table.groupby(by, sort=False, dropna=False)
+    ]
+    return digest_of(
+        DataFrame(rows), "most", across="rule" if table["rule"].nunique() <= _COLUMNS else by[-1]
+    )
 
 
-@measure(features=("opinions",), needs=("agreement", "validity"), answer=_answer, digest=_digest)
+def _in_words(rows: DataFrame) -> str:
+    """Return the tolerated number in rows that differ only in their rising number of traitors."""
+    most, fewest = rows[["most_traitors", "traitors"]].iloc[0]
+    has_failure = rows.get("tolerated_upper", rows["tolerated"]) < 1
+    if isnan(most):
+        return f"{'fails' if has_failure.iloc[0] else 'undecided'} with {fewest:.0f}"
+    return f"{most:.0f}" if has_failure[rows["traitors"] > most].head(1).any() else f"≥ {most:.0f}"
+
+
+@measure(features=("opinions",), needs=("agreement", "validity"), digest=_digest)
 def tolerance(runs: DataFrame) -> DataFrame:
-    """Share of runs that agreed and stayed valid, by rule, network, placement and number of traitors.
+    """Largest tested number of traitors up to which all runs agreed and stayed valid.
 
     A run is valid if no honest opinion leaves the range of the initial honest opinions.
 
@@ -44,12 +51,15 @@ def tolerance(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `rule`, `network`, `traitors` and the other settings that vary.
-        `runs` is the number of finished runs, and `failed` the number of all others. `tolerated` is the share, with its
-        interval.
+        `runs` is the number of finished runs, and `failed` the number of all others. `tolerated` is the share of runs
+        that agreed and stayed valid, with its interval. `most_traitors` is the largest number of traitors up to which
+        this share is 1 with the row's other settings. It is missing if the share is below 1 with the fewest traitors.
     """
     runs = described(runs)
-    return summarise(
-        runs,
-        factors(runs, "rule", "network", "traitors"),
-        shares={"tolerated": outcome_of(runs, "tolerated")},
-    )
+    by = factors(runs, "rule", "network", "traitors")
+    table = summarise(runs, by, shares={"tolerated": outcome_of(runs, "tolerated")})
+    others = [table[name] for name in keys(table) if name != "traitors"]
+    traitors = table["traitors"].astype(float)
+    first_doubt = traitors.mask(table["tolerated"] == 1).groupby(others, dropna=False).transform("min")
+    most = traitors.mask(traitors >= first_doubt).groupby(others, dropna=False).transform("max")
+    return table.assign(most_traitors=most)

@@ -8,35 +8,27 @@ honest opinions, with its interval.
 from pandas import DataFrame
 
 from ...agents.errors import InputError
-from ..drawing.labels import level_labels
 from ..runs.frames import require
 from ..runs.scenarios import described
+from ..statistics.digests import digest_of
 from ..statistics.endings import held
-from ..statistics.summary import factors, spread, summarise
-from ..statistics.tallies import tally
+from ..statistics.summary import factors, summarise
 from . import measure
 
 __all__ = ["validity"]
 
 
-def _answer(table: DataFrame) -> str:
-    labels = level_labels(table["rule"])
-    phrases = "; ".join(
-        f"{labels[rule]} in {tally(part, 'valid')}" for rule, part in table.groupby("rule", sort=False)
-    )
-    return f"With traitors, the honest parties stayed within the range of their initial opinions: {phrases}."
-
-
-def _digest(table: DataFrame) -> DataFrame:
-    """Return the shares with a column for each number of traitors."""
-    return spread(table, "traitors", "valid")
-
-
-@measure(features=("opinions",), needs=("validity",), answer=_answer, digest=_digest)
+@measure(
+    features=("opinions",),
+    needs=("validity",),
+    digest=lambda table: digest_of(table, "valid", across="traitors"),
+    check=lambda table: (table["rule"] == "w-msr") & (table.get("valid_upper", table["valid"]) < 1),
+)
 def validity(runs: DataFrame) -> DataFrame:
     """Share of runs with traitors in which all honest opinions stayed within their initial range.
 
-    A run in which no honest opinion changed did not test this.
+    A run in which no honest opinion changed did not test this. In theory, the share is 1 if W-MSR knows the number of
+    traitors.
 
     Returns
     -------

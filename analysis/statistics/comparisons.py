@@ -13,9 +13,9 @@ from collections.abc import Callable
 
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
-from pandas import DataFrame
+from pandas import DataFrame, Series
 
-__all__ = ["significant"]
+__all__ = ["contradicts", "significant"]
 
 _ROUNDING = 1e-9
 
@@ -61,3 +61,17 @@ def significant(
             break
         found, left = found | (left & outside), left & ~outside
     return found
+
+
+def contradicts(table: DataFrame, name: str, theory: str) -> "Series[bool]":
+    """Return for each row of a table whether a value is too far from theory for a chance deviation.
+
+    The column `within` is false in 5 % of all correct tables. The value must therefore also differ from the column
+    `theory` by more than the whole width of its interval, which is about four standard errors.
+
+    >>> table = DataFrame({"x": 0.0, "x_low": -2.0, "x_high": 2.0, "theory": [3, 5], "within": False})
+    >>> contradicts(table, "x", "theory").tolist()
+    [False, True]
+    """
+    width = table[f"{name}_high"] - table[f"{name}_low"]
+    return ~table["within"] & ((table[name] - table[theory]).abs() > width)

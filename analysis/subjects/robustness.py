@@ -14,7 +14,7 @@ from ...models.networks.network import Network
 from ..theory.matrix_cache import cached_by_matrix
 from ..theory.robustness import tolerated_traitors
 
-__all__ = ["SAME_TO_ALL", "provably_tolerated", "tolerated_with"]
+__all__ = ["SAME_TO_ALL", "is_covered", "provably_tolerated", "tolerated_with"]
 
 SAME_TO_ALL = (Stubborn, Extreme, Drift)
 """Conducts that send the same value to all neighbours. W-MSR tolerates more traitors with such a conduct."""
@@ -35,6 +35,13 @@ def tolerated_with(f: int | None, most: float) -> float:
     return float(f) if f <= most else 0.0
 
 
+def is_covered(model: Any) -> bool:
+    """Return whether the network is undirected, is the same in all runs and steps, and has no delays."""
+    network = model.network
+    is_constant = not model.scenario.network.is_random and network.changes is None
+    return is_constant and not network.directed and network.delays is None
+
+
 def provably_tolerated(model: Any) -> float:
     """Return the number of traitors that the rule of a model provably tolerates on its network.
 
@@ -45,18 +52,14 @@ def provably_tolerated(model: Any) -> float:
     >>> provably_tolerated(Averaging(network="complete(n=7)", rule="w-msr", conduct="stubborn"))
     3.0
     """
-    if Theory.ROBUSTNESS not in model.theory or not isinstance(model.scenario.rule, WMSR):
-        return np.nan
-    network = model.network
     if (
-        model.scenario.network.is_random
-        or network.directed
-        or network.changes is not None
-        or network.delays is not None
+        Theory.ROBUSTNESS not in model.theory
+        or not isinstance(model.scenario.rule, WMSR)
+        or not is_covered(model)
     ):
         return np.nan
     equivocating = not isinstance(model.scenario.conduct, SAME_TO_ALL)
-    return float(tolerated_with(model.scenario.rule.f, _most(network.adjacency, equivocating)))
+    return float(tolerated_with(model.scenario.rule.f, _most(model.network.adjacency, equivocating)))
 
 
 @cached_by_matrix

@@ -4,12 +4,12 @@
 reach an agreement, and on the correct average?
 **Design.** Parties on two networks use plain averaging (`proportional`), one or two integrators, or the average
 estimator. The bias is constant, grows in each step, or is an error of the sensor. Each point has 3 replicates.
-**Expected.** One integrator removes the disagreement of a constant bias, and two remove that of a growing bias. This is
-the internal model principle. The mean opinion still moves, except with the average estimator. No controller can remove
-the error of a sensor: the parties agree on the opinions that they measure, and the true opinions keep a disagreement.
+**Expected.** By the internal model principle, a constant bias needs one integrator, and a growing bias needs two. The
+mean opinion still moves, except with the average estimator and a constant bias. With the error of a sensor, the parties
+agree on the opinions that they measure, and the true opinions keep a disagreement.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["bias"]
 
@@ -27,5 +27,16 @@ bias = Study(
     seed=1,
     measures=("bias",),
     figures=("bias",),
+    answer=Answer(
+        "All controllers except the proportional one remove the disagreement of a constant bias, but only two "
+        "integrators remove that of a growing bias. No controller removes the error of a sensor: a disagreement of at "
+        "least {sensor:.2g} remains.",
+        constant=cell("agreed", kind="constant", where="controller != 'proportional'", of_rows="least"),
+        two=cell("agreed", kind="growing", controller="double-integral", of_rows="least"),
+        others=cell("agreed", kind="growing", where="controller != 'double-integral'", of_rows="greatest"),
+        plain=cell("agreed", kind="constant", controller="proportional", of_rows="greatest"),
+        sensor=cell("final_disagreement", kind="sensor", of_rows="least"),
+        holds="constant == two == 1 and plain == others == 0 and sensor > 0.01",
+    ),
     small=Small(factors={"network": "petersen", "max_steps": 500}, replicates=2),
 )

@@ -18,7 +18,7 @@ References
        Complex Systems 3 (2000) 87-98, doi:10.1142/S0219525900000078.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["clusters"]
 
@@ -38,5 +38,15 @@ clusters = Study(
     record=("parties",),
     measures=("clusters",),
     figures=("clusters",),
+    answer=Answer(
+        "On average, {narrow:.1f} large clusters remain if parties only listen to opinions within a distance of 0.05, "
+        "and {wide:.1f} with a distance of 0.3. This holds if all parties update at once (Hegselmann-Krause). If "
+        "random pairs meet (Deffuant), the numbers are {narrow_pairs:.1f} and {wide_pairs:.1f}.",
+        narrow=cell("large", epsilon=0.05, where="rule.str.startswith('hegselmann')"),
+        wide=cell("large", epsilon=0.3, where="rule.str.startswith('hegselmann')"),
+        narrow_pairs=cell("large", epsilon=0.05, where="rule.str.startswith('deffuant')"),
+        wide_pairs=cell("large", epsilon=0.3, where="rule.str.startswith('deffuant')"),
+        holds="wide < narrow and wide_pairs < narrow_pairs",
+    ),
     small=Small(factors={"network": "complete(n=200)", "rule.epsilon": [0.05, 0.1, 0.2, 0.3]}, replicates=5),
 )

@@ -16,7 +16,7 @@ References
        53 (2004) 65-78, doi:10.1016/j.sysconle.2004.02.022.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["consensus_time"]
 
@@ -41,6 +41,18 @@ consensus_time = Study(
     seed=1,
     record=(),
     measures=("agreement-time",),
+    answer=Answer(
+        "With Metropolis weights, 16 parties agree after {cube:.0f} steps on a hypercube, {star:.0f} on a star, and "
+        "{ring:.0f} on a ring. The largest ring needs {large:,.0f} steps, or {fastest:,.0f} with the weights "
+        "`fastest`. All numbers are means.",
+        cube=cell("time", network="hypercube", weights="metropolis"),
+        star=cell("time", network="star(n=16)", weights="metropolis"),
+        ring=cell("time", network="ring(n=16)", weights="metropolis"),
+        large=cell("time", weights="metropolis", where="network.str.startswith('ring')", of_rows="greatest"),
+        fastest=cell("time", weights="fastest", where="network.str.startswith('ring')", of_rows="greatest"),
+        agreed=cell("agreed", of_rows="least"),
+        holds="agreed == 1 and ring < large",
+    ),
     small=Small(
         factors={
             "network": ["ring(n=16)", "ring(n=36)", "star(n=16)", "hypercube(d=4)"],

@@ -5,11 +5,10 @@ the payment safe?
 **Design.** The attacker has 10, 20, 30 or 40 % of the computing power. The merchant waits for 1 to 10 confirmations.
 Blocks have no delays. Each point has 500 replicates.
 **Expected.** The probability of a double spend is that of Rosenfeld's exact law. Nakamoto's approximation is smaller
-after many confirmations. With 10 % of the computing power, the attack succeeds with probability 0.2 after one
-confirmation, and 0.056 after two.
+after many confirmations.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["double_spending"]
 
@@ -28,5 +27,14 @@ double_spending = Study(
     record=(),
     measures=("double-spending",),
     figures=("double-spending",),
-    small=Small(factors={"share": [0.1, 0.3], "confirmations": [1, 2]}, replicates=200),
+    answer=Answer(
+        "Six confirmations stop almost all attacks with 10 % of the computing power: {weak:.1%} of them succeeded, "
+        "against {one:.0%} after one confirmation. They are not enough against an attacker with 30 %, who still "
+        "succeeded in {strong:.0%} of the runs.",
+        one=cell("double_spent", share=0.1, confirmations=1),
+        weak=cell("double_spent", share=0.1, confirmations=6),
+        strong=cell("double_spent", share=0.3, confirmations=6),
+        holds="weak <= 0.01 < one and strong > 0.05",
+    ),
+    small=Small(factors={"share": [0.1, 0.3], "confirmations": [1, 6]}, replicates=150),
 )

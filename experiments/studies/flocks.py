@@ -9,7 +9,7 @@ Each point has 5 replicates of 300 steps.
 value of random directions. Traitors reduce it even without noise.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["flocks"]
 
@@ -30,5 +30,24 @@ flocks = Study(
     record=(),
     measures=("flock-order",),
     figures=("flock-order",),
-    small=Small(factors={"noise": [0, 6], "traitors": [0, 5], "robots": 30, "max_steps": 60}, replicates=2),
+    answer=Answer(
+        "The common direction (an order above 0.5) survives a noise of {survived} radians, but not of {lost}, the "
+        "next tested level. Traitors that do not cooperate do less harm: without noise, the order stays at "
+        "{order:.2f} or more with up to {traitors} of them.",
+        survived=cell("noise", traitors=0, where="order > 0.5", of_rows="greatest"),
+        lost=cell("noise", traitors=0, where="order <= 0.5", of_rows="least"),
+        order=cell("order", noise=0, of_rows="least"),
+        traitors=cell("traitors", of_rows="greatest"),
+        holds="survived < lost and order > 0.5",
+    ),
+    small=Small(
+        factors={
+            "noise": [0, 2, 6],
+            "traitors": [0, 5],
+            "conduct": "stubborn",
+            "robots": 30,
+            "max_steps": 60,
+        },
+        replicates=2,
+    ),
 )

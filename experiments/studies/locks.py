@@ -10,7 +10,7 @@ each turn grows with the number of waiting threads, but not with the MCS lock, i
 word. The broken lock lets several threads into the critical section.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["locks"]
 
@@ -36,5 +36,15 @@ locks = Study(
     record=(),
     measures=("locks",),
     figures=("locks",),
+    answer=Answer(
+        "Ticket and MCS locks are fair, and MCS needs at most {mcs:.1f} cache transfers for each turn. With many "
+        "threads, the ticket lock needs up to {ticket:.0f}. Test-and-set is unfair: the variance of its waiting time "
+        "reaches {unfair:,.0f}, against {fair} for the fair locks.",
+        fair=cell("variance_wait", where="lock in ['ticket', 'mcs']", of_rows="greatest"),
+        unfair=cell("variance_wait", lock="test-and-set", of_rows="greatest"),
+        mcs=cell("transfers", lock="mcs", of_rows="greatest"),
+        ticket=cell("transfers", lock="ticket", of_rows="greatest"),
+        holds="fair == 0 and unfair > 1 and mcs < ticket",
+    ),
     small=Small(factors={"threads": [2, 8], "max_steps": 500}, replicates=2),
 )

@@ -18,7 +18,7 @@ References
        doi:10.1109/JSAC.2013.130413.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["opinion_rules"]
 
@@ -49,5 +49,21 @@ opinion_rules = Study(
     seed=1,
     record=(),
     measures=("tolerance",),
+    answer=Answer(
+        "W-MSR, the trimmed mean and the Sznajd rule tolerated up to {most} traitors in all runs, with every tested "
+        "lie, on one dense network. Plain averaging and the voter rule never tolerated stubborn traitors. The rule "
+        "`min` succeeded only because no lie was below the honest opinions.",
+        most=cell("traitors", of_rows="greatest"),
+        resilient=cell(
+            "tolerated", where="rule in ['w-msr', 'trimmed-mean', 'sznajd', 'min']", of_rows="least"
+        ),
+        plain=cell(
+            "tolerated",
+            conduct="stubborn(value=2.0)",
+            where="rule in ['linear', 'voter']",
+            of_rows="greatest",
+        ),
+        holds="resilient == 1 and plain == 0",
+    ),
     small=Small(factors={"traitors": [0, 2], "conduct": ["stubborn(value=2)", "silent"]}, replicates=2),
 )

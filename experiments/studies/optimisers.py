@@ -10,7 +10,7 @@ but one traitor then determines their result alone. With W-MSR, the result remai
 for some weights of the honest parties. With several coefficients, no algorithm always has this property.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["optimisers"]
 
@@ -30,5 +30,19 @@ optimisers = Study(
     seed=1,
     measures=("optimisers",),
     figures=("optimisers",),
+    answer=Answer(
+        "EXTRA, gradient tracking and ADMM find the optimum, but they resist a traitor only if parties ignore extreme "
+        "neighbours (W-MSR). With one traitor, their mean distance from the optimum is at most {near:.2f} with W-MSR, "
+        "and at least {far:.1f} without it. Gradient descent misses the optimum even without traitors.",
+        exact=cell("optimal", traitors=0, where="algorithm != 'gradient-descent'", of_rows="least"),
+        near=cell(
+            "distance", traitors=1, rule="w-msr", where="algorithm != 'gradient-descent'", of_rows="greatest"
+        ),
+        far=cell(
+            "distance", traitors=1, rule="linear", where="algorithm != 'gradient-descent'", of_rows="least"
+        ),
+        descent=cell("optimal", traitors=0, algorithm="gradient-descent", of_rows="greatest"),
+        holds="exact == 1 and 5 * near < far and descent == 0",
+    ),
     small=Small(factors={"network": "complete(n=6)", "max_steps": 300}, replicates=3),
 )

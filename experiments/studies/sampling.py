@@ -10,7 +10,7 @@ differences between the numbers of votes grow only with the square root of the n
 that can balance them grows in the same way. In a large system, a small share of all voters is therefore enough.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["sampling"]
 
@@ -29,5 +29,13 @@ sampling = Study(
     record=(),
     measures=("sampling",),
     figures=("sampling",),
-    small=Small(factors={"voters": [100, 1000], "traitors": [0, 30], "max_steps": 200}, replicates=3),
+    answer=Answer(
+        "{hundred} liars kept 100 voters from deciding in most runs, and {thousand} liars did this to 1,000 voters. A "
+        "smaller share of liars thus stops a larger group. These are the smallest tested numbers that prevented a "
+        "decision within the step limit.",
+        hundred=cell("traitors", voters=100, where="decided < 0.5", of_rows="least"),
+        thousand=cell("traitors", voters=1000, where="decided < 0.5", of_rows="least"),
+        holds="0 < thousand / 1000 < hundred / 100",
+    ),
+    small=Small(factors={"voters": [100, 1000], "traitors": [0, 30, 75], "max_steps": 100}, replicates=3),
 )

@@ -11,7 +11,7 @@ work and Snowball have the same speed with all numbers of nodes, but it is low, 
 shards become faster with more nodes, as long as no shard has too many liars.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["scaling"]
 
@@ -29,5 +29,17 @@ scaling = Study(
     record=(),
     measures=("scaling",),
     figures=("scaling",),
+    answer=Answer(
+        "Shards scale: they process {few:.0f} transactions per round with 4 nodes, and up to {many:.0f} with more. "
+        "From 100 nodes on, no other ledger exceeds {other:.0f}. With 100 nodes, a transaction costs {cost:.0f} "
+        "messages with shards, and {raft:.0f} with Raft, which liars can break.",
+        few=cell("throughput", ledger="shards", nodes=4),
+        many=cell("throughput", ledger="shards", of_rows="greatest"),
+        other=cell("throughput", where="ledger != 'shards' and nodes >= 100", of_rows="greatest"),
+        cost=cell("messages", ledger="shards", nodes=100),
+        raft=cell("messages", ledger="raft", nodes=100),
+        safe=cell("safe", ledger="raft", nodes=100),
+        holds="few < many and other < many and safe == 0",
+    ),
     small=Small(factors={"network": ["complete(n=4)", "complete(n=100)"], "max_steps": 5}, replicates=3),
 )

@@ -8,7 +8,7 @@ blocks.
 **Expected.** The attack pays above the threshold of Eyal and Sirer, (1 - γ) / (3 - 2γ), which is 1/3, 1/4 and 0.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["selfish_mining"]
 
@@ -28,5 +28,13 @@ selfish_mining = Study(
     record=(),
     measures=("selfish-mining",),
     figures=("selfish-mining",),
+    answer=Answer(
+        "It pays with {alone:.0%} of the computing power, but not with {less:.0%}, if no other miner extends the "
+        "selfish chain in a tie (gamma = 0). If all of them do (gamma = 1), it already pays with {helped:.0%}.",
+        alone=cell("share", gamma=0, where="revenue_low > share", of_rows="least"),
+        less=cell("share", gamma=0, where="revenue_high < share", of_rows="greatest"),
+        helped=cell("share", gamma=1, where="revenue_low > share", of_rows="least"),
+        holds="helped <= less < alone",
+    ),
     small=Small(factors={"share": [0.2, 0.4], "max_steps": 2000}, replicates=5),
 )

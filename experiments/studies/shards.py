@@ -9,7 +9,7 @@ two shards. In a given shard, the number of liars has a hypergeometric distribut
 has more than f liars.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["shards"]
 
@@ -23,5 +23,14 @@ shards = Study(
     record=(),
     measures=("shards",),
     figures=("shards",),
-    small=Small(factors={"shards": [2, 20], "traitors": [0, 250]}, replicates=3),
+    answer=Answer(
+        "Of the tested numbers, up to {many} shards were safe in 99 % of the epochs if 100 of 1,000 nodes lie, but "
+        "only {few} if 250 lie. With 250 liars and 20 shards, some shard had too many liars in {risk:.0%} of the "
+        "epochs.",
+        many=cell("shards", nodes=1000, traitors=100, where="any_unsafe <= 0.01", of_rows="greatest"),
+        few=cell("shards", nodes=1000, traitors=250, where="any_unsafe <= 0.01", of_rows="greatest"),
+        risk=cell("any_unsafe", nodes=1000, traitors=250, shards=20),
+        holds="few < many and few < 20",
+    ),
+    small=Small(factors={"shards": [2, 20], "traitors": [100, 250]}, replicates=3),
 )

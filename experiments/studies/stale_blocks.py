@@ -8,7 +8,7 @@ complete, random regular and a ring, with 50 miners each. Each point has 10 repl
 stale blocks is about d / (T + d).
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["stale_blocks"]
 
@@ -26,5 +26,15 @@ stale_blocks = Study(
     record=(),
     measures=("stale-blocks",),
     figures=("stale-blocks",),
+    answer=Answer(
+        "In a complete network, {slow:.1%} of the blocks become stale with 100 rounds between two blocks, and "
+        "{fast:.1%} with 10 rounds. In a ring, blocks travel longer, and the shares are {slow_ring:.0%} and "
+        "{fast_ring:.0%}.",
+        slow=cell("stale", network="complete(n=50)", interval=100),
+        fast=cell("stale", network="complete(n=50)", interval=10),
+        slow_ring=cell("stale", network="ring(n=50)", interval=100),
+        fast_ring=cell("stale", network="ring(n=50)", interval=10),
+        holds="slow < fast < fast_ring and slow < slow_ring < fast_ring",
+    ),
     small=Small(factors={"interval": [10, 100], "max_steps": 500}, replicates=3),
 )

@@ -5,11 +5,9 @@ the range of the honest opinions. Do the honest parties still agree, and do they
 opinions? How does this depend on the rule, the network and the number of traitors?
 **Design.** Three rules run on three real and three random networks. There are up to six traitors, at random nodes or at
 the nodes with the most links. Each point has 20 replicates. Replicate k uses the same random numbers at every point.
-**Expected.** Without traitors, the parties agree with linear averaging and with W-MSR. Linear averaging then keeps the
-average opinion, up to rounding errors. With linear averaging, one stubborn traitor is enough to determine the result.
-With W-MSR, the honest parties stay within the range of their first opinions, and they agree if the network is robust
-enough [1]_. With the median, they leave this range in 45 % of the runs with traitors. In most runs, their opinions form
-clusters that no longer change.
+**Expected.** Without traitors, linear averaging keeps the average opinion, but one stubborn traitor determines its
+result. With W-MSR, the honest parties stay within the range of their first opinions, and they agree if the network is
+robust enough [1]_. With the median, opinions often form clusters that no longer change, even without traitors.
 
 References
 ----------
@@ -18,23 +16,23 @@ References
        doi:10.1109/JSAC.2013.130413.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["traitors"]
+
+_REAL = ["karate", "florentine-families", "les-miserables"]
+_RANDOM = [
+    "random-regular(n=20, d=10, seed=1)",
+    "watts-strogatz(n=20, k=8, p=0.2, seed=1)",
+    "barabasi-albert(n=20, m=5, seed=1)",
+]
 
 traitors = Study(
     name="traitors",
     question="How many traitors can a network tolerate?",
     model="averaging",
     factors={
-        "network": [
-            "karate",
-            "florentine-families",
-            "les-miserables",
-            "random-regular(n=20, d=10, seed=1)",
-            "watts-strogatz(n=20, k=8, p=0.2, seed=1)",
-            "barabasi-albert(n=20, m=5, seed=1)",
-        ],
+        "network": [*_REAL, *_RANDOM],
         "rule": ["linear", "w-msr", "median"],
         "traitors": range(7),
         "placement": ["random", "highest-degree"],
@@ -46,6 +44,16 @@ traitors = Study(
     record=("steps", "parties"),
     measures=("tolerance", "conservation", "contraction", "capture", "validity", "robustness"),
     figures=("tolerance-map", "disagreement", "trajectories", "opinion-network"),
+    answer=Answer(
+        "None with plain averaging. If parties ignore their most extreme neighbours (W-MSR), each random network "
+        "tolerated at least {least} traitors in all runs, and at best {most}. On each real network, runs failed with "
+        "one traitor. Traitors at other nodes may do more harm.",
+        plain=cell("tolerated", rule="linear", traitors=1, of_rows="greatest"),
+        least=cell("most_traitors", rule="w-msr", where=f"network in {_RANDOM}", of_rows="least"),
+        most=cell("most_traitors", rule="w-msr", where=f"network in {_RANDOM}", of_rows="greatest"),
+        real=cell("first_failure", placement="random", where=f"network in {_REAL}", of_rows="greatest"),
+        holds="plain == 0 and least > 1 and real == 1",
+    ),
     small=Small(
         factors={"network": ["karate", "random-regular(n=20, d=10, seed=1)"], "traitors": [0, 1, 4]},
         replicates=3,

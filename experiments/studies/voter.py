@@ -18,7 +18,7 @@ References
        doi:10.1103/PhysRevLett.94.178701.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["voter"]
 
@@ -41,6 +41,17 @@ voter = Study(
     seed=1,
     record=(),
     measures=("agreement-time",),
+    answer=Answer(
+        "On a complete network, 10 parties need {ten:.1f} steps on average, and 20 parties need {twenty:.1f}. With 10 "
+        "parties, a star is faster ({star:.1f} steps), and a ring is slower ({ring:.1f}). A step has one meeting for "
+        "each party.",
+        ten=cell("time", network="complete"),  # levels leave out defaults, such as n=10
+        twenty=cell("time", network="complete(n=20)"),
+        star=cell("time", network="star"),
+        ring=cell("time", network="ring(n=10)"),
+        agreed=cell("agreed", of_rows="least"),
+        holds="agreed == 1 and star < ten < ring",
+    ),
     small=Small(
         factors={"network": ["complete(n=10)", "complete(n=20)", "star(n=10)", "ring(n=10)"]}, replicates=50
     ),

@@ -13,4 +13,3 @@ def test_the_table_compares_runs_with_theory() -> None:
     assert table["theory"].tolist() == pytest.approx([0.5 * 0.8**0.5, 0])
     assert table["final_disagreement"].tolist() == pytest.approx(table["theory"].tolist(), abs=1e-6)
     assert table["drift"].tolist() == pytest.approx([0.1, 0.1])
-    assert bias.answer(table).startswith("Final disagreement: Proportional 0.4472; Integral ")

@@ -16,9 +16,10 @@ def test_one_stubborn_traitor_captures_every_run(result: Result) -> None:
     assert (table["captured"] == 1).all()
     assert (table["to_traitor"] < 1e-5).all()
     assert np.allclose(table["way"], 1, atol=1e-5)
-    assert "in 12 of 12 runs" in capture.answer(table)
     # in the complete network of six parties with weights 1/6, the rate is 5/6
     assert table["longest"][0] == np.ceil(np.log(0.01) / np.log(5 / 6))
+    assert capture.check is not None
+    assert capture.check(table).tolist() == [False] * 4
 
 
 def test_the_way_starts_at_the_honest_mean(result: Result) -> None:
@@ -28,8 +29,8 @@ def test_the_way_starts_at_the_honest_mean(result: Result) -> None:
     assert np.allclose(table["way"], 0.25)
     assert np.allclose(table["from_average"] * 3, table["to_traitor"])
     assert (table["captured"] == 0).all()
-    assert "25 % of the way" in capture.answer(table)
-    assert "The other runs reached the step limit first." in capture.answer(table)
+    assert capture.check is not None
+    assert capture.check(table).tolist() == [True] * 4
 
 
 def test_a_traitor_that_keeps_its_initial_opinion() -> None:

@@ -12,4 +12,7 @@ def test_known_numbers_of_clusters() -> None:
     table = clusters.of(result)
     assert table["clusters"].tolist() == [3, 1]
     assert table["ended"].tolist() == [1, 1]
-    assert "Hegselmann-Krause (epsilon=0.15) 3" in clusters.answer(table)
+    assert clusters.digest(table).to_dict("list") == {
+        "epsilon": [0.15, 0.2],
+        "rule=Hegselmann-Krause": [3, 1],
+    }

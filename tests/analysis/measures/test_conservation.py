@@ -11,7 +11,8 @@ def test_linear_averaging_conserves_it(result: Result) -> None:
     assert table["runs"].tolist() == [3, 3]  # without traitors, runs with the other placement are duplicates
     assert table["conserved"].tolist() == [1, 1]
     assert (table["greatest_departure"] <= 1e-14).all()
-    assert "in 6 of 6 runs" in conservation.answer(table)
+    assert conservation.check is not None
+    assert conservation.check(table).tolist() == [False, False]
 
 
 def test_departures_are_relative_to_the_size_of_the_opinions() -> None:
@@ -21,6 +22,8 @@ def test_departures_are_relative_to_the_size_of_the_opinions() -> None:
     table = conservation(runs.assign(initial_low=-2000.0, initial_high=2000.0))
     assert table["greatest_departure"].tolist() == [2e-12]
     assert table["conserved"].tolist() == [0.5]
+    assert conservation.check is not None
+    assert conservation.check(table).tolist() == [True]
 
 
 def test_weights_that_do_not_conserve_the_mean_are_left_out() -> None:

@@ -19,6 +19,7 @@ def test_petersen_with_the_best_constant_step_shrinks_by_three_sevenths() -> Non
     assert table["measured"] == pytest.approx(3 / 7, abs=1e-6)
     assert table["mismatch"] < 1e-5
     assert table["within_allowed"] == 1
+    assert table["too_slow"] == 0
 
 
 def test_long_runs_meet_the_rate_of_karate_to_three_digits() -> None:
@@ -37,6 +38,8 @@ def test_a_run_that_is_too_slow_is_detected(result: Result) -> None:
     assert (table["within_allowed"] == 0).all()
     assert (table["measured"] > table["rate"] + 0.01).all()
     assert (table["mismatch"] > 1).all()
+    assert contraction.check is not None
+    assert contraction.check(table).tolist() == [True, True]
 
 
 def test_rounding_at_the_end_is_left_out(result: Result) -> None:

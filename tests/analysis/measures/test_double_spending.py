@@ -19,7 +19,5 @@ def test_shares_and_theory() -> None:
     assert table["double_spent"].tolist() == [0.2, 0]
     assert table["rosenfeld"].round(6).tolist() == [0.2, 0.8]
     assert table["within"].tolist() == [True, False]
-    assert double_spending.answer(table) == (
-        "The attack succeeded in at most 20 % of runs (share=0.1). The share differs significantly from Rosenfeld's "
-        "law at 1 of 2 points (5 % level, Holm's correction)."
-    )
+    assert double_spending.check is not None
+    assert double_spending.check(table).tolist() == [False, True]

@@ -14,6 +14,3 @@ def test_order_by_noise_and_traitors() -> None:
     )
     table = flock_order(runs)
     assert table[["order", "groups"]].round(9).to_numpy().tolist() == [[0.95, 1], [0.15, 4]]
-    assert flock_order.answer(table) == (
-        "Mean order of the flock: 0.95 with noise 0 and 0.15 with noise 6 (0 traitors)."
-    )

@@ -25,7 +25,4 @@ def test_means_for_each_turn() -> None:
     assert table["transfers"].tolist() == [3, 3]
     assert table["variance_wait"].tolist() == [1.5, 0]
     assert table["variance_theory"].tolist()[0] == 2
-    assert locks.answer(table) == (
-        "Not safe: Check-then-set. Variance of waiting times with 2 threads, and in brackets the transfers and the "
-        "messages for each turn: Test-and-set 1.5 (3, 0); Check-then-set 0 (3, 0)."
-    )
+    assert table["safe"].tolist() == [1, 0]

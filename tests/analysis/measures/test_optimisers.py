@@ -20,10 +20,9 @@ def test_shares_and_means() -> None:
         [0.5, 0.5, 1.5, 7],
         [1, 1, 0, 9],
     ]
-    assert optimisers.answer(table) == "Algorithms that always found the optimum without traitors: ADMM."
 
 
-def test_the_answer_compares_rules_and_traitors() -> None:
+def test_rules_and_traitors_have_their_own_rows() -> None:
     runs = pd.DataFrame(
         {
             "model": "optimisation",
@@ -38,7 +37,4 @@ def test_the_answer_compares_rules_and_traitors() -> None:
             "messages": 10,
         }
     )
-    assert optimisers.answer(optimisers(runs)) == (
-        "Algorithms that always found the optimum without traitors: EXTRA. Runs with a valid result: 100 % (0 "
-        "traitors, Linear), 0 % (1 traitor, Linear), 100 % (1 traitor, W-MSR)."
-    )
+    assert optimisers(runs)["valid"].tolist() == [1, 0, 1]

@@ -19,7 +19,5 @@ def test_times_and_failures() -> None:
     assert table["recovered"].tolist() == [1, 0, 0.5]
     assert table["recovery_time"].tolist()[::2] == [2, 1]
     assert table["within"].all()
-    assert recovery.answer(table) == (
-        "Mean rounds until 2 processes recovered: Random back off 2; Equal back off never; Agreement 1 (50 % of runs "
-        "failed). The mean differs significantly from theory at 0 of 1 point (5 % level, Holm's correction)."
-    )
+    assert table["repeated"].tolist() == [0, 1, 0]
+    assert table["inconsistent"].tolist() == [0, 0, 0.5]

@@ -44,11 +44,6 @@ def test_the_tolerated_number_is_below_the_first_failure() -> None:
     table = robustness(runs).iloc[0]
     assert (table["bore"], table["first_failure"], table["beyond"]) == (1, 2, 6)
     assert (table["split"], table["unfinished"]) == (1 / 6, 1 / 6)
-    text = robustness.answer(robustness(runs))
-    assert "Petersen 1 [1-robust, proven 0]" in text
-    assert "Of 6 runs" in text
-    assert "1 stayed valid and ended in disagreement" in text
-    assert "At the step limit, 1 run had neither agreed nor come to rest" in text
 
 
 def test_robustness_is_missing_after_a_timeout(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -62,7 +57,6 @@ def test_robustness_is_missing_after_a_timeout(monkeypatch: pytest.MonkeyPatch) 
     table = robustness(runs.assign(agreement="held", validity="held"))
     assert np.isnan(table["r_robustness"][0])
     assert table["beyond"].tolist() == [1]
-    assert "robustness unknown" in robustness.answer(table)
 
 
 def test_a_wrong_f_reduces_the_guarantee() -> None:
@@ -80,3 +74,20 @@ def test_a_wrong_f_reduces_the_guarantee() -> None:
     table = robustness(runs).set_index("rule")
     assert table["guaranteed"].to_dict() == {"w-msr": 2, "w-msr(f=0)": 0, "w-msr(f=1)": 1, "w-msr(f=3)": 0}
     assert (table["bore"] >= table["guaranteed"]).all()
+
+
+@pytest.mark.parametrize(
+    ("network", "agreement", "contradicts"),
+    [
+        ("complete(n=6)", "violated", True),
+        ("complete(n=6)", "inconclusive", False),
+        ("petersen", "violated", False),
+        ("random-regular(n=6, d=5)", "violated", False),  # the proof covers only some draws
+    ],
+)
+def test_only_a_failure_that_the_proof_excludes_contradicts_it(
+    network: str, agreement: str, contradicts: bool
+) -> None:
+    runs = pd.DataFrame({"network": [network], "rule": "w-msr", "traitors": 1, "seed": 0, "replicate": 0})
+    table = robustness(runs.assign(model="averaging", agreement=agreement, validity="held"))
+    assert table["contradicts"].tolist() == [contradicts]

@@ -22,8 +22,3 @@ def test_shares_and_means() -> None:
     assert table["decision_time"].tolist() == [25, 50]
     assert table["decision_time_unfinished"].tolist() == [0, 1]
     assert table["messages"].tolist() == [5, 20]
-    assert sampling.answer(table) == (
-        "All honest voters decided in every run at 1 of 2 points, after 25 to 25 rounds. They decided in time least "
-        "often with 10 traitors (50 % of runs). Honest voters disagreed in at most 50 % of runs. Of 4 runs, 1 was cut "
-        "by a limit."
-    )

@@ -22,6 +22,4 @@ def test_means_and_shares() -> None:
     assert table["throughput"].tolist() == [15, 30]
     assert table["live"].tolist() == [0.5, 0]
     assert table["messages_theory"].tolist() == [0.29, 0.08]
-    assert scaling.answer(table) == (
-        "Transactions per round with 4 nodes: Raft 30 (unsafe, can be stopped); PBFT 15 (can be stopped)."
-    )
+    assert table["safe"].tolist() == [1, 0]

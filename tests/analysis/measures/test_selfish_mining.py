@@ -18,7 +18,5 @@ def test_revenue_and_theory() -> None:
     table = selfish_mining(runs)
     assert table["revenue_theory"].round(4).tolist() == [0.4837, 0.1297]
     assert table["within"].tolist() == [True, False]
-    assert selfish_mining.answer(table) == (
-        "Miner 0 gets significantly more than its share of the computing power at 2 of 2 points. The smallest such "
-        "share is 0.2. The revenue differs significantly from theory at 1 of 2 points (5 % level, Holm's correction)."
-    )
+    assert selfish_mining.check is not None
+    assert selfish_mining.check(table).tolist() == [False, True]

@@ -21,8 +21,3 @@ def test_means_and_theory() -> None:
     assert table["throughput"].tolist() == [4, 3]
     assert table["unsafe_theory"].round(4).tolist() == [0, 0.2143]
     assert table["within"].all()
-    assert shards.answer(table) == (
-        "The greatest throughput was 4 transactions in an epoch (0 traitors). A shard then had too many liars in 0 % "
-        "of all epochs. The share of such shards differs significantly from theory at 0 of 1 point (5 % level, Holm's "
-        "correction)."
-    )

@@ -17,7 +17,3 @@ def test_means_and_theory() -> None:
     table = stale_blocks(runs)
     assert table["stale"].round(6).tolist() == [0.15, 0.01]
     assert table["stale_theory"].round(6).tolist() == [0.1, 0.01]
-    assert stale_blocks.answer(table) == (
-        "Stale blocks: between 1 % (interval=99) and 15 % (interval=9) of all blocks. The longest stale branch had 1.5 "
-        "blocks on average."
-    )

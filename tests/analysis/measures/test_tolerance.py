@@ -17,17 +17,20 @@ def test_both_properties_are_needed() -> None:
     table = tolerance(RUNS)
     assert table["tolerated"].tolist() == [1, 0, 1, 0.5]
     assert table["network"].unique().tolist() == ["karate"]  # the default
-    assert tolerance.answer(table).endswith(": Linear in 0 of 2 runs (0 %); W-MSR in 1 of 2 runs (50 %).")
+    assert table["most_traitors"].tolist() == [0, 0, 0, 0]
 
 
-def test_digest_has_a_column_for_each_number_of_traitors() -> None:
-    assert tolerance.digest(tolerance(RUNS)).to_dict("list") == {
-        "rule": ["linear", "w-msr"],
-        "network": ["karate", "karate"],
-        "traitors=0": [1, 1],
-        "traitors=1": [0, 0.5],
+def test_the_tolerated_number_ends_before_the_first_run_without_success() -> None:
+    agreements = {
+        "linear": ["held", "violated", "held"],
+        "w-msr": ["held", "held", "held"],
+        "median": ["violated", "held", "held"],
+        "trimmed-mean": ["held", "held", "inconclusive"],
     }
-
-
-def test_no_answer_without_traitors() -> None:
-    assert tolerance.answer(tolerance(RUNS[RUNS["traitors"] == 0])) == ""
+    runs = pd.concat(
+        pd.DataFrame({"rule": rule, "traitors": [0, 2, 4], "agreement": agreement})[::-1]
+        for rule, agreement in agreements.items()
+    ).reset_index(drop=True)
+    table = tolerance(runs.assign(model="averaging", validity="held"))
+    assert table["most_traitors"].fillna(-1).tolist() == [0] * 3 + [4] * 3 + [-1] * 3 + [2] * 3
+    assert tolerance.digest(table).to_numpy().tolist() == [["Karate", "0", "≥ 4", "fails with 0", "≥ 2"]]

@@ -10,5 +10,7 @@ def test_by_rule(result: Result) -> None:
     assert valid["linear"].tolist() == [0] * 4  # two networks and two placements
     assert valid["w-msr"].tolist() == [1] * 4
     assert table["runs"].tolist() == [3] * 12  # runs without traitors do not count
-    assert "W-MSR in 12 of 12 runs" in validity.answer(table)
+    assert validity.check is not None
+    assert not validity.check(table).any()
+    assert validity.check(table.assign(valid=0.5)).equals(table["rule"] == "w-msr")
     assert validity.digest(table).columns.tolist() == ["rule", "network", "placement", "traitors=1"]

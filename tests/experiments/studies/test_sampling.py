@@ -8,4 +8,4 @@ def test_small_groups_cannot_decide() -> None:
     result = studies["sampling"].at_small_size().run()
     assert set(result.runs["status"]) == {"ok"}
     table = sampling.of(result).set_index(["voters", "traitors"])["decided"]
-    assert table.to_dict() == {(100, 0): 1, (100, 30): 0, (1000, 0): 1, (1000, 30): 1}
+    assert table.to_dict() == {(100, 0): 1, (100, 30): 0, (1000, 0): 1, (1000, 30): 1, (1000, 75): 0}
