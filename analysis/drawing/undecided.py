@@ -42,7 +42,7 @@ def mark_range(ax: Axes, x: ArrayLike, table: DataFrame, name: str, colour: Any,
         bars = ax.vlines(
             at, lower[is_range], upper[is_range], color=colour, linewidth=5, alpha=0.35, zorder=1.5
         )
-        bars.set(label="_range", **look)
+        bars.set(**look)
 
 
 def mark_undecided(

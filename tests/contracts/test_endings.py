@@ -16,7 +16,7 @@ from accord.agents.errors import InputError
 from accord.analysis.figures import figures
 from accord.analysis.measures import measures
 from accord.analysis.reports.tables import markdown
-from accord.analysis.statistics.endings import is_cut
+from accord.analysis.statistics.endings import counts_in_words, is_cut
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure as Page
 
@@ -58,13 +58,13 @@ def test_a_measure_counts_cut_and_failed_runs(name: str) -> None:
     measure, (model, point) = measures[name], _POINTS[name]
     usual = _sweep(model, **point)
     runs = usual.runs.assign(status=np.where(usual.runs["replicate"] == 0, "timeout", "ok"))
-    assert "Of 3 runs, 1 failed" in measure.answer(measure.of(usual, runs))
+    table = measure.of(usual, runs)
+    assert table["runs"].max() == 2 * table["failed"].max() > 0
     short = _sweep(model, **point | {"max_steps": 1})
     with suppress(InputError):  # some measures need a run that ended
         table = measure.of(short)
-        answer = measure.answer(table)
-        assert ("cut by a limit" in answer) == is_cut(short.runs).any()
-        assert not _NO_NUMBER.search(" ".join([answer, *markdown(measure.digest(table))]))
+        assert ("cut by a limit" in counts_in_words(table)) == is_cut(short.runs).any()
+        assert not _NO_NUMBER.search(" ".join([measure.answer(table), *markdown(measure.digest(table))]))
 
 
 @pytest.mark.slow

@@ -49,6 +49,4 @@ def test_the_time_of_voters_that_were_cut_is_a_lower_bound() -> None:
     table = measure.of(result)
     assert table["time"].item() == pytest.approx(result.runs["steps"].mean())
     assert table["time_unfinished"].item() == cut
-    answer = measure.answer(table)
-    assert f"agreed in {10 - cut} of 10 runs ({cut} inconclusive)" in answer
-    assert "mean at least" in answer
+    assert table[["agreed", "agreed_upper"]].iloc[0].tolist() == pytest.approx([1 - cut / 10, 1])
