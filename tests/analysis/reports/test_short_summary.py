@@ -30,7 +30,7 @@ def test_one_replicate_promises_no_intervals(replicates: int, tmp_path: Path) ->
 
 def test_tables_print_labels_and_keep_levels() -> None:
     factors = {"periods": 1, "network": "complete(n=22)", "reputation": ["accusers", "accusers(q=1)"]}
-    result = accord.sweep("market", factors, record=())
+    result = accord.sweep("market", {**factors, "traitors": 1, "conduct": "breach"}, record=())
     table = result.summary(["efficiency", "price"])
     assert table.equals(result.summary("efficiency", "price"))
     assert table["reputation"].tolist() == ["accusers", "accusers(q=1)"]
