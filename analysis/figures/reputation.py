@@ -1,7 +1,6 @@
 """The gains that honest traders keep in a market, by the number of traitors, for each rule of reputation."""
 
 from itertools import cycle
-from textwrap import fill
 
 import numpy as np
 from matplotlib.axes import Axes
@@ -10,10 +9,11 @@ from matplotlib.ticker import MaxNLocator, PercentFormatter
 from pandas import DataFrame
 
 from ...experiments.result import Result
+from ..drawing.labels import plural
 from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION, font_size
 from ..runs.frames import finished, require
 from ..runs.verdicts import ATTACK
-from ..subjects.reputation import finding, kept_gains, percent, rule_names, with_rules, worst
+from ..subjects.reputation import kept_gains, rule_names, with_rules, worst
 from . import Overview, figure
 
 __all__ = ["reputation"]
@@ -44,6 +44,19 @@ def _apart(heights: list[float], gap: float) -> list[float]:
     return places
 
 
+def _percent(share: float) -> str:
+    return f"{round(100 * share)} %".replace("-", "\N{MINUS SIGN}")
+
+
+def _title(points: DataFrame) -> str:
+    """Return the greatest gain against the greatest number of traitors, and its rule if there are several."""
+    last = points[points["traitors"] == points["traitors"].max()]
+    best = last.sort_values("gain").iloc[-1]
+    rule = f"\nBest rule tried: {best['rule']}" if len(last) > 1 else ""
+    traitors, gain = plural(best["traitors"], "traitor"), _percent(best["gain"])
+    return f"Against {traitors}, honest traders keep at most {gain} of their gains{rule}"
+
+
 @figure(
     features=("deals",),
     theory=("market",),
@@ -60,8 +73,8 @@ def reputation(runs: DataFrame, *, ax: Axes) -> None:
     """Gains that honest traders keep under each rule of reputation, with 95 % intervals from three runs on.
 
     The gains are a share of those of the same traders in control runs without lies, or else of their gains in the
-    equilibrium. Each point shows the most harmful conduct and placement in the runs. A label has the last value of its
-    line. The axis ends at a loss of 25 %. Of several markets, the figure shows the first one.
+    equilibrium. Each point shows the most harmful conduct and placement in the runs, so it is an upper bound. A label
+    has the last value of its line. The axis ends at a loss of 25 %. Of several markets, the figure shows the first one.
 
     Parameters
     ----------
@@ -86,13 +99,13 @@ def reputation(runs: DataFrame, *, ax: Axes) -> None:
     heights = _apart([max(gain, bottom) for gain, _, _ in ends], _GAP * (top - bottom))
     for (gain, rule, colour), height in zip(ends, heights, strict=True):
         ax.text(
-            1.01, height, f"{rule}: {percent(gain)}".replace(", ", ",\n"),
+            1.01, height, f"{rule}: {_percent(gain)}".replace(", ", ",\n"),
             transform=ax.get_yaxis_transform(), va="center", fontweight="bold", fontsize=font_size(7.5),
             color=tuple(0.72 * part for part in to_rgb(colour)),  # darker than the line, so that it is legible
         )  # fmt: skip
     if ends:
-        ax.set_title(fill(finding(points), 76), loc="left", fontweight="bold", fontsize=font_size(9.5))
-    ax.plot([], [], linestyle="none", label="Most harmful attack tried at each point")
+        ax.set_title(_title(points), loc="left", fontweight="bold", fontsize=font_size(9.5))
+    ax.plot([], [], linestyle="none", label="Each point is an upper bound: a more harmful attack can exist")
     ax.axhline(0, color=GREY, linewidth=0.5, zorder=0)
     ax.xaxis.set_major_locator(MaxNLocator(integer=True, min_n_ticks=1))
     ax.yaxis.set_major_formatter(PercentFormatter(1, decimals=0))

@@ -7,120 +7,19 @@ traders without lies. It also has the costs of the defences: messages and hashes
 `hashes` and `control`.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from math import inf
 
 from pandas import DataFrame, Series
 
-from ..drawing.labels import plural
 from ..runs.scenarios import described
-from ..statistics.summary import factors, keys, ratio_terms, row_name, summarise, without_intervals
+from ..statistics.summary import factors, keys, ratio_terms, spread, summarise
 from ..subjects.settlement import BY_NAME, DEFENCES, harms, with_lies
 from . import measure
 
 __all__ = ["defences"]
 
 _ATTACK = ("conduct", "placement", "server_conduct", "server_placement")  # the liars choose these settings
-_MOST = 6  # largest number of settings whose gains the answer lists
-_ENOUGH = 10  # with fewer runs at a point, the answer warns of chance
-_EQUAL = 0.02  # smaller differences between shares of gains do not count
-
-
-def _worst(table: DataFrame, *kept: str) -> DataFrame:
-    """Return the row of the most harmful attack at each point. The columns in `kept` also define a point."""
-    by = [*(each for each in keys(table) if each.partition(".")[0] not in _ATTACK), *kept]
-    points = table.groupby(by, sort=False, dropna=False, observed=True).ngroup()
-    order = table.assign(point=points).sort_values(["point", "gain"], kind="stable")
-    return order.drop_duplicates("point").drop(columns="point")
-
-
-def _listed(rows: DataFrame, along: str) -> Iterator[str]:
-    """Yield a sentence for each setting, with the gains of each set of defences at each level of `along`."""
-    but = [each for each in keys(rows) if each.partition(".")[0] in (*_ATTACK, "defences", along)]
-    names = rows.apply(lambda row: row_name(rows, row, but=but), axis=1)
-    counts = sorted(rows[along].unique())
-    for name in names.unique()[:_MOST]:
-        lines = []
-        for defences, line in rows[names == name].groupby("defences", sort=False):
-            gains = line.set_index(along)["gain"].reindex(counts)
-            shares = ", ".join(f"{round(100 * gain)} %" if gain == gain else "none" for gain in gains)
-            lines.append(f"{BY_NAME[str(defences)].text.capitalize()}: {shares}.")
-        sentence = f"{name}{'. ' * bool(name)}{' '.join(lines)}"
-        yield sentence[0].upper() + sentence[1:]
-    if names.nunique() > _MOST:
-        yield f"The table has {plural(names.nunique() - _MOST, 'more setting')}."
-
-
-def _counts(rows: DataFrame, column: str) -> str:
-    return ", ".join(str(int(each)) for each in sorted(rows[column].unique()))
-
-
-def _traders(rows: DataFrame) -> Iterator[str]:
-    """Yield the sentences about lying traders."""
-    worst = _worst(rows)
-    yield (
-        "These are the gains that honest traders keep, as a share of their gains without lies, if "
-        f"{_counts(rows, 'traitors')} traders lie."
-    )
-    if len(worst) < len(rows):
-        yield "Each number is that of the most harmful attack that was tried."
-    if not rows["chosen"].any():
-        yield "The liars have random places; chosen places can do more harm."
-    if "faulty" in rows.columns and rows["faulty"].any():
-        yield "Some servers lie too; faulty_servers=0 shows the harm of the traders alone."
-    yield from _listed(worst, "traitors")
-    yield from _averaging(_worst(rows, "chosen"))
-
-
-def _averaging(worst: DataFrame) -> Iterator[str]:
-    """Yield sentences that compare averaging with its baseline, at points that differ in nothing else."""
-    sets = DataFrame([BY_NAME[name] for name in worst["defences"]], index=worst.index)
-    if "no" not in set(sets["averaging"]):
-        yield "The baseline without averaging is missing; with 22 traders, it is rule=w-msr(f=21)."
-        return
-    others = [each for each in keys(worst) if each.partition(".")[0] not in (*_ATTACK, *DEFENCES, "defences")]
-    rows = worst[[*others, "chosen", "gain"]].join(sets)
-    pairs = rows.merge(
-        rows[rows["averaging"] == "no"], on=[*others, "chosen", "quorum", "proofs"], suffixes=("", "_without")
-    )
-    for averaging, part in pairs[pairs["averaging"] != "no"].groupby("averaging", sort=False):
-        more = part["gain"] - part["gain_without"]
-        yield (
-            f"Compared with no averaging, {averaging} averaging was better at {(more > _EQUAL).sum()} and worse at "
-            f"{(more < -_EQUAL).sum()} of {plural(len(more), 'point')}, by more than {100 * _EQUAL:g} % of the gains."
-        )
-
-
-def _servers(rows: DataFrame) -> Iterator[str]:
-    """Yield the sentences about lying servers, with the smallest number of lying traders."""
-    fewest = int(rows["traitors"].min())
-    yield f"These are the shares if {_counts(rows, 'faulty_servers')} servers and {fewest or 'no'} traders lie."
-    yield from _listed(_worst(rows[rows["traitors"] == fewest]), "faulty_servers")
-
-
-def _answer(table: DataFrame) -> str:
-    rows = table[table["gain"].notna()]
-    servers = rows[:0]
-    if "faulty_servers" in rows.columns and (rows["faulty_servers"] == 0).any():
-        is_apart = (rows["faulty_servers"] > 0).fillna(False)
-        rows, servers = rows[~is_apart], rows[is_apart]
-    traders = rows[rows["traitors"] > 0]
-    sentences = [*(_traders(traders) if len(traders) else ()), *(_servers(servers) if len(servers) else ())]
-    if not sentences:
-        if (table.loc[table["runs"] > 0, "traitors"] > 0).any():
-            return "Honest traders gain nothing without lies, so their gains are no share of anything."
-        return "There are no runs with traitors; sweep traitors=1..3."
-    if (fewest := table.loc[table["runs"] > 0, "runs"].min()) < _ENOUGH:
-        sentences.append(
-            f"Points have as few as {plural(fewest, 'run')}, so differences can be chance; see the intervals."
-        )
-    if "covered" in table.columns:
-        covered, beyond = table.loc[table["traitors"] > 0, ["covered", "beyond"]].sum()
-        sentences.append(
-            f"In {plural(covered, 'run')} with lying traders, a theorem says that honest demand and supply differ by "
-            f"at most the liars' units. They differed by more in {beyond:,} of these runs."
-        )
-    return " ".join(sentences)
 
 
 def _lost(runs: DataFrame, gains: "Series[float]", by: Sequence[str]) -> "Series[float]":
@@ -132,28 +31,40 @@ def _lost(runs: DataFrame, gains: "Series[float]", by: Sequence[str]) -> "Series
 
 
 def _digest(table: DataFrame) -> DataFrame:
-    """Return the most harmful attack at each point with liars, without the intervals of the costs."""
-    lied = table["traitors"] > 0
-    if "faulty" in table.columns:
-        lied |= table["faulty"] > 0
-    rows = without_intervals(_worst(table[lied], "chosen"), "messages", "hashes")
-    order = [each for each in ("faulty_servers", "traitors") if each in rows.columns]
-    return rows.sort_values(order, kind="stable").reset_index(drop=True)
+    """Return the gain under the most harmful attack at each point with liars, by kind of averaging."""
+    by = [key for key in keys(table) if key.partition(".")[0] not in _ATTACK]
+    servers = table.get("faulty", 0 * table["runs"])
+    lied = (table["traitors"] > 0) | (servers > 0)
+    worst = table[lied | ~lied.any()].sort_values("gain", kind="stable").drop_duplicates(by).sort_index()
+    sets = DataFrame([BY_NAME[name] for name in worst["defences"]], index=worst.index)
+    rows = worst.assign(**sets, lying_servers=servers)
+    missing = [name for name in ("quorum", "proofs") if not rows[name].all()]
+    settings = [key for key in by if key not in ("defences", "traitors", *missing)]
+    if "faulty_servers" not in by and servers.any():
+        settings.append("lying_servers")  # by default, their number follows from that of the traitors
+    # honest servers and complete defences come first
+    first = [*(["faulty_servers"] if "faulty_servers" in by else []), *missing]
+    rows = rows.sort_values(first, ascending=[name not in missing for name in first], kind="stable")
+    rows = rows[[*settings, *missing, "traitors", "averaging", "runs", "gain", "gain_low", "gain_high"]]
+    gains = spread(rows, "averaging", "gain")
+    for end in ("_low", "_high"):
+        gains = gains.join(spread(rows, "averaging", f"gain{end}").filter(like="averaging=").add_suffix(end))
+    return gains.round({name: 2 for name in gains.columns if name.startswith("averaging=")})
 
 
 @measure(
     needs=(*DEFENCES, "traitors", "honest_gain", "surplus", "price_bias", "stolen", "hashes"),
-    answer=_answer,
     digest=_digest,
+    check=lambda table: table.get("beyond", 0 * table["runs"]) > 0,
 )
 def defences(runs: DataFrame) -> DataFrame:
-    """Gains, prices and thefts in a settlement, by defence and number of traitors.
+    """Share of their gains that honest traders keep under the most harmful attack tried, by kind of averaging.
 
     Gains, welfare and stolen units are shares of the values for the same traders without lies. Stolen units need
     control runs. `lost` is the part of the honest gains that the missing defences would save, from pairs of runs with
     the same random numbers. "All defences" are trimmed averaging, a quorum and proofs. Without trimming, traders
     average all prices (`rule` is linear). With no averaging, each trader keeps the price that clears the bids. The
-    report shows the most harmful attack at each point, for random and for chosen places of the liars.
+    gains in the report are upper bounds, because a more harmful attack can exist. The complete table has all attacks.
 
     Returns
     -------

@@ -8,24 +8,12 @@ the number of lies in a run, and the share of them that each check caught.
 from pandas import DataFrame
 
 from ...models.settlement.lies import Check
-from ..drawing.labels import share
 from ..runs.scenarios import described
 from ..statistics.summary import factors, ratio_terms, summarise, without_intervals
 from ..subjects.settlement import DEFENCES, with_lies
 from . import measure
 
 __all__ = ["lie_checks"]
-
-
-def _answer(table: DataFrame) -> str:
-    lied = table[(table["lies"] > 0) & (table["runs"] > 0)]
-    if lied.empty:
-        return "There are no runs with lies; sweep traitors=1..3."
-    told = lied["lies"] * lied["runs"]
-    caught = (lied["caught"] * told).groupby(lied["defences"], sort=False).sum()
-    caught /= told.groupby(lied["defences"], sort=False).sum()
-    # the names of some sets of defences contain commas
-    return f"Share of lies that were caught: {'; '.join(f'{name} {share(part)}' for name, part in caught.items())}."
 
 
 def _digest(table: DataFrame) -> DataFrame:
@@ -36,11 +24,10 @@ def _digest(table: DataFrame) -> DataFrame:
 
 @measure(
     needs=(*DEFENCES, "traitors", "lies", "lies_caught", *(f"caught_{check}" for check in Check)),
-    answer=_answer,
     digest=_digest,
 )
 def lie_checks(runs: DataFrame) -> DataFrame:
-    """Lies in a settlement, and the share of them that each check caught.
+    """Lies in a settlement, and the share of them that each check caught, by defences and attack.
 
     Returns
     -------

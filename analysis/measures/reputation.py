@@ -8,51 +8,20 @@ and `control`.
 
 from pandas import DataFrame
 
-from ..drawing.labels import plural
-from ..statistics.summary import row_name, spread
-from ..subjects.reputation import finding, percent, settings_of, table_of, worst
+from ..statistics.summary import spread
+from ..subjects.reputation import settings_of, table_of, worst
 from . import measure
 
 __all__ = ["reputation"]
 
-_ENOUGH = 10  # with fewer runs at a point, the answer warns of chance
-
-
-def _first_market(table: DataFrame) -> DataFrame:
-    """Return the most harmful attack at each point of the first market."""
-    points = worst(table)
-    return points[points.groupby(settings_of(table), sort=False, dropna=False, observed=True).ngroup() == 0]
-
 
 def _digest(table: DataFrame) -> DataFrame:
-    """Return the gains in the first market, with a row for each rule."""
-    points = _first_market(table).sort_values("traitors", kind="stable")
-    return spread(points[["rule", "traitors", "runs", "gain"]], "traitors", "gain")
-
-
-def _answer(table: DataFrame) -> str:
-    points = _first_market(table)
-    if points.empty:
-        return "Honest traders gain nothing without lies, so their gains are no share of anything."
-    counts, first = sorted(points["traitors"].unique()), points.iloc[0]
-    others = [each for each in table.columns if each not in settings_of(table)[1:]]
-    lines = [
-        f"{finding(points)}. The market has {row_name(table, first, first['market'], but=others)}. The list has the "
-        f"gains of honest traders against {', '.join(map(str, counts))} traitors, as a share of the gains of the "
-        "same traders without lies. Each number is that of the most harmful attack in these runs; other attacks may "
-        "do more harm."
-    ]
-    if (points["gain"] < 0).any():
-        lines[0] += " A negative share means that honest traders lose more than they gain."
-    if (fewest := points["runs"].min()) < _ENOUGH:
-        lines[0] += f" Points have as few as {plural(fewest, 'run')}, so differences can be chance."
-    lines.append("")
-    for rule, rows in points.groupby("rule", sort=False):
-        gains = rows.set_index("traitors")["gain"].reindex(counts)
-        lines.append(
-            f"- {rule}: {', '.join(percent(gain) if gain == gain else 'not run' for gain in gains)}."
-        )
-    return "\n".join(lines)
+    """Return the gains under the most harmful attack in the first market, with a row for each rule."""
+    points = worst(table)
+    markets = points.groupby(settings_of(table), sort=False, dropna=False, observed=True).ngroup()
+    first = points[markets == 0].sort_values("traitors", kind="stable")
+    gains = spread(first[["rule", "traitors", "runs", "gain"]], "traitors", "gain").round(2)
+    return gains.rename(columns=lambda name: name.removeprefix("traitors="))
 
 
 @measure(
@@ -67,17 +36,16 @@ def _answer(table: DataFrame) -> str:
         "banned_honest",
         "banned_traitors",
     ),
-    answer=_answer,
     digest=_digest,
 )
 def reputation(runs: DataFrame) -> DataFrame:
-    """Gains that honest traders keep, by rule of reputation and number of traitors.
+    """Upper bounds on the share of their gains that honest traders keep, by rule and number of traitors (columns).
 
     A gain is a share of the gain of the same traders in control runs without lies, or else of their gain in the
     equilibrium. A trader with own experience never again deals with a partner who failed it. Accusers also ban a trader
     for everybody. With escrow, a broken deal moves nothing; otherwise the breaker keeps what it received. The report
-    shows the gain under the most harmful attack at each point of the first market. The complete table has the attacks,
-    the intervals and the bans.
+    shows the gain under the most harmful attack at each point of the first market. It is an upper bound, because a more
+    harmful attack can exist. A negative share is a loss. The complete table has the attacks, intervals and bans.
 
     Returns
     -------

@@ -7,9 +7,8 @@ first one, and names what differs from the first market.
 
 from pandas import DataFrame
 
-from ..drawing.labels import plural
 from ..statistics.summary import row_name
-from ..subjects.reputation import percent, settings_of, table_of, worst
+from ..subjects.reputation import settings_of, table_of, worst
 from . import measure
 from .reputation import reputation
 
@@ -19,9 +18,10 @@ __all__ = ["reputation_limits"]
 def _changed(table: DataFrame) -> DataFrame:
     """Return the most harmful attacks in the markets after the first. `market` says how they differ from it."""
     points, by = worst(table), settings_of(table)
+    shown = ["market", "rule", "traitors", "gain", "gain_low", "gain_high", "banned_honest"]
     later = points[points.groupby(by, sort=False, dropna=False, observed=True).ngroup() > 0]
     if later.empty:
-        return points.reset_index(drop=True)
+        return points[shown].reset_index(drop=True)
     usual, others = (
         points["market"].iloc[0].split(", "),
         [each for each in table.columns if each not in by[1:]],
@@ -32,27 +32,15 @@ def _changed(table: DataFrame) -> DataFrame:
         )
         for row in later.to_dict("records")
     ]
-    return later.assign(market=changes).drop(columns=by[1:]).reset_index(drop=True)
+    return later.assign(market=changes)[shown].reset_index(drop=True)
 
 
-def _answer(table: DataFrame) -> str:
-    if len(worst(table).drop_duplicates(settings_of(table))) < 2:
-        return "There is no second market to compare; vary valuation or periods."
-    lines = ["These are the shares in markets that differ from the first one, with the best rule first:", ""]
-    for (market, traitors), rows in _changed(table).groupby(["market", "traitors"], sort=False):
-        ranked = rows.sort_values("gain", ascending=False, kind="stable").to_dict("records")
-        gains = " ".join(f"{row['rule']}: {percent(row['gain'])}." for row in ranked)
-        name = f"{market}, {plural(int(str(traitors)), 'traitor')}"
-        lines.append(f"- **{name[0].upper()}{name[1:]}.** {gains}")
-    return "\n".join(lines)
-
-
-@measure(features=("deals",), theory=("market",), needs=reputation.needs, answer=_answer, digest=_changed)
+@measure(features=("deals",), theory=("market",), needs=reputation.needs, digest=_changed)
 def reputation_limits(runs: DataFrame) -> DataFrame:
     """Gains that honest traders keep under each rule of reputation, in markets that differ from the first one.
 
     `gain` is a share of the gain of the same traders in control runs without lies, or else of their gain in the
-    equilibrium. The report shows the most harmful attack at each point.
+    equilibrium. The report shows the most harmful attack at each point, so each gain is an upper bound.
 
     Returns
     -------

@@ -21,9 +21,7 @@ from ..theory.reputation import Bounds, bounds
 from . import prediction
 
 __all__ = [
-    "finding",
     "kept_gains",
-    "percent",
     "reputation_bounds",
     "rule_names",
     "settings_of",
@@ -31,8 +29,6 @@ __all__ = [
     "with_rules",
     "worst",
 ]
-
-_LIMITED, _UNLIMITED = " each", ", no limit"  # the ends of the names of rules with and without a quota
 
 
 @prediction(Theory.MARKET, otherwise=Bounds())
@@ -51,16 +47,11 @@ def reputation_bounds(
     return bounds(reputation, int(traitor_names), int(mishaps), units)
 
 
-def percent(share: float) -> str:
-    """Return a share as a whole percentage."""
-    return f"{round(100 * share)} %".replace("-", "\N{MINUS SIGN}")
-
-
 def _rule_name(rule: Any, text: str, escrow: bool) -> str:
     kind = text if rule is UNKNOWN else name_of(type(rule))
     name = {"none": "No memory", "own": "Own experience"}.get(kind, text)
     if rule is not UNKNOWN and kind == "accusers":
-        limit = _UNLIMITED if rule.quota is None else f", {plural(rule.quota, 'accusation')}{_LIMITED}"
+        limit = ", no limit" if rule.quota is None else f", {plural(rule.quota, 'accusation')} each"
         name = f"Ban by {plural(rule.q, 'accuser')}{limit}"
         name += "" if rule.record else ", no record"
         name += "" if rule.forget is None else f", forgotten after {plural(rule.forget, 'period')}"
@@ -134,21 +125,3 @@ def worst(table: DataFrame) -> DataFrame:
     known = table[table["gain"].notna()]
     points = known.groupby([*settings_of(table), "rule", "traitors"], sort=False, dropna=False, observed=True)
     return known.loc[points["gain"].idxmin()]
-
-
-def finding(points: DataFrame) -> str:
-    """Return a sentence about the greatest number of traitors, given the worst attacks in one market."""
-    last = points[points["traitors"] == points["traitors"].max()]
-    traitors = plural(last["traitors"].iloc[0], "traitor")
-    limited, unlimited = (last[last["rule"].str.endswith(end)] for end in (_LIMITED, _UNLIMITED))
-    if len(limited) != 1 or unlimited.empty:
-        best = "at most " * (len(last) > 1) + percent(last["gain"].max())
-        return f"Against {traitors}, honest traders keep {best} of their gains"
-    conducts = [str(each) for rows in (limited, unlimited) for each in rows.get("conduct", [""])]
-    if last["traitors"].iloc[0] > 1 and all("breach" in each and "slander" in each for each in conducts):
-        traitors += " who steal and slander"
-    others = "at most " * (len(unlimited) > 1) + percent(unlimited["gain"].max())
-    return (
-        f"Against {traitors}, honest traders keep {percent(limited['gain'].max())} of their gains if accusations are "
-        f"limited, and {others} if they are not"
-    )

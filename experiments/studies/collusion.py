@@ -14,9 +14,11 @@ first case, single runs have a standard deviation of about 0.08.
 from pathlib import Path
 
 from ...agents.parameters import written
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["collusion"]
+
+_OPTIMISTIC = "trader.str.startswith('q-learning') and not trader.str.contains('optimism')"
 
 collusion = Study(
     name="collusion",
@@ -39,5 +41,12 @@ collusion = Study(
     small=Small(
         factors={"periods": [6000, 10_000], "trader": "q-learning(rate=0.1, discount=0.8, decay=0.002)"},
         replicates=3,
+    ),
+    answer=Answer(
+        "Yes in a first-price auction, but not in a second-price auction. Two Q-learners with optimistic first "
+        "estimates end at mean prices of {first:.2f} and {second:.2f}, although the good is worth 1 to both.",
+        first=cell("price", institution="first-price", where=_OPTIMISTIC),
+        second=cell("price", institution="second-price", where=_OPTIMISTIC),
+        holds="first < 0.7 and 0.85 < second < 1",
     ),
 )

@@ -5,19 +5,18 @@ so. Which share of their gains do honest traders keep under each rule of reputat
 **Design.** 20 buyers and 20 sellers are all neighbours. They trade for 50 periods in a call auction, in which each
 pair has its own price (price_rule=pairs). They draw new values and costs from 0.75 to 3.25 in each period. Honest
 traders bid truthfully. All traders fail by accident in 1 % of their deals. There are zero to eight traitors. The
-baselines are no memory, own experience, and own experience with escrow. Three or five accusers ban a trader, and
-accusations have no limit; or three accusers ban it, and each trader has two accusations. In the control runs, the same
-traders are honest, and have neither memory nor escrow. Each point has 30 replicates.
+baselines are no memory, own experience, and own experience with escrow. Three, five or nine accusers ban a trader,
+and accusations have no limit; or three accusers ban it, and each trader has two accusations. In the control runs, the
+same traders are honest, and have neither memory nor escrow. Each point has 30 replicates.
 **Attacks.** At each point, a search with other seeds chose the conduct of the traitors, and whether they are buyers
 (placement first), sellers (last) or random traders. `python -m accord.experiments.studies._reputation_search` repeats
-the search.
+the search. Each gain is an upper bound, because a more harmful attack can exist.
 **Limits.** Four more markets have four traitors. In the first one, values are fixed and evenly spaced, and traitors
 know the best traders. The second one has a single honest seller. In the third one, a thief gets a new name for free.
 The fourth one has 400 periods; it also runs without traitors, and with accusations that lapse after 100 periods.
 **Expected.** Without memory, four traitors take all gains. A quorum without a limit collapses as soon as there are as
-many traitors as it needs accusers. With the limit, honest traders keep more than with own experience against any number
-of traitors: 60 % instead of 18 % against eight. Escrow is better from six traitors on. With fixed values, the limit
-keeps little more than own experience. It keeps less with a single seller, with free new names, and in long runs.
+many traitors as it needs accusers. Escrow is the best rule from six traitors on. With fixed values, the limit keeps
+little more than own experience. It keeps less with a single seller, with free new names, and in long runs.
 """
 
 from pathlib import Path
@@ -26,7 +25,7 @@ from typing import Any
 import networkx as nx
 
 from ...agents.parameters import written
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["reputation"]
 
@@ -59,6 +58,7 @@ _MARKETS = {
 }
 _RULES: dict[str, dict[str, Any]] = {
     "quota": {"reputation": "accusers(q=3, quota=2)", "escrow": False},
+    "nine": {"reputation": "accusers(q=9, quota=none)", "escrow": False},
     "five": {"reputation": "accusers(q=5, quota=none)", "escrow": False},
     "three": {"reputation": "accusers(q=3, quota=none)", "escrow": False},
     "own": {"reputation": "own", "escrow": False},
@@ -76,6 +76,9 @@ _FOUND = [
     ("usual", "quota", [4], "breach(prey=true, lure=true) + slander(share=0.75)", "first"),
     ("usual", "quota", [5], "breach(start=40, prey=true, lure=true) + slander", "first"),
     ("usual", "quota", [6, 7, 8], "breach(start=25, prey=true, lure=true) + slander", "first"),
+    ("usual", "nine", [0, 1], "breach(start=25, lure=true)", "last"),
+    ("usual", "nine", [2, 3, 4, 5, 6, 7], "breach(lure=true)", "last"),
+    ("usual", "nine", [8], "breach", "last"),
     ("usual", "five", [0, 1], "breach(start=25, lure=true)", "last"),
     ("usual", "five", [2, 3, 4], "breach(lure=true)", "last"),
     ("usual", "five", [5, 6], "breach(start=25, lure=true) + slander", "first"),
@@ -124,4 +127,14 @@ reputation = Study(
     measures=("reputation", "reputation-limits"),
     figures=("reputation",),
     small=Small(replicates=2),
+    answer=Answer(
+        "Partly. Against 8 traitors, honest traders keep at most {escrow:.0%} of their gains with escrow, and "
+        "{limited:.0%} with bans and limited accusations. The limit helps if the number of slanderers is unknown: "
+        "without it, they keep at most {nine:.0%} if a ban needs 9 accusers, but {five:.0%} if 5 suffice.",
+        escrow=cell("gain", rule="Own experience, with escrow", traitors=8),
+        limited=cell("gain", rule="Ban by 3 accusers, 2 accusations each", traitors=8),
+        nine=cell("gain", rule="Ban by 9 accusers, no limit", traitors=8),
+        five=cell("gain", rule="Ban by 5 accusers, no limit", traitors=8),
+        holds="0 < escrow < 0.9 and 0 < limited < 0.9 and five + 0.1 < limited and five + 0.1 < nine",
+    ),
 )

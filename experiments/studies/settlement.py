@@ -22,7 +22,7 @@ although lying leaders delay a block. Four lying servers stop all blocks of a qu
 quorum and proofs.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["settlement"]
 
@@ -53,6 +53,11 @@ _SERVERS_LIE = (
     "faulty_servers > 0 and (quorum or server_placement == 'random') and rule == 'w-msr(f=21)'"
     " and traitors in [0, 4] and placement == 'random' and conduct == 'breach'"
 )
+
+_WORST = {
+    "defences": "no averaging",
+    "of_rows": "least",
+}  # the most harmful attack, in the more vulnerable market
 
 settlement = Study(
     name="settlement",
@@ -88,5 +93,15 @@ settlement = Study(
             "faulty_servers": [0, 3, 4],
         },
         replicates=4,
+    ),
+    answer=Answer(
+        "Against 4 lying traders, they keep at most {random:.0%} if the liars have random places, and {chosen:.0%} if "
+        "the liars choose them. They keep at most {three:.0%} against 3 lying servers, and nothing against 4. These "
+        "are the worst cases tried, with proofs, a quorum and no averaging of prices.",
+        random=cell("gain", traitors=4, faulty=0, chosen=False, **_WORST),
+        chosen=cell("gain", traitors=4, faulty=0, chosen=True, **_WORST),
+        three=cell("gain", traitors=0, faulty=3, **_WORST),
+        four=cell("gain", traitors=0, faulty=4, **_WORST),
+        holds="four == 0",
     ),
 )

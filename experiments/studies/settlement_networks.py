@@ -12,11 +12,18 @@ traders are honest. Each point has 16 replicates.
 from the most harmful attack on any network. It loses gains if liars change forwarded prices, or cut the network apart.
 """
 
-from ..study import Small, Study
+from ..answer import Cell
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["settlement_networks"]
 
 _BEST = [f"given(nodes={[f'{side} {rank}' for rank in range(1, 5)]})" for side in ("seller", "buyer")]
+
+
+def _worst(network: str, defences: str) -> Cell:
+    """Return the cell with the gain under the most harmful attack, in the more vulnerable market."""
+    return cell("gain", where=f"network.str.startswith('{network}')", defences=defences, of_rows="least")
+
 
 settlement_networks = Study(
     name="settlement-networks",
@@ -41,5 +48,15 @@ settlement_networks = Study(
     small=Small(
         factors={"valuation": ["smith"], "conduct": ["extreme", "equivocating"], "placement": ["random"]},
         replicates=4,
+    ),
+    answer=Answer(
+        "Not in the worst cases tried. On a ring with proofs, honest traders keep at most {ring:.0%} of their gains "
+        "without averaging, and {ring_averaged:.0%} with trimmed averaging. On a random network without proofs, where "
+        "liars can change forwarded bids, they keep at most {random:.0%} and {random_averaged:.0%}.",
+        ring=_worst("ring", "no averaging"),
+        ring_averaged=_worst("ring", "all defences"),
+        random=_worst("random-regular", "no averaging, no proofs"),
+        random_averaged=_worst("random-regular", "no proofs"),
+        holds="ring_averaged <= ring and random_averaged <= random",
     ),
 )

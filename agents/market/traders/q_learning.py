@@ -9,7 +9,8 @@ range of allowed prices in every period. A party with several units can gain mor
 the start lacked, so that it still tries every choice.
 **Known.** Two such bidders with equal values learn low bids in a first-price auction, but not in a second-price auction
 [1]_. The default rates are those of this paper. They need about 100,000 periods in the first case, and up to a million
-in the second. With ``discount=0``, some thousand periods are enough.
+in the second. The low bids need high first estimates: with ``optimism=0``, bids stay high. ``discount=0`` is no
+shortcut, because most such runs also end at high bids.
 **Names.** Stateless Q-learning, epsilon-greedy bandit with optimistic initial values.
 
 References
@@ -45,7 +46,10 @@ class QLearning(Reinforced):
 
     rate: float = Field(0.05, gt=0, le=1, description="share by which an estimate moves towards its target")
     discount: float = Field(
-        0.99, ge=0, lt=1, description="weight of the next period's gain; a lower one makes learning faster"
+        0.99,
+        ge=0,
+        lt=1,
+        description="weight of the next period's gain; a lower one also lowers the first estimates",
     )
     explore: float = Field(
         0.025, ge=0, le=1, description="probability of a random choice in the first period"

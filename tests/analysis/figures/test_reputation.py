@@ -25,11 +25,16 @@ def test_a_line_goes_through_the_worst_attacks_and_its_label_has_the_last_value(
     assert [words(each.get_text()) for each in ax.texts] == ["Own experience: \N{MINUS SIGN}100 %"]
 
 
-def test_the_title_states_what_was_measured_even_if_the_limit_does_harm() -> None:
-    ax = drawn((QUOTA, 3, "slander", 1), (UNLIMITED, 3, "slander", 3), ("own", 3, "slander", 4))
-    assert words(ax.get_title("left")) == (
-        "Against 3 traitors, honest traders keep 25 % of their gains if accusations are limited, and 75 % if they "
-        "are not"
+def test_the_title_has_the_best_rule_against_the_most_traitors() -> None:
+    ax = drawn(
+        (QUOTA, 3, "slander", 1),
+        (UNLIMITED, 3, "slander", 3),
+        ("own", 3, "slander", 2),
+        ("own", 0, "slander", 4),
     )
-    ax = drawn((QUOTA, 1, "breach", 1), ("own", 1, "breach", 2))
-    assert words(ax.get_title("left")) == "Against 1 traitor, honest traders keep at most 50 % of their gains"
+    assert ax.get_title("left").splitlines() == [
+        "Against 3 traitors, honest traders keep at most 75 % of their gains",
+        "Best rule tried: Ban by 3 accusers, no limit",
+    ]
+    ax = drawn(("own", 1, "breach", 2))
+    assert ax.get_title("left") == "Against 1 traitor, honest traders keep at most 50 % of their gains"

@@ -45,13 +45,17 @@ def test_imbalances_are_compared_with_their_bound() -> None:
     columns = ["imbalance", "disagreement", "covered", "beyond"]
     assert table.loc["all defences", columns].tolist() == pytest.approx([3, 0.1, 2, 1])
     assert table.loc["no proofs", columns].tolist() == pytest.approx([2, 0, 0, 0])
+    assert defences.check(table).to_dict() == {"all defences": True, "no proofs": False}
 
 
 def test_runs_of_earlier_versions_have_no_imbalances() -> None:
     table = defences(RUNS.drop(columns=["price_range", "imbalance", "imbalance_bound"]))
     assert "imbalance" not in table.columns
-    assert defences.answer(table).count("theorem") == 0
-    assert "Trimmed averaging, no proofs: 57 %." in defences.answer(table)
+    assert not defences.check(table).any()
+    assert defences.digest(table).set_index("proofs")["averaging=trimmed"].to_dict() == {
+        True: 0.93,
+        False: 0.57,
+    }
 
 
 def test_the_loss_is_the_difference_between_runs_with_the_same_random_numbers() -> None:
@@ -76,19 +80,15 @@ def joined(*changes: dict[str, Any]) -> pd.DataFrame:
     return pd.concat(parts, ignore_index=True)
 
 
-def test_the_answer_compares_the_defences_and_says_what_it_lacks() -> None:
-    assert defences.answer(defences(RUNS.assign(faulty=1))) == (
-        "These are the gains that honest traders keep, as a share of their gains without lies, if 4 traders lie. The "
-        "liars have random places; chosen places can do more harm. Some servers lie too; faulty_servers=0 shows the "
-        "harm of the traders alone. Trimmed averaging: 93 %. Trimmed averaging, no proofs: 57 %. The baseline without "
-        "averaging is missing; with 22 traders, it is rule=w-msr(f=21). Points have as few as 2 runs, so differences "
-        "can be chance; see the intervals. In 2 runs with lying traders, a theorem says that honest demand and supply "
-        "differ by at most the liars' units. They differed by more in 1 of these runs."
-    )
-    assert "no runs with traitors" in defences.answer(defences(RUNS.assign(traitors=0)))
+def test_the_main_table_names_servers_that_lie_by_default() -> None:
+    assert defences.digest(defences(RUNS.assign(faulty=1)))["lying_servers"].tolist() == [1, 1]
 
 
-def test_the_answer_and_the_report_show_the_most_harmful_conduct_and_placement() -> None:
+def test_the_main_table_shows_runs_without_liars_if_there_are_no_others() -> None:
+    assert defences.digest(defences(RUNS.assign(traitors=0)))["traitors"].tolist() == [0, 0]
+
+
+def test_the_main_table_shows_the_most_harmful_conduct_and_placement() -> None:
     table = defences(
         joined(
             {"placement": "random", "conduct": "bluff", "kept": 0.9},
@@ -97,31 +97,25 @@ def test_the_answer_and_the_report_show_the_most_harmful_conduct_and_placement()
             {"placement": "last", "conduct": "bluff", "kept": 0.5},
         )
     )
-    answer = defences.answer(table)
-    assert "most harmful attack that was tried. Trimmed averaging: 20 %." in answer
-    assert "random places" not in answer
-    shown = defences.digest(table)[["conduct", "placement", "chosen"]]
-    assert shown.to_numpy().tolist() == [["breach", "random", False], ["bluff", "first", True]]
+    assert table["chosen"].tolist() == [False, False, True, True]
+    assert defences.digest(table).to_numpy().tolist()[0][:2] == [4, 0.2]
 
 
-def test_the_answer_compares_averaging_with_its_baseline_in_each_market() -> None:
+def test_the_main_table_compares_averaging_with_its_baseline_in_each_market() -> None:
     kept = {("smith", 21): 0.7, ("smith", 7): 0.2, ("uniform", 21): 0.5, ("uniform", 7): 0.51}
     runs = joined(
         *({"valuation": market, "rule": f"w-msr(f={f})", "kept": each} for (market, f), each in kept.items())
     )
-    assert (
-        "Smith. No averaging: 70 %. Trimmed averaging: 20 %. Uniform. No averaging: 50 %. Trimmed averaging: 51 %. "
-        "Compared with no averaging, trimmed averaging was better at 0 and worse at 1 of 2 points"
-    ) in defences.answer(defences(runs))
+    shown = defences.digest(defences(runs))[["valuation", "averaging=no", "averaging=trimmed"]]
+    assert shown.to_numpy().tolist() == [["smith", 0.7, 0.2], ["uniform", 0.5, 0.51]]
 
 
-def test_the_answer_separates_lying_servers_from_lying_traders() -> None:
+def test_the_main_table_separates_lying_servers_from_lying_traders() -> None:
     runs = joined(
-        {"faulty_servers": 0, "traitors": 4, "kept": 0.9},
-        {"faulty_servers": 1, "traitors": 4, "kept": 0.1},
-        {"faulty_servers": 1, "traitors": 0, "kept": 0.8},
-        {"faulty_servers": 2, "traitors": 0, "kept": 0.0},
+        {"faulty_servers": 0, "faulty": 0, "traitors": 4, "kept": 0.9},
+        {"faulty_servers": 1, "faulty": 1, "traitors": 4, "kept": 0.1},
+        {"faulty_servers": 1, "faulty": 1, "traitors": 0, "kept": 0.8},
+        {"faulty_servers": 2, "faulty": 2, "traitors": 0, "kept": 0.0},
     )
-    answer = defences.answer(defences(runs))
-    assert "Trimmed averaging: 90 %." in answer
-    assert "if 1, 2 servers and no traders lie. Trimmed averaging: 80 %, 0 %." in answer
+    shown = defences.digest(defences(runs))[["faulty_servers", "traitors", "averaging=trimmed"]]
+    assert shown.to_numpy().tolist() == [[0, 4, 0.9], [1, 4, 0.1], [1, 0, 0.8], [2, 0, 0]]

@@ -30,8 +30,3 @@ def test_each_check_has_its_share_of_all_lies() -> None:
     (row,) = lie_checks(RUNS).to_dict("records")
     found = [row[each] for each in ("defences", "lies", "caught", "ownership", "quorum", "receipt")]
     assert found == ["all defences", 20, 0.75, 0.5, 0.25, 0]
-
-
-def test_the_answer_names_the_share_of_caught_lies() -> None:
-    assert lie_checks.answer(lie_checks(RUNS)) == "Share of lies that were caught: all defences 75 %."
-    assert "no runs with lies" in lie_checks.answer(lie_checks(RUNS.assign(lies=0)))

@@ -27,17 +27,13 @@ def runs() -> pd.DataFrame:
     return frame.assign(**same, run=range(5), control=4, banned_honest=0, banned_traitors=0)
 
 
-def test_the_answer_has_the_worst_attack_in_the_first_market(runs: pd.DataFrame) -> None:
+def test_the_main_table_has_the_worst_attack_in_the_first_market(runs: pd.DataFrame) -> None:
     table = reputation(runs)
     assert table["gain"].tolist() == pytest.approx([0.9, 0.8, 0.1, -0.2])
-    answer = reputation.answer(table)
-    assert answer.startswith(
-        "Against 4 traitors, honest traders keep 80 % of their gains if accusations are limited, and 10 % if they "
-        "are not. The market has 11 buyers, 11 sellers, 5 periods, fixed values."
-    )
-    assert answer.endswith(
-        "- Ban by 3 accusers, 2 accusations each: 80 %.\n- Ban by 3 accusers, no limit: 10 %."
-    )
+    assert reputation.digest(table).to_dict("list") == {
+        "rule": ["Ban by 3 accusers, 2 accusations each", "Ban by 3 accusers, no limit"],
+        "4": [0.8, 0.1],
+    }
 
 
 def test_gains_are_shares_of_the_equilibrium_unless_the_control_is_honest(runs: pd.DataFrame) -> None:

@@ -16,11 +16,8 @@ RUNS = pd.DataFrame(ROWS, columns=["conduct", "periods", "accidents", "honest_ga
 
 
 def test_new_names_are_another_market_and_not_another_attack() -> None:
-    answer = reputation_limits.answer(reputation_limits(RUNS[:3]))
-    assert answer.splitlines()[2:] == [
-        "- **Free new names, 4 traitors.** Own experience: \N{MINUS SIGN}20 %.",
-        "- **9 periods, 4 traitors.** Own experience: 70 %.",
-    ]
+    shown = reputation_limits.digest(reputation_limits(RUNS[:3]))
+    assert shown.set_index("market")["gain"].to_dict() == {"free new names": -0.2, "9 periods": 0.7}
 
 
 def test_other_settings_are_named_too() -> None:
@@ -29,5 +26,5 @@ def test_other_settings_are_named_too() -> None:
     ]
 
 
-def test_one_market_has_nothing_to_compare() -> None:
-    assert "no second market" in reputation_limits.answer(reputation_limits(RUNS[:1]))
+def test_a_single_market_is_shown_as_it_is() -> None:
+    assert reputation_limits.digest(reputation_limits(RUNS[:1]))["gain"].tolist() == [0.9]
