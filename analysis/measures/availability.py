@@ -16,12 +16,12 @@ from numpy.typing import NDArray
 from pandas import DataFrame, isna, to_numeric
 from scipy.stats import binom
 
-from ..drawing.labels import level_labels
 from ..runs.quantities import quantities
 from ..runs.scenarios import described, with_sizes
 from ..statistics.comparisons import significant
+from ..statistics.digests import digest_of
 from ..statistics.intervals import stratified
-from ..statistics.summary import factors, spread, summarise
+from ..statistics.summary import factors, summarise
 from ..theory import quorums
 from . import measure
 
@@ -32,18 +32,10 @@ Counts = NDArray[Any]
 _PROBABILITIES = (0.01, 0.05, *(tenths / 10 for tenths in range(1, 10)))
 
 
-def _digest(table: DataFrame) -> DataFrame:
-    """Return the availability, with a column for each of a few values of p."""
-    rows = table[table["p"].isin((0.1, 0.3, 0.5, 0.7))]
-    return spread(
-        rows.assign(protocol=rows["protocol"].map(level_labels(rows["protocol"]))), "p", "available"
-    )
-
-
 @measure(
     features=("store",),
     needs=("protocol", "nodes", "traitors", "asked", "answered"),
-    digest=_digest,
+    digest=lambda table: digest_of(table[table["p"].isin((0.1, 0.3, 0.5, 0.7))], "available", across="p"),
     check=lambda table: ~table["within"],
 )
 def availability(runs: DataFrame) -> DataFrame:

@@ -8,10 +8,10 @@ and 1/k for a random key and k rounds.
 
 from pandas import DataFrame, to_numeric
 
-from ..drawing.labels import level_labels
 from ..runs.scenarios import described
-from ..statistics.comparisons import significant
-from ..statistics.summary import factors, keys, summarise
+from ..statistics.comparisons import contradicts, significant
+from ..statistics.digests import digest_of
+from ..statistics.summary import factors, summarise
 from ..statistics.tallies import awaited
 from ..subjects.two_generals import attack as predicted
 from . import measure
@@ -23,21 +23,17 @@ _SETTINGS = ("strategy", "rounds", "loss", "copies", "cut")
 
 def _digest(table: DataFrame) -> DataFrame:
     """Return the shares and their probabilities. The settings that lose most messages come first."""
-    shares = table.filter(regex="^(together|alone)")
-    rows = (
-        table[keys(table)]
-        .join(shares)
-        .sort_values(["loss", "copies"], ascending=[False, True], kind="stable")
-    )
-    rows["strategy"] = rows["strategy"].map(level_labels(rows["strategy"]))
-    return rows if rows["cut"].any() else rows.drop(columns="cut")
+    table = table.sort_values(["loss", "copies"], ascending=[False, True], kind="stable")
+    return digest_of(table, "together", "alone", "together_theory", "alone_theory")
 
 
 @measure(
     theory=("coordination",),
     needs=("attackers", "depth"),
     digest=_digest,
-    check=lambda table: ~table["within"],
+    check=lambda table: (
+        contradicts(table, "together", "together_theory") | contradicts(table, "alone", "alone_theory")
+    ),
 )
 def coordinated_attack(runs: DataFrame) -> DataFrame:
     """Share of runs in which two generals attacked together, and share in which one attacked alone.

@@ -13,7 +13,7 @@ from pandas import DataFrame, Series, concat
 from ...agents.errors import InputError
 from ..runs.quantities import quantities
 from ..runs.scenarios import described
-from ..statistics.comparisons import significant
+from ..statistics.comparisons import contradicts, significant
 from ..statistics.summary import factors, spread, summarise
 from ..subjects import stores
 from . import measure
@@ -34,9 +34,9 @@ def _digest(table: DataFrame) -> DataFrame:
 
 
 def _contradicts(table: DataFrame) -> "Series[bool]":
-    """Mark significant differences. The law assumes independent levels, so with very few bits it is an upper bound."""
+    """Mark large differences. The law assumes independent levels, so with very few bits it is an upper bound."""
     is_bound = (table["cut"] == "every-level") & (table["bits"] < 4)
-    return ~table["within"] & ~(is_bound & (table["believed"] < table["law"]))
+    return contradicts(table, "believed", "law") & ~(is_bound & (table["believed"] < table["law"]))
 
 
 @measure(
