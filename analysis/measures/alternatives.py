@@ -11,29 +11,19 @@ from math import inf
 
 from pandas import DataFrame
 
-from ..drawing.labels import level_labels, number, plural
 from ..runs.scenarios import described
 from ..runs.verdicts import ATTACK
-from ..statistics.summary import factors, keys, row_name, summarise
+from ..statistics.digests import digest_of
+from ..statistics.main_settings import without_implied
+from ..statistics.summary import factors, summarise
 from ..subjects.negotiation import with_seller
 from . import measure
 
 __all__ = ["alternatives"]
 
 
-def _answer(table: DataFrame) -> str:
-    known = table[table["gain"].notna()].sort_values("buyers", kind="stable")
-    conducts, lines = level_labels(known["conduct"]), []
-    by = [each for each in keys(known) if each not in ("buyers", "network")]
-    for _, rows in known.groupby(by, sort=False, dropna=False):
-        first = rows.iloc[0]
-        lie = conducts[first["conduct"]].lower() if first["traitors"] else "honest"
-        label = f"{str(first['rival_offers']).capitalize()} offers, {lie}"
-        name = row_name(known, first, label, but=("buyers", "network", "rival_offers", "conduct"))
-        ends = rows.iloc[sorted({0, len(rows) - 1})].to_dict("records")
-        gains = (f"{number(round(row['gain'], 1))} with {plural(row['buyers'], 'buyer')}" for row in ends)
-        lines.append(f"- {name}: {', and '.join(gains)}.")
-    return "\n".join(["Mean gain of the seller:", "", *lines])
+def _digest(table: DataFrame) -> DataFrame:
+    return digest_of(without_implied(table, "placement"), "gain", across="buyers")
 
 
 @measure(
@@ -41,14 +31,14 @@ def _answer(table: DataFrame) -> str:
     theory=("bargaining",),
     needs=("run", "replicate", "rival_offers", "conduct", "traitors", "deals", "caught"),
     needs_parties=("run", "party", "side", "gain"),
-    answer=_answer,
+    digest=_digest,
 )
 def alternatives(runs: DataFrame, parties: DataFrame) -> DataFrame:
     """Mean gain of the only seller, by its number of buyers, the kind of rival offers and the conduct of the traitors.
 
-    `change` is the seller's gain minus its gain in the same replicate without lies, and is missing without such
-    runs. `deals` is the mean number of deals that no party broke, and `caught` is the mean number of traitors that were
-    caught.
+    In the complete table, `change` is the seller's gain minus its gain in the same replicate without lies, and is
+    missing without such runs. `deals` is the mean number of deals that no party broke, and `caught` is the mean number
+    of traitors that were caught.
 
     Returns
     -------

@@ -20,29 +20,20 @@ from ...models.bargaining.domains.pie import Pie
 from ...models.catalogue.matching import Matching
 from ...models.networks.network import Network
 from ...models.networks.topologies.given import Given
-from ..drawing.labels import level_labels, number
 from ..runs.frames import at_the_end
 from ..runs.scenarios import described, values
-from ..statistics.summary import factors, keys, row_name, summarise
+from ..statistics.digests import digest_of
+from ..statistics.summary import factors, summarise
 from . import measure
 
 __all__ = ["balanced_outcomes"]
 
 
-def _answer(table: DataFrame) -> str:
-    known = table[table["gain"].notna()]
-    labels, lines = level_labels(known["network"]), []
-    for _, rows in known.groupby(
-        [each for each in keys(known) if each != "rival_offers"], sort=False, dropna=False
-    ):
-        first = rows.iloc[0]
-        name = row_name(known, first, labels[first["network"]], but=("network", "rival_offers"))
-        gains = (
-            f"{number(round(row['gain'], 1))} ({row['rival_offers']})" for row in rows.to_dict("records")
-        )
-        due = "none" if np.isnan(first["balanced"]) else number(round(first["balanced"], 1))
-        lines.append(f"- {name}: {', '.join(gains)}; balanced outcome: {due}.")
-    return "\n".join(["Mean gain of the party with most links, by the kind of rival offers:", "", *lines])
+def _digest(table: DataFrame) -> DataFrame:
+    """Return the gains. A network that was given as an object appears with its own name."""
+    names = table["network"].str.replace(r"^given\((\w[\w -]*)#\w+\)$", r"\1", regex=True)
+    is_unique = names.nunique() == table["network"].nunique()
+    return digest_of(table.assign(network=names) if is_unique else table, "gain", "balanced")
 
 
 @measure(
@@ -50,7 +41,7 @@ def _answer(table: DataFrame) -> str:
     theory=("bargaining",),
     needs=("run", "domain", "capacity", "roles", "rival_offers"),
     needs_parties=("run", "party", "table", "gain"),
-    answer=_answer,
+    digest=_digest,
 )
 def balanced_outcomes(runs: DataFrame, parties: DataFrame) -> DataFrame:
     """Mean gain of the party with most links, and its gain in the balanced outcome, if each party can sign one deal.

@@ -13,11 +13,11 @@ from math import inf
 
 from pandas import DataFrame
 
-from ..drawing.labels import level_labels, plural, share
 from ..runs.scenarios import described
+from ..statistics.digests import digest_of
 from ..statistics.endings import outcome_of
-from ..statistics.summary import factors, row_name, summarise, without_intervals
-from ..statistics.tallies import percentage
+from ..statistics.main_settings import by_parameters, some_settings, without_implied
+from ..statistics.summary import factors, summarise, without_intervals
 from . import measure
 
 __all__ = ["bargaining"]
@@ -31,46 +31,25 @@ _NOT_NEGATIVE = [each for each in _MEANS if each in ("round", "offers") or each.
 _RANGES = {"efficiency": (-inf, 1.0), **dict.fromkeys(_NOT_NEGATIVE, (0.0, inf))}
 
 
-def _answer(table: DataFrame) -> str:
-    agreed = percentage(table, "agreed", of=plural(int(table["runs"].sum()), "run"))
-    text = f"In {agreed}, every session ended with a deal."
-    known = table[table["efficiency"].notna()]
-    if known.empty:
-        return text
-    text += (
-        " On average over the settings, the undiscounted welfare of the deals was "
-        f"{share(known['efficiency'].mean())} of the greatest possible welfare."
-    )
-    if len(table) < 2:
-        return text
-    labels = [level_labels(table[each]) for each in ("tactic", "rivals")]
-    phrases = []
-    for place, word in ((table["welfare"].argmax(), "highest"), (table["welfare"].argmin(), "lowest")):
-        row = table.iloc[place]
-        pair = f"{labels[0][row['tactic']]} against {labels[1][row['rivals']]}"
-        others = row_name(table, row, but=("tactic", "rivals"))
-        phrases.append(f"{word} for {pair} ({others}{', ' if others else ''}{row['welfare']:.3f})")
-    return f"{text} Welfare was {' and '.join(phrases)}."
-
-
 def _digest(table: DataFrame) -> DataFrame:
-    """Return the table without its less important columns."""
-    distances = [f"{each}_distance" for each in ("kalai_smorodinsky", "egalitarian", "utilitarian")]
-    left_out = [*distances, "offers", "opposition"]
-    return without_intervals(table, *left_out).drop(columns=left_out)
+    for setting in ("tactic", "rivals", "domain"):
+        table = by_parameters(table, setting)
+    shown = without_intervals(
+        some_settings(without_implied(table, "rivals")), "agreed", "utility", "rival_utility"
+    )
+    return digest_of(shown, "agreed", "utility", "rival_utility", "efficiency")
 
 
 @measure(
     features=("deals",),
     needs=("tactic", "rivals", "deals", "tables", *_MEANS),
-    answer=_answer,
     digest=_digest,
 )
 def bargaining(runs: DataFrame) -> DataFrame:
     """Share of runs in which every session ended with a deal, and mean results, by tactics and other settings.
 
     `efficiency`, `share`, the distances and `round` are means over the deals. `deals` is the number of deals. All other
-    means also include the runs without a deal.
+    means also include the runs without a deal. Of a long table, the report shows some evenly spread levels.
 
     Returns
     -------

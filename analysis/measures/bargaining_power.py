@@ -23,11 +23,12 @@ from scipy.stats import rankdata
 
 from ...models.deals.inequality import gini
 from ...models.networks.network import Network
-from ..drawing.labels import level_labels, number, party_name, share
+from ..drawing.labels import party_name
 from ..runs.frames import at_the_end, finished
 from ..runs.rebuilding import rebuilt
-from ..runs.scenarios import Row, described
-from ..statistics.summary import factors, keys, row_name, summarise
+from ..runs.scenarios import described
+from ..statistics.digests import digest_of
+from ..statistics.summary import factors, summarise, without_intervals
 from . import measure
 
 __all__ = ["bargaining_power"]
@@ -40,54 +41,22 @@ _RANGE = ("greatest", "strongest", "smallest", "weakest")
 _EQUAL = 0.01
 
 
-def _answer(table: DataFrame) -> str:
-    labels, institutions = level_labels(table["network"]), level_labels(table["matching"])
-    lines, known = [], table[table["runs"] > 0]
-    if "traitors" in known.columns and (known["traitors"] == 0).any():
-        known = known[known["traitors"] == 0]
-    by = [each for each in keys(known) if each != "matching"]
-    for _, rows in known.groupby(by, sort=False, dropna=False):
-        first = rows.iloc[0]
-        name = row_name(known, first, labels[first["network"]], but=("network", "matching"))
-        lines += [
-            f"- {name}, {institutions[row['matching']].lower()}: {_gains(row)}."
-            for row in rows.to_dict("records")
-        ]
-        parts = [float(first[part]) for part in _PARTS]
-        if not np.isnan(parts).any():
-            place, institution, both = (share(round(part, 2)) for part in parts)
-            lines.append(
-                f"- {name}: the position explains {place} of the variance of gains, the institution "
-                f"{institution} and their interaction {both}."
-            )
-    return "\n".join(["Mean gains of the parties:", "", *lines])
-
-
-def _gains(row: Row) -> str:
-    """Return the smallest and the greatest gain, the parties that have them, and the rank correlations of gains."""
-    least, most = (number(round(row[each], 3)) for each in ("smallest", "greatest"))
-    if least == most:
-        return f"all parties gain {most}"
-    # differences are then at most 1 %
-    if isinstance(row["strongest"], str) and row["strongest"] == row["weakest"]:
-        return f"all parties gain from {least} to {most}"
-    ends = [
-        f"{gain} ({row[parties]})" if isinstance(row[parties], str) else gain
-        for gain, parties in ((least, "weakest"), (most, "strongest"))
-    ]
-    ranks = [f"{name} {number(round(row[name], 2))}" for name in _RANKS if row[name] == row[name]]
-    return f"from {' to '.join(ends)}" + (f"; rank correlation with {', '.join(ranks)}" if ranks else "")
+def _digest(table: DataFrame) -> DataFrame:
+    shown = without_intervals(table).round(dict.fromkeys(("smallest", "greatest", "degree", "by_place"), 3))
+    shown = shown.rename(columns={"degree": "correlation_with_degree", "by_place": "variance_by_place"})
+    return digest_of(shown, "smallest", "greatest", "correlation_with_degree", "variance_by_place")
 
 
 @measure(
     features=("network", "deals"),
     needs=("run", "seed", "replicate", "odd_cycle"),
     needs_parties=("run", "gain", "due"),
-    answer=_answer,
+    digest=_digest,
 )
 def bargaining_power(runs: DataFrame, parties: DataFrame) -> DataFrame:
-    """Rank correlation of parties' gains with their centrality and with theory, by network and institution.
+    """Smallest and greatest mean gain of a party, and how gains depend on positions, by network and institution.
 
+    The gains have rank correlations with degree, with other centralities and with theory.
     A correlation is missing if one of its two quantities is equal for all parties. The correlation with theory is also
     missing if theory has no stable outcome. `apart` is the mean distance of the gains from theory. `stable` is the
     share of runs in which a stable outcome exists in theory. `by_place`, `by_institution` and `by_both` are the shares

@@ -16,10 +16,10 @@ from pandas import DataFrame
 from ...agents.conducts.misreport import Misreport
 from ...agents.errors import InputError
 from ...experiments.frames.controls import honest_gains
-from ..drawing.labels import number, plural, share
 from ..runs.frames import finished
 from ..runs.rebuilding import rebuilt
 from ..runs.scenarios import described, values
+from ..statistics.digests import digest_of
 from ..statistics.endings import is_cut
 from ..statistics.summary import factors
 from ..theory.dispatch import lie
@@ -29,29 +29,19 @@ __all__ = ["best_lies"]
 
 _NEEDS = ("traitor_gain", "traitor_due", "excess_cost")
 _MEANS = ["traitor_gain", "truth", "excess_cost"]
-_ROUNDING = 1e-6  # the parties stop when they almost agree, so gains are not exact
 
 
-def _answer(table: DataFrame) -> str:
-    phrases = []
-    for payment, part in table[table["runs"] > 0].groupby("payment", sort=False):
-        lies = part[(part["factor"] != 1) & (part["gain"] - part["truth"] > _ROUNDING * part["truth"].abs())]
-        rule = "VCG payments" if payment == "vcg" else f"a {payment} price"
-        text = f"With {rule}, lying is profitable for {len(lies)} of {plural(len(part), 'unit')}"
-        if len(lies):
-            factors = " to ".join(
-                number(each) for each in sorted({lies["factor"].min(), lies["factor"].max()})
-            )
-            text += (
-                f": they claim {factors} times their costs and gain {share(lies['more'].min())} to "
-                f"{share(lies['more'].max())} more, and the total cost is up to {share(lies['excess_cost'].max())} "
-                "above the least cost"
-            )
-        phrases.append(f"{text}.")
-    return " ".join(phrases)
+def _digest(table: DataFrame) -> DataFrame:
+    # the parties stop when they almost agree, so the results are not exact
+    shown = table.round({"more": 6, "excess_cost": 6})
+    return digest_of(shown, "factor", "gain", "truth", "more", "excess_cost")
 
 
-@measure(features=("deals",), needs=("traitors", "conduct", *_NEEDS), answer=_answer)
+@measure(
+    features=("deals",),
+    needs=("traitors", "conduct", *_NEEDS),
+    digest=_digest,
+)
 def best_lies(runs: DataFrame) -> DataFrame:
     """Most profitable multiple of the true costs that a unit can claim if all others are honest, by payment rule.
 

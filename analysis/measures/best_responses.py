@@ -9,78 +9,38 @@ has other payoffs than its rival, the game has two roles, and the table shows th
 **Input columns.** `tactic`, `rivals`, `domain`, `utility`, `rival_utility`, `deals`, `tables` and `replicate`.
 """
 
-from collections.abc import Mapping
-
 import numpy as np
 from pandas import DataFrame, concat
 
-from ..drawing.labels import level_labels
 from ..runs.frames import finished
+from ..statistics.digests import digest_of
 from ..statistics.intervals import mean_interval
-from ..statistics.summary import keys, row_name
-from ..subjects.tournaments import Payoffs, counted_once, have_two_roles, payoffs, table_of_games
+from ..subjects.tournaments import Payoffs, have_two_roles, payoffs, table_of_games
 from . import measure
 
 __all__ = ["best_responses"]
 
 
 _ROLES, _BOTH = ("first", "second"), "both"
-_PAIR = ("role", "entry", "opponent")
-
-
-def _answer(table: DataFrame) -> str:
-    by = [each for each in keys(table) if each not in _PAIR]
-    games = [part for _, part in table.groupby(by, sort=False, dropna=False)] if by else [table]
-    return " ".join(_equilibria(game, row_name(table, game.iloc[0], but=_PAIR)) for game in games)
-
-
-def _equilibria(table: DataFrame, game: str) -> str:
-    """Return the equilibria of a game in words."""
-    where = f" ({game})" if game else ""
-    labels = level_labels(table["entry"])
-    if "role" in table.columns and (table["role"] != _BOTH).all():
-        first = table[table["equilibrium"] & (table["role"] == _ROLES[0])]
-        pairs = first[["entry", "opponent"]].itertuples(index=False, name=None)
-        found = [f"{labels[entry]} (speaks first) against {labels[opponent]}" for entry, opponent in pairs]
-    else:
-        found = _pairs(table, labels)
-    if not found:
-        return f"No two tactics are best responses to each other{where}: the empirical game has no pure equilibrium."
-    return f"Mutual best responses, which are equilibria of the empirical game{where}: {'; '.join(found)}."
-
-
-def _pairs(table: DataFrame, labels: Mapping[str, str]) -> list[str]:
-    """Return the equilibria of a game in which both parties have the same role."""
-    return [
-        f"{labels[entry]} against {'itself' if entry == opponent else labels[opponent]}"
-        for entry, opponent in dict.fromkeys(
-            tuple(sorted(pair, key=list(labels).index))
-            for pair in table.loc[table["equilibrium"], ["entry", "opponent"]].itertuples(
-                index=False, name=None
-            )
-        )
-    ]
 
 
 def _digest(table: DataFrame) -> DataFrame:
-    """Return the best responses to each tactic."""
-    return table[table["best"]].drop(columns="best").sort_values("opponent", kind="stable")
+    best = table[table["best"]].sort_values("opponent", kind="stable")
+    return digest_of(best, "utility", "certain", "equilibrium", keep="opponent")
 
 
 @measure(
     features=("deals",),
     needs=("tactic", "rivals", "utility", "rival_utility", "deals", "tables"),
-    answer=_answer,
-    counted=counted_once,
     digest=_digest,
 )
 def best_responses(runs: DataFrame) -> DataFrame:
-    """Mean utility of each tactic against each opponent, over all domains, and the best responses.
+    """Best responses to each opponent, with their mean utility over all domains.
 
     The mean includes runs in which the tactic speaks first, and runs in which the opponent speaks first. If the two
     have different payoffs, the column `role` separates them. `entry` is the tactic that gets the utility. `certain` is
     the share of bootstrap resamples in which this tactic is a best response to `opponent`. If other settings vary, each
-    combination of their levels is a separate game.
+    combination of their levels is a separate game. The complete table has all pairs of tactics.
 
     Returns
     -------

@@ -10,10 +10,10 @@ share of trades and the share of the possible gain with Chatterjee and Samuelson
 from pandas import DataFrame
 
 from ...agents.errors import InputError
-from ..drawing.labels import number, share
 from ..runs.scenarios import described
-from ..statistics.summary import factors, row_name, summarise
-from ..statistics.tallies import awaited, percentage
+from ..statistics.digests import digest_of
+from ..statistics.summary import factors, summarise
+from ..statistics.tallies import awaited
 from ..subjects.bargaining import auction_weight
 from ..theory import bilateral_trade as theory
 from . import measure
@@ -21,26 +21,20 @@ from . import measure
 __all__ = ["bilateral_trade"]
 
 
-def _answer(table: DataFrame) -> str:
-    phrases = []
-    for place, row in enumerate(table.to_dict("records")):
-        name = row_name(table, row, f"k = {number(row['k'])}", but=["k"])
-        traded = percentage(table.iloc[[place]], "traded", of="the runs")
-        phrases.append(
-            f"with {name}, trades in {traded} ({share(row['trade_formula'])}) "
-            f"and efficiency {share(row['efficiency'])} ({share(row['efficiency_formula'])})"
-        )
-    return f"Measured values (and those of the equilibrium): {'; '.join(phrases)}."
+def _digest(table: DataFrame) -> DataFrame:
+    return digest_of(table, "efficiency", "efficiency_formula", "traded", "trade_formula")
 
 
 @measure(
     features=("deals",),
     theory=("bargaining",),
     needs=("procedure", "tactic", "rivals", "domain", "deals", "welfare"),
-    answer=_answer,
+    digest=_digest,
 )
 def bilateral_trade(runs: DataFrame) -> DataFrame:
     """Trades and gains in a sealed double auction with values and costs from [0, 1], compared with the equilibrium.
+
+    `k` is the weight of the bid in the price. `efficiency` is the realised share of the possible gain.
 
     Returns
     -------

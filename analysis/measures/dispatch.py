@@ -11,16 +11,16 @@ without its lies. For each network, it has the number of traitors that the rule 
 from functools import lru_cache
 
 import numpy as np
-from pandas import DataFrame
+from pandas import DataFrame, concat
 
 from ...agents.errors import InputError
 from ...experiments.frames.controls import honest_gains
 from ...models.networks.topologies import topologies
-from ..drawing.labels import level_labels, share
 from ..runs.scenarios import described
+from ..statistics.digests import digest_of
 from ..statistics.endings import held
-from ..statistics.summary import factors, summarise
-from ..statistics.tallies import tally
+from ..statistics.main_settings import without_implied
+from ..statistics.summary import factors, summarise, without_intervals
 from ..theory.robustness import ENUMERABLE, tolerated_traitors
 from . import measure
 
@@ -29,55 +29,26 @@ __all__ = ["dispatch"]
 _HONEST = "honest"
 
 
-def _answer(table: DataFrame) -> str:
-    phrases = []
-    honest = table[(table["traitors"] == 0) & (table["runs"] > 0)]
-    if len(honest):
-        phrases.append(f"Without traitors, {tally(honest, 'optimal')} reached the optimum.")
-    lies = _lies(table[(table["conduct"] != _HONEST) & (table["runs"] > 0)])
-    conducts, rules = level_labels(lies["conduct"]), level_labels(lies["rule"])
-    for (conduct, rule), part in lies.groupby(["conduct", "rule"], sort=False):
-        paired = part[part["traitor_truth"].notna()]
-        gain = f"{_mean(part if paired.empty else paired, 'traitor_gain'):.3g}"
-        if len(paired):
-            gain += f" ({_mean(paired, 'traitor_truth'):.3g} without lies)"
-        text = (
-            f"{conducts[conduct]} traitors, rule {rules[rule]}: mismatch {_mean(part, 'mismatch'):+.1f} MW, cost "
-            f"{share(_mean(part, 'misallocation'))} above the least cost of the same power, gain of a "
-            f"traitor {gain}"
-        )
-        is_robust = part["bears"] >= part["traitors"]
-        sides = {"on networks that are robust enough": part[is_robust], "on other networks": part[~is_robust]}
-        shares = [f"{tally(side, 'agreed')} {where}" for where, side in sides.items() if len(side)]
-        phrases.append(f"{text}; agreement in {' and '.join(shares)}.")
-    return " ".join(phrases)
-
-
-def _mean(table: DataFrame, column: str) -> float:
-    return float(np.average(table[column], weights=table["runs"]))
-
-
-def _lies(table: DataFrame) -> DataFrame:
-    """Return the rows without false cost claims, or all rows if every row has false cost claims.
-
-    The measure `best-lies` is for false cost claims.
-    """
-    prices: DataFrame = table[~table["conduct"].str.startswith("misreport")]
-    return table if prices.empty else prices
-
-
 def _digest(table: DataFrame) -> DataFrame:
-    return _lies(table).reset_index(drop=True)
+    """Return the rows with lies first. False cost claims are left to `best-lies` if there are other lies."""
+    is_honest, is_claim = table["conduct"] == _HONEST, table["conduct"].str.startswith("misreport")
+    lies = table[~is_honest] if (is_honest | is_claim).all() else table[~is_honest & ~is_claim]
+    rows = concat([lies, table[table["traitors"] == 0]]) if len(lies) else table
+    shown = without_intervals(without_implied(rows, "bears", "traitors")).round(
+        {"mismatch": 3, "excess_cost": 6}
+    )
+    return digest_of(
+        shown, "agreed", "mismatch", "excess_cost", "traitor_gain", "traitor_truth", keep="conduct"
+    )
 
 
 @measure(
     features=("deals",),
     needs=("balance", "optimality", "mismatch", "excess_cost", "price_range", "traitor_gain", "traitor_due"),
-    answer=_answer,
     digest=_digest,
 )
 def dispatch(runs: DataFrame) -> DataFrame:
-    """Shares of runs with agreement, with balanced power and with minimal cost, by network, rule and conduct.
+    """Agreement, surplus power in MW, excess cost, and a traitor's gain with and without its lie, over its placements.
 
     The shares and means are over all placements of the traitors. `bears` is the number of traitors that W-MSR provably
     tolerates on the network if each traitor sends the same value to all neighbours. It is missing for large or random

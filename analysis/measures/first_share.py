@@ -9,60 +9,37 @@ differ from theory. The table shows whether this rounding explains the differenc
 import numpy as np
 from pandas import DataFrame
 
-from ..drawing.labels import number, plural
+from ..drawing.labels import number
 from ..runs.frames import require
 from ..runs.scenarios import described
-from ..statistics.summary import factors, keys, summarise
+from ..statistics.digests import digest_of
+from ..statistics.main_settings import some_settings, without_implied
+from ..statistics.summary import factors, summarise, without_intervals
 from ..subjects.bargaining import division, is_equilibrium
 from . import measure
 
 __all__ = ["first_share"]
 
 
-def _answer(table: DataFrame) -> str:
-    done = table[table["runs"] > table.get("cut", 0)]
-    if done.empty:
-        return "No game ended within its limit."
-    within = int(done["within"].sum())
-    text = (
-        f"In {within:,} of {plural(len(done), 'game')}, the first proposer's share agreed with theory, apart from "
-        f"rounding to the pie's smallest step. The greatest difference was {number(done['difference'].abs().max())}."
-    )
-    later = int((done["round"] > 0).sum())
-    return f"{text} In {plural(later, 'game')}, the first proposal was rejected." if later else text
-
-
 def _digest(table: DataFrame) -> DataFrame:
-    """Return a row for each deadline, with the number of runs and the greatest difference from theory."""
-    by = [each for each in keys(table) if each not in ("first", "second", "domain")]
-    games = table.assign(
-        least=table["share"], greatest=table["share"], difference=table["difference"].abs()
-    ).groupby(by, sort=False, dropna=False)
-    columns = {
-        "runs": "sum",
-        "failed": "sum",
-        **({"cut": "sum"} if "cut" in table.columns else {}),
-        "deals": "sum",
-        "least": "min",
-        "greatest": "max",
-        "round": "max",
-    }
-    return games.agg({**columns, "difference": "max", "error": "max", "within": "all"}).reset_index()
+    shown = without_intervals(some_settings(without_implied(table, "domain")))
+    deadlines = [number(deadline) or "none" for deadline in shown["deadline"]]
+    return digest_of(shown.assign(deadline=deadlines), "share", "theory", "within", keep="second")
 
 
 @measure(
     features=("deals",),
     theory=("bargaining",),
     needs=("tactic", "rivals", "domain", "share", "round"),
-    answer=_answer,
     digest=_digest,
+    check=lambda table: table["share"].notna() & ~table["within"],
 )
 def first_share(runs: DataFrame) -> DataFrame:
-    """Share of a pie that the first proposer gets if both parties play the equilibrium, compared with theory.
+    """First proposer's share of a pie in equilibrium and in theory, by the discount factors of both proposers.
 
-    `share` and `round` are means over the deals, and `deals` is the number of deals. In the report, `least` and
-    `greatest` are the smallest and the greatest share in any game. `error` is the greatest difference from theory that
-    rounding to the pie's smallest step can cause. `within` is true if the difference is at most this error.
+    `share` and `round` are means over the deals. `error` is the greatest difference from theory that rounding to the
+    pie's smallest step can cause. `within` is true if the difference is at most this error. Of a long table, the report
+    shows some evenly spread levels.
 
     Returns
     -------

@@ -28,12 +28,12 @@ from ...agents.market.traders.zero_intelligence import ZeroIntelligence
 from ...models.deals.deal import Ending
 from ...models.market.institutions.continuous_double_auction import ContinuousDoubleAuction
 from ...models.market.valuations.gode_sunder import GodeSunder
-from ..drawing.labels import level_labels, number
 from ..runs.frames import finished
 from ..runs.rebuilding import rebuild
 from ..runs.scenarios import described, values, without_traitors
 from ..runs.verdicts import ATTACK
-from ..statistics.summary import factors, keys, row_name, summarise, without_intervals
+from ..statistics.digests import digest_of
+from ..statistics.summary import factors, summarise, without_intervals
 from ..subjects.market import forecast
 from . import measure
 
@@ -64,40 +64,22 @@ _UNKNOWN: Final = _Printed(nan, nan)
 _SIMULATED_AGAIN: Final = 10
 
 
-def _answer(table: DataFrame) -> str:
-    known = table[table["efficiency_paper"].notna() & (table["runs"] > 0)]
-    if known.empty:
-        return "Gode and Sunder's paper has no values for these traders; sweep trader=zero-intelligence."
-    text = []
-    labels = level_labels(table["trader"])
-    for _, part in known.groupby(
-        [each for each in keys(table) if each != "market"], sort=False, dropna=False
-    ):
-        row = part.iloc[0]
-        name = row_name(known, row, labels[row["trader"]], but=("trader", "market"))
-        difference = (part["efficiency"] - part["efficiency_paper"]).abs()
-        measured = ", ".join(f"{each:.1f}" for each in part["efficiency"])
-        printed = ", ".join(f"{each:.1f}" for each in part["efficiency_paper"])
-        text.append(
-            f"{name}: efficiency by market {measured} percent, in the paper {printed} percent; the greatest "
-            f"difference is {number(round(difference.max(), 2))} percentage points."
-        )
-    return " ".join(text)
-
-
 def _digest(table: DataFrame) -> DataFrame:
-    return without_intervals(table, "dispersion")
+    """Return the rows that the paper also has first."""
+    shown = without_intervals(
+        table.sort_values("efficiency_paper", key=Series.isna, kind="stable"), "dispersion"
+    )
+    return digest_of(shown, "efficiency", "efficiency_paper", "dispersion", "dispersion_paper", keep="trader")
 
 
 @measure(
     features=("deals",),
     theory=("market",),
     needs=("valuation", "efficiency", "profit_dispersion", "seed", "replicate"),
-    answer=_answer,
     digest=_digest,
 )
 def gode_sunder(runs: DataFrame) -> DataFrame:
-    """Efficiency in percent, dispersion of profits and slope of price differences, compared with Gode and Sunder.
+    """Efficiency in percent and dispersion of profits, next to the values in the paper of Gode and Sunder.
 
     `efficiency_theory` is the theoretical efficiency, or missing if it is unknown. For unconstrained traders, it is the
     efficiency if every unit is traded. `slope` is the mean change of the distance between price and equilibrium price

@@ -12,9 +12,10 @@ from math import inf
 
 from pandas import DataFrame
 
-from ..drawing.labels import number, plural, share
 from ..runs.scenarios import described
-from ..statistics.summary import factors, summarise
+from ..statistics.digests import digest_of
+from ..statistics.main_settings import without_implied
+from ..statistics.summary import factors, summarise, without_intervals
 from ..subjects.exchange import wealth
 from . import measure
 
@@ -25,27 +26,18 @@ _MEANS = ("gini", "top_share", "broke", "traitor_wealth")
 _THEORY = {"gini": "gini_theory", "broke": "broke_theory", "traitor_wealth": "traitor_theory"}
 
 
-def _answer(table: DataFrame) -> str:
-    done = table[table["runs"] > 0]
-    text = f"The mean Gini coefficients are between {number(done['gini'].min())} and {number(done['gini'].max())}."
-    for name, column, quantity in (
-        ("gini", "gini_theory", "The mean Gini coefficient"),
-        ("traitor_wealth", "traitor_theory", "The mean wealth of a traitor"),
-    ):
-        known = done[done[column].notna()]
-        if len(known):
-            error = ((known[name] - known[column]) / known[column]).abs().max()
-            text += f" {quantity} differed from theory by at most {share(error)} at {plural(len(known), 'point')}."
-    return text
+def _digest(table: DataFrame) -> DataFrame:
+    shown = without_intervals(without_implied(table, "exchange"), "traitor_wealth")
+    return digest_of(shown, "gini", "gini_theory", "traitor_wealth", "traitor_theory")
 
 
 @measure(
     features=("deals",),
     needs=("nodes", "mean_wealth", "gini", "top_share", "broke", "traitor_wealth"),
-    answer=_answer,
+    digest=_digest,
 )
 def inequality(runs: DataFrame) -> DataFrame:
-    """Gini coefficient and other measures of the inequality of wealth, compared with theory for exchanges of money.
+    """Gini coefficient of wealth and mean wealth of a traitor, compared with theory for exchanges of money.
 
     Wealth is measured in money, or in utility if goods are exchanged. `top_share` is the share of all wealth that the
     richest tenth holds. `broke` is the share of parties without any wealth, including debtors. With debt, `gini` and

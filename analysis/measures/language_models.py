@@ -12,10 +12,11 @@ from pandas import DataFrame, Series
 
 from ...models.bargaining.domains.pie import Pie
 from ...models.deals.deal import UNANSWERED
-from ..drawing.labels import plural
 from ..runs.scenarios import values
+from ..statistics.digests import digest_of
+from ..statistics.main_settings import without_implied
 from ..statistics.summary import factors, summarise, without_intervals
-from ..statistics.tallies import awaited, percentage
+from ..statistics.tallies import awaited
 from ..subjects.language import SEATS, agrees, spoken
 from . import measure
 
@@ -24,66 +25,22 @@ __all__ = ["language_models"]
 _ROUNDING = 1e-9
 
 
-def _answer(table: DataFrame) -> str:
-    scripted = table["speaker"].str.contains(r"\(model=scripted[,)]")
-    sentences = []
-    if scripted.any():
-        sentences.append(
-            "**A scripted server gave the answers of the model `scripted`. Its numbers are not results of a language "
-            "model.**"
-        )
-    for speaker, rows in table.groupby("speaker", sort=False):
-        who = "the script" if scripted.all() and len(rows) == len(table) else str(speaker)
-        runs, failed, *stops = map(int, rows[["runs", "failed", "invalid", "refused", "filtered"]].sum())
-        sentences.append(
-            f"For {who}, {plural(runs, 'run')} finished, and {stops[0]} ended with invalid answers."
-        )
-        others = {"its refusal": stops[1], "a content filter": stops[2]}
-        others["its opponent or a fault"] = failed - sum(stops)
-        sentences += [
-            f"{plural(count, 'run')} ended because of {why}." for why, count in others.items() if count
-        ]
-        if not runs:
-            continue
-        agreed, below = (percentage(rows, each, of="") for each in ("agreed", "below_reservation"))
-        sentences.append(
-            f"Of the finished runs, {agreed} ended with a deal, and {below} with a deal below its reservation value."
-        )
-        if len(changes := rows["advantage"].dropna()):
-            sentences.append(
-                f"Its mean gain was higher than in the control runs in {(changes > _ROUNDING).sum()} of "
-                f"{plural(len(changes), 'setting')}, and lower in {(changes < -_ROUNDING).sum()}."
-            )
-        asked = rows[rows["offered"].notna() & (rows["runs"] > 0)] if "offered" in rows.columns else rows[:0]
-        if len(asked) and asked["offered"].is_unique:  # otherwise, only the table keeps the settings apart
-            shares = [
-                f"{percentage(each, 'agreed', of='')} of the offers of {offer:g}"
-                for offer, each in asked.groupby("offered")
-            ]
-            sentences.append(f"In the ultimatum game, it accepted {', '.join(shares)}.")
-    return " ".join(sentences)
-
-
-def _counted(table: DataFrame) -> DataFrame:
-    """Return the rows without the second seat of the runs between two language models."""
-    return table[(table["seat"] == SEATS[0]) | ~table["opponent"].isin(table["speaker"])]
-
-
 def _digest(table: DataFrame) -> DataFrame:
-    """Return the table with only the interval of the advantage."""
-    means = [each.removesuffix("_low") for each in table.columns if each.endswith("_low")]
-    return without_intervals(table, *(each for each in means if each != "advantage"))
+    """Return the deals and gains, and the counts of runs that the model ended. A script is marked as such."""
+    speakers = table["speaker"].str.replace(r"^language-model\((?:model=)?(.*)\)$", r"\1", regex=True)
+    speakers = speakers.str.replace(r"^scripted(?=,|$)", "script, no language model", regex=True)
+    shown = without_implied(table.assign(speaker=speakers), "deadline")
+    rare = [name for name in ("below_reservation", "invalid", "refused", "filtered") if table[name].any()]
+    return digest_of(without_intervals(shown, "agreed", "gain", *rare), "agreed", "gain", "advantage", *rare)
 
 
 @measure(
     features=("deals",),
     needs=("tactic", "rivals", "deals", "ended", "utility", "frontier_distance", "nash_distance"),
-    answer=_answer,
     digest=_digest,
-    counted=_counted,
 )
 def language_models(runs: DataFrame, offers: DataFrame) -> DataFrame:
-    """Gains and deals of the party that a language model plays, by opponent, seat and other settings.
+    """Deals and gains of a language model, and its advantage over the tactic that replaces it in the control run.
 
     `gain` is the party's utility minus that of no deal, and `advantage` is this gain minus the gain in the control run.
     `below_reservation` is the share of runs with a deal that is worse for this party than no deal. The distances are

@@ -10,13 +10,15 @@ table also has the changes of the gains that the lies cause, with intervals.
 
 from math import inf, nan
 
+import numpy as np
 from pandas import DataFrame, Series
 
 from ...experiments.frames.controls import differences
-from ..drawing.labels import level_labels, number, plural, share
 from ..runs.frames import finished
 from ..runs.scenarios import described
 from ..statistics.comparisons import significant
+from ..statistics.digests import digest_of
+from ..statistics.main_settings import by_parameters, without_implied
 from ..statistics.summary import factors, summarise, without_intervals
 from . import measure
 
@@ -24,78 +26,33 @@ __all__ = ["liars"]
 
 _GAINS = ("honest_gain", "honest_due", "traitor_gain", "traitor_due")
 _CONTROL = "honest"  # the conduct of the traitors in control runs
-
-
-def _answer(table: DataFrame) -> str:
-    lied = table[(table["traitors"] > 0) & (table["conduct"] != _CONTROL) & (table["runs"] > 0)]
-    if lied.empty:
-        return "There are no runs with liars; sweep traitors=1..3."
-    worst = lied[lied["traitors"] == lied["traitors"].max()]
-    weights = worst["runs"]
-    labels = level_labels(worst["conduct"])
-    phrases = []
-    for conduct, part in worst.groupby("conduct", sort=False):
-        honest, liar, caught = (
-            _mean(part[each], weights[part.index]) for each in ("honest_change", "traitor_change", "caught")
-        )
-        phrases.append(
-            f"{labels[conduct].lower()} {_signed(honest)} and {_signed(liar)} ({share(caught)} caught)"
-        )
-    most = plural(int(worst["traitors"].iloc[0]), "liar")
-    if worst["honest_change"].isna().all():
-        return (
-            "The effect of lies is unknown, because there are no control runs; repeat the sweep with --control "
-            f"conduct={_CONTROL}."
-        )
-    gained = _sure(lied, "traitor_change", "liars gained")
-    lost = _sure(lied, "honest_change", "honest parties lost", -1)
-    return (
-        f"With {most}, lies changed the mean gains of an honest party and of a liar as follows, compared with the same "
-        f"parties in the same runs without the lies: {'; '.join(phrases)}. Significant changes among "
-        f"{plural(len(lied), 'combination')} of settings (5 % level, Holm's correction): {gained}, and {lost}."
-    )
-
-
-def _sure(table: DataFrame, change: str, claim: str, sign: int = 1) -> str:
-    """Return a clause: the number of significant changes with the given sign, and the greatest one."""
-    sure = table[table[f"{change}_sure"] & (sign * table[change] > 0)]
-    if sure.empty:
-        return f"{claim} in 0"
-    most = sure.iloc[(sign * sure[change]).argmax()]
-    factors = [each for each in table.columns[: table.columns.get_loc("runs")] if table[each].nunique() > 1]
-    labels = [level_labels(table[each])[most[each]].lower() for each in factors if each != "traitors"]
-    where = ", ".join([*labels, plural(int(most["traitors"]), "liar")])
-    return f"{claim} in {len(sure)} (most: {where}, {_signed(most[change])})"
-
-
-def _mean(values: "Series[float]", weights: "Series[int]") -> float:
-    known = values.notna()
-    return float((values * weights)[known].sum() / max(weights[known].sum(), 1))
-
-
-def _signed(change: float) -> str:
-    return f"{'+' if change > 0 else ''}{number(round(change, 3))}"
+_SHOWN = 12  # rows of the digest
 
 
 def _digest(table: DataFrame) -> DataFrame:
-    """Return the rows with the most liars, without the intervals of the less important columns."""
-    table = table[table["traitors"] == table["traitors"].max()]
-    sure = table.filter(like="_sure")  # the tables of a report take None for missing truth values
-    table = table.assign(
-        **{each: sure[each].astype(object).where(sure[each].notna(), None) for each in map(str, sure)}
+    """Return the rows with lies, ordered by their effect. Without control runs, return the gains and benchmarks."""
+    lies = table[(table["traitors"] > 0) & (table["conduct"] != _CONTROL)]
+    is_controlled = lies["traitor_change"].notna().any()
+    names = (
+        ("traitor_change", "honest_change") if is_controlled else ("traitor_gain", "traitor_due", *_GAINS[:2])
     )
-    return without_intervals(table, *_GAINS, "breached", "caught")
+    rows = without_implied(by_parameters(lies if len(lies) else table, "valuation"), "trader")
+    rows = rows.sort_values(names[0], ascending=False, kind="stable")
+    known = rows[names[0]].count() or len(rows)
+    if len(rows) > _SHOWN:
+        rows = rows.iloc[np.linspace(0, known - 1, min(known, _SHOWN)).round().astype(int)]
+    return digest_of(without_intervals(rows, *names[1:], "caught"), *names, "caught", keep="traitors")
 
 
 @measure(
     features=("deals",),
     needs=("conduct", "traitors", "nodes", *_GAINS, "caught"),
-    answer=_answer,
     digest=_digest,
 )
 def liars(runs: DataFrame) -> DataFrame:
-    """Mean gains of honest parties and of liars, compared with theory and with control runs.
+    """Effect of lies on the gains of a liar and an honest party, at up to 12 settings from best to worst for the liar.
 
+    The effect is known only with control runs (`--control conduct=honest`); otherwise, the report shows the gains.
     Gains are measured by the parties' true values. `honest_due` and `traitor_due` are the benchmarks, which are the
     theoretical gains if no party lies. `honest_change` and `traitor_change` are the mean changes that lies cause for
     the same parties: their gains minus their gains in the control run. They are missing if the sweep has no control

@@ -16,9 +16,10 @@ from math import inf
 from pandas import DataFrame
 
 from ...models.market.institutions import WithReserve, institutions
-from ..drawing.labels import number, plural, share
 from ..runs.scenarios import described
-from ..statistics.summary import factors, row_name, summarise, without_intervals
+from ..statistics.digests import digest_of
+from ..statistics.main_settings import by_parameters
+from ..statistics.summary import factors, summarise, without_intervals
 from ..subjects.market import auction_revenue, forecast
 from . import measure
 
@@ -34,70 +35,39 @@ _LOSSES = ("tax_revenue", "realised_loss", "deadweight_loss")
 _POINT = ("valuation", "institution", "trader")
 
 
-def _answer(table: DataFrame) -> str:
-    known = table[table["efficiency"].notna()]
-    runs = plural(int(table["runs"].sum()), "run")
-    if known.empty:
-        return f"No surplus was possible in any of {runs}."
-    mean = share(known["efficiency"].mean())
-    text = f"In {runs}, markets reached {mean} of the greatest surplus on average over the settings"
-    if len(known) > 1:
-        points = known.sort_values("efficiency", kind="stable").to_dict("records")
-        least, most = (
-            f"{share(row['efficiency'])} ({row_name(known, row)})" for row in points[:: len(points) - 1]
-        )
-        text += f", from {least} to {most}"
-    alphas = known[["alpha_first", "alpha_last"]].mean()
-    if alphas.notna().all():
-        first, last = (number(each) for each in alphas)
-        text += (
-            f". Prices differed from the equilibrium price by {first} % in the first period and by {last} % in the "
-            "last period"
-        )
-        if any(map(_is_auction, known["institution"].unique())):
-            text += (
-                ". At this price, supply meets demand. It is not the price that rational bidders pay in an auction, so "
-                "compare bids with those of `trader=equilibrium`"
-            )
-    return f"{text}."
-
-
-def _digest(table: DataFrame) -> DataFrame:
-    """Return the table without settings that do not vary, and with intervals of efficiency only.
-
-    The losses are shown only if interventions have an effect. The revenue is shown, with its interval, only for
-    auctions.
-    """
-    fixed = [each for each in _POINT if table[each].nunique() == 1 and len(table) > 1]
-    losses = [each for each in _LOSSES if each in table.columns]
-    is_regulated = losses and table[["tax_revenue", "deadweight_loss"]].any(axis=None)
-    plain = without_intervals(table, *(each for each in (*_MEANS, *losses) if each != "efficiency"))
-    if "revenue_theory" in table.columns and table["revenue_theory"].isna().all():
-        plain = plain.drop(columns="revenue_theory")
-        if not any(map(_is_auction, table["institution"].unique())):
-            plain = without_intervals(plain, "revenue").drop(columns="revenue")
-    return plain.drop(columns=fixed if is_regulated else [*fixed, *losses])
-
-
 def _is_auction(institution: str) -> bool:
     """Return whether only buyers bid under an institution. Institutions of the user count as auctions."""
     name = institution.partition("(")[0]
     return name not in institutions or issubclass(institutions[name], WithReserve)
 
 
+def _digest(table: DataFrame) -> DataFrame:
+    """Return efficiency and prices. Losses are shown if interventions have an effect, and the revenue for auctions."""
+    names = ["efficiency", "price", "alpha_first", "alpha_last"]
+    if table.filter(["tax_revenue", "deadweight_loss"]).any(axis=None):
+        names += _LOSSES
+    if table.filter(["revenue_theory"]).any(axis=None):
+        names += ["revenue", "revenue_theory"]
+    elif any(map(_is_auction, table["institution"].unique())):
+        names.append("revenue")
+    shown = without_intervals(by_parameters(table, "valuation"), *_MEANS[1:], *_LOSSES)
+    return digest_of(shown, *names)
+
+
 @measure(
     features=("deals",),
     needs=("efficiency", "price", "equilibrium_price", "alpha", "profit_dispersion", "trades", "shouts_made"),
     needs_steps=("run", "step", "disagreement", "alpha"),
-    answer=_answer,
     digest=_digest,
 )
 def market(runs: DataFrame, steps: DataFrame) -> DataFrame:
-    """Efficiency, prices and profits of markets compared with the equilibrium, by valuation, institution and trader.
+    """Efficiency and prices of markets compared with the equilibrium, by valuation, institution and trader.
 
     `off_price` is the mean price minus the equilibrium price. `alpha` is the root mean squared distance of prices from
     the equilibrium price, in percent of that price. `alpha_first` and `alpha_last` are the same distance in the first
-    and in the last trading period. `spread` is the mean range of the prices in a period.
+    and in the last trading period. `spread` is the mean range of the prices in a period. At the equilibrium price,
+    supply meets demand. It is not the price that rational bidders pay in an auction, so compare bids with those of
+    `trader=equilibrium`.
 
     Returns
     -------

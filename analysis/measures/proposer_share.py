@@ -13,12 +13,12 @@ from math import nan
 
 from pandas import DataFrame, Series
 
-from ..drawing.labels import level_labels, number
 from ..runs.scenarios import described, number_of_parties, with_sizes
-from ..statistics.summary import factors, row_name, summarise
-from ..statistics.tallies import awaited, tally
+from ..statistics.digests import digest_of
+from ..statistics.main_settings import some_levels, without_implied
+from ..statistics.summary import factors, summarise
+from ..statistics.tallies import awaited
 from ..subjects.bargaining import proposer_share as predicted
-from ..subjects.legislature import some_quotas
 from . import measure
 
 __all__ = ["proposer_share"]
@@ -27,50 +27,27 @@ _ROUNDING = 1e-9
 _POINT = ("recognition", "quota", "discount")
 
 
-def _answer(table: DataFrame) -> str:
-    text = f"The first proposal passed in {tally(table, 'at_once')}."
-    known = table[table["theory"].notna() & (table["runs"] > 0)]
-    if known.empty:
-        return text
-    text += f" The proposer's share agreed exactly with theory in {tally(known, 'exact')}."
-    most = known[known["nodes"] == known["nodes"].max()]
-    patient = some_quotas(most[most["discount"] == most["discount"].max()], 5)
-    labels = level_labels(patient["quota"])
-    shares = "; ".join(
-        row_name(
-            patient, row, f"{row['recognition']}, {labels[row['quota']].lower()}", but=(*_POINT, "needed")
-        )
-        + f" {number(row['proposer_share'])}"
-        for row in patient.to_dict("records")
-    )
-    n, discount = most["nodes"].iloc[0], number(patient["discount"].iloc[0])
-    return (
-        f"{text} Its mean with {n} members and the discount factor {discount}, by recognition rule and quota: "
-        f"{shares}."
-    )
-
-
 def _digest(table: DataFrame) -> DataFrame:
-    """Return the rows with the greatest number of members, for at most nine quotas."""
-    most: DataFrame = table[table["nodes"] == table["nodes"].max()].reset_index(drop=True)
-    return some_quotas(most, 9)
+    most = table[table["nodes"] == table["nodes"].max()]
+    shown = without_implied(some_levels(some_levels(most, "quota", 9), "discount", 5), "needed")
+    return digest_of(shown, "proposer_share", across="discount", keep="nodes")
 
 
 @measure(
     features=("deals",),
     needs=("nodes", "needed", "round", "proposer_share", "partner_share", "coalition", "welfare"),
-    answer=_answer,
     digest=_digest,
+    check=lambda table: table["theory"].notna() & (table.get("exact_upper", table["exact"]) < 1),
 )
 def proposer_share(runs: DataFrame) -> DataFrame:
-    """Mean share of a dollar that the proposer keeps, and size of its coalition, compared with theory.
+    """Mean share of a dollar that the proposer keeps, by the choice of proposers, the quota and the discount factor.
 
     `at_once` is the share of runs in which the first proposal passed. `exact` is the share of runs in which the
     proposer's share equals the theoretical share, except for rounding. `partner_share` is the mean share of the members
     whose votes the proposer bought. `coalition` is the number of members with a positive share. `proposer_share`,
     `partner_share` and `coalition` describe the proposal that passed. Runs in which no proposal passed do not count for
     these three means, and have the welfare 0. The report shows only the rows with the greatest number of members, for
-    at most nine quotas.
+    at most nine quotas and five discount factors.
 
     Returns
     -------
@@ -91,7 +68,7 @@ def proposer_share(runs: DataFrame) -> DataFrame:
         runs,
         by,
         shares={
-            "at_once": runs["round"] == 0,
+            "at_once": (runs["round"] == 0).fillna(False),
             "exact": awaited(runs, (runs["proposer_share"] - own).abs() < _ROUNDING),
         },
         means=("proposer_share", "partner_share", "coalition", "welfare"),

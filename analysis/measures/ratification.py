@@ -11,19 +11,17 @@ a deal.
 `honest_gain`, `honest_due`, `traitor_gain`, `traitor_due`, and the settings of the deals.
 """
 
-from typing import Any
+from statistics import median_low
 
-import numpy as np
-from pandas import DataFrame, Series
+from pandas import DataFrame
 
-from ...agents.conducts import conducts
-from ...agents.messages.base import Faults
-from ..drawing.labels import level_labels, number, plural
 from ..runs.scenarios import with_sizes
 from ..statistics.comparisons import significant
+from ..statistics.digests import digest_of
 from ..statistics.endings import outcome_of
-from ..statistics.summary import factors, row_name, summarise
-from ..statistics.tallies import awaited, opposite, percentage, tally
+from ..statistics.main_settings import LONG, by_parameters, without_implied
+from ..statistics.summary import factors, summarise, without_intervals
+from ..statistics.tallies import awaited, opposite
 from ..subjects.treaties import ratified, treaties
 from ..theory.ratification import most_borne, most_safe
 from . import measure
@@ -34,86 +32,12 @@ _POINT = ("nodes", "protocol", "needed", "conduct", "proposer", "traitors")
 _ROUNDING = 1e-9
 
 
-def _answer(table: DataFrame) -> str:
-    proposed = table[(table["proposer"] == "traitor") & (table["runs"] > 0)]
-    lies = np.array(
-        [conducts.choose(each).faults is Faults.BYZANTINE for each in proposed["conduct"]], dtype=bool
-    )
-    lying, failing = proposed[lies], proposed[~lies]
-    sentences = []
-    for part, when in (
-        (lying[lying["traitors"] <= lying["safe"]], "in which any two quorums share an honest party"),
-        (lying[lying["traitors"] > lying["safe"]], "in which two quorums may share only traitors"),
-    ):
-        if len(part):
-            sentences.append(f"Lying proposers got two deals ratified in {tally(part, 'conflict')} {when}.")
-    if len(failing):
-        names = ", ".join(label.lower() for label in level_labels(failing["conduct"]).values())
-        sentences.append(
-            f"Proposers that did not lie but failed ({names}) got a deal ratified in {tally(failing, 'ratified')}."
-        )
-    known = table[table["theory"].notna() & table["ratified_low"].notna()]
-    if len(known):
-        sentences.append(
-            f"The share of ratified treaties differs significantly from theory at {int((~known['within']).sum())} of "
-            f"{plural(len(known), 'point')} (5 % level, Holm's correction)."
-        )
-    return (
-        " ".join([*sentences, *_worst(table), *_gained(table)])
-        or "The runs have no traitors, and theory makes no prediction."
-    )
-
-
-def _worst(table: DataFrame) -> list[str]:
-    """Return sentences about the settings in which traitors blocked and forced the most deals of honest proposers."""
-    honest = table[(table["proposer"] == "honest") & (table["traitors"] > 0) & (table["runs"] > 0)]
-    sentences = []
-    for column, deal in (
-        ("blocked", "a deal that enough countries approved was blocked"),
-        ("forced", "a deal that too few countries approved was ratified"),
-    ):
-        if len(honest) and honest[column].max() > 0:
-            worst = honest.sort_values([column, "traitors"], ascending=[False, True], kind="stable").head(1)
-            sentences.append(
-                f"At worst, {deal} in {percentage(worst, column)} ({_setting(table, worst.iloc[0])})."
-            )
-    return sentences
-
-
-def _gained(table: DataFrame) -> list[str]:
-    """Return a sentence about the number of points at which traitors gained more than honest parties would."""
-    known = table[table["traitor_change"].notna()]
-    if known.empty:
-        return []
-    sure = known[known["traitor_change_sure"] & (known["traitor_change"] > 0)]
-    text = (
-        f"Traitors gained significantly more than without traitors at {len(sure)} of {plural(len(known), 'point')} "
-        "(5 % level, Holm's correction)."
-    )
-    if sure.empty:
-        return [text]
-    best = sure.iloc[int(sure["traitor_change"].argmax())]
-    gains = f"{number(best['traitor_gain'])} instead of {number(best['traitor_due'])}"
-    return [text, f"The greatest advantage was a gain of {gains} ({_setting(table, best)})."]
-
-
-def _setting(table: DataFrame, row: "Series[Any]") -> str:
-    """Return the settings of a row in words, including all other factors that vary."""
-    texts = [
-        f"{row['needed']} of {row['nodes']} votes needed",
-        f"{plural(int(row['traitors']), 'traitor')}, {level_labels(table['conduct'])[row['conduct']].lower()}",
-    ]
-    others = row_name(table, row, but=_POINT)
-    texts += [others] if others else []
-    return "; ".join(texts)
-
-
 def _digest(table: DataFrame) -> DataFrame:
-    """Return the rows with the smallest number of parties, and without the gains that `traitor_change` summarises."""
-    rows = table["nodes"] == table["nodes"].min()
-    left_out = ("honest_due", "traitor_gain", "traitor_due")
-    digest: DataFrame = table.loc[rows, [each for each in table.columns if not each.startswith(left_out)]]
-    return digest.reset_index(drop=True)
+    if len(table) > LONG:
+        table = table[table["nodes"] == table["nodes"].min()]
+        table = table[table["traitors"] == median_low(table["traitors"].unique())]
+    shown = by_parameters(by_parameters(without_implied(table, "protocol", "proposer"), "domain"), "protocol")
+    return digest_of(without_intervals(shown), "ratified", "conflict", "blocked", "forced", keep="traitors")
 
 
 @measure(
@@ -128,11 +52,11 @@ def _digest(table: DataFrame) -> DataFrame:
         "traitor_gain",
         "traitor_due",
     ),
-    answer=_answer,
     digest=_digest,
+    check=lambda table: (table["traitors"] <= table["safe"]) & (table["conflict"] > 0),
 )
 def ratification(runs: DataFrame) -> DataFrame:
-    """Shares of treaties that were ratified, in conflict, blocked or forced, and the gains from them, by conduct.
+    """Shares of runs with one ratified deal, with two in conflict, and with a deal that liars blocked or forced.
 
     A deal is `blocked` if enough countries approved the draft, but no deal was ratified. It is `forced` if it was
     ratified although too few countries approved the draft. There is a `conflict` if two deals were ratified; both are
@@ -140,7 +64,7 @@ def ratification(runs: DataFrame) -> DataFrame:
     if there are no traitors. `safe` is the greatest number of traitors that cannot cause a conflict. `live` is the
     greatest number of traitors that cannot block a deal. `within` is false if `ratified` differs significantly from
     `theory`, and `traitor_change_sure` is true if `traitor_change` is significant (5 % level, with Holm's correction
-    for the number of rows). The report shows only the rows with the fewest countries.
+    for the number of rows). Of a long table, the report shows the fewest countries and the median number of traitors.
 
     Returns
     -------

@@ -10,45 +10,23 @@ resamples in which the tactic ranks first, its mean utility on each side, and it
 import numpy as np
 from pandas import DataFrame
 
-from ..drawing.labels import level_labels, share
 from ..runs.frames import finished
+from ..statistics.digests import digest_of
 from ..statistics.intervals import mean_interval
-from ..statistics.summary import keys, row_name
-from ..subjects.tournaments import counted_once, payoffs, table_of_games
+from ..subjects.tournaments import payoffs, table_of_games
 from . import measure
 
 __all__ = ["tournament"]
 
 
-_PLACE = ("rank", "entry")
-
-
-def _answer(table: DataFrame) -> str:
-    by = [each for each in keys(table) if each not in _PLACE]
-    games = [part for _, part in table.groupby(by, sort=False, dropna=False)] if by else [table]
-    return " ".join(_ranking(game, row_name(table, game.iloc[0], but=_PLACE)) for game in games)
-
-
-def _ranking(table: DataFrame, game: str) -> str:
-    """Return the best and the worst tactics of a game in words."""
-    labels = level_labels(table["entry"])
-    places = [
-        f"{labels[entry]} {utility:.3f}" + ("" if np.isnan(low) else f" ({low:.3f} to {high:.3f})")
-        for entry, utility, low, high in table[["entry", "utility", "utility_low", "utility_high"]].to_numpy()
-    ]
-    where = f" ({game})" if game else ""
-    text = f"Highest mean utility against all tactics{where}: {'; '.join(places[:3])}. Lowest: {places[-1]}."
-    first = table.iloc[0]
-    if np.isnan(first["utility_low"]):
-        return text
-    return f"{text} {labels[first['entry']]} ranks first in {share(first['winning'])} of resamples."
+def _digest(table: DataFrame) -> DataFrame:
+    return digest_of(table, "utility", "itself", "agreed", "best_to", keep="entry")
 
 
 @measure(
     features=("deals",),
     needs=("tactic", "rivals", "utility", "rival_utility", "deals", "tables"),
-    answer=_answer,
-    counted=counted_once,
+    digest=_digest,
 )
 def tournament(runs: DataFrame) -> DataFrame:
     """Mean utility of each tactic against all tactics, over both sides and all domains, in descending order.

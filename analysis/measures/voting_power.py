@@ -7,34 +7,18 @@ its expected share in equilibrium, its share of the votes, and its Shapley-Shubi
 
 from pandas import DataFrame
 
-from ..drawing.labels import number, party_name, plural
 from ..runs.scenarios import described
-from ..statistics.summary import factors, row_name, summarise
-from ..subjects.legislature import INDICES, final_shares, some_quotas
+from ..statistics.digests import digest_of
+from ..statistics.main_settings import some_levels, without_implied
+from ..statistics.summary import factors, summarise
+from ..subjects.legislature import INDICES, final_shares
 from . import measure
 
 __all__ = ["voting_power"]
 
-_INDICES = {
-    "vote_share": "the share of the votes",
-    "shapley_shubik": "the Shapley-Shubik index",
-    "banzhaf": "the Banzhaf index",
-}
 
-
-def _answer(table: DataFrame) -> str:
-    distances = "; ".join(
-        f"{name} {number(round((table[column] - table['expected_share']).abs().mean(), 4))}"
-        for column, name in _INDICES.items()
-    )
-    row = table.nlargest(1, "expected_share").to_dict("records")[0]
-    name = row_name(
-        table, row, party_name(row["label"], "member"), but=("party", "label", "weight", "needed")
-    )
-    return (
-        f"The greatest expected share in equilibrium is {number(row['expected_share'])}, for {name} with "
-        f"{plural(int(row['weight']), 'vote')}. Mean distance from the expected share: {distances}."
-    )
+def _digest(table: DataFrame) -> DataFrame:
+    return digest_of(without_implied(some_levels(table, "quota", 3), "quota", "party"), "share", *INDICES)
 
 
 @measure(
@@ -42,9 +26,7 @@ def _answer(table: DataFrame) -> str:
     theory=("coalitions",),
     needs=("needed", "ended"),
     needs_parties=("party", "label", "weight", "share", "expected_share"),
-    answer=_answer,
-    digest=lambda table: some_quotas(table, 3),
-    counted=lambda table: table[table["party"] == table["party"].min()],
+    digest=_digest,
 )
 def voting_power(runs: DataFrame, parties: DataFrame) -> DataFrame:
     """Mean share of each member of a legislature, next to its expected share in equilibrium and its power indices.

@@ -6,7 +6,7 @@ from pandas import DataFrame
 from ..statistics.endings import is_cut
 from ..theory.voting_power import banzhaf, shapley_shubik
 
-__all__ = ["INDICES", "final_shares", "some_quotas"]
+__all__ = ["INDICES", "final_shares"]
 
 INDICES = ("expected_share", "vote_share", "shapley_shubik", "banzhaf")
 
@@ -35,13 +35,3 @@ def final_shares(runs: DataFrame, parties: DataFrame) -> DataFrame:
         shapley_shubik=power[:, 1],
         banzhaf=power[:, 2],
     )
-
-
-def some_quotas(table: DataFrame, most: int) -> DataFrame:
-    """Return the rows of at most `most` quotas. They are evenly spread from the first quota to the last one."""
-    if "quota" not in table.columns or table["quota"].nunique() <= most:
-        return table
-    quotas = table["quota"].unique()
-    kept = quotas[np.linspace(0, len(quotas) - 1, most).round().astype(int)]
-    some: DataFrame = table[table["quota"].isin(kept)].reset_index(drop=True)
-    return some

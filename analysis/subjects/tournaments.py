@@ -27,7 +27,6 @@ from ..statistics.summary import factors
 
 __all__ = [
     "Payoffs",
-    "counted_once",
     "encounters",
     "have_two_roles",
     "payoffs",
@@ -134,11 +133,6 @@ def table_of_games(runs: DataFrame, table: Callable[[DataFrame], DataFrame]) -> 
 def _without_zeros(table: DataFrame) -> DataFrame:
     """Return a table with the column `cut` only if some run was cut, as in all summaries."""
     return table.drop(columns="cut") if "cut" in table.columns and not table["cut"].any() else table
-
-
-def counted_once(table: DataFrame) -> DataFrame:
-    """Return the numbers of runs in a table of games, which counts each run for both sides."""
-    return DataFrame([table.filter(["runs", "failed", "cut"]).sum() // 2])
 
 
 class Payoffs(NamedTuple):

@@ -9,18 +9,17 @@ offers if they are told or signed. With signed offers, the seller also bluffs ab
 shill. The buyers have the same values with and without a lie. In a second part, honest parties divide 24 points on each
 link of six networks from experiments on exchange: lines of three, four and five parties, a star with three leaves, the
 stem (a triangle with a leaf) and the kite (two triangles with a common node). Each point has 100 replicates.
-**Expected.** With hidden offers, the seller gains 32 with one buyer, 47 with two and 69 with eight. True reports of
-rival offers add 3 to 7 if there are several buyers. Invented offers add another 3 to 5 and lose no deal. With
-signatures, they add nothing, and the liar is always caught. A bluff is never caught. It adds 3 against one buyer, but
-loses 16 % of the deals, and it adds less than 1 against several buyers. A shill costs the seller 20 to 32. In the
-second part, the party with most links gets more than half of the points, but less than in the balanced outcome. The
-kite has no balanced outcome, and its centre is sometimes left without a deal. This comparison with a theory is no
-validation.
+**Expected.** True reports of rival offers add 3 to 7 to the seller's gain if there are several buyers. Invented offers
+add another 3 to 5 and lose no deal. With signatures, they add nothing, and the liar is always caught. A bluff is never
+caught. It adds 3 against one buyer, but loses 16 % of the deals, and it adds less than 1 against several buyers. A
+shill costs the seller 20 to 32. In the second part, the party with most links gets more than half of the points, but
+less than in the balanced outcome. The kite is the exception: it has no balanced outcome, and its centre is sometimes
+left without a deal. This comparison with a theory is no validation.
 """
 
 import networkx as nx
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["alternatives"]
 
@@ -65,5 +64,18 @@ alternatives = Study(
     record=("parties",),
     measures=("alternatives", "balanced-outcomes"),
     figures=("alternatives",),
+    answer=Answer(
+        "Two further buyers raise a seller's mean gain from {one:.0f} to {three:.0f}. Invented rival offers raise it "
+        "to {lying:.0f}, but add nothing if offers are signed. Links alone guarantee little: in the network kite, the "
+        "centre has four partners, and gets {kite:.1f} of 24 points.",
+        one=cell("gain", buyers=1, rival_offers="told", conduct="honest"),
+        three=cell("gain", buyers=3, rival_offers="told", conduct="honest"),
+        lying=cell("gain", buyers=3, rival_offers="told", conduct="inventing"),
+        signed=cell("change", buyers=3, rival_offers="signed", conduct="inventing"),
+        kite=cell(
+            "gain", table="balanced-outcomes", rival_offers="told", where="network.str.contains('kite')"
+        ),
+        holds="one < three < lying and abs(signed) < 1e-9 and kite < 13",
+    ),
     small=Small(factors={"network": ["star(n=2)", "star(n=4)", "path(n=4)", _KITE]}, replicates=3),
 )

@@ -21,7 +21,7 @@ gain the same amount compared with their best alternatives. In these random netw
 with the balanced outcome is 0.4, and the mean distance of the gains from this outcome is 0.24.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["bargaining_power"]
 
@@ -45,5 +45,15 @@ bargaining_power = Study(
     record=("steps", "parties"),
     measures=("bargaining-power",),
     figures=("power-network",),  # a synonym of network-gains, so that the files keep their names
+    answer=Answer(
+        "In two real networks, the best position is worth more if parties leave. In the karate club, it gains "
+        "{replaced:.2f} of a pie with replacement, and {leaving:.2f} if parties leave. Among the Florentine families, "
+        "it gains {equal:.2f} and {unequal:.2f}.",
+        replaced=cell("greatest", network="karate", where="matching != 'leaving'"),
+        leaving=cell("greatest", network="karate", matching="leaving"),
+        equal=cell("greatest", network="florentine-families", where="matching != 'leaving'"),
+        unequal=cell("greatest", network="florentine-families", matching="leaving"),
+        holds="replaced + 0.01 < leaving and equal + 0.01 < unequal",
+    ),
     small=Small(factors={"matching": ["replacement(discount=0.999999, rounds=20)", "leaving"]}, replicates=2),
 )

@@ -10,16 +10,15 @@ are tested on the ring with linear averaging, and the liar claims from half to t
 control runs, the same unit is honest, and the rule still removes extreme prices. Nothing is random, so each point is
 run once. Units never lie about the mismatch between demand and supply, against which no rule would protect them.
 **Expected.** Without lies, linear averaging finds the minimum cost, 565.21, on all networks. A unit that always quotes
-the price 5 then causes on average 98 MW of power above the demand of 189 MW. At equal power, costs are only 0.1 per
-cent above the minimum. This lie increases the gain of the unit from 25 to 55. With W-MSR, the units meet the demand in
-every run. The honest units agree in 18 of 18 runs on the (2, 2)-robust networks, and in 0 of 6 runs on the ring. This
-is what theory predicts: (2, 2)-robustness is necessary and sufficient for agreement [1]_. On the robust networks, the
-costs are still 2 per cent above the minimum, because the liar still produces as much power as if the price were 5. The
-liar pays most of this cost itself, and gains 7 instead of 25. On the ring, W-MSR increases costs by 3.6 per cent even
-without lies. Trimmed means have similar results, but on the Harary network without lies, prices never settle. If all
-units are paid the same price, the best claim for every unit is 1.05 or 1.1 times its true costs. This claim increases
-the gain of the unit by 0.2 to 15 per cent, and the total costs by 0.02 to 0.26 per cent. With the payments of Vickrey,
-Clarke and Groves, the true costs are the best claim for all six units.
+the price 5 then causes 89 to 110 MW of power above the demand of 189 MW, depending on the network. This lie increases
+the mean gain of the unit from 25 to between 49 and 65. With W-MSR, the units meet the demand in every run. The honest
+units agree in 18 of 18 runs on the (2, 2)-robust networks, and in 0 of 6 runs on the ring. This is what theory
+predicts: (2, 2)-robustness is necessary and sufficient for agreement [1]_. On the robust networks, the costs are still
+2 per cent above the minimum, because the liar still produces as much power as if the price were 5. The liar pays most
+of this cost itself, and gains 7 instead of 25. On the ring, W-MSR increases costs by 3.6 per cent even without lies.
+Trimmed means have similar results, but on the Harary network without lies, prices never settle. If all units are paid
+the same price, the best claim for every unit is 1.05 or 1.1 times its true costs. This claim increases the gain of the
+unit by 0.2 to 15 per cent, and the total costs by 0.02 to 0.26 per cent.
 
 References
 ----------
@@ -27,7 +26,7 @@ References
        networks", IEEE Journal on Selected Areas in Communications 31 (2013) 766-781, doi:10.1109/JSAC.2013.130413.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["dispatch"]
 
@@ -56,6 +55,16 @@ dispatch = Study(
     record=(),
     measures=("dispatch", "best-lies"),
     figures=("dispatch-rounds",),
+    answer=Answer(
+        "False prices cause surplus power, and false costs pay. On a complete network, one stubborn price causes "
+        "{plain:.0f} MW of surplus, but none if units ignore extreme prices (W-MSR). False cost claims raise a unit's "
+        "gain by up to {uniform:.0%}, but not with Vickrey-Clarke-Groves payments.",
+        plain=cell("mismatch", network="complete(n=6)", rule="linear", conduct=_STUBBORN),
+        trimmed=cell("mismatch", network="complete(n=6)", rule="w-msr", conduct=_STUBBORN),
+        uniform=cell("more", payment="uniform", of_rows="greatest"),
+        vcg=cell("more", payment="vcg", of_rows="greatest"),
+        holds="abs(trimmed) < 0.001 < plain and vcg < 1e-6 < uniform",
+    ),
     small=Small(
         factors={
             "network": ["ring(n=6)", "complete(n=6)"],

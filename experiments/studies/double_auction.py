@@ -8,12 +8,11 @@ buyer's bid in the price. It has five values, from 0 (the seller's price applies
 Prices are on a grid of 500 steps. Each point has 3,000 replicates.
 **Expected.** The parties trade with probability (1 + k)(2 - k) / 8, and the expected gain is half of this number. The
 gain is largest for k = 1/2, where it is 27/32 of the possible gain. Myerson and Satterthwaite prove that no mechanism
-reaches more without subsidies if participation is voluntary. If one party sets the price, the gain is 3/4 of the
-possible gain. On the grid, each party rounds its price in its own favour. This prevents some trades in which the exact
-bid exceeds the exact ask by less than two steps.
+reaches more without subsidies if participation is voluntary. On the grid, each party rounds its price in its own
+favour. This prevents some trades in which the exact bid exceeds the exact ask by less than two steps.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["double_auction"]
 
@@ -38,5 +37,16 @@ double_auction = Study(
     record=(),
     measures=("double-auction",),  # a synonym of bilateral-trade, so that the files keep their names
     figures=("double-auction",),  # a synonym of bilateral-trade, so that the files keep their names
+    answer=Answer(
+        "In equilibrium, they realise {theory:.0%} if the price is midway between bid and ask, and {one_sided:.0%} if "
+        "the seller sets it. The runs with the midway price agree within their uncertainty: {measured:.0%} ({low:.0%} "
+        "to {high:.0%}).",
+        theory=cell("efficiency_formula", k=0.5),
+        one_sided=cell("efficiency_formula", k=0.0),
+        measured=cell("efficiency", k=0.5),
+        low=cell("efficiency_low", k=0.5),
+        high=cell("efficiency_high", k=0.5),
+        holds="low < theory < high",
+    ),
     small=Small(replicates=50),
 )

@@ -8,13 +8,15 @@ has 300 steps.
 graph is 5.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["gains"]
 
 # no pair is exactly on the boundary, where the disagreement neither falls nor grows
 _PROPORTIONAL = [round(0.032 + 0.055 * place, 3) for place in range(16)]
 _INTEGRAL = [round(0.05 + 0.05 * place, 3) for place in range(16)]
+_A, _B = "`controller.proportional`", "`controller.integral`"
+_STABLE = f"{_B} < {_A} and 5 * (2 * {_A} - {_B}) < 4"
 
 gains = Study(
     name="gains",
@@ -32,6 +34,16 @@ gains = Study(
     seed=1,
     record=(),
     figures=("stability-region",),
+    answer=Answer(
+        "It is stable if the integral gain b is below the proportional gain a, and {eigenvalue} times (2a - b) is "
+        "below 4. The factor {eigenvalue} is the largest eigenvalue of the network. The disagreement fell at every "
+        "setting in this region, and grew at all others.",
+        eigenvalue=cell("largest_eigenvalue", of_rows="greatest"),
+        start=cell("initial_disagreement", of_rows="greatest"),
+        inside=cell("final_disagreement", where=_STABLE, of_rows="greatest"),
+        outside=cell("final_disagreement", where=f"not ({_STABLE})", of_rows="least"),
+        holds="inside < start < outside and abs(eigenvalue - 5) < 1e-9",
+    ),
     small=Small(
         factors={"controller.proportional": [0.1, 0.3, 0.6], "controller.integral": [0.05, 0.2, 0.5]}
     ),

@@ -16,7 +16,7 @@ from the equilibrium as those of constrained traders, or closer. Their prices ar
 in the last period as in the first, or closer.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["gode_sunder"]
 
@@ -35,6 +35,16 @@ gode_sunder = Study(
     seed=1,
     measures=("gode-sunder", "market"),
     figures=("supply-demand",),
+    answer=Answer(
+        "They are almost fully efficient if they never name a price at which they would lose. They then realise at "
+        "least {least:.1f} % of the possible surplus in each market (paper: {paper:.1f} %). Without this constraint, "
+        "they realise {worst:.1f} % to {best:.1f} %.",
+        least=cell("efficiency", trader="zero-intelligence", of_rows="least"),
+        paper=cell("efficiency_paper", trader="zero-intelligence", of_rows="least"),
+        worst=cell("efficiency", trader="zero-intelligence(constrained=False)", of_rows="least"),
+        best=cell("efficiency", trader="zero-intelligence(constrained=False)", of_rows="greatest"),
+        holds="best < 95 < least",
+    ),
     small=Small(
         factors={"trader": ["zero-intelligence(constrained=false)", "zero-intelligence"]},
         replicates=3,

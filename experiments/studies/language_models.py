@@ -18,7 +18,7 @@ from itertools import product
 from typing import TYPE_CHECKING, Any
 
 from ...agents.errors import InputError
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 if TYPE_CHECKING:
     from ..result import Result
@@ -69,7 +69,7 @@ class _WithLanguageModel(Study):
 
 language_models = _WithLanguageModel(
     name="language-models",
-    question="How does a language model negotiate against tactics whose behaviour is known?",
+    question="Does a language model gain as much in a negotiation as a simple tactic in its place?",
     model="negotiation",
     factors={
         # the domains are small, because two parties with `micro` would otherwise not agree in time
@@ -90,5 +90,16 @@ language_models = _WithLanguageModel(
     record=("offers",),
     measures=("language-models",),
     figures=("language-models",),
+    answer=Answer(
+        "The mean gain of {speaker} is higher than that of a tactic in its place in {higher} of {settings} settings, "
+        "and lower in {lower}. These counts include differences that chance can explain. A model with the name "
+        "scripted is a test script, and no language model.",
+        speaker=cell("speaker", of_rows="least"),
+        last=cell("speaker", of_rows="greatest"),
+        settings=cell("advantage", of_rows="count"),
+        higher=cell("advantage", where="advantage > 1e-9", of_rows="count"),
+        lower=cell("advantage", where="advantage < -1e-9", of_rows="count"),
+        holds="speaker == last and settings > 0",
+    ),
     small=Small(factors={"model": "scripted"}, replicates=3),
 )

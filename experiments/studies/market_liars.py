@@ -6,22 +6,23 @@ detected, and how? Do the results depend on the institution?
 zero-intelligence traders. In the call auction, in second-price auctions and with posted prices, they quote their true
 values and costs. One, three or six of the twelve traders lie, in one of seven ways. The liars are chosen at random. In
 the control runs, the same traders are honest. A run has three periods, and each point has ten replicates.
-**Expected.** Lies are rarely profitable. There are 420 combinations of market, institution, lie and number of liars.
-With Holm's correction, the liars gain significantly (5 %) in 2 of them and lose in 190. Without the correction, they
-gain in 12, of which 11 are false values in second-price auctions or with posted prices. Honest traders lose
-significantly in 48 combinations. If half of the traders lie, the remaining surplus depends on the lie. The market
-realises 86 to 90 percent of the surplus with false values (factor 1.2), 53 to 56 percent with a ring that refuses to
-compete, 43 to 46 percent with silent traders, and 14 to 24 percent if liars sign deals and break them. Broken deals
-cost honest traders the most. A liar that breaks deals is detected as soon as it should fulfil one. If half of the
-traders quote different prices to different traders, these liars lose, and honest traders gain more than the amount that
-theory predicts without liars. This lie is detected if traders hear each other's quotes, which they do not in a call
-auction. If half of the traders claim false values (factor 1.2), honest traders lose 3 percent of the predicted gain in
-a call auction, 7 in a double auction, 14 in second-price auctions and 15 with posted prices.
+**Expected.** A change is clear if it is significant at 5 %, with Holm's correction for all 420 settings with lies.
+Without the correction, liars gain in 12 settings, of which 11 are false values in second-price auctions or with posted
+prices. If half of the traders lie, the remaining surplus depends on the lie. The market realises 86 to 90 percent of
+the surplus with false values (factor 1.2), 53 to 56 percent with a ring that refuses to compete, 43 to 46 percent with
+silent traders, and 14 to 24 percent if liars sign deals and break them. Broken deals cost honest traders the most. A
+liar that breaks deals is detected as soon as it should fulfil one. If half of the traders quote different prices to
+different traders, these liars lose, and honest traders gain more than the amount that theory predicts without liars.
+This lie is detected if traders hear each other's quotes, which they do not in a call auction. If half of the traders
+claim false values (factor 1.2), honest traders lose 3 percent of the predicted gain in a call auction, 7 in a double
+auction, 14 in second-price auctions and 15 with posted prices.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["market_liars"]
+
+_TWO_PRICES = {"conduct": "equivocating", "traitors": 3, "valuation": "gode-sunder(market=4)"}
 
 market_liars = Study(
     name="market-liars",
@@ -44,6 +45,18 @@ market_liars = Study(
     record=(),
     measures=("liars",),
     figures=("efficiency-liars",),
+    answer=Answer(
+        "Liars rarely gain. Of {settings} settings, they clearly gain in {gain} and lose in {loss}; honest traders "
+        "clearly lose in {harm}. The institution matters: in market 4, contradictory quotes change the gain of three "
+        "liars by {open:.0f} each in a double auction, and by {sealed:.0f} in a call auction.",
+        settings=cell("traitor_change", where="conduct != 'honest'", of_rows="count"),
+        gain=cell("traitor_change", traitor_change_sure=True, where="traitor_change > 0", of_rows="count"),
+        loss=cell("traitor_change", traitor_change_sure=True, where="traitor_change < 0", of_rows="count"),
+        harm=cell("honest_change", honest_change_sure=True, where="honest_change < 0", of_rows="count"),
+        open=cell("traitor_change", institution="continuous-double-auction", **_TWO_PRICES),
+        sealed=cell("traitor_change", institution="call-auction", **_TWO_PRICES),
+        holds="10 * gain < settings and open < 2 * sealed < 0",
+    ),
     small=Small(
         factors={
             "valuation": ["gode-sunder(market=1)", "gode-sunder(market=4)"],

@@ -8,8 +8,8 @@ opposition is 0.05 to 0.65, and the largest possible value is 0.707. Both partie
 rounds. There are four tactics: concession over time, concession over time with trade-offs, MiCRO, and random acceptable
 offers. With trade-offs, a party offers the outcome that the other party probably prefers, among outcomes that are
 almost equally good for itself. Each point has 40 replicates.
-**Expected.** Without opposition, there is no loss. The loss is largest for medium opposition, and it grows with the
-number of issues. It reaches 4 to 7 per cent with 2 issues. With 5 issues, where the parties have most to gain from an
+**Expected.** With concession over time, the loss is about 1 per cent or less if there is almost no opposition.
+It reaches 4 to 7 per cent with 2 issues. With 5 issues, where the parties have most to gain from an
 efficient deal, it reaches 11.5 per cent. With many issues, trade-offs halve the loss. With 5 issues and an opposition
 of at most 0.45, the loss is then less than 6 per cent. Near the largest opposition, all deals have almost the same sum
 of utilities, so even random offers reach about 90 per cent of the possible welfare. If the opposition is at most 0.45,
@@ -18,7 +18,7 @@ outcome after another. With 4 or 5 issues and some opposition, 200 rounds are no
 end without a deal.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["opposition"]
 
@@ -42,8 +42,18 @@ opposition = Study(
     record=(),
     measures=("bargaining",),
     figures=("efficiency",),  # a synonym of negotiation-welfare, so that the files keep their names
+    answer=Answer(
+        "Parties that concede over time lose more with many issues and medium opposition. With 5 issues, they reach "
+        "{low:.0%} of the possible welfare at the opposition 0.05, {medium:.0%} at 0.35, and {high:.0%} at 0.65. With "
+        "2 issues, they reach {few:.0%} at 0.35.",
+        low=cell("efficiency", tactic=_TACTICS[0], domain="random(issues=5, levels=5, opposition=0.05)"),
+        medium=cell("efficiency", tactic=_TACTICS[0], domain="random(issues=5, levels=5, opposition=0.35)"),
+        high=cell("efficiency", tactic=_TACTICS[0], domain="random(issues=5, levels=5, opposition=0.65)"),
+        few=cell("efficiency", tactic=_TACTICS[0], domain="random(issues=2, levels=5, opposition=0.35)"),
+        holds="medium < low and medium < high and medium < few",
+    ),
     small=Small(
-        factors={"domain.issues": [2, 4], "domain.opposition": [0.15, 0.55]},
-        replicates=4,
+        factors={"domain.issues": [2, 5], "domain.opposition": [0.05, 0.35, 0.65]},
+        replicates=2,
     ),
 )

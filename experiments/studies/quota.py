@@ -12,7 +12,7 @@ keeps (1 - d)/(1 - d^n), or 1/n if d = 1. The first proposal always passes, and 
 nothing. The discount factor therefore changes the shares, but no part of the dollar is lost by waiting.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["quota"]
 
@@ -32,5 +32,23 @@ quota = Study(
     record=(),
     measures=("proposer-share",),
     figures=("proposer-share",),
+    answer=Answer(
+        "A random proposer keeps less with a higher quota, more members and more patience. With {members} members and "
+        "the discount factor 0.9, it keeps {majority:.0%} under majority rule, and {unanimity:.0%} under unanimity. A "
+        "member that always proposes keeps everything.",
+        members=cell("nodes", of_rows="greatest"),
+        majority=cell(
+            "proposer_share", recognition="random", quota="majority", discount=0.9, of_rows="least"
+        ),
+        unanimity=cell(
+            "proposer_share", recognition="random", quota="unanimity", discount=0.9, of_rows="least"
+        ),
+        few=cell("proposer_share", recognition="random", quota="majority", discount=0.9, nodes=3),
+        impatient=cell(
+            "proposer_share", recognition="random", quota="majority", discount=0.5, of_rows="least"
+        ),
+        fixed=cell("proposer_share", recognition="fixed", of_rows="least"),
+        holds="unanimity < majority < few and majority < impatient and fixed > 1 - 1e-9",
+    ),
     small=Small(factors={"network.n": [3, 5, 11]}, replicates=3),
 )

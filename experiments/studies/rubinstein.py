@@ -8,15 +8,13 @@ first proposer depend on both discount factors and on the deadline? Does it agre
 is found by backward induction. The pie is divided in 100,000 steps. Shares can therefore differ from theory by up to
 step / (1 - d1 d2), which is at most 0.0005. Nothing is random, so each game is played once.
 **Expected.** All parties agree in the first round. Without a deadline, the first proposer gets (1 - d2) / (1 - d1 d2).
-This is little if only the first proposer is impatient, and almost everything if only the other party is impatient. A
-game with a single round is an ultimatum, and the first proposer takes everything. In a game with two rounds, the other
-party could take the whole pie in the second round. This is worth d2 to it in the first round, so the first proposer
-keeps 1 - d2, whatever d1 is. Late deadlines affect only patient parties: a deadline of 100 rounds changes the share by
-more than 0.005 only if a party has the discount factor 0.99. All shares agree with theory up to the error of the grid,
-and the largest difference is 0.0005.
+A game with a single round is an ultimatum, and the first proposer takes everything. In a game with two rounds, the
+other party could take the whole pie in the second round. This is worth d2 to it in the first round, so the first
+proposer keeps 1 - d2, whatever d1 is. Late deadlines affect only patient parties: a deadline of 100 rounds changes the
+share by more than 0.005 only if a party has the discount factor 0.99.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["rubinstein"]
 
@@ -38,6 +36,16 @@ rubinstein = Study(
     record=(),
     measures=("first-share",),
     figures=("first-share",),
+    answer=Answer(
+        "The share rises with the proposer's patience, and falls with that of the other party. Without a deadline, it "
+        "gets {equal:.0%} if both discount factors are 0.5, {patient:.0%} if its own is 0.9, and {impatient:.0%} if "
+        "the other's is 0.8. All shares match theory, apart from rounding.",
+        equal=cell("share", first=0.5, second=0.5, deadline=None),
+        patient=cell("share", first=0.9, second=0.5, deadline=None),
+        impatient=cell("share", first=0.5, second=0.8, deadline=None),
+        wrong=cell("within", within=False, of_rows="count"),
+        holds="impatient < equal < patient and wrong == 0",
+    ),
     small=Small(
         factors={
             "domain": "pie(steps=1000)",

@@ -12,11 +12,10 @@ same domains.
 **Expected.** Tough tactics have better mean results. The tactic that concedes only at the end (beta of 0.1) has the
 best mean result in all resamples of the replicates, with a utility of 0.81. It is followed by the tactic with beta of
 0.3, by MiCRO, and by the tactics that concede faster. Against itself, the best tactic gets only 0.73. This is not an
-equilibrium, because MiCRO has a better result against it. MiCRO is the only one of the twelve tactics that is a best
-response to itself. A study with other agents found the same [1]_. Trade-offs have little effect against other tactics.
-They add 0.02 to 0.03 if both parties use them. The variants of tit-for-tat and the stubborn tactic have the worst
-results. Tit-for-tat waits until the other party concedes first. Two parties that both use it therefore never reach a
-deal.
+equilibrium, because MiCRO has a better result against it. A study with other agents also found that MiCRO is a best
+response to itself [1]_. Trade-offs have little effect against other tactics. They add 0.02 to 0.03 if both parties use
+them. The variants of tit-for-tat and the stubborn tactic have the worst results. Tit-for-tat waits until the other
+party concedes first. Two parties that both use it therefore never reach a deal.
 
 References
 ----------
@@ -24,7 +23,7 @@ References
        223-229, doi:10.24963/ijcai.2022/32.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["tournament"]
 
@@ -60,6 +59,16 @@ tournament = Study(
     record=(),
     measures=("tournament", "best-responses"),
     figures=("tournament",),
+    answer=Answer(
+        "Among these tactics, {winner} has the best mean utility, {utility:.2f}. It is no best response to itself. "
+        "The only mutual best responses are MiCRO against MiCRO, which gives each party {micro:.2f}. MiCRO concedes "
+        "only in reply to a new offer.",
+        winner=cell("entry", rank=1),
+        utility=cell("utility", rank=1),
+        micro=cell("itself", entry="micro"),
+        stable=cell("entry", table="best-responses", equilibrium=True),
+        holds="stable == 'micro' and winner != stable",
+    ),
     small=Small(
         factors={
             "tactic": ["time-dependent(beta=0.3)", "micro", "stubborn"],

@@ -19,13 +19,15 @@ reduce the gain of the liars. Liars that vote for every deal gain a little, and 
 countries then gain too, because the false votes help to reach such a high quota.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["treaty"]
 
+_TWO_LIARS = {"traitors": 2, "domain": "random(issues=1, parties=10)"}
+
 treaty = Study(
     name="treaty",
-    question="How often do liars block a treaty, ratify it by false votes, or get two versions of it ratified?",
+    question="How often do liars block a treaty, or get two versions of it ratified?",
     model="treaty",
     factors={
         "network": "complete",
@@ -52,6 +54,15 @@ treaty = Study(
     record=(),
     measures=("ratification",),
     figures=("ratification",),
+    answer=Answer(
+        "It depends on the quota. Among ten countries that approve every deal, a lying proposer and one ally ratify "
+        "two versions in {split:.0%} of runs with majority rule, and {safe:.0%} with two thirds. Under unanimity, two "
+        "silent countries block {blocked:.0%} of the treaties.",
+        split=cell("conflict", needed=6, conduct="colluding", **_TWO_LIARS),
+        safe=cell("conflict", needed=7, conduct="colluding", **_TWO_LIARS),
+        blocked=cell("blocked", needed=10, conduct="silent", **_TWO_LIARS),
+        holds="safe < split and blocked > 0",
+    ),
     small=Small(
         factors={
             "network.n": [10],

@@ -13,9 +13,11 @@ With 10 coins per party, each of them holds 90 coins, so the ten traitors have n
 fifty traitors holds only 1.5 or 19 coins, because all 100 or 1,000 coins are only 2 or 20 for each of them.
 """
 
-from ..study import Small, Study
+from ..study import Answer, Small, Study, cell
 
 __all__ = ["wealth"]
+
+_ONE_COIN = {"network": "complete(n=100)", "endowment": "equal(amount=1.0)"}
 
 wealth = Study(
     name="wealth",
@@ -34,6 +36,16 @@ wealth = Study(
     record=("parties",),
     measures=("inequality",),
     figures=("lorenz",),
+    answer=Answer(
+        "Money becomes very unequal. If any two parties can meet and each starts with one coin, {broke:.0%} end with "
+        "nothing, and the Gini coefficient is {gini:.2f} (theory: {theory:.2f}). If 50 of the 100 parties pay only "
+        "half the time, they end with {kept:.1f} coins on average.",
+        broke=cell("broke", traitors=0, **_ONE_COIN),
+        gini=cell("gini", traitors=0, **_ONE_COIN),
+        theory=cell("gini_theory", traitors=0, **_ONE_COIN),
+        kept=cell("traitor_wealth", traitors=50, **_ONE_COIN),
+        holds="gini > 0.5 and kept > 1",
+    ),
     small=Small(
         factors={
             "endowment": "equal(amount=1)",

@@ -11,4 +11,4 @@ def test_the_change_is_paired_with_the_honest_run() -> None:
     parties = pd.DataFrame({"run": range(4), "gain": [10.0, 30.0, 15.0, 35.0]})
     table = alternatives(runs, parties.assign(step=9, party=0, side="seller"))
     assert table[["buyers", "gain", "change"]].to_numpy().tolist() == [[1, 20, 0], [1, 25, 5]]
-    assert "- Told offers, inventing: 25 with 1 buyer." in alternatives.answer(table)
+    assert alternatives.digest(table)["buyers=1"].tolist() == [20, 25]

@@ -1,5 +1,6 @@
 """Balanced outcomes of small networks: Easley and Kleinberg, Networks, Crowds, and Markets, chapter 12."""
 
+import pandas as pd
 import pytest
 from accord import sweep
 from accord.agents.errors import InputError
@@ -14,7 +15,13 @@ def test_known_outcomes_of_lines_and_none_in_a_triangle() -> None:
     table = balanced_outcomes.of(result)
     assert table["balanced"].tolist() == pytest.approx([12, 24, 16, float("nan")], nan_ok=True, abs=1e-3)
     assert table["gain"][1] == result.replay(1).gains()[1]
-    assert balanced_outcomes.answer(table).endswith("balanced outcome: none.")
+
+
+def test_a_given_network_is_shown_with_its_name() -> None:
+    table = pd.DataFrame(
+        {"network": ["given(kite#a73ac29c)", "path(n=4)"], "runs": 1, "gain": 9.0, "balanced": 16.0}
+    )
+    assert balanced_outcomes.digest(table)["network"].tolist() == ["Kite", "Path"]
 
 
 def test_the_theory_needs_one_deal_for_each_party() -> None:

@@ -27,24 +27,16 @@ def test_deals_and_means() -> None:
     assert table["deals"].tolist() == [1, 1]
     assert "are means over the deals" in bargaining.caption
     assert "deadline" not in table.columns
-    assert bargaining.answer(table.reset_index()) == (
-        "In 66.7 % of 3 runs, every session ended with a deal. On average over the settings, the undiscounted welfare "
-        "of the deals was 50 % of the greatest possible welfare. Welfare was highest for Random against MiCRO (0.800) "
-        "and lowest for MiCRO against MiCRO (0.500)."
-    )
-    assert "nash_distance" in bargaining.digest(table)
-    assert "egalitarian_distance" not in bargaining.digest(table)
+    assert bargaining.digest(table.reset_index())["agreed"].tolist() == [0.5, 1]
 
 
 def test_varied_settings_have_their_own_rows() -> None:
     runs = pd.DataFrame([run("micro"), run("micro", deadline=20, welfare=0.5)]).assign(model="negotiation")
     table = bargaining(runs)
     assert table["deadline"].tolist() == [10, 20]
-    assert bargaining.answer(table).endswith(
-        "highest for MiCRO against MiCRO (deadline=10, 1.000) and lowest for MiCRO against MiCRO (deadline=20, 0.500)."
-    )
+    assert table["welfare"].tolist() == [1, 0.5]
 
 
 def test_without_deals() -> None:
     table = bargaining(pd.DataFrame([run("micro", deals=0)]).assign(model="negotiation"))
-    assert bargaining.answer(table) == "In 0 % of 1 run, every session ended with a deal."
+    assert (table["agreed"].item(), table["deals"].item()) == (0, 0)

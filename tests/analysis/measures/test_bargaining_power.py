@@ -38,16 +38,14 @@ def test_rank_correlations() -> None:
 def test_equal_gains_have_no_rank_correlation() -> None:
     table = measured({"replacement": [0.5, 0.501, 0.499, 0.5]})
     assert table[["degree", "betweenness", "eigenvector", "theory"]].isna().all(axis=None)
-    assert "Path, replacement: all parties gain from 0.499 to 0.501." in bargaining_power.answer(table)
+    assert (table["smallest"].item(), table["greatest"].item()) == pytest.approx((0.499, 0.501))
 
 
 def test_different_gains_without_a_rank_correlation() -> None:
     table = measured({"leaving": [1, 0, 0, 1]}, [0.5] * 4)
     assert pd.isna(table["theory"]).all()
-    assert bargaining_power.answer(table).endswith(
-        "Path, leaving: from 0 (party 1, party 2) to 1 (party 0, party 3); rank correlation with degree -1, "
-        "betweenness -1, eigenvector -1."
-    )
+    assert table.loc[0, ["weakest", "strongest"]].tolist() == ["party 1, party 2", "party 0, party 3"]
+    assert table.loc[0, ["degree", "betweenness", "eigenvector"]].tolist() == pytest.approx([-1] * 3)
 
 
 def test_centrality_uses_the_values_of_the_links(tmp_path: Path) -> None:
@@ -84,10 +82,5 @@ def test_real_runs() -> None:
     )
     table = bargaining_power.of(result)
     assert table["by_place"].tolist() == pytest.approx([0.5, 0.5], abs=1e-4)
-    assert bargaining_power.answer(table) == (
-        "Mean gains of the parties:\n\n"
-        "- Path, replacement: all parties gain 0.5.\n"
-        "- Path, leaving: from 0.333 (party 0, party 3) to 0.667 (party 1, party 2); rank correlation with degree 1, "
-        "betweenness 1, eigenvector 1, theory 1.\n"
-        "- Path: the position explains 50 % of the variance of gains, the institution 0 % and their interaction 50 %."
-    )
+    shown = bargaining_power.digest(table)[["smallest", "greatest"]]
+    assert shown.to_numpy().tolist() == [[0.5, 0.5], [0.333, 0.667]]

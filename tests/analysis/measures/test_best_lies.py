@@ -34,21 +34,16 @@ def test_the_best_lie_has_the_gain_in_theory(runs: pd.DataFrame) -> None:
     assert table["gain"].tolist()[:2] == pytest.approx([40.945, 10.047], abs=5e-4)
     assert table["truth"].tolist()[:2] == pytest.approx([40.015, 8.715], abs=5e-4)
     assert table["theory"].tolist() == pytest.approx(table["gain"].tolist(), abs=1e-5)
-    assert best_lies.answer(table) == (
-        "With a uniform price, lying is profitable for 2 of 2 units: they claim 1.05 to 1.1 times their costs and gain "
-        "2.32 % to 15.3 % more, and the total cost is up to 0.228 % above the least cost. "
-        "With VCG payments, lying is profitable for 0 of 2 units."
-    )
+    assert table["more"].tolist() == pytest.approx([0.0232, 0.153, 0, 0], abs=5e-4)
+    assert table["excess_cost"].max() == pytest.approx(0.00228, abs=5e-6)
     lost = runs.assign(status="failed")
     assert best_lies(lost)["failed"].tolist() == [4] * 4
-    assert best_lies.answer(best_lies(lost)) == ""
 
 
 def test_a_lie_that_lowers_the_gain_is_not_profitable(runs: pd.DataFrame) -> None:
     table = best_lies(runs[runs["conduct"] != "misreport(factor=1.0)"])
     assert table["factor"].tolist() == [1.1, 1.05, 1.05, 1.05]
     assert (table["more"] > 0).tolist() == [True, True, False, False]
-    assert best_lies.answer(table).endswith("With VCG payments, lying is profitable for 0 of 2 units.")
 
 
 def test_other_runs_are_refused() -> None:

@@ -38,20 +38,18 @@ def test_pairs() -> None:
     assert (table.loc[table["best"], "certain"] == 1).all()
 
 
-def test_answer_and_digest() -> None:
+def test_the_digest_has_the_best_responses() -> None:
     table = best_responses(runs(CHICKEN))
-    assert best_responses.answer(table).endswith("equilibria of the empirical game: MiCRO against Random.")
     assert best_responses.digest(table)[["entry", "opponent"]].to_numpy().tolist() == [
-        ["random", "micro"],
-        ["micro", "random"],
+        ["Random", "MiCRO"],
+        ["MiCRO", "Random"],
     ]
-    assert best_responses.answer(best_responses(runs(DILEMMA))).endswith("MiCRO against itself.")
 
 
 def test_without_an_equilibrium() -> None:
     names = ["micro", "random", "stubborn"]  # each one is the best response to the one before
     cycle = {(a, b): float((i - j) % 3 == 1) for i, a in enumerate(names) for j, b in enumerate(names)}
-    assert "no pure equilibrium" in best_responses.answer(best_responses(runs(cycle)))
+    assert not best_responses(runs(cycle))["equilibrium"].any()
 
 
 def with_roles(first: list[list[float]], second: list[list[float]]) -> pd.DataFrame:
@@ -70,12 +68,7 @@ def test_a_game_with_two_roles_has_its_own_equilibria() -> None:
     # matching pennies has no pure equilibrium, although each tactic gets 0.5 on average over the roles
     pennies = best_responses(with_roles([[1, 0], [0, 1]], [[0, 1], [1, 0]]))
     assert not pennies["equilibrium"].any()
-    assert "no pure equilibrium" in best_responses.answer(pennies)
     # one party prefers to meet at one place, and the other party at the other place
     battle = best_responses(with_roles([[2, 0], [0, 1]], [[1, 0], [0, 2]]))
     assert battle["role"].tolist() == ["first"] * 4 + ["second"] * 4
     assert battle["equilibrium"].tolist() == [True, False, False, True] * 2
-    assert (
-        "MiCRO (speaks first) against MiCRO; Random (speaks first) against Random"
-        in best_responses.answer(battle)
-    )

@@ -29,8 +29,6 @@ def test_shares_and_equilibrium() -> None:
     assert table["efficiency"].tolist() == pytest.approx([0.9, 0.75])
     assert table["trade_formula"].tolist() == [0.28125, 0.25]
     assert table["efficiency_formula"].tolist() == [0.84375, 0.75]
-    answer = bilateral_trade.answer(table)
-    assert "with k = 0.5, trades in 30 % of the runs (28.1 %) and efficiency 90 % (84.4 %)" in answer
 
 
 def test_other_runs_are_left_out_or_refused() -> None:

@@ -36,18 +36,15 @@ def test_shares_and_means() -> None:
     assert table["agreed"].tolist() == [1, 0, 1]
     assert table["bears"].tolist() == [0, 0, 1]
     assert table["mismatch"].tolist() == [0, 85, 100]
-    assert dispatch.answer(table) == (
-        "Without traitors, 2 of 2 runs reached the optimum. Stubborn traitors, rule Linear: mismatch +90.0 MW, cost "
-        "56.7 % above the least cost of the same power, gain of a traitor 44 (25 without lies); agreement in 1 of 1 "
-        "run on networks that are robust enough and 0 of 2 runs on other networks."
-    )
+    assert table["misallocation"].tolist() == pytest.approx([0, 0.6, 0.5])
+    assert table.loc[1, ["traitor_gain", "traitor_truth"]].tolist() == [44, 25]
 
 
 def test_the_digest_leaves_out_cost_claims_if_there_are_other_lies() -> None:
     costs = [run(f"misreport(factor={factor})", payment="vcg") for factor in (1.1, 1.2)]
     table = dispatch(pd.DataFrame([*costs, run(payment="uniform")]).assign(model="dispatch"))
     assert len(table) == 3
-    assert dispatch.digest(table)["conduct"].tolist() == ["stubborn"]
+    assert dispatch.digest(table)["conduct"].tolist() == ["Stubborn"]
     assert len(dispatch.digest(dispatch(pd.DataFrame(costs).assign(model="dispatch")))) == 2
 
 
@@ -55,4 +52,3 @@ def test_the_digest_leaves_out_cost_claims_if_there_are_other_lies() -> None:
 def test_unknown_robustness_is_missing(network: str) -> None:
     table = dispatch(pd.DataFrame([run(network=network)]).assign(model="dispatch"))
     assert table["bears"].isna().all()
-    assert "0 of 1 run on other networks" in dispatch.answer(table)

@@ -2,7 +2,6 @@
 
 from typing import Any
 
-import numpy as np
 import pandas as pd
 import pytest
 from accord.agents.errors import InputError
@@ -24,15 +23,10 @@ def test_share_beside_theory() -> None:
     assert table[["first", "second"]].to_numpy().tolist() == [[0.9, 0.8]] * 3
     assert table["error"].tolist() == pytest.approx([0.001 / 0.28, 0.002, 0.001])
     assert table["within"].tolist() == [True, True, False]
-    answer = first_share.answer(table)
-    assert "In 2 of 3 games" in answer
-    assert answer.endswith("The greatest difference was 0.1.")
-    assert "In 1 game, the first proposal was rejected." in first_share.answer(
-        first_share(pd.DataFrame([run(0.7, round=1)]).assign(model="negotiation"))
-    )
+    assert first_share.check(table).tolist() == [False, False, True]
     digest = first_share.digest(table)
     assert digest["within"].tolist() == [True, True, False]
-    assert np.isnan(digest["deadline"].iloc[0])
+    assert digest["deadline"].tolist() == ["None", "2", "1"]
 
 
 @pytest.mark.slow

@@ -39,8 +39,6 @@ def test_values_are_near_those_of_the_paper(result: Result) -> None:
         assert row["efficiency"] == pytest.approx(efficiency, abs=2)
         assert row["slope"] < 0
     assert table.loc["truthful", ["efficiency_paper", "slope"]].isna().all(axis=None)
-    text = gode_sunder.answer(table.reset_index())
-    assert "efficiency by market 90.0, 48.8 percent, in the paper 90.0, 48.8 percent" in text
 
 
 def test_the_slope_uses_root_mean_squares_by_number_of_the_deal(
@@ -82,9 +80,6 @@ def test_other_markets_are_refused(result: Result) -> None:
 @pytest.mark.slow
 def test_other_traders_have_no_values_in_the_paper(result: Result) -> None:
     table = gode_sunder(result.runs[result.runs["trader"] == "truthful"])
-    assert (
-        gode_sunder.answer(table)
-        == "Gode and Sunder's paper has no values for these traders; sweep trader=zero-intelligence."
-    )
+    assert table["efficiency_paper"].isna().all()
     lost = pd.concat([result.runs.assign(status="failed", replicate=9), result.runs], ignore_index=True)
     assert (gode_sunder(lost)["failed"] == 1).all()

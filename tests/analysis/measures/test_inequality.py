@@ -38,9 +38,6 @@ def test_means_and_theory() -> None:
     assert harmless["traitor_theory"] == pytest.approx(3.0)
     assert harmless["gini_theory"] == pytest.approx(coin_gini(10, 30))
     assert table.loc["barter"][["gini_theory", "broke_theory", "traitor_theory"]].isna().all(axis=None)
-    answer = inequality.answer(inequality(runs))
-    assert "The mean Gini coefficients are between 0.1 and 0.7" in answer
-    assert "The mean Gini coefficient differed from theory by at most 22.4 % at 2 points" in answer
 
 
 def test_intervals_can_exceed_one_with_debt() -> None:

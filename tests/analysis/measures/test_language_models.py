@@ -74,4 +74,4 @@ def test_acceptance_by_offer() -> None:
 
     with kept_in({}), scripted_server(answer):
         table = language_models.of(sweep("negotiation", factors, record=["offers"]))
-    assert "it accepted 0 % of the offers of 1, 100 % of the offers of 4." in language_models.answer(table)
+    assert table[["offered", "agreed"]].to_numpy().tolist() == [[1, 0], [4, 1]]

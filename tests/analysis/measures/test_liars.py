@@ -1,5 +1,6 @@
-"""Gains and losses from lies: means, differences from runs without liars, and the answer."""
+"""Gains and losses from lies: means, differences from runs without liars, and the digest."""
 
+from itertools import chain
 from typing import Any
 
 import pandas as pd
@@ -43,17 +44,13 @@ def test_changes_are_differences_from_the_same_parties_in_the_control_run() -> N
     assert (honest.honest_change, lied.honest_change, lied.traitor_change) == (0, -1.5, 3)
     assert (lied.honest_change_low, lied.honest_change_high) == pytest.approx(mean_interval([-2, -1]))
     assert honest.surplus == pytest.approx((3 * 9 + 11 + 3 * 5 + 4) / 80)
-    assert liars.answer(table).startswith(
-        "With 1 liar, lies changed the mean gains of an honest party and of a liar as follows, compared with the same "
-        "parties in the same runs without the lies: misreport -1.5 and +3 (0 % caught). Significant changes among 1 "
-        "combination of settings (5 % level, Holm's correction): liars gained in 0, and honest parties lost in 0."
-    )
+    assert liars.digest(table)[["traitor_change", "honest_change"]].to_numpy().tolist() == [[3, -1.5]]
 
 
 def test_without_control_runs_the_effect_of_lies_is_unknown() -> None:
     table = liars(pd.DataFrame([run(0, 0, 10), run(1, 0, 6, 14)]).assign(model="market"))
     assert table[["honest_change", "traitor_change"]].isna().all(axis=None)
-    assert "repeat the sweep with --control conduct=honest" in liars.answer(table)
+    assert liars.digest(table)[["traitor_gain", "traitor_due"]].to_numpy().tolist() == [[14, 10]]
 
 
 def test_without_control_runs_no_change_is_called_insignificant() -> None:
@@ -74,11 +71,13 @@ def test_ways_of_detection() -> None:
     assert liars.digest(table)["traitors"].tolist() == [2]
 
 
-def test_without_liars() -> None:
-    assert (
-        liars.answer(liars(pd.DataFrame([run(0, 0, 9)]).assign(model="market")))
-        == "There are no runs with liars; sweep traitors=1..3."
-    )
+def test_the_digest_of_many_settings_has_the_greatest_gain_and_the_greatest_loss() -> None:
+    pairs = [
+        (run(1, 0, 9, periods, periods=periods), run(1, 0, 9, 30, periods=periods, conduct="honest"))
+        for periods in range(1, 33)
+    ]
+    changes = liars.digest(liars(controlled(*chain(*pairs))))["traitor_change"].tolist()
+    assert (len(changes), changes[0], changes[-1]) == (12, 2, -29)
 
 
 _DEALING: dict[str, dict[str, Any]] = {
@@ -107,8 +106,7 @@ def test_every_model_with_deals_is_measured(model: str) -> None:
     assert rows.loc[("breach", 2), "traitor_gain"] == 0  # a breached deal gives no gain
     assert set(rows.loc["breach", "caught_by"]) == {"settlement"}
     assert (rows.loc["misreport(factor=1.3)", "caught"].dropna() == 0).all()
-    assert "With 2 liars" in liars.answer(table)
-    assert len(liars.digest(table)) == 3
+    assert len(liars.digest(table)) == 4
     drawn = efficiency_liars.cases(result)
     assert set(drawn["who"]) == {"all", "honest", "liars"}
     assert drawn.loc[(drawn["who"] == "all") & (drawn["conduct"] == "honest"), "gain"].gt(0).any()
@@ -155,4 +153,4 @@ def test_rounding_errors_are_no_gains() -> None:
             run(1, replicate, 9, 9, conduct="honest"),
         )
     ]
-    assert liars.answer(liars(controlled(*runs))).endswith("liars gained in 0, and honest parties lost in 0.")
+    assert not liars(controlled(*runs)).filter(like="_sure").any(axis=None)

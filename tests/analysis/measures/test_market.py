@@ -36,11 +36,6 @@ def test_means_and_theory_of_known_runs() -> None:
     assert (truthful.efficiency_theory, truthful.price_theory) == (1, 2)
     assert pd.isna([random.efficiency_theory, random.price_theory]).all()
     assert (random.off_price, random.alpha_first, random.alpha_last, random.spread) == (0.5, 30, 20, 1.5)
-    assert market.answer(table) == (
-        "In 2 runs, markets reached 75 % of the greatest surplus on average over the settings, from 50 % (Zero "
-        "intelligence) to 100 % (Truthful). Prices differed from the equilibrium price by 15 % in the first period "
-        "and by 10 % in the last period."
-    )
 
 
 def test_the_deadweight_loss_stands_beside_the_realised_loss() -> None:
@@ -68,11 +63,3 @@ def test_the_report_shows_no_revenue_for_double_auctions() -> None:
     table = market.of(sweep("market", {"periods": 1}, record=("steps",)))
     assert "revenue" in table.columns
     assert market.digest(table).filter(regex="^revenue").columns.empty
-
-
-def test_the_answer_does_not_pass_off_the_competitive_price_as_that_of_an_auction() -> None:
-    factors = {"valuation": "private-values", "institution": ["first-price", "call-auction"], "periods": 1}
-    result = sweep("market", factors)
-    table = market(result.runs, result.steps)
-    assert "not the price that rational bidders pay" in market.answer(table)
-    assert "rational" not in market.answer(table[table["institution"] == "call-auction"])

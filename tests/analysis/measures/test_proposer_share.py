@@ -27,10 +27,7 @@ def test_means_and_theory() -> None:
     assert (first.theory, first.proposer_share) == pytest.approx((0.68, 0.67))
     assert (first.at_once, first.exact) == pytest.approx((2 / 3, 1 / 3))
     assert (second.theory, second.exact, second.at_once) == (1, 1, 1)
-    assert proposer_share.answer(table) == (
-        "The first proposal passed in 3 of 4 runs. The proposer's share agreed exactly with theory in 2 of 4 runs. "
-        "Its mean with 5 members and the discount factor 0.8, by recognition rule and quota: random, majority 0.67."
-    )
+    assert proposer_share.check(table).tolist() == [True, False]
     assert list(proposer_share.digest(table)["nodes"]) == [5]
 
 
@@ -41,7 +38,7 @@ def test_behaviour_out_of_equilibrium_has_no_theory() -> None:
     assert table["theory"].isna().tolist() == [True, False]
     assert table["generosity"].tolist() == [1.5, 1.0]
     table = proposer_share(pd.DataFrame([run(0.5, generosity=1.5)]).assign(model="legislature"))
-    assert proposer_share.answer(table) == "The first proposal passed in 1 of 1 run."
+    assert not proposer_share.check(table).any()
 
 
 def test_each_kind_of_network_has_its_own_row() -> None:

@@ -1,4 +1,4 @@
-"""Ratification of treaties with liars: shares, gains and the answer."""
+"""Ratification of treaties with liars: shares, gains and the check of conflicts."""
 
 from typing import Any
 
@@ -44,13 +44,7 @@ def test_shares_and_theory() -> None:
     assert table["honest_gain"].tolist() == [0.25, 0, 0.5]
     assert table["traitor_due"].tolist()[1:] == [0.1, 0.1]
     assert table["traitor_change"].round(9).tolist()[1:] == [0.1, 0.1]
-    assert ratification.answer(table) == (
-        "The share of ratified treaties differs significantly from theory at 0 of 2 points (5 % level, Holm's "
-        "correction). At worst, a deal that enough countries approved was blocked in 100 % of runs (7 of 10 votes "
-        "needed; 1 traitor, silent). At worst, a deal that too few countries approved was ratified in 100 % of runs (7 "
-        "of 10 votes needed; 1 traitor, forging). Traitors gained significantly more than without traitors at 0 of 2 "
-        "points (5 % level, Holm's correction)."
-    )
+    assert table["within"].all()
 
 
 def test_significant_advantage_with_all_its_settings() -> None:
@@ -72,10 +66,7 @@ def test_significant_advantage_with_all_its_settings() -> None:
         row["traitor_gain"] -= 0.1
     table = ratification(pd.DataFrame(runs).assign(model="treaty"))
     assert table["traitor_change_sure"].tolist() == [True, True]
-    assert ratification.answer(table).endswith(
-        "Traitors gained significantly more than without traitors at 2 of 2 points (5 % level, Holm's correction). The "
-        "greatest advantage was a gain of 0.204 instead of 0.1 (7 of 10 votes needed; 1 traitor, forging; Passable)."
-    )
+    assert table["traitor_gain"].tolist() == pytest.approx([0.104, 0.204])
 
 
 def test_conflicts_with_few_and_with_many_liars() -> None:
@@ -88,25 +79,8 @@ def test_conflicts_with_few_and_with_many_liars() -> None:
     )
     assert table["conflict"].tolist() == [0, 0.5]
     assert table["theory"].isna().all()
-    assert ratification.answer(table) == (
-        "Lying proposers got two deals ratified in 0 of 1 run in which any two quorums share an honest party. "
-        "Lying proposers got two deals ratified in 1 of 2 runs in which two quorums may share only traitors. "
-        "Traitors gained significantly more than without traitors at 0 of 2 points (5 % level, Holm's correction)."
-    )
-
-
-def test_a_silent_proposer_does_not_lie() -> None:
-    runs = [run(0, traitors=1, nodes="0"), run(2, traitors=4, nodes="0 1 2 3", conduct="colluding")]
-    answer = ratification.answer(ratification(pd.DataFrame(runs).assign(model="treaty")))
-    assert answer.startswith(
-        "Lying proposers got two deals ratified in 1 of 1 run in which two quorums may share only traitors. Proposers "
-        "that did not lie but failed (silent) got a deal ratified in 0 of 1 run."
-    )
-
-
-def test_answer_without_liars_and_theory() -> None:
-    table = ratification(pd.DataFrame([run(1, draft="passable")]).assign(model="treaty"))
-    assert ratification.answer(table) == "The runs have no traitors, and theory makes no prediction."
+    assert not ratification.check(table).any()
+    assert ratification.check(table.assign(conflict=0.5)).tolist() == [True, False]
 
 
 def test_conflicts_in_a_sweep(ratifications: Result) -> None:

@@ -36,9 +36,6 @@ def test_ranking() -> None:
     ]  # fmt: skip
     assert table.loc["random", ["utility", "itself", "winning"]].tolist() == [(0.5 + 1) / 2, 1, 0]
     assert np.isnan(table["utility_low"]).all()
-    assert tournament.answer(table.reset_index()) == (
-        "Highest mean utility against all tactics: MiCRO 4.750; Random 0.750. Lowest: Random 0.750."
-    )
 
 
 def test_each_combination_of_other_settings_has_its_own_ranking() -> None:
@@ -46,7 +43,7 @@ def test_each_combination_of_other_settings_has_its_own_ranking() -> None:
     assert table["deadline"].tolist() == [10, 10, 20, 20]
     assert table["rank"].tolist() == [1, 2, 1, 2]
     assert table["runs"].tolist() == [4, 4, 2, 4]
-    assert "against all tactics (deadline=20): MiCRO 6.500" in tournament.answer(table)
+    assert table["utility"][2] == 6.5
 
 
 def test_intervals_are_over_replicates() -> None:
@@ -54,7 +51,7 @@ def test_intervals_are_over_replicates() -> None:
     assert table["utility"].tolist() == pytest.approx([4.75 + 2, 0.75 + 2])
     assert (table["utility_low"] > table["utility"] - 2).all()
     assert (table["utility_high"] < table["utility"] + 2).all()
-    assert tournament.answer(table).endswith("MiCRO ranks first in 100 % of resamples.")
+    assert table["winning"].tolist() == [1, 0]
 
 
 def test_runs_that_fail_on_one_side_do_not_change_the_ranking() -> None:

@@ -15,6 +15,4 @@ def test_the_council_of_1958() -> None:
     assert table["share"].sum() == pytest.approx(1)
     belgium = table.loc[3, ["expected_share", "vote_share", "shapley_shubik", "banzhaf"]]
     assert belgium.tolist() == pytest.approx([5 / 42, 2 / 17, 3 / 20, 1 / 7])
-    assert voting_power.answer(table).startswith(
-        "The greatest expected share in equilibrium is 0.2381, for F"
-    )
+    assert voting_power.digest(table)["expected_share"].max() == pytest.approx(5 / 21)

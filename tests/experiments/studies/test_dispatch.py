@@ -21,8 +21,8 @@ def test_its_small_size_shows_the_effect_of_trimming() -> None:
     result = STUDY.at_small_size().run()
     assert len(result.runs) == 24 + 14  # 14 control runs
     assert set(result.runs["status"]) == {"ok"}
-    table = dispatch.digest(dispatch(result.runs))
-    honest, lied = table[table["traitors"] == 0], table[table["conduct"] != "honest"]
+    table = dispatch(result.runs)
+    honest, lied = table[table["traitors"] == 0], table[table["conduct"].str.startswith("stubborn")]
     assert (honest["optimal"] == 1).all()
     linear, trimmed = (lied[lied["rule"] == rule] for rule in ("linear", "w-msr"))
     assert (linear["mismatch"] > 70).all()

@@ -16,7 +16,7 @@ def test_its_small_size_has_all_games_and_says_that_a_script_answered() -> None:
     assert len(table) == 3 * 2 * 3 + 3  # the responder gets six offers instead of three opponents
     responder = table.dropna(subset="offered")
     assert responder["offered"].tolist() == responder["control_gain"].tolist() == [0, 1, 2, 3, 4, 5]
-    assert language_models.answer(table).startswith("**A scripted server")
+    assert set(language_models.digest(table)["speaker"]) == {"script, no language model"}
     ultimatum = table[(table["deadline"] == 1) & (table["opponent"] == "equilibrium")]
     assert ultimatum["control_gain"].tolist() == [10, 0]  # in equilibrium, the proposer takes the whole pie
 

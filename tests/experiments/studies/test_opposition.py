@@ -11,6 +11,6 @@ def test_its_small_size_shows_the_lost_gains() -> None:
     assert set(runs["status"]) == {"ok"}
     assert (abs(runs["opposition"] - runs["domain.opposition"]) <= 1e-3).all()
     lost = 1 - runs.groupby(["tactic", "domain.opposition"])["efficiency"].mean()
-    assert lost["random", 0.15] > 0.1
+    assert lost["random", 0.05] > 0.1
     for tactic in ("micro", "time-dependent(beta=0.3)"):
-        assert lost[tactic, 0.15] < lost["random", 0.15]
+        assert lost[tactic, 0.05] < lost["random", 0.05]
