@@ -228,7 +228,10 @@ CORRECTIONS: Mapping[str, Correction] = {
     "table-roles": Correction(
         "market",
         "roles from a table no longer give the institution the rules of a network",
-        lambda scenario: scenario.network is None and scenario.roles is not None,
+        lambda scenario: (
+            scenario.roles is not None
+            and (scenario.network is None or scenario.rules is not scenario.institution)
+        ),
     ),
     "shock-range": Correction(
         "market",

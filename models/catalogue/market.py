@@ -129,6 +129,7 @@ class Market(DealingModel[MarketScenario]):
         self._playing = [
             trader.facing(scenario.institution, scenario.valuation, self.schedules) for trader in self._chosen
         ]
+        self._rules = scenario.rules
         worths, signals = self._units(self.schedules)
         self.session = Session(
             network,
@@ -151,7 +152,7 @@ class Market(DealingModel[MarketScenario]):
             accidents=scenario.accidents,
             reputation=scenario.reputation.wording,
             details=scenario.institution.details,
-            pricing=scenario.institution.pricing(on_network=scenario.network is not None),
+            pricing=self._rules.pricing(on_network=scenario.network is not None),
         )
         self.community: Community | None = None
         if scenario.remembers or (len(self.liars) and scenario.conduct.schemes):
@@ -185,7 +186,7 @@ class Market(DealingModel[MarketScenario]):
             periods.sum_up(self.gains(), checked, keeps_steps=Detail.STEPS in self.record)
         if self.session.period == finished:
             self._open()
-        self.scenario.institution.trade(self.session)
+        self._rules.trade(self.session)
         if self.community is not None:
             self.community.close()
         self.session.close()

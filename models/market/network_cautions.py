@@ -17,7 +17,7 @@ def network_cautions(scenario: Any) -> Iterator[str]:
     """Yield a sentence if the network of a `MarketScenario` changes its price rule, or needs roles."""
     if scenario.network is None:
         return
-    auction = scenario.institution
+    auction = scenario.rules
     if isinstance(auction, CallAuction) and auction.price_rule is None and _has_usual_clearing(auction):
         yield (
             "a call auction with a network has no common price by default, not even on a complete network; choose its "

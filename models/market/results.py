@@ -76,9 +76,11 @@ OUTCOMES: dict[str, Column] = {
     "network_efficiency": Column(
         "float64", "1", "`surplus` as a share of `network_surplus`; missing if the network permits no surplus"
     ),
-    "buyer_surplus": Column("float64", "value", "gain of all buyers together, including traitors"),
+    "buyer_surplus": Column(
+        "float64", "value", "gain of all buyers together in all periods, including traitors"
+    ),
     "seller_surplus": Column(
-        "float64", "value", "gain of all sellers together, including traitors, after tax"
+        "float64", "value", "gain of all sellers together in all periods, including traitors, after tax"
     ),
 }
 """The columns that only markets have, for the frame `runs`."""

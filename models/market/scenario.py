@@ -28,6 +28,7 @@ from ..scenario import Grain
 from .idle_conducts import hinders, idle_defences, largest_ring
 from .idle_settings import idle_settings
 from .institutions import Institution, institutions
+from .institutions.call_auction import CallAuction
 from .institutions.continuous_double_auction import ContinuousDoubleAuction
 from .interventions import Interventions
 from .network_cautions import network_cautions
@@ -199,11 +200,20 @@ class MarketScenario(DealingScenario):
         return everybody(schedules) if self.parties is None else self._join(everybody(schedules)).network
 
     def _usual_network(self) -> Topology | None:
-        """Return no network, unless the table has the roles, and traders can refuse each other only on a network."""
+        """Return a complete network if the table has roles and traders can refuse partners; otherwise None."""
         own = any(
             single.defines("plan") and not is_of_accord(type(single)) for single in self.conduct.singles
         )
         return super()._usual_network() if self.roles is not None and (self.remembers or own) else None
+
+    @property
+    def rules(self) -> Institution:
+        """The institution of the runs. A network that only the table implies does not change the price rule."""
+        auction = self.institution
+        is_implied = self.network is not None and self.network is self.default_of("network")
+        if is_implied and isinstance(auction, CallAuction) and auction.price_rule is None:
+            return auction.model_copy(update={"price_rule": "competitive"})
+        return auction
 
     @property
     def topology(self) -> Any:

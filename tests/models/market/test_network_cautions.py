@@ -50,9 +50,19 @@ def test_roles_from_a_table_make_no_network(institution):
     assert len(model.deals) >= 10
 
 
-def test_reputation_still_links_the_people_of_a_table():
-    settings = {"valuation": "uniform(buyers=1, sellers=1)", "reputation": "own", "accidents": 0.1}
-    assert not Market(**settings, parties=people("buyer", "seller"), roles="role").session.public
+def test_reputation_links_the_people_of_a_table_and_keeps_the_price_rule():
+    settings = {"valuation": "uniform(buyers=3, sellers=3, units=2)", "institution": "call-auction", "rng": 4}
+    settings |= {
+        "parties": people(*["seller", "buyer"] * 3),
+        "roles": "role",
+        "trader": "truthful",
+        "accidents": 1e-9,
+    }
+    free, linked = (Market(**settings, reputation=rule).run() for rule in ("none", "own"))
+    assert not linked.session.public
+    assert linked.deals == free.deals != []
+    with pytest.warns(SettingWarning, match="price_rule"):
+        assert Market(**settings, network="complete(n=6)", reputation="own").run().deals != free.deals
 
 
 @pytest.mark.parametrize(
