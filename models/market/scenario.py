@@ -6,7 +6,7 @@ from math import inf
 from typing import Annotated, Any, ClassVar, Literal, Self
 
 import numpy as np
-from pydantic import BeforeValidator, Field, model_validator
+from pydantic import BeforeValidator, Field, PrivateAttr, model_validator
 
 from ...agents.by_party import PerParty
 from ...agents.conducts import Conduct, conducts
@@ -125,6 +125,8 @@ class MarketScenario(DealingScenario):
         "none", "rule by which traders refuse partners after broken deals; it needs a network"
     )
 
+    _has_implied_network: bool = PrivateAttr(False)
+
     sorts_nodes: ClassVar[bool] = True
     per_party: ClassVar[tuple[str, ...]] = ("conduct", "trader")
     sometimes_idle: ClassVar[tuple[str, ...]] = ("shouts", "tolerance", "trader", "sellers", "mix_side")
@@ -204,14 +206,19 @@ class MarketScenario(DealingScenario):
         own = any(
             single.defines("plan") and not is_of_accord(type(single)) for single in self.conduct.singles
         )
-        return super()._usual_network() if self.roles is not None and (self.remembers or own) else None
+        usual = super()._usual_network() if self.roles is not None and (self.remembers or own) else None
+        self._has_implied_network = usual is not None and self.network is None
+        return usual
+
+    def as_given(self) -> dict[str, Any]:
+        """Return the parameters that were given. They do not include a network that only the table implies."""
+        return super().as_given() | ({"network": None} if self._has_implied_network else {})
 
     @property
     def rules(self) -> Institution:
         """The institution of the runs. A network that only the table implies does not change the price rule."""
         auction = self.institution
-        is_implied = self.network is not None and self.network is self.default_of("network")
-        if is_implied and isinstance(auction, CallAuction) and auction.price_rule is None:
+        if self._has_implied_network and isinstance(auction, CallAuction) and auction.price_rule is None:
             return auction.model_copy(update={"price_rule": "competitive"})
         return auction
 
