@@ -162,9 +162,16 @@ class Result(Summarised):
         2
         """
         files = files_of(self.folder, self.manifest)
-        chosen = points_with(self.design, levels, known_model(self.model), files)
-        runs = self.runs["run"].to_numpy()
-        return self.only(runs[chosen[runs // self.replicates]])
+        model, runs = known_model(self.model), self.runs
+        if "rivals" in levels and "rivals" in self.factors:  # its column has the tactics that played
+            played = tuple(dict.fromkeys([*self.factors["rivals"], *runs["rivals"]]))
+            wanted = points_with(Design({"rivals": played}), {"rivals": levels.pop("rivals")}, model, files)
+            runs = runs[runs["rivals"].isin(np.array(played)[wanted])]
+        chosen = points_with(self.design, levels, model, files)
+        numbers = runs.dropna(subset=[name for name in levels if name.startswith("rivals.")])[
+            "run"
+        ].to_numpy()
+        return self.only(numbers[chosen[numbers // self.replicates]])
 
     def without_absolute_paths(self) -> "Result":
         """Return the same result, but its factors and frames have names of your files instead of absolute paths.

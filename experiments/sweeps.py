@@ -17,7 +17,6 @@ from .designs.precision import Precision
 from .executors.packet import RunStatus
 from .executors.running import run_plan
 from .folders.manifest import files_of, read_manifest, recover
-from .maintenance.mixtures import is_final
 from .result import Result
 from .user_code.loading import trusted_model
 from .user_code.own_parts import trust_parts
@@ -273,8 +272,6 @@ def resume(
         layout.seed,
         recorded["record"],
     )
-    if not again and is_final(Path(folder), plan):
-        return Result.open(folder, model)
     until = Precision(**manifest["until"]) if "until" in manifest else None
     return run_plan(
         replace(plan, part=layout.part, until=until),

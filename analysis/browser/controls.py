@@ -146,7 +146,7 @@ def _kind(info: FieldInfo) -> tuple[str, tuple[str, ...]]:
     return _KINDS.get(annotation, "text"), ()
 
 
-_KINDS = {bool: "switch", int: "whole", float: "number", int | float: "number"}
+_KINDS = {bool: "switch", int: "whole", float: "number", int | float: "number", float | None: "number"}
 
 
 def _help(info: FieldInfo) -> str:

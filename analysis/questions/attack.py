@@ -24,7 +24,7 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...agents.conducts.honest import Honest
-from ...agents.errors import InputError
+from ...agents.errors import InputError, SettingWarning
 from ...agents.parameters import name_of
 from ...experiments.designs.design import paired
 from ...experiments.designs.levels import label
@@ -324,6 +324,10 @@ def _warn_of_settings(space: Strategies) -> None:
     for warning in first:
         if all(str(warning) in map(str, other) for other in others):
             warn(warning, stacklevel=3)
+    control = space.model.Scenario(**space.settings, **{**space.defaults[0], "conduct": Honest()})
+    for sentence in control.cautions():
+        if sentence not in map(str, first):
+            warn(f"in the control runs, {sentence}", SettingWarning, stacklevel=3)
 
 
 def _check_influence(response: Response, tried: Sequence[_Tried]) -> None:

@@ -446,7 +446,9 @@ def scenario_of(kind: Any, row: Row, *, exact: bool = True) -> Any:
     def made_of(levels: dict[str, Any]) -> Any:
         return _made(kind, json.dumps(files.located(levels, exact=exact), default=str))
 
-    return from_cells(made_of, row, settings(kind, row))
+    # the parameters of rivals that did not play are empty
+    empty = [name for name in row if str(name).startswith("rivals.") and pd.isna(row[name]) is True]
+    return from_cells(made_of, row, [name for name in settings(kind, row) if name not in empty])
 
 
 @lru_cache(maxsize=4096)  # all replicates of a design point have the same scenario

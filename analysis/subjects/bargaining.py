@@ -133,8 +133,10 @@ def auction_weight(
     """
     if not isinstance(procedure, SealedOffers) or not isinstance(domain, Trade):
         return nan
-    drawn = (domain.low, domain.high, domain.value, domain.cost) == (0, 1, None, None)
-    plays = all(isinstance(each, ChatterjeeSamuelson) and each.k == procedure.k for each in (tactic, rivals))
+    drawn = (*domain.ends, domain.value, domain.cost) == (0, 1, None, None)
+    plays = all(
+        isinstance(each, ChatterjeeSamuelson) and each.k in (None, procedure.k) for each in (tactic, rivals)
+    )
     return procedure.k if drawn and plays and not tactics.by_name else nan
 
 

@@ -1,9 +1,10 @@
 """The check of the points of a sweep whose network is random.
 
 A scenario checks its settings against a network only if this network is the same in all runs. For a random network, a
-sweep therefore tries the settings on a ring and on a complete network, which is quick. If one of them is refused, the
-model is set up on real draws. The sweep is refused only if all these draws fail, and if more luck would not help: even
-a complete network is refused, or the number of links is fixed. If a lucky draw could fit, the sweep only warns.
+sweep therefore tries the settings on a ring and on a complete network, which is quick. If one of them is refused, or
+if the network is larger or has no links, the model is set up on real draws. The sweep is refused only if all these
+draws fail, and if no other draw could fit: even a complete network is refused, or the number of links is fixed. If a
+lucky draw could fit, the sweep only warns.
 """
 
 import re
@@ -23,6 +24,7 @@ __all__ = ["check_draws"]
 
 _POINTS = 100  # number of points that are tried in a large sweep, besides the first and the last one
 _NODES = 50  # size of the networks that stand for larger ones, whose checks can take minutes
+_COMPLETE = 500  # size of the largest complete network that is tried after real draws have failed
 _DRAWS = 100  # least number of draws that must fail, unless the network is large
 _DRAWN = 1_000_000  # largest number of nodes and links in all draws, unless three draws have more
 _NEVER_DENSER = (
@@ -36,33 +38,40 @@ _NEVER_DENSER = (
 def check_draws(plan: Plan) -> None:
     """Raise InputError if no draw of the random network can fit the settings of some point."""
     points = np.random.default_rng(0).permutation(plan.drawn)[:_POINTS].tolist()
-    excused = set[tuple[Any, ...]]()  # the doubts that were checked on real draws
+    tried = set[tuple[Any, ...]]()  # the cases that were checked on real draws
     for point in sorted({*plan.drawn[:1], *points, *plan.drawn[-1:]}):
         scenario: Any = plan.checked.get(point) or plan.scenario(point)
         network, traitors = scenario.network, scenario.numbers_of_traitors().get("traitors", 0)
-        nodes = int(size_of(network)[0])
+        nodes, links = size_of(network)
+        nodes, is_empty = int(nodes), nodes > 0 and not links
         fewer = {"traitors": 1} if nodes > _NODES and 1 < traitors < nodes - 1 else {}
         with many_runs(), catch_warnings(action="ignore"):  # warnings about other networks would mislead
-            ring, complete = (_refusal(scenario, shape, nodes, fewer) for shape in ("ring", "complete"))
+            ring, complete = (
+                _refusal(scenario, shape, min(nodes, _NODES), fewer) for shape in ("ring", "complete")
+            )
             is_unusable = hasattr(network, "of") and not scenario.has_dynamic_links
-            doubt = type(network), nodes, ring, complete, max(traitors, nodes - 2)
-            if not (ring or complete or is_unusable) or doubt in excused:
+            case = type(network), nodes, is_empty, ring, complete, max(traitors, nodes - 2)
+            if not (ring or complete or is_unusable or is_empty or nodes > _NODES) or case in tried:
                 continue
             errors = _errors(plan, point)
-        if len(errors) == 1 and (complete or is_unusable or name_of(type(network)) in _NEVER_DENSER):
+            if errors and _NODES < nodes <= _COMPLETE:
+                complete = _refusal(scenario, "complete", nodes, {})
+        if len(errors) == 1 and (
+            complete or is_unusable or is_empty or name_of(type(network)) in _NEVER_DENSER
+        ):
             raise plan.at_point(errors[0], point)
-        if errors and complete and 2 <= nodes <= _NODES:
+        if errors and complete and 2 <= nodes <= _COMPLETE:
             raise plan.at_point(InputError(complete.replace(f"complete(n={nodes})", str(network), 1)), point)
         if errors:
             sentence = f"all tried draws of the network fail: {plan.at_point(errors[0], point)}"
             warn(sentence, SettingWarning, stacklevel=2)
-        excused.add(doubt)
+        tried.add(case)
 
 
 def _refusal(scenario: Any, shape: str, nodes: int, changes: dict[str, int]) -> str:
-    """Return why the changed scenario is refused on a small network of this shape; empty if it is not."""
+    """Return why the changed scenario is refused on a network of this shape; empty if it is not."""
     try:
-        scenario.but(network=f"{shape}(n={min(nodes, _NODES)})", **changes)
+        scenario.but(network=f"{shape}(n={nodes})", **changes)
     except InputError as error:
         return str(error)
     return ""

@@ -60,6 +60,7 @@ __all__ = [
     "read_manifest",
     "recover",
     "restore_manifest",
+    "with_former_defaults",
     "with_recorded_meanings",
     "write_manifest",
 ]
@@ -70,6 +71,7 @@ NETWORKS = "networks"
 """The folder with the networks that were made in Python, in a folder of results."""
 _FORMAT = 1
 _ARCS_ARE_EDGES = ("undirected", "either")  # how versions without this parameter read the file of a network
+_FORMER_DEFAULTS = {"trade": {"low": 0.0, "high": 100.0}, "chatterjee-samuelson": {"k": 0.5}}  # now None
 
 
 def write_manifest(folder: Path, manifest: Mapping[str, Any], draft: Path | None = None) -> None:
@@ -401,9 +403,11 @@ def common(level: Any, other: Any) -> Any:
     """Return a level without the parameters that the other level lacks, if they have their defaults.
 
     If only one of two recorded levels has a parameter, the other level comes from a version of accord without this
-    parameter. The parameter then had its default value there.
+    parameter. The parameter then had its default value there. The result has the former defaults, so only the labels
+    of two levels show whether the user gave these values.
     """
     if isinstance(level, Mapping) and isinstance(other, Mapping):
+        level = with_former_defaults(level)
         return {
             name: common(level[name], other.get(name))
             for name in sorted(level)
@@ -412,6 +416,17 @@ def common(level: Any, other: Any) -> Any:
     if isinstance(level, list) and isinstance(other, list) and len(level) == len(other):
         return [common(*each) for each in zip(level, other, strict=True)]
     return level
+
+
+def with_former_defaults(level: Any) -> Any:
+    """Return levels as released versions recorded them, with numbers for the parameters that are now derived."""
+    if not isinstance(level, Mapping):
+        return [*map(with_former_defaults, level)] if isinstance(level, list) else level
+    former = _FORMER_DEFAULTS.get(str(level.get("name")), {})
+    return {
+        name: former.get(name) if value is None else with_former_defaults(value)
+        for name, value in level.items()
+    }
 
 
 def difference(recorded: Any, current: Any, name: str = "") -> str:

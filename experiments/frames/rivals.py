@@ -10,24 +10,29 @@ __all__ = ["with_played_rivals"]
 
 
 def with_played_rivals(runs: "pd.DataFrame", replicates: int) -> "pd.DataFrame":
-    """Return the frame of runs in which `rivals` is the tactic that played, and not a level that was replaced."""
-    if not {"rivals", "capacity", "first_role_gain"} <= {*runs.columns} or any(
-        "rivals." in name for name in runs
-    ):
+    """Return the frame of runs in which `rivals` is the tactic that played, and not a level that was replaced.
+
+    Factors such as `rivals.beta` are empty in these runs.
+    """
+    factors = [name for name in runs.columns if name.partition(".")[0] == "rivals"]
+    if not factors or not {"capacity", "first_role_gain"} <= {*runs.columns}:
         return runs
     points = runs["run"] // replicates  # failed runs have no gains, but belong to a point
     has_no_roles = (runs["status"] == "ok") & runs["first_role_gain"].isna()
     is_replaced = points.isin(points[has_no_roles]) & (runs["capacity"].astype(str) != "None")
-    levels = runs.loc[is_replaced, ["rivals", *(name for name in runs if name.partition(".")[0] == "tactic")]]
-    runs.loc[is_replaced, "rivals"] = [*map(_played, levels.to_dict("records"))]
+    if "tactic" in runs:  # with an attribute, each party has its own tactic
+        is_replaced &= ~runs["tactic"].astype(str).str.startswith("attribute(")
+    levels = runs.loc[is_replaced, ["run", *(name for name in runs if name.partition(".")[0] == "tactic")]]
+    for name in factors:
+        runs[name] = runs[name].mask(is_replaced)
+    if "rivals" in factors:
+        runs.loc[is_replaced, "rivals"] = [*map(_played, levels.to_dict("records"))]
     return runs
 
 
 def _played(levels: Mapping[Any, Any]) -> str:
     """Return the text of `tactic` with factors such as `tactic.beta`. No object is made, so no user's code runs."""
     tactic = str(levels.get("tactic", "time-dependent"))
-    if tactic.startswith("attribute("):  # each party has its own tactic
-        return str(levels["rivals"])
     settings = [f"{name.partition('.')[2]}={level}" for name, level in levels.items() if "." in name]
     if not settings:
         return tactic

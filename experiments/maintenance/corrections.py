@@ -70,11 +70,11 @@ def _network(scenario: Any) -> Any:
     return same_in_all_runs(scenario.network, scenario.weights)[0]
 
 
-def _plays(scenario: Any, name: str) -> bool:
-    """Return whether some party has the tactic with this name."""
+def _playing(scenario: Any, name: str) -> list[Any]:
+    """Return the tactics of the parties that have this name."""
     first = getattr(scenario.tactic, "by_node", [scenario.tactic])
     tactics = (*first, scenario.rivals, *scenario.tactics.by_name.values())
-    return any(name_of(type(tactic)) == name for tactic in tactics)
+    return [tactic for tactic in tactics if name_of(type(tactic)) == name]
 
 
 def _misreports_a_limit(scenario: Any) -> bool:
@@ -156,7 +156,7 @@ CORRECTIONS: Mapping[str, Correction] = {
     "break-off": Correction(
         "negotiation",
         "the tactic equilibrium includes the risk that the negotiation breaks off",
-        lambda scenario: bool(scenario.break_off) and _plays(scenario, "equilibrium"),
+        lambda scenario: bool(scenario.break_off and _playing(scenario, "equilibrium")),
     ),
     "one-answer": Correction(
         "negotiation",
@@ -241,7 +241,7 @@ CORRECTIONS: Mapping[str, Correction] = {
     "trade-range": Correction(
         "negotiation",
         "the prices of the domain trade follow the limits if no default price permits a deal",
-        lambda scenario: isinstance(scenario.domain, Trade) and scenario.domain.needs_other_range,
+        lambda scenario: isinstance(scenario.domain, Trade) and scenario.domain.has_derived_range,
     ),
     "sealed-k": Correction(
         "negotiation",
@@ -249,7 +249,7 @@ CORRECTIONS: Mapping[str, Correction] = {
         lambda scenario: (
             isinstance(scenario.procedure, SealedOffers)
             and scenario.procedure.k != 0.5
-            and _plays(scenario, "chatterjee-samuelson")
+            and any(tactic.k is None for tactic in _playing(scenario, "chatterjee-samuelson"))
         ),
     ),
     "ties": Correction(

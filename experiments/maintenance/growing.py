@@ -27,6 +27,7 @@ from ..folders.manifest import (
     fixed,
     level_text,
     read_manifest,
+    with_former_defaults,
     with_recorded_meanings,
     write_manifest,
 )
@@ -61,7 +62,10 @@ def grow(folder: Path, plan: Plan) -> bool:
         return False
     if another_run(fixed(recorded), fixed(identity)) or layout.replicates > plan.replicates:
         return False
-    places = _places(layout.design, recorded["factors"], plan.layout.design, identity["factors"])
+    levels = [recorded["factors"], identity["factors"]]
+    if "trade-range" not in manifest.get("corrections", ()):  # such runs never derived a range or a k
+        levels = with_former_defaults(levels)
+    places = _places(layout.design, levels[0], plan.layout.design, levels[1])
     if places is None:
         return False
     if plan.design.own_seeds and not np.array_equal(

@@ -17,7 +17,16 @@ from ..folders.file_names import MANIFEST, MANIFEST_COPY, shard_files, shard_num
 from ..folders.layout import Layout
 from ..folders.links import check_links
 from ..folders.locking import Lock
-from ..folders.manifest import NETWORKS, another_run, files_of, read_manifest, recover, write_manifest
+from ..folders.manifest import (
+    NETWORKS,
+    another_run,
+    difference,
+    files_of,
+    read_manifest,
+    recover,
+    with_former_defaults,
+    write_manifest,
+)
 from ..folders.other_programs import is_left_over
 from ..folders.sessions import attributed, renumbered
 from ..folders.shards import read_shards, read_statuses
@@ -128,7 +137,10 @@ def _check_same_sweep(one: Path, manifest: Any, source: Path, other: Any) -> Non
     """Raise InputError if two folders have runs of different sweeps."""
     pairs = (one, manifest), (source, other)
     identities = [files_of(folder, each).with_unix_checksums(each["identity"]) for folder, each in pairs]
-    changed = another_run(*identities)
+    changed, levels = another_run(*identities), [identity["factors"] for identity in identities]
+    can_derive = all("trade-range" in recorded.get("corrections", ()) for recorded in (manifest, other))
+    if can_derive and not changed and not difference(*with_former_defaults(levels)):
+        changed = difference(levels[0], levels[1], "factors")  # a given value differs from a derived one
     if not changed and len(set(model_sources(identities))) > 1:
         changed = "the code of the model differs"
     if changed:

@@ -3,7 +3,6 @@
 One correction changed only how the values of Mesa models are stored. Such folders get new runs, with a warning.
 """
 
-import json
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from logging import getLogger
@@ -20,13 +19,12 @@ from ...models.mesa_model import MesaModel
 from ..designs.plan import Plan
 from ..folders.file_names import shard_numbers
 from ..folders.layout import Layout
-from ..folders.manifest import another_run, read_manifest
+from ..folders.manifest import read_manifest
 from ..folders.shards import read_shards, read_statuses
 from .corrections import ANY, CORRECTIONS, MESA, Correction
 from .inputs import are_read_differently
-from .verifying import verify
 
-__all__ = ["check_mixture", "is_final"]
+__all__ = ["check_mixture"]
 
 _MOST = 1000  # largest number of points that are all checked
 _COLLECTION = r"^\w*[\[({]|\n"  # the text of a collection or of a pandas object
@@ -71,17 +69,6 @@ def check_mixture(folder: Path, plan: Plan, retry: Collection[str] = ()) -> None
             "lists them, and accord replay says whether a run has other results today",
             folder,
         )
-
-
-def is_final(folder: Path, plan: Plan) -> bool:
-    """Return whether a folder is complete and intact, and a correction has changed what its levels mean."""
-    manifest, layout = read_manifest(folder)
-    return (
-        any(any(map(correction.concerns, _scenarios(plan))) for correction in _missing(manifest, plan))
-        and bool(another_run(manifest["identity"], json.loads(json.dumps(plan.identity()))))
-        and not verify(folder)
-        and len(read_statuses(folder, layout)[1]) == layout.wanted.sum()
-    )
 
 
 def _missing(manifest: Mapping[str, Any], plan: Plan) -> list[Correction]:

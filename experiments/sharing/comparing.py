@@ -21,7 +21,7 @@ from ...models.records import free_names
 from ..designs.factors import part_of
 from ..designs.levels import label
 from ..executors.packet import RunStatus
-from ..folders.manifest import common, files_of
+from ..folders.manifest import common, files_of, with_former_defaults
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
 from ..frames.outcomes import gaps_of, has_lists, has_status, outcome_values
 from ..maintenance.verifying import check_question
@@ -354,6 +354,12 @@ def _numbers(one: tuple[list[Any], Places], other: tuple[list[Any], Places]) -> 
         for place in theirs:
             same = first.get(_key(common(levels[place], known[ours[0]])), numbers[place])
             numbers[place] = min(numbers[place], same)
+    exact = {_key(level): place for place, level in reversed([*enumerate(known)])}
+    for place, level in enumerate(levels):  # `common` also matches a derived value with its former default
+        if _key(level) in exact and with_former_defaults(known[numbers[place]]) == with_former_defaults(
+            level
+        ):
+            numbers[place] = exact[_key(level)]
     return one[1], np.array(numbers)[other[1]]
 
 

@@ -13,23 +13,13 @@ from numpy.typing import NDArray
 from ...agents.bargaining.outcomes import Space
 from ...agents.bargaining.profile import Profile
 from ...agents.errors import InputError, quoted
+from ..deals.ranges import range_text
 from .saving import save
 
-__all__ = ["NUMBERED", "Bargain", "range_text"]
+__all__ = ["NUMBERED", "Bargain"]
 
 NUMBERED = "outcome"
 """The name of an issue whose values are only the numbers of the outcomes."""
-
-
-def range_text(name: str, values: NDArray[np.float64]) -> str:
-    """Return the range and the step of at least two numbers in words.
-
-    >>> range_text("prices", np.array([800, 820, 840])), range_text("days", np.array([1, 2, 7]))
-    ('prices from 800 to 840 in steps of 20', 'days from 1 to 7 in steps of 1 to 5')
-    """
-    steps = np.diff(np.sort(values))
-    sizes = " to ".join(dict.fromkeys(f"{step:,.6g}" for step in (steps.min(), steps.max())))
-    return f"{name} from {values.min():,.12g} to {values.max():,.12g} in steps of {sizes}"
 
 
 @dataclass(frozen=True, eq=False)
@@ -140,7 +130,9 @@ class Bargain:
         for axis, issue in enumerate(self.space.issues):
             if issue.name != NUMBERED and self.space.shape[axis] > 1:
                 with suppress(InputError):  # the values are no numbers
-                    clauses[axis] = range_text(issue.name, issue.quantities)
+                    values = np.sort(issue.quantities)
+                    steps = np.diff(values)
+                    clauses[axis] = range_text(issue.name, values[0], values[-1], steps.min(), steps.max())
         return clauses
 
     @cached_property

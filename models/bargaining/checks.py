@@ -9,7 +9,7 @@ from ...agents.by_party import PerParty
 from ...agents.errors import InputError
 from ...agents.parameters import changed, written
 from .procedures.alternating_offers import AlternatingOffers
-from .setup import Seating
+from .seating import Seating
 
 __all__ = ["check"]
 

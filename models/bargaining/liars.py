@@ -93,8 +93,8 @@ def _with_false_limits(conduct: Conduct, trade: Trade, profiles: list[Profile]) 
     claims = Claims(
         truth=limits,
         buys=np.array([profile.name == "buyer" for profile in profiles], dtype=np.bool_),
-        low=np.minimum(limits, trade.low),
-        high=np.maximum(limits, trade.high),
+        low=np.minimum(limits, trade.ends[0]),
+        high=np.maximum(limits, trade.ends[1]),
     )
     claimed = zip(profiles, conduct.claim(claims).tolist(), strict=True)
     return [trade.with_limit(profile, limit) for profile, limit in claimed]

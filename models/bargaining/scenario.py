@@ -31,9 +31,9 @@ from .procedures.alternating_offers import AlternatingOffers
 from .procedures.sealed_offers import SealedOffers
 from .procedures.single_text import SingleText
 from .roles import Roles, unclear_roles
-from .sealed_bids import following_tactics, sealed_cautions
+from .sealed_bids import sealed_cautions
+from .seating import Seating
 from .session import Discounting
-from .setup import Seating
 from .tactics import OwnTactics
 from .tactics import choice as own_tactics
 
@@ -108,7 +108,7 @@ class NegotiationScenario(DealingScenario):
     per_party: ClassVar[tuple[str, ...]] = ("conduct", "tactic", "domain.value", "domain.cost", "capacity")
 
     _replaced_rivals: Tactic | None = PrivateAttr(None)
-    """The value that `rivals` had before `tactic` replaced it, if they differ."""
+    """The value that `rivals` had before `tactic` replaced it."""
 
     @field_validator("capacity", mode="wrap")
     @classmethod
@@ -182,12 +182,10 @@ class NegotiationScenario(DealingScenario):
     @model_validator(mode="after")
     def _fits(self) -> Self:
         """Check the parameters. With a capacity and without roles, give both seats the same tactic."""
-        self.__dict__.update(following_tactics(self))
         seating = Seating(self)
         check(self, seating)
         if self.capacity is not None and seating.roles is None and not isinstance(self.tactic, PerParty):
-            if self.rivals != self.tactic:
-                self._replaced_rivals = self.rivals
+            self._replaced_rivals = self._replaced_rivals or self.rivals
             self._set_default("rivals", self.tactic)
             self.__dict__["rivals"] = self.tactic
         return self
@@ -210,7 +208,7 @@ class NegotiationScenario(DealingScenario):
     def cautions(self) -> list[str]:
         """Return sentences about the prices, about sealed bids, and about `rivals` that a capacity replaces."""
         sentences = [*super().cautions(), *self.domain.cautions(), *sealed_cautions(self)]
-        if self.capacity is not None and self._replaced_rivals and "rivals" in self.model_fields_set:
+        if self._replaced_rivals not in (None, self.tactic) and "rivals" in self.model_fields_set:
             sentences.append(
                 f"rivals={self._replaced_rivals} does not play, because all parties use tactic if they have a capacity "
                 "and no roles; omit rivals, or add roles, or use tactics={NAME: TACTIC} for single parties"

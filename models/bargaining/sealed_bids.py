@@ -6,30 +6,21 @@ import numpy as np
 
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.tactics.chatterjee_samuelson import ChatterjeeSamuelson
-from ...agents.by_party import PerParty
 from ..networks.built import build
 from .bargain import Bargain
 from .domains.trade import Trade
 from .procedures.sealed_offers import SealedOffers
 
-__all__ = ["following_tactics", "sealed_cautions"]
+__all__ = ["sealed_cautions", "with_weight"]
 
 
-def following_tactics(scenario: Any) -> dict[str, Any]:
-    """Return new values of the scenario's tactics, in which `chatterjee-samuelson` has the k of the procedure."""
-    if not _bidders(scenario):
-        return {}
-    # a changed copy of a scenario must not keep the weight of its earlier procedure
-    weight = _weight(scenario) if isinstance(scenario.procedure, SealedOffers) else ChatterjeeSamuelson().k
-
-    def fitted(tactic: Tactic) -> Tactic:
-        if isinstance(tactic, PerParty):
-            tactic = tactic.model_copy()
-            tactic._values = tuple(map(fitted, tactic.by_node))
-        return tactic.following(weight) if isinstance(tactic, ChatterjeeSamuelson) else tactic
-
-    own = scenario.tactics.but(**{name: fitted(tactic) for name, tactic in scenario.tactics.by_name.items()})
-    return {"tactic": fitted(scenario.tactic), "rivals": fitted(scenario.rivals), "tactics": own}
+def with_weight(tactic: Tactic, scenario: Any) -> Tactic:
+    """Return the tactic that plays: `chatterjee-samuelson` without a k gets the k of the procedure."""
+    if isinstance(tactic, ChatterjeeSamuelson) and isinstance(scenario.procedure, SealedOffers):
+        weight = _weight(scenario)
+        if tactic.k is None and weight != tactic.weight:
+            return tactic.model_copy(update={"k": weight})
+    return tactic
 
 
 def sealed_cautions(scenario: Any) -> list[str]:
@@ -37,10 +28,10 @@ def sealed_cautions(scenario: Any) -> list[str]:
     if not isinstance(scenario.procedure, SealedOffers):
         return []
     sentences = [
-        f"the tactic {tactic} plays no equilibrium, because the buyer's bid has the weight {_weight(scenario):g} with "
-        f"procedure={scenario.procedure}; omit the k of the tactic"
+        f"the tactic {tactic} does not play the equilibrium, because the buyer's bid has the weight "
+        f"{_weight(scenario):g} with procedure={scenario.procedure}; omit the k of the tactic"
         for tactic in _bidders(scenario)
-        if not np.isclose(tactic.k, _weight(scenario))
+        if tactic.k is not None and not np.isclose(tactic.k, _weight(scenario))
     ]
     issues = () if isinstance(scenario.domain, Trade) else _bargain(scenario).space.issues
     if len(issues) == 1 and not issues[0].is_ordered and 0 < scenario.procedure.k < 1:

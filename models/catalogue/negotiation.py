@@ -35,8 +35,9 @@ from ..bargaining.judge import PROPERTIES, Account, judge
 from ..bargaining.offers import offer_columns, values_text
 from ..bargaining.rounds import Rounds
 from ..bargaining.scenario import NegotiationScenario
+from ..bargaining.seating import Seating
 from ..bargaining.session import OpenMove, Waiting
-from ..bargaining.setup import Luck, Seating, opened
+from ..bargaining.setup import Luck, opened
 from ..deals.base import DealingModel
 from ..deals.deal import Deal
 from ..declarations import Theory

@@ -13,6 +13,7 @@ import numpy as np
 
 from ...agents.market.traders import ROUNDING
 from ...agents.market.traders.truthful import Truthful
+from ..deals.ranges import range_text
 from ..networks.built import Same, build
 from .supply_demand import Schedules
 from .ticks import digits
@@ -20,9 +21,9 @@ from .valuations import Valuation
 from .valuations._table import Tabulated
 from .valuations.given import Given
 
-__all__ = ["Spread", "price_ranges", "range_cautions", "spreads"]
+__all__ = ["LEAST_SHARE", "Spread", "price_ranges", "range_cautions", "spreads"]
 
-_LEAST_SHARE: Final = 0.2  # of the range, for the values that can trade
+LEAST_SHARE: Final = 0.2  # of the range, for the values that can trade
 _FEW_TICKS: Final = 50
 _FEW_CHOSEN_TICKS: Final = 4  # users who choose a tick often want a coarse grid
 _DRAWS: Final = 30  # most draws of a random valuation
@@ -47,6 +48,12 @@ class Spread(NamedTuple):
     def span(self) -> float:
         """The greatest gain of a deal."""
         return self.dearest - self.cheapest
+
+    @property
+    def text(self) -> str:
+        """The values and costs that can trade, in words."""
+        when = f" from period {self.period} on" if self.period > 1 else ""
+        return f"the values and costs that can trade{when} ({self.cheapest:g} to {self.dearest:g})"
 
     def joined(self, other: "Spread") -> "Spread":
         """Return the spread that covers this one and another one."""
@@ -89,7 +96,7 @@ def price_ranges(scenario: Any) -> list[str]:
     for stage in spreads(scenario.valuation):
         ranges.setdefault(_permitted(scenario, stage), stage.period)
     return [
-        f"prices from {low:.12g} to {high:.12g} in steps of {tick:g}{f' from period {period} on' if period > 1 else ''}"
+        range_text("prices", low, high, tick) + (f" from period {period} on" if period > 1 else "")
         for (low, high), period in ranges.items()
     ]
 
@@ -103,14 +110,14 @@ def range_cautions(scenario: Any) -> Iterator[str]:
     coarse = min(stages, key=lambda stage: stage.span)
     if coarse.span / tick < few + ROUNDING and not (_is_truthful(scenario) and _is_on_grid(scenario)):
         yield (
-            f"{_traded(coarse)} span only {coarse.span / tick:.2g} times the tick of {tick:g}, so rounding can "
+            f"{coarse.text} span only {coarse.span / tick:.2g} times the tick of {tick:g}, so rounding can "
             f"decide the results; use tick={10.0 ** floor(log10(coarse.span / 100)):g}"
         )
     for stage in stages:
         low, high = _permitted(scenario, stage)
-        if stage.span < _LEAST_SHARE * (high - low) * (1 - ROUNDING) and not _is_truthful(scenario):
+        if stage.span < LEAST_SHARE * (high - low) * (1 - ROUNDING) and not _is_truthful(scenario):
             yield (
-                f"{_traded(stage)} fill only {100 * stage.span / (high - low):.2g} % of the range of prices "
+                f"{stage.text} fill only {100 * stage.span / (high - low):.2g} % of the range of prices "
                 f"from {low:.12g} to {high:.12g}; traders start from its ends, so the range can decide the "
                 f"results; {_narrower(scenario.valuation, tick)}"
             )
@@ -124,15 +131,10 @@ def _permitted(scenario: Any, stage: Spread) -> tuple[float, float]:
     return round(low * tick, digits(tick)) + 0.0, round(high * tick, digits(tick))  # 0, and not -0
 
 
-def _traded(stage: Spread) -> str:
-    when = f" from period {stage.period} on" if stage.period > 1 else ""
-    return f"the values and costs that can trade{when} ({stage.cheapest:g} to {stage.dearest:g})"
-
-
 def _narrower(valuation: Valuation, tick: float) -> str:
     """Return the settings that narrow the range, and that exclude no deal."""
     *_, cheapest, dearest, least, most = reduce(Spread.joined, spreads(valuation))
-    if isinstance(valuation, Tabulated | Given) and dearest - cheapest >= 2 * _LEAST_SHARE * (most - least):
+    if isinstance(valuation, Tabulated | Given) and dearest - cheapest >= 2 * LEAST_SHARE * (most - least):
         owner = "valuation." if isinstance(valuation, Tabulated) else ""
         return f"use {owner}low={least:.15g} and {owner}high={most:.15g}{'' if owner else ' in Schedules'}"
     lowest, highest = np.floor(cheapest / tick + ROUNDING) * tick, np.ceil(dearest / tick - ROUNDING) * tick

@@ -14,8 +14,9 @@ from ...agents.messages.base import Faults
 from ...agents.messages.protocols import Problem, Protocol, protocols
 from ...agents.opinions.rules import Rule, rules
 from ..deals.base import DealingScenario
+from ..deals.ranges import range_text
 from ..limits import PARTIES, PLACED, SETTLED, TRADER_PAIRS, Sizes
-from ..market.price_range import spreads
+from ..market.price_range import LEAST_SHARE, spreads
 from ..market.supply_demand import Schedules
 from ..market.valuations import Valuation, valuations
 from ..messages.idle_conducts import misread
@@ -31,8 +32,7 @@ from ..stores.ledgers.scenario import ServersScenario
 
 __all__ = ["SettlementScenario"]
 
-_FEW_TICKS = 5  # `docs/settlement.md` has the measurements behind these two limits
-_LEAST_SHARE = 0.2  # of the range of prices, for the values that can trade
+_FEW_TICKS = 5  # `docs/settlement.md` has the measurements behind this limit
 
 
 class SettlementScenario(DealingScenario):
@@ -200,24 +200,19 @@ class SettlementScenario(DealingScenario):
         sentences, faulty = super().cautions(), self.voting.traitors
         if faulty and self.faulty_servers is None and self.server_conduct.lies and not self.conduct.lies:
             sentences.append(
-                f"conduct=honest is no run without lies, because traitors={self.traitors} also makes {faulty} of "
+                f"servers still lie with conduct=honest, because traitors={self.traitors} also makes {faulty} of "
                 f"{self.servers} servers faulty; set faulty_servers, such as faulty_servers=0, or also use "
                 "server_conduct=honest"
             )
         (spread,) = spreads(self.valuation)
-        traded = f"the values and costs that can trade ({spread.cheapest:g} to {spread.dearest:g})"
         if 0 < spread.span < _FEW_TICKS * self.tick:
             sentences.append(
-                f"{traded} span few ticks, so rounding can decide the results; use tick={spread.span / 100:.1g}"
+                f"{spread.text} span few ticks, so rounding can decide the results; use tick={spread.span / 100:.1g}"
             )
-        if (
-            self.traitors
-            and self.conduct.lies
-            and 0 < spread.span < _LEAST_SHARE * (spread.high - spread.low)
-        ):
+        if self.traitors and self.conduct.lies and 0 < spread.span < LEAST_SHARE * (spread.high - spread.low):
             sentences.append(
-                f"{traded} fill little of the range of prices from {spread.low:g} to {spread.high:g}, on which lies "
-                "and the tolerance depend; give the valuation a narrower range with low and high"
+                f"{spread.text} fill little of the range of prices from {spread.low:g} to {spread.high:g}, on which "
+                "lies and the tolerance depend; give the valuation a narrower range with low and high"
             )
         return sentences
 
@@ -228,7 +223,7 @@ class SettlementScenario(DealingScenario):
     def price_ranges(self) -> list[str]:
         """Return the range of the valuation, with the tick."""
         (spread,) = spreads(self.valuation)
-        return [f"prices from {spread.low:.12g} to {spread.high:.12g} in steps of {self.tick:g}"]
+        return [range_text("prices", spread.low, spread.high, self.tick)]
 
     def numbers_of_traitors(self) -> dict[str, int]:
         """Return the numbers of lying traders and of faulty servers."""

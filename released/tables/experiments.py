@@ -30,6 +30,9 @@ NAMES: dict[str, dict[str, Entry]] = {
         "shard_number": Alias("experiments.folders.file_names:shard_number"),
     },
     "experiments.frames.column_page": {"page": Wrapper("reports:page", "pages")},
+    "experiments.maintenance.corrections": {
+        "check_mixture": Alias("experiments.maintenance.mixtures:check_mixture")
+    },
     "experiments.maintenance.rewriting": {"recover": Alias("experiments.folders.manifest:recover")},
     "experiments.maintenance.verifying": {
         "faults": Arguments(

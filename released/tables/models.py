@@ -21,7 +21,9 @@ NAMES: dict[str, dict[str, Entry]] = {
         ),
     },
     "models.bargaining.setup": {
-        "tactics_of": Wrapper("bargaining:tactics_of", "Negotiation.seating.tactics")
+        "tactics_of": Wrapper("bargaining:tactics_of", "Negotiation.seating.tactics"),
+        "named": Alias("models.bargaining.seating:named"),
+        "seated": Alias("models.bargaining.seating:seated"),
     },
     "models.catalogue.averaging": {
         "Averaging.disagreement_vector": Wrapper(

@@ -11,7 +11,7 @@ from numpy.typing import NDArray
 from ...agents.bargaining.opponents.frequency import Frequency
 from ...agents.bargaining.outcomes import Space
 from ...agents.bargaining.tactics import Tactic
-from ...models.bargaining.setup import Seating
+from ...models.bargaining.seating import Seating
 from ...models.networks.network import Network
 
 

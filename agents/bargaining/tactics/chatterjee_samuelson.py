@@ -20,7 +20,7 @@ References
 """
 
 from math import ceil, floor
-from typing import Any, ClassVar, Self
+from typing import ClassVar
 
 from pydantic import Field
 
@@ -38,27 +38,17 @@ class ChatterjeeSamuelson(Tactic):
 
     needs_price: ClassVar[bool] = True
 
-    k: float = Field(
-        0.5,
+    k: float | None = Field(
+        None,
         ge=0,
         le=1,
-        description="weight of the buyer's bid in the price of the deal; by default that of procedure=sealed-offers",
+        description="weight of the buyer's bid in the price of the deal; none: that of procedure=sealed-offers, or 0.5",
     )
-    _fits: bool | None = None  # whether k is the weight in the procedure; None outside a scenario
 
-    def following(self, weight: float) -> Self:
-        """Return the tactic for a procedure in which the buyer's bid has this weight. A given `k` stays."""
-        other = self.model_copy()
-        if "k" not in self.model_fields_set:
-            vars(other)["k"] = weight
-        other._fits = other.k == weight
-        return other
-
-    def default_of(self, field: str) -> Any:
-        """Return the default of a parameter. The text form keeps a given k=0.5, unless the procedure has it, too."""
-        # `canonical` gives all parameters, also those that the user omitted
-        is_chosen = self.model_fields_set == {"k"} if self._fits is None else not self._fits
-        return None if field == "k" and is_chosen else super().default_of(field)
+    @property
+    def weight(self) -> float:
+        """The k with which the tactic bids. A negotiation with sealed offers sets a missing k when a run starts."""
+        return 0.5 if self.k is None else self.k
 
     def bid(self, view: View) -> int:
         """Return the number of the price to bid.
@@ -74,7 +64,7 @@ class ChatterjeeSamuelson(Tactic):
         )
 
     def _price(self, profile: Profile) -> int:
-        k = self.k
+        k = self.weight
         first, last = float(profile.utilities[0]), float(profile.utilities[-1])
         if first == last:  # all prices are worth the same to the party
             return int(profile.order[0])

@@ -26,9 +26,9 @@ Examples
 ['prices from 3,000 to 8,000 in steps of 50']
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from math import isnan, nan
-from typing import Any, Self
+from typing import Any
 
 import numpy as np
 from pydantic import Field, field_serializer, field_validator, model_validator
@@ -38,23 +38,26 @@ from ....agents.bargaining.preferences.quasi_linear import QuasiLinear
 from ....agents.bargaining.profile import Profile
 from ....agents.by_party import AttributeNumbers, numbers_in, serialised
 from ....agents.errors import InputError
-from ..bargain import Bargain, range_text
+from ....agents.parameters import is_complete
+from ...deals.ranges import range_text
+from ..bargain import Bargain
 from . import Discount, Domain, one_each
 
 __all__ = ["Trade"]
 
 _USUAL = (0.0, 100.0)  # the default range
+_FEW_STEPS = 5  # between the limits; with fewer, tactics often miss the deal
 _ROUNDING = 1e-10  # as a share of a step
 
 
 class Trade(Domain):
     """A buyer and a seller of one good."""
 
-    low: float = Field(
-        0.0, description="lowest price; by default the cost, if no price from 0 to 100 permits a deal"
+    low: float | None = Field(
+        None, description="lowest price; none: 0, or the cost if no price from 0 to 100 permits a deal"
     )
-    high: float = Field(
-        100.0, description="highest price; by default the value, if no price from 0 to 100 permits a deal"
+    high: float | None = Field(
+        None, description="highest price; none: 100, or the value if no price from 0 to 100 permits a deal"
     )
     steps: int = Field(
         100,
@@ -85,22 +88,23 @@ class Trade(Domain):
 
     @model_validator(mode="after")
     def _ordered(self) -> "Trade":
-        if self.low >= self.high:
-            raise InputError(f"low={self.low:g} must be less than high={self.high:g}")
-        return self._with_range()
-
-    def model_copy(self, *, update: Mapping[str, Any] | None = None, deep: bool = False) -> Self:
-        """Return a copy. A scenario adds the limits from an attribute in this way, and the range follows them."""
-        return super().model_copy(update=update, deep=deep)._with_range()
-
-    def _with_range(self) -> Self:
-        if not self._has_given_range:
-            vars(self)["low"], vars(self)["high"] = self._zone if self.needs_other_range else _USUAL
+        if is_complete():  # `domain.high` can follow `domain.low`
+            _ = self.ends
         return self
 
     @property
+    def ends(self) -> tuple[float, float]:
+        """The lowest and the highest price, also if `low` or `high` is not given. They must be in order."""
+        if self.has_derived_range:
+            return self._zone
+        low, high = _USUAL[0] if self.low is None else self.low, _USUAL[1] if self.high is None else self.high
+        if low >= high:
+            raise InputError(f"low={low:g} must be less than high={high:g}; give both low and high")
+        return low, high
+
+    @property
     def _has_given_range(self) -> bool:
-        return not self.model_fields_set.isdisjoint(("low", "high"))
+        return self.low is not None or self.high is not None
 
     @property
     def _zone(self) -> tuple[float, float]:
@@ -119,44 +123,37 @@ class Trade(Domain):
         )
 
     @property
-    def needs_other_range(self) -> bool:
-        """Whether the default range permits no deal, with the given and with the default number of steps."""
-        return self._blocks(*_USUAL, self.steps) and self._blocks(*_USUAL, 100)
-
-    def default_of(self, field: str) -> Any:
-        """Return the default of a parameter. The text form omits a derived range, and keeps one that prevents it."""
-        if field in ("low", "high") and not self._has_given_range:
-            return getattr(self, field)
-        if field in ("low", "high") and (self.low, self.high) == _USUAL:
-            # a sweep can still add the limits; `canonical` gives all parameters, also those that the user omitted
-            is_chosen = len(self.model_fields_set) < len(type(self).model_fields)
-            if self.needs_other_range or (is_chosen and (self.is_random or self.reads_limits)):
-                return None
-        return super().default_of(field)
+    def has_derived_range(self) -> bool:
+        """Whether no range is given, and the default one permits no deal with the given and with the default steps."""
+        return not self._has_given_range and self._blocks(*_USUAL, self.steps) and self._blocks(*_USUAL, 100)
 
     def price_ranges(self) -> list[str]:
-        return [range_text("prices", self._space().issues[0].quantities)]
+        low, high = self.ends
+        return [range_text("prices", low, high, (high - low) / self.steps)]
 
     def cautions(self) -> list[str]:
-        cost, value = self._zone
-        limits = [limit for limit in (cost, value) if not isnan(limit)]
-        low, high = min([self.low, *limits]), max([self.high, *limits])
-        if self._blocks(self.low, self.high, self.steps):
-            fault, low, high = "no price permits a deal although both parties could gain", cost, value
+        (cost, value), ends = self._zone, self.ends
+        limits = [limit for limit in (cost, value, *ends) if not isnan(limit)]
+        low, high = min(limits), max(limits)
+        if self._blocks(*ends, self.steps):
+            fault, low, high = "so no price permits a deal although both parties could gain", cost, value
         elif self._has_given_range or cost >= value:
             return []
-        elif (low, high) != (self.low, self.high):
+        elif (low, high) != ends:
             fault = (
-                f"the {'value' if value > self.high or value < self.low else 'cost'} lies outside this range"
+                f"but the {'value' if value > ends[1] or value < ends[0] else 'cost'} lies outside this range"
             )
             if self.is_random:  # the random limit should fall on both sides of the given limit
-                low, high = 2 * low, high if high == self.high else 2 * high
-        elif (low, high) == _USUAL and max(-cost, value) <= high / self.steps and cost < value:
-            fault, low, high = "the value and the cost lie within one step", cost, value
+                low, high = 2 * low, high if high == ends[1] else 2 * high
+        elif (
+            ends == _USUAL
+            and (value - cost) / high * self.steps < min(_FEW_STEPS, self.steps / 4) - _ROUNDING
+        ):
+            fault, low, high = "so the value and the cost are only a few steps apart", cost, value
         else:
             return []
         return [
-            f"domain={self} has {self.price_ranges()[0]}, so {fault}; set the range, such as domain.low={low:.12g} and "
+            f"domain={self} has {self.price_ranges()[0]}, {fault}; set the range, such as domain.low={low:.12g} and "
             f"domain.high={high:.12g}"
         ]
 
@@ -187,9 +184,7 @@ class Trade(Domain):
                 "model negotiation with roles=attribute(name=COLUMN)"
             )
         space = self._space()
-        drawn = (
-            np.random.default_rng(rng).uniform(self.low, self.high, 2).tolist() if self.is_random else (0, 0)
-        )
+        drawn = np.random.default_rng(rng).uniform(*self.ends, 2).tolist() if self.is_random else (0, 0)
         value, cost = (drawn[k] if each is None else each for k, each in enumerate((self.value, self.cost)))
         discount = one_each("discount", self.discount, 2)
         profiles = [
@@ -201,7 +196,7 @@ class Trade(Domain):
     def for_nodes(self, roles: Sequence[int], rng: np.random.Generator) -> list[Profile]:
         """Return the profile of each node, given its role: 0 for a buyer and 1 for a seller."""
         space, discount = self._space(), one_each("discount", self.discount, 2)
-        drawn = rng.uniform(self.low, self.high, len(roles)).tolist() if self.is_random else []
+        drawn = rng.uniform(*self.ends, len(roles)).tolist() if self.is_random else []
         given: tuple[Any, ...] = (self.value, self.cost)
         limits = [
             drawn
@@ -220,20 +215,22 @@ class Trade(Domain):
 
     def example(self) -> "Trade":
         """Return the domain with random limits in place of those from an attribute, so that `build` works."""
-        drawn = {"value": None, "cost": None, "low": self.low, "high": self.high}
+        low, high = self.ends
+        drawn = {"value": None, "cost": None, "low": low, "high": high}
         return self.model_copy(update=drawn) if self.reads_limits else self
 
     def limit(self, profile: Profile) -> float:
         """Return the price at which a party gains nothing: the value of the buyer, or the cost of the seller."""
         gain = float(profile.utilities[0]) - profile.reservation  # at the lowest price
-        return self.low + gain if profile.name == "buyer" else self.low - gain
+        return self.ends[0] + (gain if profile.name == "buyer" else -gain)
 
     def with_limit(self, profile: Profile, limit: float) -> Profile:
         """Return the profile of the same party with another value or cost."""
         return _profile(self._space(), profile.name, limit, profile.discount)
 
     def _space(self) -> Space:
-        return Space([Continuous(name="price", low=self.low, high=self.high, levels=self.steps + 1)])
+        low, high = self.ends
+        return Space([Continuous(name="price", low=low, high=high, levels=self.steps + 1)])
 
 
 def _profile(space: Space, side: Any, worth: float, discount: float) -> Profile:

@@ -6,6 +6,7 @@ from typing import Any
 
 import numpy as np
 import pytest
+from accord.agents import SettingWarning
 from accord.agents.errors import InputError
 from accord.analysis.questions import attack as module
 from accord.analysis.questions.attack import Attack, attack
@@ -110,3 +111,9 @@ def test_invalid_questions(response: str, options: dict[str, int], message: str)
 def test_a_model_without_traitors() -> None:
     with pytest.raises(InputError, match="locks has no traitors that follow a conduct; use one of averaging"):
         attack("locks", {}, "steps")
+
+
+@pytest.mark.filterwarnings("error")
+def test_the_control_of_a_settlement_warns_of_lying_servers() -> None:
+    with pytest.raises(SettingWarning, match="in the control runs, servers still lie"):
+        attack("settlement", {"traitors": 6}, "honest_gain")

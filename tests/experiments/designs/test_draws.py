@@ -21,6 +21,8 @@ DENSE = "erdos-renyi(n=5, p=0.8)"
         ("generals", {"network": DENSE, "traitors": 1, "placement": "given(nodes=[ann])"}, "of erdos-renyi.*'ann'"),
         ("servers", {"network": "barabasi-albert(n=5, m=1)"}, "needs a complete network"),
         ("chain", {"network": f"failing(of={DENSE})"}, "changing links work only in averaging"),
+        ("market", {"network": "erdos-renyi(n=60, p=0.5)", "valuation": "uniform(buyers=25, sellers=25)"}, "60"),
+        ("negotiation", {"network": ["erdos-renyi(n=4, p=0.9)", "erdos-renyi(n=4, p=0)"]}, "p=0.0"),
     ],
 )  # fmt: skip
 def test_settings_that_fit_no_draw_are_refused(model: str, factors: dict[str, Any], reason: str) -> None:
@@ -38,9 +40,13 @@ def test_settings_that_need_a_very_lucky_draw_only_warn() -> None:
         planned("generals", {"network": "erdos-renyi(n=8, p=0.5)"}, 2, 0, ())
 
 
-def test_large_networks_are_not_drawn(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("accord.experiments.designs.draws._errors", None)
+def test_large_networks_are_drawn_once(monkeypatch: pytest.MonkeyPatch) -> None:
+    drawn: list[int] = []
+    monkeypatch.setattr(
+        "accord.experiments.designs.draws._errors", lambda _, point: drawn.append(point) or []
+    )
     planned("averaging", {"network": "gnm(n=100000, m=900000)", "traitors": [0, 3, 7000]}, 2, 0, ())
+    assert drawn == [0]
 
 
 @pytest.mark.parametrize("small", [nx.path_graph(3), nx.to_numpy_array(nx.path_graph(3))])

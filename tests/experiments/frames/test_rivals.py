@@ -3,6 +3,7 @@
 import pytest
 from accord import sweep
 from accord.agents.errors import SettingWarning
+from accord.analysis.runs.scenarios import setting_warnings
 from accord.models import Negotiation
 
 GAME = {"domain": "pie(steps=10)", "deadline": 3}
@@ -27,6 +28,17 @@ def test_runs_name_the_rival_that_played(tactic, played):
     assert second.startswith("capacity also changes the tactics")
     rivals = result.parties.query("step == 0 and party == 1")["tactic"].tolist()
     assert result.runs["rivals"].tolist() == result.tidy()["rivals"].tolist() == rivals == [USUAL, played]
+
+
+@pytest.mark.parametrize("rivals", [{"rivals": USUAL}, {"rivals": USUAL, "rivals.beta": 0.2}])
+def test_selections_and_reports_follow_the_rival_that_played(rivals):
+    with pytest.warns(SettingWarning):
+        result = sweep("negotiation", {**GAME, "tactic": "micro", **rivals, "capacity": [None, 1]})
+    assert result.select(rivals="micro").runs["run"].tolist() == [1]
+    assert result.runs.filter(like="rivals.").loc[1].isna().all()
+    for factor, level in rivals.items():
+        assert result.select(**{factor: level}).runs["run"].tolist() == [0]
+    assert setting_warnings(result.runs)[-1].startswith("capacity also changes the tactics")
 
 
 def test_a_sweep_warns_if_a_capacity_replaces_the_default_rivals():

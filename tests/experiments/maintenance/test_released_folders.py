@@ -221,6 +221,14 @@ def test_correct_runs_of_c6e0ccd0_grow_and_lack_only_the_new_columns(tmp_path, m
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("ends", ["low=0", "low=0, high=100"])
+def test_old_runs_grow_if_the_script_gives_the_former_default_range(tmp_path, monkeypatch, ends):
+    monkeypatch.chdir(tmp_path)
+    folder = released("one-liar", tmp_path)
+    assert len(later_sweep("one-liar", 4, folder, domain=f"trade(value=80, cost=20, {ends})").runs) == 4
+
+
+@pytest.mark.slow
 def test_old_runs_with_a_capacity_name_the_rival_that_played(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     folder = released("played-rivals", tmp_path)

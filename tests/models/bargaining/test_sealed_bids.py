@@ -7,6 +7,7 @@ import pandas as pd
 import pytest
 from accord.agents import Categorical, Integer, Profile, Space
 from accord.agents.errors import SettingWarning
+from accord.analysis.browser.controls import controls
 from accord.models import Bargain, Negotiation
 
 PLAY = "chatterjee-samuelson"
@@ -36,17 +37,26 @@ def test_the_weight_is_that_of_the_buyer_if_the_seller_comes_first() -> None:
     assert offers(domain=bargain, procedure="sealed-offers(k=0.75)", tactic=PLAY, rivals=PLAY) == [44, 63]
 
 
-def test_a_changed_scenario_follows_its_own_procedure() -> None:
-    scenario = Negotiation.Scenario(**TRADE, tactic=PLAY)
-    others = (scenario.but(procedure=procedure) for procedure in ("sealed-offers(k=1)", "alternating-offers"))
-    assert [other.tactic.k for other in others] == [1, 0.5]
+@pytest.mark.filterwarnings("ignore:.*does not play the equilibrium")
+@pytest.mark.parametrize(("text", "bid"), [(PLAY, 39), (f"{PLAY}(k=0.5)", 55)])
+def test_the_tactic_of_a_scenario_is_the_given_one(text: str, bid: int) -> None:
+    tactic = Negotiation.Scenario(**TRADE, tactic=text).tactic
+    result = accord.sweep("negotiation", {**TRADE, "procedure": "sealed-offers(k=0.9)", "tactic": tactic})
+    assert result.runs["tactic"].tolist() == [text]
+    for known in (result, type(result).open(result.folder)):
+        assert known.replay(0).tables[0].offers[0].outcome == bid  # 70 / 1.9 + 2.4, or 70 / 1.5 + 8.3
 
 
 def test_a_given_k_stays_with_a_warning_also_in_a_replay() -> None:
     factors = {**TRADE, "tactic": f"{PLAY}(k=0.5)", "rivals": PLAY}
-    with pytest.warns(SettingWarning, match=r"\(k=0.5\) plays no equilibrium.* 0.25 .*omit the k"):
+    with pytest.warns(SettingWarning, match=r"\(k=0.5\) does not play the equilibrium.* 0.25 .*omit the k"):
         result = accord.sweep("negotiation", factors, progress=False, workers=1)
     assert [offer.outcome for offer in result.replay(0).tables[0].offers] == [55, 44]
+
+
+def test_k_has_a_slider() -> None:
+    found = {control.path: control.ends for control in controls(Negotiation.Scenario(**TRADE, tactic=PLAY))}
+    assert found["tactic.k"] == (0, 1)
 
 
 def test_values_without_an_order_have_nothing_between_them() -> None:

@@ -5,6 +5,7 @@ import pandas as pd
 import pytest
 from accord.agents.bargaining.solutions import nash, rational
 from accord.agents.errors import InputError, SettingWarning
+from accord.experiments import Result, compare, merge, sweep
 from accord.models import Negotiation
 from accord.models.bargaining.domains import domains
 from accord.models.bargaining.domains.trade import Trade
@@ -91,7 +92,7 @@ def test_limits_are_drawn_from_the_range_in_the_order_of_the_parties() -> None:
         ({"value": 0.8, "cost": 0.3}, "0.3 to 0.8 in steps of 0.005"),
         ({"value": -5, "cost": -30}, "-30 to -5 in steps of 0.25"),
         ({"value": 0.8, "cost": 0.3, "steps": 1000}, "0 to 100 in steps of 0.1"),
-        ({"value": 31, "cost": 30.5}, "0 to 100 in steps of 1"),
+        ({"value": 35, "cost": 30}, "0 to 100 in steps of 1"),
         ({"value": 3000, "cost": 8000}, "0 to 100 in steps of 1"),
         ({"value": 8000, "cost": 3000, "high": 4000}, "0 to 4,000 in steps of 40"),
     ],
@@ -110,7 +111,9 @@ def test_the_range_follows_the_limits_only_if_no_default_price_permits_a_deal(
         ({"value": 150, "cost": 70}, "the value lies outside .*low=0 and domain.high=150"),
         ({"value": 50, "cost": -7}, "the cost lies outside .*low=-7 and domain.high=100"),
         ({"cost": 300}, "the cost lies outside .*low=0 and domain.high=600"),
-        ({"value": 0.9, "cost": 0}, "within one step.*low=0 and domain.high=0.9"),
+        ({"value": 0.9, "cost": 0}, "a few steps apart.*low=0 and domain.high=0.9"),
+        ({"value": 1.2, "cost": 0.8}, "a few steps apart.*low=0.8 and domain.high=1.2"),
+        ({"value": 7, "cost": 3}, "a few steps apart.*low=3 and domain.high=7"),
         ({"value": 800, "cost": 300, "high": 100}, "no price permits a deal.*low=300 and domain.high=800"),
         ({"value": 40, "cost": 30, "steps": 2}, "in steps of 50, so no price permits a deal"),
     ],
@@ -118,13 +121,13 @@ def test_the_range_follows_the_limits_only_if_no_default_price_permits_a_deal(
 def test_a_range_that_does_not_fit_stays_with_a_warning(given: dict, sentence: str) -> None:
     with pytest.warns(SettingWarning, match=sentence):
         domain = Negotiation(domain=Trade(**given)).scenario.domain
-    assert (domain.low, domain.high) == (0, 100)
+    assert domain.ends == (0, 100)
     assert domains.choose(str(domain)) == domain
 
 
 def test_a_changed_copy_derives_its_range_again() -> None:
     dear = Trade(value=8000, cost=3000)
-    assert [(other.low, other.high) for other in (dear.but(value=4000), dear.but(cost=30))] == [
+    assert [other.ends for other in (dear.but(value=4000), dear.but(cost=30))] == [
         (3000, 4000),
         (0, 100),
     ]
@@ -137,6 +140,34 @@ def test_the_range_follows_the_limits_in_a_table() -> None:
     assert model.scenario.price_ranges() == ["prices from 300 to 800 in steps of 5"]
     assert model.gains().tolist() == [430, 255, 115]
     assert model.deal_text(model.deals[0]).startswith("a, b: price=555.0")
+
+
+def test_the_fix_of_a_warning_works() -> None:
+    for low in (0, 2000):
+        factors = {"domain": "trade(value=8000)", "domain.low": low, "domain.high": 16000, "deadline": 2}
+        assert sweep("negotiation", factors).replay(0).scenario.domain.ends == (low, 16000)
+    for given in ({"domain": "trade(value=8000, low=2000)"}, {"domain": Trade(), "domain.low": 2000}):
+        with pytest.raises(InputError, match="high=100; give both low and high"):
+            Negotiation.Scenario(**given)
+
+
+@pytest.mark.slow
+def test_a_given_range_is_another_level_than_a_derived_one(tmp_path) -> None:
+    levels = ["trade", Trade(low=0, high=100, steps=100, value=None, cost=None, discount=1)]
+    limits = {"domain.value": 8000, "domain.cost": 3000}
+    with pytest.warns(SettingWarning, match="no price permits"):
+        result = sweep("negotiation", {"domain": levels, **limits})
+    assert result.runs["total_gain"].tolist() == [5000, 0]
+    assert result.select(domain="trade(low=0,high=100)").runs["run"].tolist() == [1]
+    assert Result.open(result.folder).replay(1).scenario.domain.ends == (0, 100)
+    assert compare(result, result).empty
+    for place, level in enumerate(levels):
+        folder = sweep("negotiation", {"domain": level}, out=tmp_path / str(place)).folder
+        with pytest.raises(InputError, match="another sweep"):
+            sweep("negotiation", {"domain": levels[1 - place]}, replicates=2, out=folder)
+        sweep("negotiation", {"domain": level}, replicates=2, part=f"{place + 1}/2", out=tmp_path / "parts")
+    with pytest.raises(InputError, match="another sweep"):
+        merge(tmp_path / "parts")
 
 
 def test_the_text_of_a_given_range_keeps_it_for_limits_that_a_sweep_adds() -> None:
