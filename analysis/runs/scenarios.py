@@ -447,7 +447,7 @@ def scenario_of(kind: Any, row: Row, *, exact: bool = True) -> Any:
         return _made(kind, json.dumps(files.located(levels, exact=exact), default=str))
 
     # the parameters of rivals that did not play are empty
-    empty = [name for name in row if str(name).startswith("rivals.") and pd.isna(row[name]) is True]
+    empty = [name for name in row if str(name).startswith("rivals.") and np.all(pd.isna(row[name]))]
     return from_cells(made_of, row, [name for name in settings(kind, row) if name not in empty])
 
 

@@ -22,7 +22,8 @@ def with_played_rivals(runs: "pd.DataFrame", replicates: int) -> "pd.DataFrame":
     is_replaced = points.isin(points[has_no_roles]) & (runs["capacity"].astype(str) != "None")
     if "tactic" in runs:  # with an attribute, each party has its own tactic
         is_replaced &= ~runs["tactic"].astype(str).str.startswith("attribute(")
-    levels = runs.loc[is_replaced, ["run", *(name for name in runs if name.partition(".")[0] == "tactic")]]
+    tactics = [name for name in runs.columns if name.partition(".")[0] == "tactic"]
+    levels = runs[["run", *tactics]][is_replaced]
     for name in factors:
         runs[name] = runs[name].mask(is_replaced)
     if "rivals" in factors:

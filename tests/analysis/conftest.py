@@ -469,7 +469,7 @@ def settlements() -> Result:
 @pytest.fixture(scope="session")
 def thefts() -> Result:
     fixed = {
-        "institution": "call-auction",
+        "institution": "call-auction(price_rule=pairs)",
         "trader": "truthful",
         "network": "complete(n=22)",
         "escrow": False,

@@ -26,9 +26,10 @@ MARKETS = [
 def played(
     institution: str, trader: str, lie: str, network: str | None, seed: int, valuation: str = UNIFORM
 ) -> Market:
+    rule = ("pairs", "competitive")[seed % 2]
     return Market(
         valuation=valuation,
-        institution=institution,
+        institution=f"call-auction(price_rule={rule})" if institution == "call-auction" else institution,
         trader=trader,
         network=network,
         **({"conduct": lie, "traitors": 3} if lie else {}),

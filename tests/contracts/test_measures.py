@@ -176,7 +176,7 @@ _OTHER: dict[str, Any] = {
     "generosity": 2.0,
     "demand": 0.5,
     "tremble": 0.5,
-    "institution": "call-auction",
+    "institution": "call-auction(price_rule=pairs)",
     "trader": "truthful",
     "sellers": "truthful",
     "periods": 2,

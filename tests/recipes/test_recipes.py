@@ -237,7 +237,7 @@ def test_a_thief_cheats_each_partner_once_for_each_strike(strikes: int) -> None:
     model = Market(
         network="complete(n=3)",
         valuation="uniform(buyers=1, sellers=2)",
-        institution="call-auction",
+        institution="call-auction(price_rule=pairs)",
         trader="truthful",
         periods=10,
         traitors=1,

@@ -40,7 +40,7 @@ class UniformPrice(CallAuction, WithReserve):
     """The call auction at the lowest price that clears the market."""
 
     k: ClassVar[float] = 0.0  # type: ignore[misc]  # a constant replaces the parameter
-    price_rule: ClassVar[str] = "competitive"  # type: ignore[assignment, misc]
+    price_rule: ClassVar[str] = "competitive"  # type: ignore[misc]
 
     def pricing(self, *, on_network: bool) -> str:
         return "Only partners can deal, but all deals of a period have the same price." if on_network else ""

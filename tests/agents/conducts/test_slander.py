@@ -15,7 +15,7 @@ def slandered(traitors, rule, conduct="slander"):
         network=graph,
         roles="role",
         placement=f"given(nodes={list(range(traitors))})",
-        institution="call-auction",
+        institution="call-auction(price_rule=pairs)",
         trader="truthful",
         periods=30,
         traitors=traitors,

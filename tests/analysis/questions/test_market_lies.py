@@ -12,7 +12,7 @@ from accord.models import Market, Negotiation
 MARKET: dict[str, Any] = {
     "network": "complete(n=8)",
     "valuation": "uniform(buyers=4, sellers=4, low=10, high=30, redraw=true)",
-    "institution": "call-auction",
+    "institution": "call-auction(price_rule=pairs)",
     "trader": "truthful",
     "placement": "random",
     "periods": 12,

@@ -13,7 +13,7 @@ from accord.models.market.valuations import valuations
 MARKET = {
     "valuation": "uniform(buyers=4, sellers=4)",
     "network": "complete(n=8)",
-    "institution": "call-auction",
+    "institution": "call-auction(price_rule=pairs)",
     "traitors": 2,
     "conduct": "breach(lure=true)",
 }

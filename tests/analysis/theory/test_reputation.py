@@ -19,7 +19,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 INSTITUTIONS = [
-    "call-auction",
+    "call-auction(price_rule=pairs)",
     "continuous-double-auction",
     "continuous-double-auction(clear=false)",
     "posted-prices",
@@ -200,7 +200,9 @@ class Scripted(Conduct):
         return () if self.steals else outlook.dealt
 
 
-def sold_by_traitors(conduct, rule, sellers, buyers=6, periods=8, institution="call-auction"):
+def sold_by_traitors(
+    conduct, rule, sellers, buyers=6, periods=8, institution="call-auction(price_rule=pairs)"
+):
     """Return the outcome of a market in which the buyers are honest, and are the first nodes."""
     network = nx.complete_bipartite_graph(buyers, sellers)
     nx.set_node_attributes(

@@ -196,7 +196,7 @@ def test_a_rule_of_reputation_works_in_workers_and_in_a_replay(place: Path) -> N
     (place / "rules.py").write_text(recipe.read_text())
     market = {
         "network": "complete(n=22)",
-        "institution": "call-auction",
+        "institution": "call-auction(price_rule=pairs)",
         "traitors": 3,
         "conduct": "breach(lure=true)",
     }

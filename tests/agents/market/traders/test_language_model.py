@@ -33,7 +33,13 @@ def truth(request: dict[str, Any]) -> str:
 
 @pytest.mark.parametrize("network", [None, "complete(n=4)"])
 def test_true_prices_give_the_deals_of_truthful_traders(network: str | None) -> None:
-    market = {**SMALL, "institution": "call-auction(price_rule=pairs)", "network": network, "periods": 2, "rng": 1}
+    market = {
+        **SMALL,
+        "institution": "call-auction(price_rule=pairs)",
+        "network": network,
+        "periods": 2,
+        "rng": 1,
+    }
     with kept_in({}), scripted_server(truth) as server:
         deals = Market(trader=TRADER, **market).run().deals
     assert len(deals) == 4
