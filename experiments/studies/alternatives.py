@@ -1,20 +1,12 @@
 """Alternatives: how much a further buyer is worth to a seller, and what a lie about rival offers gains.
 
-**Question.** A seller has one good, and negotiates with several buyers at the same time. How does its gain grow with
-the number of buyers? Does it help to tell the buyers about their rivals' offers, or to invent such offers? Which lies
-do signatures stop?
-**Design.** The seller has the cost 0 and one to eight buyers, whose values are uniform from 0 to 100. All parties
-concede steadily for 100 rounds, and can sign one deal. Rival offers are hidden, told or signed. The seller invents
-offers if they are told or signed. With signed offers, the seller also bluffs about its cost, or the last buyer is a
-shill. The buyers have the same values with and without a lie. In a second part, honest parties divide 24 points on each
-link of six networks from experiments on exchange: lines of three, four and five parties, a star with three leaves, the
-stem (a triangle with a leaf) and the kite (two triangles with a common node). Each point has 100 replicates.
-**Expected.** True reports of rival offers add 3 to 7 to the seller's gain if there are several buyers. Invented offers
-add another 3 to 5 and lose no deal. With signatures, they add nothing, and the liar is always caught. A bluff is never
-caught. It adds 3 against one buyer, but loses 16 % of the deals, and it adds less than 1 against several buyers. A
-shill costs the seller 20 to 32. In the second part, the party with most links gets more than half of the points, but
-less than in the balanced outcome. The kite is the exception: it has no balanced outcome, and its centre is sometimes
-left without a deal. This comparison with a theory is no validation.
+**Question.** A seller has one good, and negotiates with several buyers at the same time. Does it help to tell the
+buyers about their rivals' offers, or to invent such offers? Which lies do signatures stop?
+**Design.** The buyers' values are uniform from 0 to 100, and are the same with and without a lie. All parties concede
+steadily for 100 rounds, and can sign one deal. The seller invents offers if they are told or signed. With signed
+offers, the seller also bluffs about its cost, or the last buyer is a shill. In a second part, honest parties divide 24
+points on each link of six networks from experiments on exchange: three lines, a star with three leaves, the stem (a
+triangle with a leaf) and the kite (two triangles with a common node).
 """
 
 import networkx as nx

@@ -1,15 +1,11 @@
 """Crash availability: the probability that clients get an answer from a register on several servers.
 
-**Question.** Each of n servers is down with probability p, independently of the others. What is the probability that
-clients get an answer if they can read from any one server? What is it if they need a majority of the servers?
-**Design.** There are n = 2, 3, 5 or 7 servers and two protocols. In the first (read-one), clients read from one server
-and write to all servers that are up. In the second (ABD), clients need majorities. In each run, k random servers are
-down from the start, with k = 0 to n - 1. If all servers are down, no client gets an answer, so these runs are not
-needed. Two clients send 3 commands each, and a run ends after at most 60 rounds. Each point has 100 replicates. For
-each p, the availability is the mean over all k, weighted by the binomial distribution. The same runs therefore give the
-availability for every p.
-**Expected.** With read-one, the probability is 1 - p^n. With majorities, it is the probability that more than half of
-the servers are up. For p > 1/2, five servers are then worse than three.
+**Question.** Each of n servers is down with probability p, independently of the others. With read-one, clients read
+from one server and write to all servers that are up. With ABD, they need majorities. How much availability does this
+cost?
+**Design.** In each run, k random servers (the traitors) are down from the start, with k = 0 to n - 1. If all servers
+are down, no client gets an answer, so these runs are not needed. There are two clients. For each p, the availability is
+the mean over all k, weighted by the binomial distribution. The same runs therefore give the availability for every p.
 """
 
 from ..study import Answer, Small, Study, cell

@@ -3,15 +3,9 @@
 **Question.** If one party may crash and messages may take any time, no deterministic protocol that can decide 0 or 1 is
 safe and always decides. Ben-Or's protocol uses random coins and decides with probability 1. How does the number of
 rounds depend on the number f of crashes that the protocol tolerates, and on the scheduler that orders the messages?
-**Design.** There are 5 to 11 parties with random inputs. The protocol is configured to tolerate f crashes, for each f
-below n/2. No party crashes, so only late messages delay the decision. There are four schedulers. The first delivers
-messages in the order of their arrival times, and the second in random order. The third is an adversary that delays all
-messages from and to one party as long as possible. The fourth is a greedy adversary that sees everything. Each point
-has 200 replicates.
-**Expected.** The mean is between the exact means for the best and for the worst order of messages. The worst case is
-the value of a Markov decision process (`analysis.theory.ben_or`). It is small if f is small compared with the square
-root of n. If f is near n/2 and the inputs are mixed, it is 2^(n-1) + 1 rounds. The greedy adversary does not come near
-it.
+**Design.** The inputs are random. No party crashes, so only late messages delay the decision. The scheduler `earliest`
+delivers messages in the order of their arrival times. `blind` is an adversary that delays all messages from and to one
+party as long as possible. `omniscient` is a greedy adversary that sees everything.
 """
 
 from ..study import Answer, Small, Study, cell

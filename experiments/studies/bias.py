@@ -2,11 +2,8 @@
 
 **Question.** A bias changes the opinion of one party in every step, or its sensor has an error. Which controllers still
 reach an agreement, and on the correct average?
-**Design.** Parties on two networks use plain averaging (`proportional`), one or two integrators, or the average
-estimator. The bias is constant, grows in each step, or is an error of the sensor. Each point has 3 replicates.
-**Expected.** By the internal model principle, a constant bias needs one integrator, and a growing bias needs two. The
-mean opinion still moves, except with the average estimator and a constant bias. With the error of a sensor, the parties
-agree on the opinions that they measure, and the true opinions keep a disagreement.
+**Design.** The controller `proportional` is plain averaging. `integral` adds one integrator, and `double-integral` adds
+two. A growing bias becomes larger in each step.
 """
 
 from ..study import Answer, Small, Study, cell

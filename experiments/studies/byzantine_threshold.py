@@ -4,19 +4,15 @@
 certain bound. Does the protocol then tolerate all behaviours and positions of the traitors? Does it fail with one party
 fewer?
 **Design.** The study runs all protocols of the model `generals` that tolerate lies, except ratification, which the
-study `treaty` covers. There are 3 to 13 parties and 0 to 5 traitors, and at least two parties are honest. The protocol
-is configured for the actual number of traitors, even if n is below the proven bound. Traitors behave in one of six ways
-(conducts). Their positions matter, because party 0 is the sender of a broadcast, and in protocols with kings, parties 0
-to f are the kings, one after another. The traitors are therefore random parties, the first parties, the last parties,
-or the first parties after an honest party 0. Without traitors, conduct and placement have no effect, so these runs use
-only one of each. In a broadcast, `equivocating` and `colluding` lie only through the sender, so they do not run with
-placements that never include it. Each point has 100 replicates, with different inputs, coin flips and random positions.
+study `treaty` covers. At least two parties are honest. The protocol is configured for the actual number of traitors,
+even if n is below the proven bound. The positions of the traitors matter, because party 0 is the sender of a broadcast,
+and in protocols with kings, parties 0 to f are the kings, one after another. The placement first(after=1) leaves party
+0 honest. Without traitors, conduct and placement have no effect, so these runs use only one of each. In a broadcast,
+`equivocating` and `colluding` lie only through the sender, so they do not run with placements that never include it.
+The replicates differ in inputs, coin flips and random positions.
 Two protocols have restrictions. With four or five traitors, the protocol oral-messages sends up to 891,000 messages in
 a run. These runs use only conducts that can be simulated on arrays, which is faster. Below its bound, Ben-Or's protocol
 may never end, so these runs stop after 30 steps.
-**Expected.** If n reaches the proven bound, agreement, validity and integrity hold. Termination holds if it is
-guaranteed. If n is smaller, at least one conduct violates safety or prevents a decision, but no conduct reveals every
-weakness. For protocols with signatures, the bound is only n = f + 2, so all their runs in this study reach it.
 """
 
 from ..study import Answer, Small, Study, cell

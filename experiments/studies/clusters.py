@@ -1,21 +1,10 @@
 """Bounded confidence: how many groups of opinions remain if parties only listen to similar opinions.
 
-**Question.** Two parties influence each other only if their opinions differ by at most epsilon. How many clusters of
-equal opinions remain at the end? Does it matter whether all parties update at the same time, as in the model of
-Hegselmann and Krause, or random pairs meet, as in the model of Deffuant and others?
-**Design.** 1,000 parties hear each other. Their initial opinions are uniform between 0 and 1. Epsilon is between 0.05
-and 0.5. Each point has 20 replicates. Replicate k starts with the same opinions at every point.
-A run has at most 200 steps, because a few parties with similar opinions rarely meet each other.
-**Expected.** With the rule of Hegselmann and Krause, about 1 / (2.6 epsilon) clusters remain up to epsilon = 0.2 [1]_.
-Above, more and more runs end in agreement, and with 1,000 parties, almost all do from epsilon = 0.25. With the rule of
-Deffuant, there are about 1 / (2 epsilon) large clusters, and a few parties stay outside them [2]_.
-
-References
-----------
-.. [1] J. Lorenz, "Continuous opinion dynamics under bounded confidence: a survey", International Journal of
-       Modern Physics C 18 (2007) 1819-1838, doi:10.1142/S0129183107011789.
-.. [2] G. Deffuant, D. Neau, F. Amblard, G. Weisbuch, "Mixing beliefs among interacting agents", Advances in
-       Complex Systems 3 (2000) 87-98, doi:10.1142/S0219525900000078.
+**Question.** Two parties influence each other only if their opinions differ by at most epsilon. Does it matter whether
+all parties update at the same time, as in the model of Hegselmann and Krause, or random pairs meet, as in the model of
+Deffuant and others?
+**Design.** The initial opinions are uniform between 0 and 1. Replicate k starts with the same opinions at every point.
+The step limit is low, because a few parties with similar opinions rarely meet each other.
 """
 
 from ..study import Answer, Small, Study, cell

@@ -1,14 +1,12 @@
 """Collusion: bidders that learn end at low bids in a first-price auction, but not in a second-price auction.
 
-**Question.** Two bidders learn from their own gains, and cannot talk to each other. Does the seller receive the same
-in a first-price and in a second-price auction, as it would from bidders in equilibrium?
+**Question.** Two bidders learn from their own gains, and cannot talk to each other. Does the seller receive the same in
+a first-price and in a second-price auction, as it would from bidders in equilibrium?
 **Design.** The study follows Banchio and Skrzypacz (2022), doi:10.1145/3490486.3538244. Both bidders have the value 1,
 and choose among the bids 0.05, 0.10, ..., 0.95 by Q-learning with the paper's rates. The paper has 1,000 runs of a
-million periods for each auction. The study has 10 runs of 100,000 periods for the first-price auction, and 10 runs of
-500,000 periods for the second-price auction. The small version has less patient bidders, which learn faster. Its
-numbers are therefore not those of the paper.
-**Expected.** The price ends near 0.24 in the first-price auction, and near 0.95 in the second-price auction. In the
-first case, single runs have a standard deviation of about 0.08.
+million periods for each auction. The study has fewer and shorter runs: 100,000 periods for the first-price auction, and
+500,000 for the second-price auction. The small version has less patient bidders, which learn faster. Its numbers are
+therefore not those of the paper.
 """
 
 from pathlib import Path

@@ -1,19 +1,10 @@
 """Concession: how the speed of concessions changes the deals and their split.
 
-**Question.** The exponent of a tactic defines when a party concedes: late if the exponent is small, and early if it is
-large. If there is a deal, the party that concedes later gets more. How does this effect depend on the exponents of both
-parties and on the number of rounds?
-**Design.** The study runs all pairs of time-dependent tactics with exponents from 0.02 to 5. The domains are random,
-with 1,000 outcomes, an opposition (conflict of interests) of 0.4, and reservation values of 0.3. The deadlines are 5,
-10, 25 and 100 rounds. With an odd deadline, the first party makes the last offer. With an even deadline, the second
-party makes it. Each point has 20 replicates, with the same domains for all pairs.
-**Expected.** The party that concedes earlier determines the time of the deal. With a deadline of 100 rounds, two
-parties with exponent 5 agree after 5 rounds, and two parties with exponent 0.02 after 99 rounds. If there are few
-rounds, a party can concede too late. In the last round, the responder accepts any offer that is worth at least its
-reservation value. The last offer must therefore be good enough for the responder. With 5 and with 10 rounds, the share
-of runs with a deal depends only on the exponent of the party that makes the last offer. If this exponent is 0.02, at
-most one run in twenty ends with a deal. If it is 0.5 or more, most runs end with a deal. With 100 rounds, even two
-parties with exponent 0.02 agree in 17 of 20 runs.
+**Question.** The exponent beta of a tactic defines when a party concedes: late if the exponent is small, and early if
+it is large. How do the deals depend on the exponents of both parties and on the number of rounds?
+**Design.** The domains have 1,000 outcomes, and are the same for all pairs of tactics. Their opposition measures the
+conflict of interests. With an odd deadline, the first party makes the last offer. With an even deadline, the second
+party makes it.
 """
 
 from ..study import Answer, Small, Study, cell

@@ -1,19 +1,10 @@
 """Time to consensus: how fast parties agree on networks of different shapes, sizes and weights.
 
 **Question.** Parties repeatedly average their opinions with those of their neighbours. How many steps and messages do
-they need until their opinions differ by at most 0.001? How does this depend on the shape and the size of the network,
-and on the weights that parties give to each other?
-**Design.** Six topologies have 16 or 64 parties. Five weight schemes are compared. The initial opinions are uniform
-between 0 and 1. Each point has 5 replicates. These two sizes are enough to see how time grows. Larger networks are left
-out, because a ring with 256 parties needs tens of thousands of steps.
-**Expected.** The eigenvalues of the weight matrix give an upper bound for the number of steps of each run [1]_. On
-rings and grids, time grows with the square of the diameter. On random regular networks and hypercubes, it hardly grows.
-The scheme `fastest` has the smallest spectral rate of all symmetric weights, so its bound is the lowest.
-
-References
-----------
-.. [1] L. Xiao, S. Boyd, "Fast linear iterations for distributed averaging", Systems & Control Letters
-       53 (2004) 65-78, doi:10.1016/j.sysconle.2004.02.022.
+they need until their opinions differ by at most the tolerance?
+**Design.** The initial opinions are uniform between 0 and 1. Each topology has 16 or 64 parties. These two sizes are
+enough to see how time grows. Larger networks are left out, because a ring with 256 parties needs tens of thousands of
+steps.
 """
 
 from ..study import Answer, Small, Study, cell

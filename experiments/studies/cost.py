@@ -1,16 +1,11 @@
 """Cost: the number of messages for one decision.
 
 **Question.** How many messages does agreement take without faults, if the protocol is configured for the largest number
-of traitors that it tolerates?
-**Design.** The study runs all protocols of the model `generals` with n = 4 to 100 parties. Each is configured for the
-largest number f of traitors that it tolerates with n parties. For two-phase commit, this number is 0. Two protocols run
-only with few parties, because they need too many messages: oral-messages up to n = 13, and flood-set up to n = 64. In
-the runs themselves, no party is a traitor, all inputs are 1, and each message takes one round. All runs with the same
-settings then send the same number of messages, so one replicate is enough.
-**Expected.** The number of messages agrees exactly with the formulas of `analysis.theory.message_cost`. It is linear in
-n for two-phase commit. It is quadratic for protocols in which all parties send to all others a fixed number of times.
-It is cubic for protocols with phase kings, because the number of phases grows with f. It is exponential for oral
-messages.
+f of traitors that it tolerates?
+**Design.** The study runs all protocols of the model `generals`. The condition `where` selects the largest f for each
+protocol and number of parties. Oral-messages and flood-set run only with few parties, because they need too many
+messages. In the runs themselves, no party is a traitor, all inputs are 1, and each message takes one round. All runs
+with the same settings then send the same number of messages, so one replicate is enough.
 """
 
 from ..study import Answer, Small, Study, cell

@@ -1,12 +1,7 @@
 """Deadlock: which recoveries end a deadlock, and how long they take.
 
 **Question.** Processes wait for each other in a circle. Which rules end the deadlock, and how much work is lost?
-**Design.** There are 2 to 32 processes and six kinds of recovery. For a recovery by agreement, two processes exchange 1
-or 5 messages, each of which is lost with probability 0.1. Each point has 500 replicates.
-**Expected.** Random back-off needs 2 rounds on average with two processes, and fewer with more processes. Wait-die,
-wound-wait and preemption need 1 round. If all processes follow the same rule without random numbers, the deadlock never
-ends. A recovery that needs an agreement fails with probability 0.1, however many messages the processes exchange. It is
-the problem of the two generals.
+**Design.** For a recovery by agreement, two processes exchange messages, each of which is lost with probability 0.1.
 """
 
 from ..study import Answer, Small, Study, cell

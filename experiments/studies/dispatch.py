@@ -1,29 +1,14 @@
 """Dispatch: the effect of lies on generating units that agree on a price, and how to limit it.
 
-**Question.** The six units of MATPOWER's case30 agree on a price without a central operator. What happens if one
-unit always quotes the price 5? When does trimmed averaging limit the damage? A unit can also lie about its costs. Which
-of these lies increase its gain? Are they still profitable if each unit is paid the costs that the others avoid because
-it takes part (Vickrey, Clarke, Groves)?
-**Design.** There are four networks. W-MSR tolerates no traitor on the ring, and one or two traitors on the other
-networks. The rules are linear averaging, trimmed means and W-MSR. Each unit in turn is the only liar. Lies about costs
-are tested on the ring with linear averaging, and the liar claims from half to three times its true costs. In the
-control runs, the same unit is honest, and the rule still removes extreme prices. Nothing is random, so each point is
-run once. Units never lie about the mismatch between demand and supply, against which no rule would protect them.
-**Expected.** Without lies, linear averaging finds the minimum cost, 565.21, on all networks. A unit that always quotes
-the price 5 then causes 89 to 110 MW of power above the demand of 189 MW, depending on the network. This lie increases
-the mean gain of the unit from 25 to between 49 and 65. With W-MSR, the units meet the demand in every run. The honest
-units agree in 18 of 18 runs on the (2, 2)-robust networks, and in 0 of 6 runs on the ring. This is what theory
-predicts: (2, 2)-robustness is necessary and sufficient for agreement [1]_. On the robust networks, the costs are still
-2 per cent above the minimum, because the liar still produces as much power as if the price were 5. The liar pays most
-of this cost itself, and gains 7 instead of 25. On the ring, W-MSR increases costs by 3.6 per cent even without lies.
-Trimmed means have similar results, but on the Harary network without lies, prices never settle. If all units are paid
-the same price, the best claim for every unit is 1.05 or 1.1 times its true costs. This claim increases the gain of the
-unit by 0.2 to 15 per cent, and the total costs by 0.02 to 0.26 per cent.
-
-References
-----------
-.. [1] H. J. LeBlanc, H. Zhang, X. Koutsoukos, S. Sundaram, "Resilient asymptotic consensus in robust
-       networks", IEEE Journal on Selected Areas in Communications 31 (2013) 766-781, doi:10.1109/JSAC.2013.130413.
+**Question.** The six units of MATPOWER's case30 agree on a price without a central operator. What happens if one unit
+always quotes the price 5? When does trimmed averaging limit the damage? A unit can also lie about its costs. Which of
+these lies increase its gain? Are they still profitable if each unit is paid the costs that the others avoid because it
+takes part (Vickrey, Clarke, Groves)?
+**Design.** W-MSR tolerates no traitor on the ring, and one or two traitors on the other networks. Each unit in turn is
+the only liar. Lies about costs are tested on the ring with linear averaging, and the liar claims from half to three
+times its true costs. In the control runs, the same unit is honest, and the rule still removes extreme prices. Nothing
+is random, so each point is run once. Units never lie about the mismatch between demand and supply, against which no
+rule would protect them.
 """
 
 from ..study import Answer, Small, Study, cell

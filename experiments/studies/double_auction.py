@@ -1,15 +1,11 @@
 """The sealed double auction: how much a buyer and a seller gain if each knows only its own value.
 
 **Question.** The buyer's value and the seller's cost are uniform on [0, 1]. Each party names a price and does not see
-the other price. How often do they trade? The expected gain is 1/6 if they trade whenever the value exceeds the cost.
-How much of this possible gain do they realise?
+the other price. The expected gain is 1/6 if they trade whenever the value exceeds the cost. How often do they trade,
+and how much of this gain is lost?
 **Design.** Both parties play the linear equilibrium of Chatterjee and Samuelson. The parameter k is the weight of the
-buyer's bid in the price. It has five values, from 0 (the seller's price applies) to 1 (the buyer's price applies).
-Prices are on a grid of 500 steps. Each point has 3,000 replicates.
-**Expected.** The parties trade with probability (1 + k)(2 - k) / 8, and the expected gain is half of this number. The
-gain is largest for k = 1/2, where it is 27/32 of the possible gain. Myerson and Satterthwaite prove that no mechanism
-reaches more without subsidies if participation is voluntary. On the grid, each party rounds its price in its own
-favour. This prevents some trades in which the exact bid exceeds the exact ask by less than two steps.
+buyer's bid in the price. The seller's price applies with k = 0, and the buyer's price with k = 1. Prices are on a grid
+of 500 steps.
 """
 
 from ..study import Answer, Small, Study, cell

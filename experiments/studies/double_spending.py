@@ -1,11 +1,8 @@
 """Double spending: how many confirmations a merchant needs.
 
-**Question.** An attacker pays a merchant, and secretly mines a chain without this payment. How many confirmations make
-the payment safe?
-**Design.** The attacker has 10, 20, 30 or 40 % of the computing power. The merchant waits for 1 to 10 confirmations.
-Blocks have no delays. Each point has 500 replicates.
-**Expected.** The probability of a double spend is that of Rosenfeld's exact law. Nakamoto's approximation is smaller
-after many confirmations.
+**Question.** An attacker pays a merchant, and secretly mines a chain without this payment. How long must the merchant
+wait until the payment is safe?
+**Design.** The factor `share` is the attacker's share of the computing power. Blocks have no delays.
 """
 
 from ..study import Answer, Small, Study, cell

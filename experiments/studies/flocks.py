@@ -1,12 +1,9 @@
 """Flocks: how noise and traitors destroy the common direction of a swarm.
 
-**Question.** Robots move in the mean direction of their neighbours. How much noise, and how many traitors, does the
-common direction of a flock survive?
-**Design.** 100 robots follow the Vicsek model. The noise grows from 0 to 6, which is almost a random direction in each
-step. There are 0, 5 or 20 traitors. They always keep their first direction (`stubborn`), or move randomly (`random`).
-Each point has 5 replicates of 300 steps.
-**Expected.** Without noise and traitors, all robots move in the same direction. The order falls with the noise, to the
-value of random directions. Traitors reduce it even without noise.
+**Question.** Robots move in the mean direction of their neighbours (the Vicsek model). Noise and traitors disturb this
+direction. When does the flock lose it?
+**Design.** The greatest noise gives an almost random direction in each step. Traitors always keep their first direction
+(`stubborn`), or move randomly (`random`).
 """
 
 from ..study import Answer, Small, Study, cell

@@ -2,13 +2,9 @@
 
 **Question.** If one party may crash and messages may take any time, every deterministic protocol that can decide 0 or 1
 fails in some run. How often do the simplest protocols fail under each scheduler? Do coins and timeouts help?
-**Design.** Three parties have the inputs 0, 1 and 1. No party crashes, or one party crashes while it sends its first
-message. The first protocol waits for all inputs, and the second for all but one. The third is Ben-Or's protocol with
-the coin replaced by 0. The ways out are Ben-Or's protocol with a fair coin, Paxos, which needs bounded delays only to
-decide, and FloodSet, which always needs them. There are four schedulers. Each point has 100 replicates.
-**Expected.** Waiting for all inputs is safe, but a crash blocks the others. Waiting for all but one input always leads
-to decisions, but they can differ. The three ways out neither block nor disagree. Without the coin, some order of
-messages keeps the parties undecided forever: `accord explore` finds it.
+**Design.** The traitor crashes while it sends its first message. The first protocol waits for all inputs, and the
+second for all but one. The third is Ben-Or's protocol with the coin replaced by 0. The ways out are Ben-Or's protocol
+with a fair coin, Paxos, which needs bounded delays only to decide, and FloodSet, which always needs them.
 """
 
 from ..study import Answer, Small, Study, cell

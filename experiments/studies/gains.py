@@ -2,10 +2,7 @@
 
 **Question.** A controller has a proportional gain a and an integral gain b. With which gains does the disagreement
 vanish?
-**Design.** Parties on Petersen's graph start with random opinions, without a bias. Both gains take 16 values. Each run
-has 300 steps.
-**Expected.** The disagreement vanishes if 0 < b < a and lambda_n (2 a - b) < 4. The largest eigenvalue lambda_n of this
-graph is 5.
+**Design.** The parties start with random opinions, and none of them has a bias.
 """
 
 from ..study import Answer, Small, Study, cell

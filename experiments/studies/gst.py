@@ -1,17 +1,12 @@
 """Global stabilisation time: how soon parties decide after an unreliable network becomes reliable.
 
 **Question.** Until an unknown time, the network loses or delays messages. After this time, messages arrive within a
-bound. When do the parties decide, and is their decision always safe?
-**Design.** Seven parties use one of four protocols that do not rely on synchronous rounds. There is no traitor or one
-traitor. The traitor is silent. If the protocol tolerates lies, there are also runs in which the traitor tells different
-parties different things. Before stabilisation, three of ten messages are lost, and the others take five rounds on
-average. After stabilisation, every message arrives within one round. The messages that were lost before also arrive
-within one round after stabilisation. The network stabilises after 0 to 60 rounds, or never. Each point has 100
-replicates.
-**Expected.** Safety is never violated, whether or not the network stabilises. Bracha's broadcast decides within 3 times
-the bound on delays. Once the ballots of Paxos (its attempts to decide) no longer interrupt each other, it decides
-within 4 times the bound. Without stabilisation, no decision is guaranteed. Paxos then repeats its attempts, and one of
-them can succeed by chance.
+bound. How soon do the parties then decide, and is their decision always safe?
+**Design.** None of the protocols relies on synchronous rounds. The traitor is silent. If the protocol tolerates lies,
+there are also runs in which the traitor tells different parties different things. Before stabilisation, three of ten
+messages are lost, and the others take five rounds on average. After stabilisation, every message arrives within one
+round. The messages that were lost before also arrive within one round after stabilisation. The last channel never
+stabilises.
 """
 
 from ..study import Answer, Small, Study, cell

@@ -1,16 +1,15 @@
 """Language models: how a language model negotiates against tactics whose behaviour is known.
 
-**Question.** Does a language model gain as much as a simple tactic in its place? Does it sign deals that are worse than
-no deal, and do its words agree with its offers?
+**Question.** A language model negotiates in the place of a simple tactic. Does it gain as much? Does it sign deals that
+are worse than no deal, and do its words agree with its offers?
 **Design.** The language model plays against `time-dependent`, `micro` and `equilibrium`, as the first and as the second
-party. There are three games. The ultimatum game has one offer about a pie of 10. As its responder, the model is
-offered 0 to 5, and `equilibrium` takes its place in the control run. The price negotiation and a random
-domain with three issues have 20 rounds. All parties know all preferences, because `equilibrium` needs them. In the
-control run, the opponent's tactic also takes the place of the language model, with the same random numbers. Each point
-has 10 replicates. Name the model with ``--set model=NAME``. You can set `temperature`, `role` and `tries` in the same
-way, and each can have several levels.
-**Expected.** The results depend on the model. The small version uses ``model=scripted``, for which the study starts a
-scripted server. Its numbers test the installation, and say nothing about any language model.
+party. There are three games. The ultimatum game has one offer about a pie of 10. As its responder, the model is offered
+0 to 5, and `equilibrium` takes its place in the control run. The price negotiation and the random domain have 20
+rounds. All parties know all preferences, because `equilibrium` needs them. In the control run, the opponent's tactic
+also takes the place of the language model, with the same random numbers.
+Name the model with ``--set model=NAME``. You can set `temperature`, `role` and `tries` in the same way, and each can
+have several levels. The small version uses ``model=scripted``, for which the study starts a scripted server. Its
+numbers test the installation, and say nothing about any language model.
 """
 
 from contextlib import nullcontext

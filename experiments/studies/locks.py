@@ -2,12 +2,8 @@
 
 **Question.** Threads always compete for a lock. How does the waiting time of a thread vary, and how many words do their
 caches exchange?
-**Design.** There are 1 to 64 threads. Five locks use shared memory, and one of them is broken on purpose. Two locks use
-messages. Each run has 4,000 rounds, and each point has 10 replicates.
-**Expected.** With n threads, the mean waiting time is n turns for every lock whose waits all end. If the winner of each
-turn is random, as with test-and-set, the variance is n(n - 1). Locks with a queue have the variance 0. The traffic for
-each turn grows with the number of waiting threads, but not with the MCS lock, in which each thread waits for its own
-word. The broken lock lets several threads into the critical section.
+**Design.** The locks `ricart-agrawala` and `quorum` use messages, and the others use shared memory. `check-then-set` is
+broken on purpose: it can let several threads into the critical section.
 """
 
 from ..study import Answer, Small, Study, cell

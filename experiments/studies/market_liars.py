@@ -1,21 +1,10 @@
 """Market liars: the losses of honest traders and the gains of liars, for four institutions.
 
-**Question.** Up to half of the traders in the markets of Gode and Sunder lie. Who gains and who loses? Which lies are
-detected, and how? Do the results depend on the institution?
-**Design.** The study runs the five markets with four institutions. In the continuous double auction, honest traders are
-zero-intelligence traders. In the call auction, in second-price auctions and with posted prices, they quote their true
-values and costs. One, three or six of the twelve traders lie, in one of seven ways. The liars are chosen at random. In
-the control runs, the same traders are honest. A run has three periods, and each point has ten replicates.
-**Expected.** A change is clear if it is significant at 5 %, with Holm's correction for all 420 settings with lies.
-Without the correction, liars gain in 12 settings, of which 11 are false values in second-price auctions or with posted
-prices. If half of the traders lie, the remaining surplus depends on the lie. The market realises 86 to 90 percent of
-the surplus with false values (factor 1.2), 53 to 56 percent with a ring that refuses to compete, 43 to 46 percent with
-silent traders, and 14 to 24 percent if liars sign deals and break them. Broken deals cost honest traders the most. A
-liar that breaks deals is detected as soon as it should fulfil one. If half of the traders quote different prices to
-different traders, these liars lose, and honest traders gain more than the amount that theory predicts without liars.
-This lie is detected if traders hear each other's quotes, which they do not in a call auction. If half of the traders
-claim false values (factor 1.2), honest traders lose 3 percent of the predicted gain in a call auction, 7 in a double
-auction, 14 in second-price auctions and 15 with posted prices.
+**Question.** Up to half of the twelve traders in the markets of Gode and Sunder lie. What do the lies cost the honest
+traders, and do they pay for the liars? Which lies are detected, and how?
+**Design.** In the continuous double auction, honest traders are zero-intelligence traders. Under the other
+institutions, they quote their true values and costs. The liars are chosen at random. In the control runs, the same
+traders are honest.
 """
 
 from ..study import Answer, Small, Study, cell

@@ -2,16 +2,10 @@
 
 **Question.** A client stores only the root hash of a disk with B blocks. It reads the blocks from several servers, and
 only one server is honest. How many hashes must the client compute for each block, and how many lies does it believe?
-**Design.** There are four servers, and disks with 2 to 2^20 blocks. Most values of B are powers of two, and the others
-are between them. Three servers lie in one of four ways. They return a wrong block with a genuine path (corrupting),
-send invented claims before anyone asks (forging), answer as if they were still in an old state (stale), or do not
-answer (silent). One client sends 100 commands. Each of them reads or rewrites a random block, with equal probability.
-Messages take up to three rounds, so an honest server may also have an old state. Each point has 5 replicates.
-**Expected.** To check a claim, the client computes one hash more than the path has. The mean number is near the value
-in `analysis.theory.merkle`. If three of four servers lie and the client asks all servers equally often, it checks about
-2.5 claims for each read. It needs more hashes if servers send lies before they are asked, and fewer if servers begin to
-lie later. It also rejects an old proof of a block that has not changed, because changes to other blocks have changed
-the hashes in the path.
+**Design.** The factor `keys` is B. Most of its levels are powers of two, and the others are between them. The liars
+return a wrong block with a genuine path (corrupting), send invented claims before anyone asks (forging), answer as if
+they were still in an old state (stale), or do not answer (silent). Each command of the one client reads or rewrites a
+random block, with equal probability. Messages take up to three rounds, so an honest server may also have an old state.
 """
 
 from ..study import Answer, Small, Study, cell

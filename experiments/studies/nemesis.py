@@ -1,9 +1,9 @@
 """Nemesis: the effect of planned faults on a replicated store.
 
-**Question.** What do crashes, restarts, partitions and lost disks cost Raft, PBFT and HotStuff, and does safety hold?
+**Question.** A nemesis is a plan of faults. How much does each plan slow down Raft, PBFT and HotStuff, and which plans
+break them?
 **Design.** Each protocol runs on the smallest number of servers that tolerates two faults: 5 for Raft, and 7 for the
-others. Three clients send 20 commands each, and a message takes 0.5 to 1.5 rounds. Each point has 30 replicates. A
-nemesis is a plan of faults. There are nine of them, including those of Jepsen's tests:
+others. There are nine nemeses, including those of Jepsen's tests:
 
 - There are no faults.
 - Each leader crashes 5 rounds after its election, and restarts 30 rounds later. This affects at most two servers.
@@ -18,11 +18,6 @@ nemesis is a plan of faults. There are nine of them, including those of Jepsen's
 After a restart, a server has only the state that it persisted. PBFT persists nothing. In the plan in which all servers
 restart, the study therefore only pauses the servers of PBFT, so that they keep their state. If leaders crash, those of
 PBFT lose their state. The protocol tolerates this, because it affects at most two servers.
-**Expected.** Safety holds in every run that a guarantee covers, and all clients get their answers in the end. Faults
-make commands slower. HotStuff suffers most if servers are down, because these servers still become leader when it is
-their turn. Raft does not tolerate lost disks. Without partitions, this has no visible effect, because all servers have
-the acknowledged commands. In the ring, only a bare majority has them, and runs can end with different ledgers. PBFT and
-HotStuff tolerate two lost disks among seven.
 """
 
 from ..study import Answer, Small, Study, cell

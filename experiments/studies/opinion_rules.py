@@ -1,21 +1,10 @@
 """All opinion rules against traitors.
 
 **Question.** Which rules lead to agreement within the range of the initial honest opinions, if some parties lie?
-**Design.** All rules of the catalogue run on a random regular network with 20 parties and 10 neighbours for each. There
-are 0 to 4 traitors at random nodes. They always state a value outside the range of the honest opinions, tell different
-parties different things, state random values, or say nothing. The initial opinions are 0 or 1 for rules that copy or
-count opinions, and otherwise uniform between 0 and 1. Opinions count as equal if they differ by at most 0.02, which is
-more than the quantum of the rule `quantised`. Each point has 20 replicates.
-**Expected.** Rules that use every opinion they hear follow a stubborn traitor out of the range. W-MSR, the trimmed mean
-and the median drop extreme opinions, and stay within the range if traitors are few [1]_. Parties with bounded
-confidence ignore distant lies, but do not always agree. Rules that copy a single opinion also
-copy lies. Rules that need several equal opinions resist a few traitors.
-
-References
-----------
-.. [1] H. J. LeBlanc, H. Zhang, X. Koutsoukos, S. Sundaram, "Resilient asymptotic consensus in robust
-       networks", IEEE Journal on Selected Areas in Communications 31 (2013) 766-781,
-       doi:10.1109/JSAC.2013.130413.
+**Design.** The study runs all rules of the catalogue. The traitors are at random nodes. They always state a value
+outside the range of the honest opinions, tell different parties different things, state random values, or say nothing.
+The initial opinions are 0 or 1 for rules that copy or count opinions, and otherwise uniform between 0 and 1. Opinions
+count as equal if they differ by at most 0.02, which is more than the quantum of the rule `quantised`.
 """
 
 from ..study import Answer, Small, Study, cell

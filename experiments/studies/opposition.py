@@ -1,21 +1,11 @@
 """Opposition: how much welfare two parties lose if their interests conflict.
 
 **Question.** A deal is inefficient if another deal would give both parties more. How much welfare do the parties lose
-in this way? How does the loss depend on the number of issues, and on the opposition, which measures how much the
-interests of the parties conflict? Is the loss smaller if each party looks for outcomes that the other one likes?
-**Design.** The domains are random. They have 2 to 5 issues of 5 levels, and therefore 25 to 3,125 outcomes. Their
-opposition is 0.05 to 0.65, and the largest possible value is 0.707. Both parties use the same tactic, for at most 200
-rounds. There are four tactics: concession over time, concession over time with trade-offs, MiCRO, and random acceptable
-offers. With trade-offs, a party offers the outcome that the other party probably prefers, among outcomes that are
-almost equally good for itself. Each point has 40 replicates.
-**Expected.** With concession over time, the loss is about 1 per cent or less if there is almost no opposition.
-It reaches 4 to 7 per cent with 2 issues. With 5 issues, where the parties have most to gain from an
-efficient deal, it reaches 11.5 per cent. With many issues, trade-offs halve the loss. With 5 issues and an opposition
-of at most 0.45, the loss is then less than 6 per cent. Near the largest opposition, all deals have almost the same sum
-of utilities, so even random offers reach about 90 per cent of the possible welfare. If the opposition is at most 0.45,
-random offers lose 25 to 40 per cent. MiCRO's deals are as efficient as deals with trade-offs. However, MiCRO offers one
-outcome after another. With 4 or 5 issues and some opposition, 200 rounds are not enough for this, and most of its runs
-end without a deal.
+in this way? Is the loss smaller if each party looks for outcomes that the other one likes?
+**Design.** The domains have 25 to 3,125 outcomes. Their opposition measures how much the interests of the parties
+conflict, and its largest possible value is 0.707. Both parties use the same tactic. With trade-offs, a party offers the
+outcome that the other party probably prefers, among outcomes that are almost equally good for itself. The tactic
+`random` makes random acceptable offers.
 """
 
 from ..study import Answer, Small, Study, cell

@@ -2,12 +2,8 @@
 
 **Question.** Each party has a private number, and the optimum is the mean of all numbers. Which algorithms find it, and
 what happens if one party always sends the same false estimate?
-**Design.** Four algorithms run with half of their largest stable step size, without traitors and with one. Parties take
-the mean of what they hear (`linear`), or ignore the most extreme neighbour on each side first (`w-msr`). There are two
-networks, and each point has 5 replicates.
-**Expected.** Gradient descent with a constant step size ends near the optimum. The other algorithms find it exactly,
-but one traitor then determines their result alone. With W-MSR, the result remains valid, which means that it is optimal
-for some weights of the honest parties. With several coefficients, no algorithm always has this property.
+**Design.** Each algorithm runs with half of its largest stable step size. Parties take the mean of what they hear
+(`linear`), or ignore the most extreme neighbour on each side first (`w-msr`).
 """
 
 from ..study import Answer, Small, Study, cell

@@ -1,15 +1,9 @@
 """Quota: how much a proposer keeps if it needs the votes of some, most or all members.
 
-**Question.** How much of a dollar does the first proposer keep, and with how many members does it share? How does this
-depend on the quota, the number n of members, their discount factor d and the choice of proposers?
-**Design.** There are 3 to 101 members. The quota q is a majority, two thirds or all members. The discount factor is
-0.5, 0.9 or 1 for each round. Proposers are random, rotate, or are always the same member. All members play the
-equilibrium, so chance determines only the proposer and its partners. Each point has 20 replicates.
-**Expected.** With random proposers, the proposer keeps 1 - d(q - 1)/n, as in Baron and Ferejohn. With many members,
-this is about 1 - d/2 for a majority, and 1 - d for unanimity. If proposers rotate or are always the same, the proposer
-takes everything, even if the others are patient. There is one exception: with rotation and unanimity, the proposer
-keeps (1 - d)/(1 - d^n), or 1/n if d = 1. The first proposal always passes, and a member whose vote is not needed gets
-nothing. The discount factor therefore changes the shares, but no part of the dollar is lost by waiting.
+**Question.** The members of a legislature divide a dollar. How much does the first proposer keep, and with how many
+members does it share?
+**Design.** Proposers are random, rotate, or are always the same member (`recognition`). The discount factor applies to
+each round. All members play the equilibrium, so chance determines only the proposer and its partners.
 """
 
 from ..study import Answer, Small, Study, cell

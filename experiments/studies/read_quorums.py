@@ -3,19 +3,13 @@
 **Question.** Quorum systems tolerate different faults. Some tolerate only crashes. Others tolerate servers that lie,
 but some of these need values that clients have signed. What share of reads is wrong if the tolerated number of servers
 lie, and if more servers lie?
-**Design.** There are four quorum systems and n = 6 to 9 servers. Each system is configured to tolerate f = 2 faulty
-servers. For this, masking quorums need 4f + 1 = 9 servers, dissemination quorums 3f + 1 = 7, and majorities 2f + 1 = 5.
-With fewer servers, each system uses the largest quorum that is available if two servers fail. Up to n - 2 servers lie
-in one of three ways. They change every value, invent a different answer for each half of the other parties, or answer
-from their initial state. One client sends 20 commands, which are writes or reads with equal probability. No read
-overlaps a write, so all guarantees require the same answer. Messages have heavy-tailed delays, so some servers often
-have an old state. Only the system read-one needs synchronous rounds, so its messages arrive within one round. Each
-point has 100 replicates.
-**Expected.** Clients of read-one and of majorities believe every answer, so one liar is enough to cause wrong reads.
-Masking quorums fail with three liars among nine servers, with two among eight, and with one among seven. With six
-servers, some reads return nothing even without liars. In dissemination quorums, values are signed, so only old values
-can deceive a client. For this, more servers must lie than the system tolerates, and messages to certain servers must be
-late. If there are too many liars, clients wait forever.
+**Design.** Each system is configured to tolerate f = 2 faulty servers. For this, masking quorums need 4f + 1 = 9
+servers, dissemination quorums 3f + 1 = 7, and majorities (ABD) 2f + 1 = 5. With fewer servers, each system uses the
+largest quorum that is available if two servers fail. The liars change every value (corrupting), invent a different
+answer for each half of the other parties (forging), or answer from their initial state (stale). The commands are writes
+or reads with equal probability. No read overlaps a write, so all guarantees require the same answer. Messages have
+heavy-tailed delays, so some servers often have an old state. Only the system read-one needs synchronous rounds, so its
+messages arrive within one round.
 """
 
 from ..study import Answer, Small, Study, cell

@@ -3,14 +3,10 @@
 **Question.** Several servers store copies of one ledger, and no fault occurs. What does a command cost if the protocol
 tolerates crashes, and what does it cost if the protocol tolerates lies?
 **Design.** Raft tolerates crashes of less than half of the servers. PBFT and HotStuff tolerate lies of less than a
-third. There are 4 to 64 servers, and each protocol is configured for the largest number of faults that it tolerates.
-One client writes 5 or 15 commands, one after another. Every message takes one round. The difference between a run with
-15 commands and a run with 5 commands is the cost of ten commands. It does not include Raft's election, which takes
-place in both runs. Raft's heartbeats are so rare that none is sent between two commands. Each point has 3 replicates.
-**Expected.** The costs agree exactly with the formulas of `analysis.theory.message_cost`. A command takes 2n messages
-in Raft, 2n^2 - n + 1 in PBFT, and 10n - 8 in HotStuff. For every n, it takes 4 message delays in Raft, 5 in PBFT and 9
-in HotStuff. HotStuff therefore sends fewer messages than PBFT if there are at least 5 servers. Its messages contain
-whole blocks and certificates, so it sends fewer bytes only if there are at least 7 servers.
+third. Each protocol is configured for the largest number of faults that it tolerates. The client writes its commands
+one after another, and every message takes one round. The difference between a run with 15 commands and a run with 5
+commands is the cost of ten commands. It does not include Raft's election, which takes place in both runs. Raft's
+heartbeats are so rare that none is sent between two commands.
 """
 
 from ..study import Answer, Small, Study, cell

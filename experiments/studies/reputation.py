@@ -2,21 +2,17 @@
 
 **Question.** A traitor can keep what it received without paying or delivering, and can accuse honest traders of doing
 so. Which share of their gains do honest traders keep under each rule of reputation, and where does the best rule fail?
-**Design.** 20 buyers and 20 sellers are all neighbours. They trade for 50 periods in a call auction, in which each
-pair has its own price (price_rule=pairs). They draw new values and costs from 0.75 to 3.25 in each period. Honest
-traders bid truthfully. All traders fail by accident in 1 % of their deals. There are zero to eight traitors. The
-baselines are no memory, own experience, and own experience with escrow. Three, five or nine accusers ban a trader,
-and accusations have no limit; or three accusers ban it, and each trader has two accusations. In the control runs, the
-same traders are honest, and have neither memory nor escrow. Each point has 30 replicates.
+**Design.** 20 buyers and 20 sellers are all neighbours. They trade for 50 periods in a call auction, in which each pair
+has its own price (price_rule=pairs). They draw new values and costs in each period. All traders fail by accident in 1 %
+of their deals. The baselines are no memory, own experience, and own experience with escrow. Three, five or nine
+accusers ban a trader, and accusations have no limit; or three accusers ban it, and each trader has two accusations. In
+the control runs, the same traders are honest, and have neither memory nor escrow.
 **Attacks.** At each point, a search with other seeds chose the conduct of the traitors, and whether they are buyers
 (placement first), sellers (last) or random traders. `python -m accord.experiments.studies._reputation_search` repeats
 the search. Each gain is an upper bound, because a more harmful attack can exist.
 **Limits.** Four more markets have four traitors. In the first one, values are fixed and evenly spaced, and traitors
 know the best traders. The second one has a single honest seller. In the third one, a thief gets a new name for free.
 The fourth one has 400 periods; it also runs without traitors, and with accusations that lapse after 100 periods.
-**Expected.** Without memory, four traitors take all gains. A quorum without a limit collapses as soon as there are as
-many traitors as it needs accusers. Escrow is the best rule from six traitors on. With fixed values, the limit keeps
-little more than own experience. It keeps less with a single seller, with free new names, and in long runs.
 """
 
 from pathlib import Path

@@ -1,17 +1,10 @@
 """Rubinstein: the first proposer's share of a pie, by the discount factors of both parties.
 
-**Question.** Two parties divide a pie by alternating offers and have complete information. How does the share of the
-first proposer depend on both discount factors and on the deadline? Does it agree with the equilibria of Rubinstein
-(without a deadline) and Ståhl (with a deadline)?
-**Design.** The first proposer has the discount factor d1, and the other party has d2. Each is one of six values from
-0.1 to 0.99. There is no deadline, or a deadline of 1, 2, 3, 10 or 100 rounds. Both parties play the equilibrium, which
-is found by backward induction. The pie is divided in 100,000 steps. Shares can therefore differ from theory by up to
-step / (1 - d1 d2), which is at most 0.0005. Nothing is random, so each game is played once.
-**Expected.** All parties agree in the first round. Without a deadline, the first proposer gets (1 - d2) / (1 - d1 d2).
-A game with a single round is an ultimatum, and the first proposer takes everything. In a game with two rounds, the
-other party could take the whole pie in the second round. This is worth d2 to it in the first round, so the first
-proposer keeps 1 - d2, whatever d1 is. Late deadlines affect only patient parties: a deadline of 100 rounds changes the
-share by more than 0.005 only if a party has the discount factor 0.99.
+**Question.** Two parties divide a pie by alternating offers and have complete information. Does the share of the first
+proposer agree with the equilibria of Rubinstein (without a deadline) and Ståhl (with a deadline)?
+**Design.** The first proposer has the discount factor d1, and the other party has d2. Both parties play the
+equilibrium, which is found by backward induction. The pie is divided in steps. Shares can therefore differ from theory
+by up to step / (1 - d1 d2), which is at most 0.0005. Nothing is random, so each game is played once.
 """
 
 from ..study import Answer, Small, Study, cell

@@ -2,12 +2,8 @@
 
 **Question.** In Snowball, voters ask small random samples of each other. How many liars can keep the votes balanced, so
 that nobody decides?
-**Design.** There are 100, 1,000 or 10,000 voters, whose first opinions are equally frequent. In each round, a voter
-asks 20 others, needs 14 equal answers, and decides after 20 successes in a row. The liars balance the answers. Each
-point has 10 replicates with at most 500 rounds.
-**Expected.** Without liars, all voters decide after about 30 rounds, almost independently of their number. Random
-differences between the numbers of votes grow only with the square root of the number of voters. The number of liars
-that can balance them grows in the same way. In a large system, a small share of all voters is therefore enough.
+**Design.** The voters' first opinions are equally frequent. In each round, a voter asks 20 others, needs 14 equal
+answers, and decides after 20 successes in a row. The liars balance the answers.
 """
 
 from ..study import Answer, Small, Study, cell

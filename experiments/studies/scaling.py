@@ -1,14 +1,10 @@
 """Scaling: which ledgers become faster with more nodes, and at what cost.
 
-**Question.** Proof of work, Snowball, shards, PBFT, HotStuff and Raft replicate a ledger on the same networks. Which of
-them scale, and what do they cost?
-**Design.** The networks are complete and have 4 to 1,000 nodes, of which 10 % lie. A node needs 0.01 rounds for each
-message, and a block has 100 transactions. Each point has 10 replicates with 30 blocks. All points are simulated,
-without formulas for large networks. The liars do not slow down the ledger. Each run tests their attack separately.
-**Expected.** With PBFT, each node handles about 2n messages for a block, and the throughput falls with n. HotStuff and
-Raft need fewer messages, but their leader handles a message from each node. Raft is not safe if servers lie. Proof of
-work and Snowball have the same speed with all numbers of nodes, but it is low, and a few liars can stop Snowball. Only
-shards become faster with more nodes, as long as no shard has too many liars.
+**Question.** Six protocols replicate a ledger on the same networks. How do their speed, their cost and their safety
+change with the number of nodes?
+**Design.** 10 % of the nodes lie. A node needs 0.01 rounds for each message. A step is a block with 100 transactions.
+All points are simulated, without formulas for large networks. The liars do not slow down the ledger. Each run tests
+their attack separately.
 """
 
 from ..study import Answer, Small, Study, cell

@@ -2,10 +2,8 @@
 
 **Question.** A miner keeps its blocks secret, and publishes them when others would otherwise overtake it. Does it get
 more blocks than an honest miner?
-**Design.** The miner has 10 to 45 % of the computing power. If two chains have the same length, the others extend the
-selfish miner's chain with probability γ = 0, 0.5 or 1. Blocks have no delays. Each point has 10 replicates with 50,000
-blocks.
-**Expected.** The attack pays above the threshold of Eyal and Sirer, (1 - γ) / (3 - 2γ), which is 1/3, 1/4 and 0.
+**Design.** The factor `share` is the miner's share of the computing power. If two chains have the same length, the
+others extend the selfish miner's chain with probability `gamma`. A step is a block, and blocks have no delays.
 """
 
 from ..study import Answer, Small, Study, cell

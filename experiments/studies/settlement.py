@@ -1,25 +1,18 @@
 """Settlement: what honest traders keep if other traders or servers lie.
 
-**Question.** Traders sign bids, compute the price that clears them, and settle their deals on a ledger. Which share of
-their gains do honest traders keep if other traders or servers lie? What do averaging of prices, proofs with signatures
-and a quorum of servers save?
+**Question.** Traders sign bids, compute the price that clears them, and settle their deals on a ledger. Traders and
+servers can lie. What do averaging of prices, proofs with signatures and a quorum of servers save?
 **Design.** There are two markets with 22 traders, all of whom are neighbours. In Smith's market, supply and demand are
-symmetric. In the other one, 15 buyers compete for the units of 7 sellers, and values and costs are random. Eleven
-servers keep the ledger for five periods. In the baseline, traders do not average: w-msr(f=21) ignores all other prices.
-Trimmed averaging ignores seven prices on each side, and plain averaging none. The baseline and trimmed averaging also
-run without proofs. In the control runs, the same parties are honest. Each point has 16 replicates.
+symmetric. In the other one, 15 buyers compete for the units of 7 sellers, and values and costs are random. A run has
+five periods. In the baseline, traders do not average: w-msr(f=21) ignores all other prices. Trimmed averaging ignores
+seven prices on each side, and plain averaging none. The baseline and trimmed averaging also run without proofs. In the
+control runs, the same parties are honest.
 **Lying traders.** The servers are honest. Liars at random places have one of eight conducts. Liars that choose their
 places have one of three conducts, and are the first traders of one of three lists. A search with other seeds found
 these attacks. The names in the lists are ranks: buyer 1 has the highest value, and seller 1 the lowest cost.
 **Lying servers.** One, three or four servers vote only for forged blocks, and show an old ledger. They are random
 servers, or the first leaders. All traders are honest, or four of them break their deals. These runs have no averaging,
 and all combinations of quorum and proofs.
-**Expected.** With proofs and without averaging, honest demand and supply differ by at most the liars' units, however
-many traders lie. Trimmed averaging saves no gains from the most harmful attack, and loses the guarantee from eight
-liars. With plain averaging, two liars destroy more than half of the gains. Liars do much more harm at chosen places
-than at random ones. Without proofs, liars bid for units that they do not have. A quorum tolerates three lying servers,
-although lying leaders delay a block. Four lying servers stop all blocks of a quorum. Units are stolen only without
-quorum and proofs.
 """
 
 from ..study import Answer, Small, Study, cell

@@ -2,14 +2,10 @@
 
 **Question.** Traders that know the same bids compute the same price, and need no averaging. Their bids differ if liars
 tell each trader another bid, change forwarded bids, or cut the honest traders apart. Does trimmed averaging help then?
-**Design.** The two markets of the study `settlement` run on a complete network, on a random network with four
-neighbours for each trader, and on a ring. Traders do not average, or they ignore seven prices on each side and average
-the rest. They check proofs or not. Without proofs, liars can change forwarded messages. On the ring, they cut the
-honest traders apart. Four traders lie in their bids and prices, in one of six ways. They are random traders, the
-cheapest sellers or the best buyers, and their nodes are random. The servers are honest. In the control runs, the same
-traders are honest. Each point has 16 replicates.
-**Expected.** On the complete network without proofs, trimmed averaging brings honest prices together. It saves no gains
-from the most harmful attack on any network. It loses gains if liars change forwarded prices, or cut the network apart.
+**Design.** The markets are those of the study `settlement`. Traders do not average (f=21), or they ignore seven prices
+on each side and average the rest (f=7). Without proofs, liars can change forwarded messages. On the ring, they cut the
+honest traders apart. They lie in their bids and prices. They are random traders, the cheapest sellers or the best
+buyers, and their nodes are random. In the control runs, the same traders are honest.
 """
 
 from ..answer import Cell

@@ -1,12 +1,8 @@
 """Shards: what more shards gain in throughput, and what they cost in safety.
 
-**Question.** The nodes of a ledger form shards, each of which processes a part of the transactions. How many shards are
-safe?
-**Design.** There are 1,000 nodes, of which 0, 100 or 250 lie. They form 1 to 100 shards, and are assigned at random in
-each epoch. Each point has 10 replicates with 100 epochs.
-**Expected.** The throughput grows almost linearly, to half of the number of shards, because most transactions belong to
-two shards. In a given shard, the number of liars has a hypergeometric distribution. With small shards, some shard soon
-has more than f liars.
+**Question.** The nodes of a ledger form shards, each of which processes a part of the transactions. More shards are
+faster, but each of them has fewer nodes. How many shards are safe?
+**Design.** The nodes are assigned to shards at random in each epoch. A run has 100 epochs.
 """
 
 from ..study import Answer, Small, Study, cell

@@ -2,24 +2,12 @@
 
 **Question.** Parties without a direct link send each message over several disjoint routes through other parties. Some
 of these parties are traitors. Which vertex connectivity does a network need so that a protocol tolerates f traitors?
-**Design.** There are twelve networks with twelve parties each, two for each vertex connectivity from 1 to 6. One of the
-two has the smallest possible number of links, and the other has a different structure. Five protocols for broadcast and
-consensus are configured for 1 and 2 traitors. The traitors are silent, change all messages that they forward, tell
-different things to different parties, or send random messages. On a complete network, twelve parties are enough for
-each protocol, so only missing links can cause failures. The inputs are random. In additional runs of the consensus
-protocols, all inputs are 1. A party without connection to the others is then least likely to decide correctly by
-chance. The traitors have random positions. Each point has 10 replicates.
-**Expected.** A connectivity of 2f + 1 is sufficient, whatever the traitors do. With a lower connectivity, no protocol
-without signatures is safe against all behaviours of the traitors [1]_. Signatures can be checked on every route. A
-protocol with signatures, such as Dolev-Strong, therefore only needs a network that the traitors cannot disconnect [2]_.
-It has this advantage although messages are forwarded without additional signatures.
-
-References
-----------
-.. [1] D. Dolev, "The Byzantine generals strike again", Journal of Algorithms 3 (1982) 14-30,
-       doi:10.1016/0196-6774(82)90004-9.
-.. [2] L. Lamport, R. Shostak, M. Pease, "The Byzantine generals problem", ACM Transactions on Programming
-       Languages and Systems 4 (1982) 382-401, doi:10.1145/357172.357176, section 6.
+**Design.** There are two networks for each vertex connectivity from 1 to 6. Harary's network has the smallest possible
+number of links, and the other has a different structure. All have twelve parties. On a complete network, these are
+enough for each protocol, so only missing links can cause failures. The traitors have random positions. They are silent,
+change all messages that they forward, tell different things to different parties, or send random messages. The inputs
+are random. In additional runs of the consensus protocols, all inputs are 1. A party without connection to the others is
+then least likely to decide correctly by chance.
 """
 
 from ..study import Answer, Small, Study, cell

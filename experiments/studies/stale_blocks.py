@@ -1,11 +1,8 @@
 """Stale blocks: how fast miners can find blocks before they work against each other.
 
-**Question.** A block needs time to reach the other miners. How many blocks become stale if blocks follow each other
-faster?
-**Design.** A block is found every 1 to 1,000 rounds on average, and needs one round for each link. The networks are
-complete, random regular and a ring, with 50 miners each. Each point has 10 replicates with 5,000 blocks.
-**Expected.** If a block takes the time d to a random miner, and the mean time between two blocks is T, the share of
-stale blocks is about d / (T + d).
+**Question.** A block needs time to reach the other miners. Until then, they extend an older block. How much of their
+work is lost?
+**Design.** A block is found every `interval` rounds on average, and needs one round for each link. A step is a block.
 """
 
 from ..study import Answer, Small, Study, cell

@@ -2,18 +2,9 @@
 
 **Question.** Parties on a network average their opinions. Some parties are traitors, which always state a value outside
 the range of the honest opinions. Do the honest parties still agree, and do they stay within the range of their first
-opinions? How does this depend on the rule, the network and the number of traitors?
-**Design.** Three rules run on three real and three random networks. There are up to six traitors, at random nodes or at
-the nodes with the most links. Each point has 20 replicates. Replicate k uses the same random numbers at every point.
-**Expected.** Without traitors, linear averaging keeps the average opinion, but one stubborn traitor determines its
-result. With W-MSR, the honest parties stay within the range of their first opinions, and they agree if the network is
-robust enough [1]_. With the median, opinions often form clusters that no longer change, even without traitors.
-
-References
-----------
-.. [1] H. J. LeBlanc, H. Zhang, X. Koutsoukos, S. Sundaram, "Resilient asymptotic consensus in robust
-       networks", IEEE Journal on Selected Areas in Communications 31 (2013) 766-781,
-       doi:10.1109/JSAC.2013.130413.
+opinions?
+**Design.** The first three networks are real, and the others are random. Replicate k uses the same random numbers at
+every point.
 """
 
 from ..study import Answer, Small, Study, cell

@@ -1,22 +1,14 @@
 """Treaty: the ratification of a deal among n countries, of which k lie.
 
 **Question.** A treaty needs the votes of a majority, of two thirds or of all countries. How often is it ratified,
-blocked, ratified only because of false votes, or ratified in two versions? How does this depend on the quota, the
-number of liars and their behaviour? Does it matter whether the country that proposes the treaty lies?
-**Design.** There are 10 or 16 countries. Each country except the proposer approves of any given deal with a fixed
-probability, which is 1 or 0.7. The proposer chooses the deal that is best for itself, either among all deals or among
-the deals that enough countries approve of. There are up to 6 liars. If the proposer is honest, the liars either send no
-votes or vote for every deal. If the proposer is a liar, the liars collude, and the proposer sends different deals to
-the two halves of the other countries. Each point has 100 replicates. In each replicate, the countries have the same
-preferences for all numbers of liars.
-**Expected.** Two deals are never ratified if any two quorums share an honest party. Otherwise, colluding liars always
-get two deals ratified if all countries approve of everything. If countries approve with probability 0.7 and a majority
-is needed, two colluding liars among ten countries get two deals ratified in 6 % of the runs, and five liars in 37 %.
-With a quota of two thirds, four liars succeed in 5 % of the runs. If the proposer chooses a deal that enough countries
-approve of, the deal often has no more votes than it needs, and is easy to block. One silent country among ten blocks it
-in 10 % of the runs with a majority rule, in 30 % with two thirds, and always with unanimity. Silence and collusion
-reduce the gain of the liars. Liars that vote for every deal gain a little, and with unanimity they gain much. Honest
-countries then gain too, because the false votes help to reach such a high quota.
+blocked, ratified only because of false votes, or ratified in two versions? Does it matter whether the country that
+proposes the treaty lies?
+**Design.** Each country except the proposer approves of any given deal with a fixed probability. It is 1 with the
+reservation value 0, and 0.7 with 0.25. The proposer chooses the deal that is best for itself, either among all deals
+(`selfish`) or among the deals that enough countries approve of (`passable`). If the proposer is honest, the liars
+either send no votes (`silent`) or vote for every deal (`forging`). If the proposer is a liar, the liars collude, and
+the proposer sends different deals to the two halves of the other countries. In each replicate, the countries have the
+same preferences for all numbers of liars.
 """
 
 from ..study import Answer, Small, Study, cell

@@ -2,17 +2,10 @@
 
 **Question.** A client knows only the root hash of a disk, truncated to k bits. A server returns a false block with the
 genuine path of the true block. Does the client accept the false block with probability 2^-k?
-**Design.** There are two servers and one client, which reads one block. One server lies. The client asks this server
-first. If the client rejects the answer, it asks the honest server. Hashes are truncated to 2 to 12 bits: either all
-hashes in the tree, or only the root hash. The disks have 2, 64 or 4,096 blocks. The number d of hashes in a path of the
-tree is then 1, 6 or 12. Each run uses a different salt for its hash function, because in a single tree, the same few
-collisions would occur again and again. Each point has 4,000 replicates.
-**Expected.** If only the root is truncated, the probability is 2^-k for every number of blocks. If all hashes are
-truncated, it is 1 - (1 - 2^-k)^(d + 1), about (d + 1) 2^-k. The reason is that a collision on any level makes all
-higher hashes correct. With 2 bits on disks of 64 and 4,096 blocks, the client accepts fewer false blocks than that. The
-formula assumes independent levels. With so few different hashes, however, the same true hash, false hash and sibling
-often occur again on a higher level. If they gave no collision the first time, they give none the second time. This
-happens more often here because all blocks have the same content.
+**Design.** The client reads one block, and asks the lying server first. If it rejects the answer, it asks the honest
+server. Either all hashes in the tree are truncated, or only the root hash. With 2, 64 or 4,096 blocks (`keys`), a path
+of the tree has 1, 6 or 12 hashes. Each run uses a different salt for its hash function, because in a single tree, the
+same few collisions would occur again and again.
 """
 
 from ..study import Answer, Small, Study, cell

@@ -2,14 +2,8 @@
 
 **Question.** Two generals must attack together, but each message can be lost. Do more rounds, or more copies of each
 message, make the attack safe?
-**Design.** The generals have k = 1 to 20 rounds. A copy of a message is lost with probability p = 0.05, 0.2 or 0.5, and
-each message has r = 1, 2 or 3 copies. They use a handshake, in which messages confirm each other in turn, or a random
-key. Each point has 500 replicates.
-**Expected.** A message is lost with probability q = p^r. In a handshake, both attack with probability (1 - q)^k, and
-one attacks alone with probability q (1 - q)^(k - 1). If any general attacks, one therefore attacks alone with
-probability q, however many messages there are. Confirmations only make attacks rarer, and copies only reduce q. With a
-random key, both attack with probability 1 - q, and one attacks alone with probability (1 - (1 - q)^k) / k. More rounds
-therefore make this attack safer, but never completely safe.
+**Design.** Each copy of a message is lost with probability `loss`. The generals use a handshake, in which messages
+confirm each other in turn, or a random key.
 """
 
 from ..study import Answer, Small, Study, cell

@@ -1,21 +1,10 @@
 """The voter model: how long it takes until all parties have copied the same opinion.
 
-**Question.** In each meeting, a random party adopts the opinion of a random neighbour. At first, half of the parties
-have the opinion 0, and the others have the opinion 1. How many meetings does each party need until all agree, and how
-does this depend on the number of parties and the network?
-**Design.** 10 to 100 parties are linked in a complete network, a random regular network with four neighbours for each
-party, a star, or a ring. The first half of the nodes starts with the opinion 0. Each point has 100 replicates. A step
-is a single meeting, so that a run ends exactly when all agree. Only complete networks have 100 parties, and rings have
-at most 20, because a run on a ring has about n^3 / 8 meetings.
-**Expected.** On complete networks, the mean time equals the solution of a tridiagonal system: 5.81 steps for 10
-parties, 33.5 for 50, and 68.1 for 100, where a step has as many meetings as there are parties. This is close to n ln 2.
-Random regular networks take somewhat longer. On a star, the time hardly grows, because all parties copy the same
-hub [1]_. On a ring, it grows with the square of n, because opinions only change at the borders between two groups.
-
-References
-----------
-.. [1] V. Sood, S. Redner, "Voter model on heterogeneous graphs", Physical Review Letters 94 (2005) 178701,
-       doi:10.1103/PhysRevLett.94.178701.
+**Question.** In each meeting, a random party adopts the opinion of a random neighbour. How many meetings does each
+party need until all agree, and how does this depend on the number of parties and the network?
+**Design.** The first half of the nodes starts with the opinion 0, and the others with 1. A step of a run is a single
+meeting, so that the run ends exactly when all agree. Only complete networks have 100 parties, and rings have at most
+20, because a run on a ring has about n^3 / 8 meetings.
 """
 
 from ..study import Answer, Small, Study, cell

@@ -1,16 +1,9 @@
 """Wealth: the inequality of money after random exchanges, and the effect of parties that do not always pay.
 
-**Question.** How unequal is the final distribution of money? How does it depend on the amount of money, on the network
-of possible encounters, and on the number of parties that do not always pay?
-**Design.** 100 parties start with 1 or 10 coins each. In every encounter, one party has to give a coin to the other.
-Any two parties can meet, or only neighbours on a ring or on a network with hubs. 0, 10 or 50 parties are traitors. A
-traitor pays a coin only with probability 1/2. A run has 4,000 steps, and each point has 10 replicates.
-**Expected.** If all parties pay, the Gini coefficient agrees with theory on every network. Theory gives 0.66 for one
-coin per party, and 0.52 for 10 coins per party. The measured values are 0.67 to 0.69, and 0.51 to 0.54. With more
-money, the coefficient falls towards 1/2. With one coin per party, each of ten traitors finally holds 3.9 to 4.1 coins.
-With 10 coins per party, each of them holds 90 coins, so the ten traitors have nine tenths of all money. Theory gives
-3.93 and 91.2 coins. On a ring, money moves slowly, and each of them holds only 80 coins after 4,000 steps. Each of
-fifty traitors holds only 1.5 or 19 coins, because all 100 or 1,000 coins are only 2 or 20 for each of them.
+**Question.** In every encounter, one party has to give a coin to the other. How does the final distribution of money
+depend on its amount, on the network, and on the number of parties that do not always pay?
+**Design.** Only neighbours meet. The network `barabasi-albert` has hubs. A traitor pays a coin only with probability
+1/2.
 """
 
 from ..study import Answer, Small, Study, cell

@@ -1,8 +1,7 @@
 """My question: the time that gossip takes on a ring.
 
-**Question.** Does the number of meetings grow faster than the number of parties?
-**Design.** Rings of 5, 10 and 20 parties, 20 replicates.
-**Expected.** Yes: opinions have to travel around the ring.
+**Question.** Opinions have to travel around a ring. Does the number of meetings grow faster than the number of parties?
+**Design.** Each ring has twice as many parties as the one before, so that the growth is easy to see.
 """
 
 from accord.experiments import Study
