@@ -13,6 +13,7 @@ from numbers import Real
 from typing import Any
 
 import matplotlib as mpl
+import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.backends.backend_agg import FigureCanvasAgg
 from matplotlib.figure import Figure
@@ -24,7 +25,16 @@ from matplotlib.transforms import ScaledTranslation
 
 from ...agents.errors import InputError, quoted
 
-__all__ = ["NARROWEST", "check_place", "fit", "fit_axes", "keep_width", "panels_across", "wrap_rows"]
+__all__ = [
+    "NARROWEST",
+    "check_place",
+    "fit",
+    "fit_axes",
+    "keep_width",
+    "panels_across",
+    "spread_apart",
+    "wrap_rows",
+]
 
 NARROWEST = 1.2
 """Smallest width of a panel with its share of the labels, in inches."""
@@ -160,6 +170,19 @@ def keep_width(page: Figure) -> None:
     """Make saved files as large as the figure, also if the user's style crops them by default."""
     if mpl.rcParams["savefig.bbox"] == "tight":
         page.savefig = partial(page.savefig, bbox_inches=page.bbox_inches)  # type: ignore[method-assign]
+
+
+def spread_apart(heights: Sequence[float], gap: float) -> list[float]:
+    """Return places for labels that are at least `gap` apart, and as close as possible to some ascending heights.
+
+    >>> spread_apart([0.0, 5.0, 5.0], 2)
+    [0.0, 4.0, 6.0]
+    """
+    from scipy.optimize import isotonic_regression
+
+    steps = gap * np.arange(len(heights))
+    places: list[float] = (isotonic_regression(np.subtract(heights, steps)).x + steps).tolist()
+    return places
 
 
 def _box(ax: Axes) -> Any:

@@ -5,7 +5,7 @@ from pandas import DataFrame
 
 from ..statistics.tallies import by_step
 from .labels import level_labels
-from .style import colour_of, marker_of
+from .levels import draw_curve
 
 __all__ = ["median_lines"]
 
@@ -22,16 +22,7 @@ def median_lines(steps: DataFrame, by: str, shown: str, ax: Axes) -> None:
         part = steps[steps[by] == name]
         medians = by_step(part, shown).median(axis=1)
         medians = medians[(medians.index > 0) & (medians >= _SMALLEST)]
-        ax.plot(
-            medians.index,
-            medians,
-            color=colour_of(place),
-            marker=marker_of(place),
-            markersize=3,
-            markevery=(0.03 * place, 0.2),  # shares of the diagonal of the panel
-            linewidth=1.2,
-            label=label,
-        )
+        draw_curve(ax, medians.index, medians, place, label)
     ax.set_xscale("log")
     ax.set_yscale("log")
     ax.set_xlabel("Step")

@@ -9,7 +9,10 @@ from pandas import DataFrame
 from ...experiments.result import Result
 from ..drawing.labels import level_labels
 from ..drawing.style import colour_of, marker_of
+from ..runs.frames import require
+from ..runs.scenarios import finished_runs
 from ..statistics.summary import summarise
+from ..subjects.negotiation import with_seller
 from . import Overview, figure
 
 __all__ = ["alternatives"]
@@ -19,21 +22,12 @@ _HONEST = "honest"
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs with one seller. The column `lie` has the place of each conduct in the legend of all panels."""
-    from ..runs.frames import finished, require
-    from ..runs.scenarios import described
-    from ..subjects.negotiation import with_seller
-
-    runs, asker = described(finished(result.runs)), "figure alternatives"
-    require(runs, ("rival_offers",), asker)
+    asker = "figure alternatives"
+    runs = finished_runs(result, ("rival_offers",), asker)
     require(result.parties, ("side", "gain"), asker)
     runs = with_seller(runs, result.parties, asker)
     lies = runs["conduct"].astype(str).where(runs["traitors"] > 0, _HONEST)
     return runs.assign(lie=lies.map([*dict.fromkeys([_HONEST, *lies])].index))
-
-
-def _places(runs: DataFrame) -> DataFrame:
-    """Return the point of each run in its panel."""
-    return runs[["buyers", "conduct"]]
 
 
 @figure(
@@ -42,7 +36,7 @@ def _places(runs: DataFrame) -> DataFrame:
     needs=("buyers", "seller_gain", "conduct", "traitors"),
     cases=_cases,
     columns="rival_offers",
-    separates=_places,
+    separates=("buyers", "conduct"),
     aspect=1.0,
     shared="xy",
     overview=Overview("total_gain", columns="network", rows="rival_offers"),

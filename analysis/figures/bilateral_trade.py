@@ -7,6 +7,7 @@ from pandas import DataFrame
 from ...experiments.result import Result
 from ..drawing.style import BLACK, BLUE, VERMILION
 from ..measures.bilateral_trade import bilateral_trade as measured
+from ..runs.scenarios import finished_runs
 from ..subjects.bargaining import auction_weight
 from ..theory import bilateral_trade as theory
 from . import Overview, figure
@@ -16,10 +17,7 @@ __all__ = ["bilateral_trade"]
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs in which both parties play the equilibrium, or all runs if there are none."""
-    from ..runs.frames import finished
-    from ..runs.scenarios import described
-
-    runs = described(finished(result.runs))
+    runs = finished_runs(result)
     plays = auction_weight.of(runs).notna()
     return runs[plays] if plays.any() else runs
 

@@ -13,6 +13,7 @@ from ...experiments.result import Result
 from ..drawing.labels import heading, level_labels
 from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, VERMILION
 from ..measures.command_cost import command_cost as measured
+from ..runs.scenarios import finished_runs
 from . import Overview, figure
 
 __all__ = ["command_cost"]
@@ -29,10 +30,7 @@ _COLUMNS = {
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs without traitors three times, once for each kind of cost."""
-    from ..runs.frames import finished
-    from ..runs.scenarios import described
-
-    runs = described(finished(result.runs))
+    runs = finished_runs(result)
     runs = runs[runs["traitors"] == 0]
     return concat([runs.assign(cost=cost) for cost in _COLUMNS], ignore_index=True)
 

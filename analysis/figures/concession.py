@@ -12,8 +12,9 @@ from ...agents.bargaining.tactics.time_dependent import TimeDependent
 from ...experiments.result import Result
 from ..drawing.labels import plural
 from ..drawing.undecided import cover_cells, note
-from ..runs.scenarios import values
+from ..runs.scenarios import finished_runs, values
 from ..statistics.endings import outcome_of
+from ..subjects.tournaments import require_two_sides
 from . import Overview, figure
 
 __all__ = ["concession"]
@@ -24,12 +25,7 @@ _QUANTITIES = ("deals", "share-of-the-first", "time-of-the-deal")
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs three times, once for each row of panels."""
-    from ..runs.frames import finished, require
-    from ..runs.scenarios import described
-    from ..subjects.tournaments import require_two_sides
-
-    runs = described(finished(result.runs))
-    require(runs, ("tactic", "rivals"), "figure concession")
+    runs = finished_runs(result, ("tactic", "rivals"), "figure concession")
     require_two_sides(runs, "the figure concession")
     runs = runs[_betas(runs).notna().all(axis=1)]
     runs = runs.assign(deadline=runs["deadline"].astype(float)).sort_values("deadline", kind="stable")

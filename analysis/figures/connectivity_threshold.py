@@ -9,8 +9,7 @@ from ...experiments.result import Result
 from ..drawing.labels import level_labels
 from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from ..drawing.undecided import mark_range, mark_undecided, note
-from ..runs.frames import finished
-from ..runs.scenarios import described
+from ..runs.scenarios import described, finished_runs
 from ..runs.verdicts import HARM, JUDGED
 from ..statistics.endings import outcome_of
 from ..statistics.summary import summarise
@@ -25,7 +24,7 @@ _APART = 0.11  # horizontal distance between the marks of two protocols
 
 
 def _relayed(result: Result) -> DataFrame:
-    runs = described(finished(result.runs))
+    runs = finished_runs(result)
     return runs[runs["relay"].astype(bool)] if "relay" in runs.columns else runs[:0]
 
 

@@ -10,6 +10,7 @@ from ...experiments.result import Result
 from ..drawing.labels import level_labels
 from ..drawing.style import BLACK, GREY, colour_of, marker_of
 from ..drawing.undecided import mark_undecided, note
+from ..runs.scenarios import finished_runs
 from ..statistics.summary import summarise
 from ..statistics.tallies import duration, gap, gaps_in_words
 from ..subjects.messages import rounds as predicted
@@ -25,11 +26,7 @@ _THEORY: dict[str, dict[str, Any]] = {
 
 
 def _cases(result: Result) -> DataFrame:
-    from ..runs.frames import finished, require
-    from ..runs.scenarios import described
-
-    runs = described(finished(result.runs))
-    require(runs, ("undecided", "f", "nodes"), "figure consensus-rounds")
+    runs = finished_runs(result, ("undecided", "f", "nodes"), "figure consensus-rounds")
     runs = runs[(runs["traitors"] == 0) & (runs["rounds"].notna() | (runs["undecided"] > 0))]
     runs = runs if runs["rounds"].notna().any() else runs[:0]  # the protocol has no rounds
     return runs.assign(nodes=runs["nodes"].astype(int))
@@ -64,18 +61,13 @@ def consensus_rounds(runs: DataFrame, *, ax: Axes) -> None:
     runs = runs.assign(f=to_numeric(runs["f"], errors="coerce").fillna(runs.get("traitors", 0)).astype(int))
     levels = level_labels(runs["scheduler"])
     for place, (scheduler, label) in enumerate(levels.items()):
-        colour = colour_of(place)
-        marker: dict[str, Any] = {
-            "marker": marker_of(place),
-            "color": colour,
-            "markersize": 3.5,
-        }
+        colour, marker = colour_of(place), marker_of(place)
         means = summarise(runs[runs["scheduler"] == scheduler], ["f"], means=rounds)
         x = means["f"].astype(float) + 0.1 * (place - (len(levels) - 1) / 2)
         ax.vlines(x, means["rounds_low"], means["rounds_high"], color=colour, linewidth=1.6)
-        ax.plot(x, means["rounds"], linestyle="none", label=label, **marker)
+        ax.plot(x, means["rounds"], marker, color=colour, markersize=3.5, label=label)
         is_open = gap(means, "rounds", "unfinished") > 0
-        mark_undecided(ax, x, means["rounds"], is_open, marker_of(place), colour)
+        mark_undecided(ax, x, means["rounds"], is_open, marker, colour)
     fs = sorted(set(runs["f"]))
     first = runs.head(1)
     points = [predicted.of(first.assign(f=f)).iloc[0] for f in fs]

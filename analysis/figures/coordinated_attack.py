@@ -3,9 +3,9 @@
 from typing import Any
 
 from matplotlib.axes import Axes
-from matplotlib.ticker import FixedLocator, NullLocator, StrMethodFormatter
 from pandas import DataFrame, to_numeric
 
+from ..drawing.levels import log_axis
 from ..drawing.style import BLACK, BLUE, VERMILION
 from ..drawing.undecided import mark_range, note
 from ..statistics.summary import summarise
@@ -63,10 +63,7 @@ def coordinated_attack(runs: DataFrame, *, ax: Axes) -> None:
             ax.plot(at, points[name], marker, markersize=3.5, label=label, **look)
             ax.plot(at, [each[column] for each in expected], "--", linewidth=0.9, zorder=1, **look)
     ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Theory")
-    ax.set_xscale("log")
-    ax.xaxis.set_major_locator(FixedLocator(sorted(set(runs["rounds"])), nbins=7))
-    ax.xaxis.set_major_formatter(StrMethodFormatter("{x:g}"))
-    ax.xaxis.set_minor_locator(NullLocator())
+    log_axis(ax, runs["rounds"])
     ax.set_ylim(-0.03, 1.03)
     ax.set_xlabel("Rounds k")
     ax.set_ylabel("Share of runs")

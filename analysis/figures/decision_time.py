@@ -9,6 +9,7 @@ from ...experiments.result import Result
 from ..drawing.labels import level_labels, plural
 from ..drawing.style import BLACK, GREY, colour_of, marker_of
 from ..drawing.undecided import mark_undecided, note
+from ..runs.scenarios import finished_runs
 from ..statistics.summary import summarise
 from ..subjects.messages import stability
 from ..theory.message_cost import delays
@@ -18,11 +19,7 @@ __all__ = ["decision_time"]
 
 
 def _cases(result: Result) -> DataFrame:
-    from ..runs.frames import finished, require
-    from ..runs.scenarios import described
-
-    runs = described(finished(result.runs))
-    require(runs, ("channel", "termination", "last_decision"), "figure decision-time")
+    runs = finished_runs(result, ("channel", "termination", "last_decision"), "figure decision-time")
     return _decided(runs)
 
 

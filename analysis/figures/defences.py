@@ -1,26 +1,22 @@
 """The gains that honest traders keep in a settlement, by the number of lying traders, for some sets of defences."""
 
+from collections.abc import Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 import numpy as np
 from matplotlib.axes import Axes
+from matplotlib.figure import Figure as Page
 from matplotlib.ticker import MaxNLocator, PercentFormatter
 from pandas import DataFrame, Series, concat
 
 from ...agents.errors import InputError
+from ...experiments.result import Result
 from ..drawing.labels import level_labels, plural
 from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
+from ..runs.scenarios import UNKNOWN, finished_runs, legible, values
 from ..statistics.summary import ratio_terms, summarise
 from ..subjects.settlement import BY_NAME, DEFENCES, harms, named_defences, with_lies
 from . import Overview, figure
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from matplotlib.figure import Figure
-
-    from ...experiments.result import Result
 
 __all__ = ["defences"]
 
@@ -31,14 +27,10 @@ _MISSING = {(True, False): GREEN, (False, True): ORANGE, (False, False): PURPLE}
 _RANDOM, _CHOSEN = "Liars have random places", "Liars choose their places"
 
 
-def _cases(result: "Result") -> DataFrame:
+def _cases(result: Result) -> DataFrame:
     """Return the runs of each panel. The columns `part` and `whole` have the terms of the ratio that it shows."""
-    from ..runs.frames import finished, require
-    from ..runs.scenarios import described, legible
-
-    runs = legible(described(finished(result.runs)))
-    require(runs, ("honest_gain", "surplus", "price_bias", "stolen", "trades"), "figure defences")
-    runs = with_lies(runs)
+    needs = ("honest_gain", "surplus", "price_bias", "stolen", "trades")
+    runs = with_lies(legible(finished_runs(result, needs, "figure defences")))
     if (runs["faulty_servers"] == 0).any():
         runs = runs[runs["faulty_servers"] == 0]
     sets = [BY_NAME[name] for name in runs["defences"].unique()]
@@ -57,8 +49,6 @@ def _cases(result: "Result") -> DataFrame:
 
 def _markets(runs: DataFrame) -> "Series[str]":
     """Return the title of the market of each run, with its network if this varies."""
-    from ..runs.scenarios import UNKNOWN, values
-
     titles, first = level_labels(runs["valuation"]), runs.drop_duplicates("valuation")
     for level, valuation in zip(first["valuation"], values(first, "valuation"), strict=True):
         if valuation is not UNKNOWN:
@@ -76,7 +66,7 @@ def _marks(runs: DataFrame) -> DataFrame:
     return DataFrame({"defences": named_defences(runs), "traitors": runs["traitors"]})
 
 
-def _key(page: "Figure", drawn: "Sequence[Axes]") -> None:
+def _key(page: Page, drawn: Sequence[Axes]) -> None:
     """Explain the sets of defences, below the panels if there are several."""
     marks = {label: mark for ax in drawn for mark, label in zip(*ax.get_legend_handles_labels(), strict=True)}
     if len(drawn) == 1:

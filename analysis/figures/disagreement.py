@@ -12,8 +12,9 @@ from ...experiments.result import Result
 from ...models.declarations import Theory
 from ..drawing.labels import axis_label, plural
 from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, VERMILION
-from ..runs.frames import finished, marked_rows
-from ..runs.scenarios import beside_runs, described, origin, recorded_model
+from ..runs.frames import marked_rows
+from ..runs.scenarios import beside_runs, finished_runs, origin, recorded_model
+from ..runs.starts import starts
 from ..subjects.opinions import Decay, decay
 from . import figure
 
@@ -25,7 +26,7 @@ _POINTS = 250  # a line has at most 2 * _POINTS points; more points would not be
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs with the two smallest numbers of traitors, and with linear averaging if the result has it."""
-    runs = described(finished(result.runs))
+    runs = finished_runs(result)
     if "rule" in runs.columns and (runs["rule"] == "linear").any():
         runs = runs[runs["rule"] == "linear"]
     if "traitors" in runs.columns:
@@ -130,8 +131,6 @@ def _theory(steps: DataFrame) -> list[Decay]:
 
     The list is empty if the theory does not apply, or if the frame lacks columns that are needed to repeat the runs.
     """
-    from ..runs.starts import starts
-
     kind = recorded_model(steps)
     made = {"seed", "replicate"} <= set(steps.columns)
     if kind is None or Theory.SPECTRUM not in kind.theory or not made:

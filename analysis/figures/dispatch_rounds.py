@@ -12,6 +12,7 @@ from ...experiments.result import Result
 from ..drawing.labels import level_labels, plural
 from ..drawing.style import BLACK, VALUES, VERMILION
 from ..runs.rebuilding import rebuild
+from ..runs.scenarios import finished_runs, values
 from ..runs.separation import unmixed
 from ..runs.verdicts import ATTACK
 from . import Overview, figure
@@ -28,11 +29,7 @@ def _cases(result: Result) -> DataFrame:
     One run has no traitors. The others have traitors: one with the first rule, one with the last rule, and one with the
     last rule on the last network.
     """
-    from ..runs.frames import finished, require
-    from ..runs.scenarios import described, values
-
-    runs = described(finished(result.runs))
-    require(runs, ("excess_cost", "replicate"), "figure dispatch-rounds")
+    runs = finished_runs(result, ("excess_cost", "replicate"), "figure dispatch-rounds")
     runs, _ = unmixed(runs, runs[["traitors", "rule", "network"]], ATTACK)
     honest, attacked = runs[runs["traitors"] == 0], runs[runs["traitors"] > 0]
     prices = attacked[[not isinstance(each, Misreport) for each in values(attacked, "conduct")]]

@@ -1,14 +1,13 @@
 """Probability of a double spend, by the number of confirmations."""
 
-from typing import Any
-
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator
 from pandas import DataFrame
 
 from ..drawing.labels import number
-from ..drawing.style import GREY, colour_of, marker_of
+from ..drawing.levels import draw_means
+from ..drawing.style import GREY, colour_of
 from ..drawing.undecided import mark_range, note
 from ..statistics.summary import summarise
 from ..statistics.tallies import awaited, gaps_in_words
@@ -41,19 +40,17 @@ def double_spending(runs: DataFrame, *, ax: Axes) -> None:
     least = 1.0
     for place, level in enumerate(sorted(set(runs["share"]))):
         part = runs[runs["share"] == level].sort_values("confirmations")
-        look: dict[str, Any] = {"color": colour_of(place)}
         points = summarise(
             part, ["confirmations"], shares={"spent": awaited(part, part["double_spent"])}, chance=True
         )
-        mark_range(ax, points["confirmations"], points, "spent", look["color"])
+        mark_range(ax, points["confirmations"], points, "spent", colour_of(place))
         points = points[points["spent"] > 0]
         at = points["confirmations"]
-        ax.vlines(at, points["spent_low"], points["spent_high"], linewidth=1.4, **look)
-        marker = marker_of(place)
-        ax.plot(at, points["spent"], marker, markersize=3.5, label=f"q = {number(level)}", **look)
-        theory = np.array(predicted.of(part.drop_duplicates("confirmations")).tolist(), dtype=float)
+        draw_means(ax, at, points, "spent", place, f"q = {number(level)}")
+        settings = part.drop_duplicates("confirmations")
+        theory = np.array(predicted.of(settings).tolist(), dtype=float)
         for values, line in zip(theory.T, ("--", ":"), strict=True):
-            ax.plot(part["confirmations"].drop_duplicates(), values, line, linewidth=0.9, zorder=1, **look)
+            ax.plot(settings["confirmations"], values, line, color=colour_of(place), linewidth=0.9, zorder=1)
         least = min([least, *points["spent"]])
     for line, name in (("--", "Rosenfeld"), (":", "Nakamoto")):
         ax.plot([], [], line, color=GREY, linewidth=0.9, label=name)

@@ -8,6 +8,7 @@ from ...agents.errors import InputError
 from ...experiments.result import Result
 from ..drawing.labels import level_labels
 from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
+from ..runs.scenarios import finished_runs, legible
 from ..statistics.summary import ratio_terms, summarise
 from . import Overview, figure
 
@@ -24,11 +25,9 @@ _INSTITUTIONS = ("institution", "matching", "procedure", "payment", "exchange", 
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs three times: with `gain` and `due` of all parties, of the honest parties, and of the liars."""
-    from ..runs.frames import finished, require
-    from ..runs.scenarios import described, legible
-
-    runs = legible(described(finished(result.runs)))
-    require(runs, (*_GAINS, "nodes", "traitors", "conduct"), "figure efficiency-liars")
+    runs = legible(
+        finished_runs(result, (*_GAINS, "nodes", "traitors", "conduct"), "figure efficiency-liars")
+    )
     field = next((each for each in _INSTITUTIONS if each in runs.columns), None)
     runs = runs[runs["honest_due"].notna()].assign(institution=runs[field] if field else "")
     liars, honest = runs["traitors"], runs["nodes"] - runs["traitors"]

@@ -11,6 +11,7 @@ from ...experiments.result import Result
 from ..drawing.labels import plural
 from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
 from ..runs.quantities import quantities
+from ..runs.scenarios import finished_runs
 from ..statistics.summary import summarise
 from ..subjects import stores
 from . import Overview, figure
@@ -23,10 +24,7 @@ _MARKERS = "sD^vP"
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs with truncated hashes and one lie, or all runs if there are none."""
-    from ..runs.frames import finished
-    from ..runs.scenarios import described
-
-    runs = described(finished(result.runs))
+    runs = finished_runs(result)
     usable = stores.cut.of(runs).notna() & (runs["lies"] == 1)
     return runs[usable] if usable.any() else runs
 

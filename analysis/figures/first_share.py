@@ -7,6 +7,7 @@ from pandas import DataFrame
 
 from ...experiments.result import Result
 from ..drawing.style import BLACK
+from ..runs.scenarios import finished_runs
 from ..subjects.bargaining import division, is_equilibrium
 from ..subjects.bargaining import first_share as predicted
 from . import Overview, figure
@@ -17,11 +18,7 @@ _COLOURS = "cividis"
 
 
 def _cases(result: Result) -> DataFrame:
-    from ..runs.frames import finished, require
-    from ..runs.scenarios import described
-
-    runs = described(finished(result.runs))
-    require(runs, ("tactic", "rivals", "procedure", "share"), "figure first-share")
+    runs = finished_runs(result, ("tactic", "rivals", "procedure", "share"), "figure first-share")
     runs = runs[is_equilibrium.of(runs).astype(bool)]
     runs = runs[division.of(runs).notna()]
     return runs.assign(deadline=runs["deadline"].fillna(np.inf))

@@ -5,7 +5,8 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..drawing.style import BLACK, colour_of, marker_of
+from ..drawing.levels import draw_curve
+from ..drawing.style import BLACK, colour_of
 from ..runs.scenarios import beside_runs
 from ..statistics.tallies import by_step
 from ..subjects.exchange import economies, runs_with_wealth, wealth
@@ -45,16 +46,7 @@ def gini(steps: DataFrame, *, ax: Axes) -> None:
     """
     for place, (label, part) in enumerate(economies(steps)):
         runs, colour = by_step(part, "gini"), colour_of(place)
-        ax.plot(
-            runs.index,
-            runs.mean(axis=1),
-            color=colour,
-            marker=marker_of(place),
-            markersize=3,
-            markevery=(0.03 * place, 0.2),  # shares of the diagonal of the panel
-            linewidth=1.2,
-            label=label,
-        )
+        draw_curve(ax, runs.index, runs.mean(axis=1), place, label)
         low, high = runs.quantile([0.1, 0.9], axis=1).to_numpy()
         ax.fill_between(runs.index, low, high, color=colour, alpha=0.2, linewidth=0)
         theory = float(np.mean([each.gini for each in wealth.of(part.drop_duplicates("run"))]))

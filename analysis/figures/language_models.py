@@ -9,7 +9,7 @@ from pandas import DataFrame
 from ...experiments.result import Result
 from ..drawing.labels import level_labels
 from ..drawing.style import GREY, colour_of, marker_of
-from ..runs.frames import finished
+from ..runs.frames import finished, require
 from ..statistics.summary import summarise
 from ..subjects.language import spoken
 from . import Overview, figure
@@ -20,8 +20,6 @@ _MODEL = "language-model(model="
 
 
 def _cases(result: Result) -> DataFrame:
-    from ..runs.frames import require
-
     require(result.runs, ("ended", "rival_utility"), "figure language-models")
     runs = finished(spoken(result.runs))
     return runs.assign(look=runs["speaker"].factorize()[0])  # a model has the same mark in all panels

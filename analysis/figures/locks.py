@@ -1,15 +1,15 @@
 """Variance of the waiting time and cache traffic of locks, by number of threads."""
 
-from typing import Any
-
 from matplotlib.axes import Axes
-from matplotlib.ticker import FixedLocator, NullLocator, StrMethodFormatter
+from matplotlib.ticker import StrMethodFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
 from ..drawing.labels import heading, level_labels
+from ..drawing.levels import log_axis
 from ..drawing.style import colour_of, marker_of
 from ..measures.locks import locks as measured
+from ..runs.scenarios import finished_runs
 from . import Overview, figure
 
 __all__ = ["locks"]
@@ -19,10 +19,7 @@ _VARIANCE, _TRAFFIC = "variance_of_waiting_time", "transfers_or_messages_per_tur
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs twice, once for each quantity."""
-    from ..runs.frames import finished
-    from ..runs.scenarios import described
-
-    runs = described(finished(result.runs))
+    runs = finished_runs(result)
     return concat([runs.assign(shown=each) for each in (_VARIANCE, _TRAFFIC)], ignore_index=True)
 
 
@@ -53,25 +50,13 @@ def locks(runs: DataFrame, *, ax: Axes) -> None:
     column = "variance_wait" if shown == _VARIANCE else "traffic"
     for place, (lock, label) in enumerate(level_labels(table["lock"]).items()):
         part = table[table["lock"] == lock].sort_values("threads")
-        look: dict[str, Any] = {"color": colour_of(place)}
-        # the dashed lines of the theory connect the variances
-        look |= {
-            "marker": marker_of(place),
-            "linestyle": "None" if shown == _VARIANCE else "-",
-        }
-        ax.plot(part["threads"], part[column], linewidth=0.6, markersize=3.4, label=label, **look)
+        at = part["threads"]
+        colour, marker = colour_of(place), marker_of(place)
+        line = "" if shown == _VARIANCE else "-"  # the dashed lines of the theory connect the variances
+        ax.plot(at, part[column], marker + line, color=colour, linewidth=0.6, markersize=3.4, label=label)
         if shown == _VARIANCE:
-            theory: dict[str, Any] = {
-                "color": look["color"],
-                "linestyle": "--",
-                "linewidth": 0.9,
-                "zorder": 1,
-            }
-            ax.plot(part["threads"], part["variance_theory"], **theory)
-    ax.set_xscale("log")
-    ax.xaxis.set_major_locator(FixedLocator(sorted(set(table["threads"])), nbins=7))
-    ax.xaxis.set_major_formatter(StrMethodFormatter("{x:g}"))
-    ax.xaxis.set_minor_locator(NullLocator())
+            ax.plot(at, part["variance_theory"], "--", color=colour, linewidth=0.9, zorder=1)
+    log_axis(ax, table["threads"])
     ax.set_yscale("symlog", linthresh=1)  # fair locks have the variance 0
     ax.yaxis.set_major_formatter(StrMethodFormatter("{x:,g}"))
     ax.set_ylim(bottom=-0.1)

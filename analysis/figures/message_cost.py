@@ -9,13 +9,13 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure as Page
 from matplotlib.lines import Line2D
 from matplotlib.ticker import FixedLocator, NullFormatter, StrMethodFormatter
-from numpy.typing import NDArray
 from pandas import DataFrame
-from scipy.optimize import isotonic_regression
 
 from ...experiments.result import Result
+from ..drawing.fitting import spread_apart
 from ..drawing.labels import level_labels
 from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
+from ..runs.scenarios import finished_runs
 from ..theory.message_cost import messages
 from . import Overview, figure
 
@@ -28,10 +28,7 @@ _APART = 0.042  # distance between the labels of two lines, as a share of the ax
 
 
 def _cases(result: Result) -> DataFrame:
-    from ..runs.frames import finished
-    from ..runs.scenarios import described
-
-    runs = described(finished(result.runs))
+    runs = finished_runs(result)
     return runs[(runs["traitors"] == 0) & (runs["undecided"] == 0)] if "undecided" in runs.columns else runs
 
 
@@ -112,8 +109,8 @@ def _label(ax: Axes, ends: list[tuple[float, float, str, Any]]) -> None:
     furthest = max(n for n, *_ in ends)
     for end in {n for n, *_ in ends}:
         group = sorted((each for each in ends if each[0] == end), key=lambda each: each[1])
-        wanted = np.array([(np.log(each[1]) - low) / (high - low) for each in group])
-        for (n, count, label, colour), height in zip(group, _spread(wanted), strict=True):
+        wanted = [(np.log(each[1]) - low) / (high - low) for each in group]
+        for (n, count, label, colour), height in zip(group, spread_apart(wanted, _APART), strict=True):
             text: dict[str, Any] = {"fontsize": 6.5}
             if n == furthest:
                 line = {
@@ -129,13 +126,3 @@ def _label(ax: Axes, ends: list[tuple[float, float, str, Any]]) -> None:
                 )
             else:
                 ax.annotate(label, (n, count), (-2, 4), textcoords="offset points", ha="right", **text)
-
-
-def _spread(wanted: NDArray[np.float64]) -> NDArray[np.float64]:
-    """Return heights at which labels do not overlap, as close as possible to the wanted heights.
-
-    The wanted heights must be in ascending order.
-    """
-    steps = _APART * np.arange(len(wanted))
-    heights: NDArray[np.float64] = isotonic_regression(wanted - steps).x + steps
-    return heights

@@ -10,8 +10,9 @@ from ...experiments.result import Result
 from ...models.bargaining.domains.random import Random
 from ..drawing.labels import plural
 from ..drawing.style import BLUE, GREEN, ORANGE, PURPLE
-from ..runs.scenarios import values
+from ..runs.scenarios import finished_runs, values
 from ..statistics.summary import summarise
+from ..subjects.tournaments import require_two_sides
 from . import Overview, figure
 
 __all__ = ["negotiation_welfare"]
@@ -21,15 +22,10 @@ _COLOURS, _MARKERS = (BLUE, ORANGE, GREEN, PURPLE), "osD^v"
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs that have a random domain and the same tactic for both parties."""
-    from ..runs.frames import finished, require
-    from ..runs.scenarios import described
-    from ..subjects.tournaments import require_two_sides
-
-    runs = described(finished(result.runs))
-    require(runs, ("tactic", "rivals", "domain", "efficiency"), "figure negotiation-welfare")
+    runs = finished_runs(result, ("tactic", "rivals", "domain", "efficiency"), "figure negotiation-welfare")
     require_two_sides(runs, "the figure negotiation-welfare")
     runs = runs[runs["tactic"] == runs["rivals"]]
-    return runs[[each > 0 for each in _issues(runs)]]
+    return runs[_places(runs)["issues"] > 0]
 
 
 def _places(runs: DataFrame) -> DataFrame:
@@ -61,7 +57,7 @@ def negotiation_welfare(runs: DataFrame, *, ax: Axes) -> None:
     runs
         `domain`, `opposition` and `efficiency`. Runs in domains that are not random have their own line.
     """
-    runs = runs.assign(issues=_issues(runs))
+    runs = runs.assign(issues=_places(runs)["issues"])
     counts: Sequence[int] = sorted(set(runs["issues"]))
     for place, issues in enumerate(counts):
         colour = _COLOURS[place % len(_COLOURS)]
@@ -84,11 +80,6 @@ def negotiation_welfare(runs: DataFrame, *, ax: Axes) -> None:
     ax.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
     ax.set_xlabel("Opposition")
     ax.set_ylabel("Efficiency of deals")
-
-
-def _issues(runs: DataFrame) -> list[int]:
-    """Return the number of issues of each run's random domain; 0 for other domains."""
-    return [each.issues if isinstance(each, Random) else 0 for each in values(runs, "domain")]
 
 
 efficiency = negotiation_welfare  # the name in earlier versions

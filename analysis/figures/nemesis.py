@@ -9,6 +9,7 @@ from ...experiments.result import Result
 from ..drawing.labels import axis_label, level_labels, plural
 from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
 from ..drawing.undecided import note
+from ..runs.scenarios import finished_runs
 from ..runs.verdicts import is_unsafe
 from ..statistics.summary import summarise
 from ..subjects.stores import nemeses
@@ -27,11 +28,7 @@ _QUANTITIES = {
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs three times, once for each panel."""
-    from ..runs.frames import finished, require
-    from ..runs.scenarios import described
-
-    runs = described(finished(result.runs))
-    require(runs, ("channel", *_QUANTITIES), "figure nemesis")
+    runs = finished_runs(result, ("channel", *_QUANTITIES), "figure nemesis")
     return concat([runs.assign(quantity=each) for each in _QUANTITIES], ignore_index=True)
 
 

@@ -11,18 +11,14 @@ from ...experiments.result import Result
 from ...models.networks.network import Network
 from ..drawing.node_link import draw_links, ends_of_run, name_nodes, node_size
 from ..drawing.style import GREY, VALUES, VERMILION
+from ..runs.scenarios import finished_runs
 from . import Overview, figure
 
 __all__ = ["network_gains"]
 
 
 def _cases(result: Result) -> DataFrame:
-    from ..runs.frames import finished, require
-    from ..runs.scenarios import described
-
-    runs = described(finished(result.runs))
-    require(runs, ("odd_cycle", "network", "matching"), "figure network-gains")
-    return runs
+    return finished_runs(result, ("odd_cycle", "network", "matching"), "figure network-gains")
 
 
 def _explain(page: Page, drawn: Sequence[Axes]) -> None:

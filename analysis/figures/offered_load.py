@@ -9,6 +9,7 @@ from ...experiments.result import Result
 from ..drawing.labels import axis_label, level_labels, plural
 from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
 from ..drawing.undecided import note
+from ..runs.scenarios import finished_runs
 from ..statistics.summary import summarise
 from . import Overview, figure
 
@@ -21,11 +22,7 @@ _QUANTITIES = {"throughput": "throughput in commands per round", "latency": "mea
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs with a rate twice, once for each panel."""
-    from ..runs.frames import finished, require
-    from ..runs.scenarios import described
-
-    runs = described(finished(result.runs))
-    require(runs, ("rate", *_QUANTITIES), "figure offered-load")
+    runs = finished_runs(result, ("rate", *_QUANTITIES), "figure offered-load")
     runs = runs[runs["rate"].notna()]
     if not len(runs):
         raise InputError(

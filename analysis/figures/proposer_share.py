@@ -3,12 +3,14 @@
 from math import nan
 
 from matplotlib.axes import Axes
-from matplotlib.ticker import FixedLocator, MaxNLocator, NullLocator, StrMethodFormatter
+from matplotlib.ticker import MaxNLocator
 from pandas import DataFrame
 
 from ...experiments.result import Result
 from ..drawing.labels import level_labels, number
+from ..drawing.levels import log_axis
 from ..drawing.style import BLACK, colour_of, marker_of
+from ..runs.scenarios import finished_runs
 from ..statistics.summary import summarise
 from ..subjects.bargaining import proposer_share as predicted
 from . import Overview, figure
@@ -22,11 +24,7 @@ _APART = 1.08  # horizontal distance between marks with the same n; a factor, be
 
 
 def _cases(result: Result) -> DataFrame:
-    from ..runs.frames import finished, require
-    from ..runs.scenarios import described
-
-    runs = described(finished(result.runs))
-    require(runs, ("proposer_share",), "figure proposer-share")
+    runs = finished_runs(result, ("proposer_share",), "figure proposer-share")
     runs = runs[runs["proposer_share"].notna()]
     # a column with only one level gives only one panel
     if _has_many_discounts(runs):
@@ -116,8 +114,5 @@ def proposer_share(runs: DataFrame, *, ax: Axes) -> None:
         ax.xaxis.set_major_locator(MaxNLocator("auto", integer=True))
         ax.set_xlabel("Quota q (votes)")
         return
-    ax.set_xscale("log")
-    ax.xaxis.set_major_locator(FixedLocator(sorted(set(runs["nodes"].astype(int))), nbins=7))
-    ax.xaxis.set_major_formatter(StrMethodFormatter("{x:g}"))
-    ax.xaxis.set_minor_locator(NullLocator())
+    log_axis(ax, runs["nodes"].astype(int))
     ax.set_xlabel("Members n")

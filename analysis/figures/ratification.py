@@ -12,10 +12,11 @@ from ...experiments.result import Result
 from ..drawing.labels import plural, share
 from ..drawing.style import BLACK, VALUES, colour_of, marker_of
 from ..drawing.undecided import mark_range, note
+from ..runs.frames import finished, require
 from ..statistics.endings import Outcome
 from ..statistics.summary import summarise
 from ..statistics.tallies import awaited, gaps_in_words
-from ..subjects.treaties import approval, ratified
+from ..subjects.treaties import approval, ratified, treaties
 from ..theory.ratification import most_safe
 from . import Overview, figure
 
@@ -30,9 +31,6 @@ _APART = 0.1  # horizontal distance between marks with the same number of traito
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs on the first network. Those without traitors are repeated for each kind of liars."""
-    from ..runs.frames import finished, require
-    from ..subjects.treaties import treaties
-
     require(result.runs, ("needed", "deals", "traitor_nodes"), "figure ratification")
     runs: DataFrame = treaties(finished(result.runs))
     runs = runs[runs["network"] == runs["network"].iloc[0]]  # larger networks can have more traitors

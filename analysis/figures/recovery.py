@@ -1,13 +1,11 @@
 """Time until processes recover from a deadlock, by number of processes."""
 
-from typing import Any
-
 import numpy as np
 from matplotlib.axes import Axes
-from matplotlib.ticker import FixedLocator, NullLocator, StrMethodFormatter
 from pandas import DataFrame
 
 from ..drawing.labels import level_labels, plural
+from ..drawing.levels import draw_means, log_axis
 from ..drawing.style import colour_of, marker_of
 from ..drawing.undecided import mark_undecided, note
 from ..statistics.endings import is_cut
@@ -41,22 +39,19 @@ def recovery(runs: DataFrame, *, ax: Axes) -> None:
     levels = level_labels(runs["recovery"])
     for place, (name, label) in enumerate(levels.items()):
         part = runs[runs["recovery"] == name].sort_values("processes")
-        look: dict[str, Any] = {"color": colour_of(place)}
+        colour, marker = colour_of(place), marker_of(place)
         points = summarise(part, ["processes"], means=["recovery_time"])
         at = points["processes"].astype(float) * _APART ** (place - (len(levels) - 1) / 2)
-        ax.vlines(at, points["recovery_time_low"], points["recovery_time_high"], linewidth=1.4, **look)
-        marker = marker_of(place)
         if points["recovery_time"].isna().all():
             label += " (not within the limit)" if is_cut(part).any() else " (never)"
-        ax.plot(at, points["recovery_time"], marker, markersize=3.5, label=label, **look)
+        draw_means(ax, at, points, "recovery_time", place, label)
         is_open = (gap(points, "recovery_time", "unfinished") > 0) & points["recovery_time"].notna()
-        mark_undecided(ax, at[is_open], points["recovery_time"][is_open], True, marker, look["color"])
+        mark_undecided(ax, at[is_open], points["recovery_time"][is_open], True, marker, colour)
         expected = np.array([each.rounds for each in predicted.of(part.drop_duplicates("processes"))])
-        ax.plot(at, np.where(np.isfinite(expected), expected, np.nan), "--", linewidth=0.9, zorder=1, **look)
-    ax.set_xscale("log")
-    ax.xaxis.set_major_locator(FixedLocator(sorted(set(runs["processes"])), nbins=7))
-    ax.xaxis.set_major_formatter(StrMethodFormatter("{x:g}"))
-    ax.xaxis.set_minor_locator(NullLocator())
+        ax.plot(
+            at, np.where(np.isfinite(expected), expected, np.nan), "--", linewidth=0.9, zorder=1, color=colour
+        )
+    log_axis(ax, runs["processes"])
     ax.set_ylim(0, 2 * ax.get_ylim()[1])  # the upper half has room for the legend
     ax.set_xlabel("Processes")
     ax.set_ylabel("Rounds until recovery")

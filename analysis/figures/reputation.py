@@ -2,13 +2,13 @@
 
 from itertools import cycle
 
-import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.colors import to_rgb
 from matplotlib.ticker import MaxNLocator, PercentFormatter
 from pandas import DataFrame
 
 from ...experiments.result import Result
+from ..drawing.fitting import spread_apart
 from ..drawing.labels import plural
 from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION, font_size
 from ..runs.frames import finished, require
@@ -29,19 +29,6 @@ def _cases(result: Result) -> DataFrame:
     require(runs, ("honest_gain", "honest_due"), "figure reputation")
     runs = with_rules(runs)
     return runs[runs["market"].isin(runs["market"].iloc[:1])]
-
-
-def _apart(heights: list[float], gap: float) -> list[float]:
-    """Return places near the ascending heights, at least `gap` apart.
-
-    >>> _apart([0.0, 5.0, 5.0], 2)
-    [0.0, 4.0, 6.0]
-    """
-    from scipy.optimize import isotonic_regression
-
-    steps = gap * np.arange(len(heights))
-    places: list[float] = (isotonic_regression(heights - steps).x + steps).tolist()
-    return places
 
 
 def _percent(share: float) -> str:
@@ -96,7 +83,7 @@ def reputation(runs: DataFrame, *, ax: Axes) -> None:
         ax.vlines(bars["traitors"], bars["gain_low"], bars["gain_high"], color=colour, linewidth=0.8)
         ends.append((rows["gain"].iloc[-1], str(rule), colour))
     ends.sort()
-    heights = _apart([max(gain, bottom) for gain, _, _ in ends], _GAP * (top - bottom))
+    heights = spread_apart([max(gain, bottom) for gain, _, _ in ends], _GAP * (top - bottom))
     for (gain, rule, colour), height in zip(ends, heights, strict=True):
         ax.text(
             1.01, height, f"{rule}: {_percent(gain)}".replace(", ", ",\n"),

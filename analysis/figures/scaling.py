@@ -11,6 +11,7 @@ from ..drawing.labels import heading, level_labels
 from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
 from ..drawing.undecided import mark_range, note
 from ..measures.scaling import scaling as measured
+from ..runs.scenarios import finished_runs
 from ..statistics.tallies import gaps_in_words
 from . import Overview, figure
 
@@ -36,10 +37,7 @@ _LOGARITHMIC = ("throughput", "latency", "messages")
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs once for each quantity."""
-    from ..runs.frames import finished
-    from ..runs.scenarios import described
-
-    runs = described(finished(result.runs))
+    runs = finished_runs(result)
     return concat([runs.assign(quality=each) for each in _SHOWN], ignore_index=True)
 
 

@@ -1,12 +1,11 @@
 """Revenue of a selfish miner, by its share of the computing power."""
 
-from typing import Any
-
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ..drawing.labels import number
-from ..drawing.style import GREY, colour_of, marker_of
+from ..drawing.levels import draw_means
+from ..drawing.style import GREY, colour_of
 from ..statistics.summary import summarise
 from ..subjects.chains import revenue as predicted
 from . import Overview, figure
@@ -33,15 +32,10 @@ def selfish_mining(runs: DataFrame, *, ax: Axes) -> None:
     """
     for place, level in enumerate(sorted(set(runs["gamma"]))):
         part = runs[runs["gamma"] == level].sort_values("share")
-        look: dict[str, Any] = {"color": colour_of(place)}
         points = summarise(part, ["share"], means=["revenue"])
-        ax.vlines(points["share"], points["revenue_low"], points["revenue_high"], linewidth=1.4, **look)
-        marker = marker_of(place)
-        ax.plot(
-            points["share"], points["revenue"], marker, markersize=3.5, label=f"γ = {number(level)}", **look
-        )
+        draw_means(ax, points["share"], points, "revenue", place, f"γ = {number(level)}")
         theory = predicted.of(part.drop_duplicates("share")).astype(float)
-        ax.plot(points["share"], theory, "--", linewidth=0.9, zorder=1, **look)
+        ax.plot(points["share"], theory, "--", linewidth=0.9, zorder=1, color=colour_of(place))
     ends = [0, float(runs["share"].max()) * 1.05]
     ax.plot(ends, ends, ":", color=GREY, linewidth=0.9, label="Honest miner")
     ax.set_xlim(0)

@@ -1,7 +1,5 @@
 """Throughput of a ledger by the number of shards, and by the probability that a shard has too many liars."""
 
-from typing import Any
-
 from matplotlib.axes import Axes
 from pandas import DataFrame, concat
 
@@ -9,6 +7,7 @@ from ...experiments.result import Result
 from ..drawing.labels import plural
 from ..drawing.style import colour_of, marker_of
 from ..measures.shards import shards as measured
+from ..runs.scenarios import finished_runs
 from . import Overview, figure
 
 __all__ = ["shards"]
@@ -19,10 +18,7 @@ _LEAST = 1e-6  # smallest probability that the logarithmic axis shows
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs twice, once for each panel."""
-    from ..runs.frames import finished
-    from ..runs.scenarios import described
-
-    runs = described(finished(result.runs))
+    runs = finished_runs(result)
     return concat([runs.assign(against=each) for each in (_NUMBER, _RISK)], ignore_index=True)
 
 
@@ -52,10 +48,11 @@ def shards(runs: DataFrame, *, ax: Axes) -> None:
     for place, liars in enumerate(sorted(set(table["traitors"]))):
         part = table[table["traitors"] == liars].sort_values("shards")
         at = part["any_unsafe_theory"].clip(lower=_LEAST) if risk else part["shards"]
-        look: dict[str, Any] = {"color": colour_of(place)}
-        marker = marker_of(place)
-        ax.plot(at, part["throughput"], marker, markersize=3.5, label=plural(int(liars), "liar"), **look)
-        ax.plot(at, part["throughput_theory"], "--", linewidth=0.9, zorder=1, **look)
+        colour, marker = colour_of(place), marker_of(place)
+        ax.plot(
+            at, part["throughput"], marker, markersize=3.5, label=plural(int(liars), "liar"), color=colour
+        )
+        ax.plot(at, part["throughput_theory"], "--", linewidth=0.9, zorder=1, color=colour)
     ax.set_xscale("log")
     ax.set_yscale("log")
     ax.set_xlabel("Probability of an unsafe shard" if risk else "Shards")

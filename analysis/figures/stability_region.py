@@ -6,6 +6,7 @@ from pandas import DataFrame
 
 from ...experiments.result import Result
 from ..drawing.style import BLACK, BLUE, VERMILION
+from ..runs.scenarios import finished_runs
 from ..theory.integral_action import integral_limit
 from . import Overview, figure
 
@@ -14,10 +15,7 @@ __all__ = ["stability_region"]
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs with one integrator."""
-    from ..runs.frames import finished
-    from ..runs.scenarios import described
-
-    runs = described(finished(result.runs))
+    runs = finished_runs(result)
     return runs[runs["controller"].str.match(r"integral\b")]
 
 

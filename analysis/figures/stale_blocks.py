@@ -1,13 +1,12 @@
 """Share of stale blocks, by the time between two blocks."""
 
-from typing import Any
-
 from matplotlib.axes import Axes
 from matplotlib.ticker import NullLocator, StrMethodFormatter
 from pandas import DataFrame
 
 from ..drawing.labels import level_labels
-from ..drawing.style import colour_of, marker_of
+from ..drawing.levels import draw_means
+from ..drawing.style import colour_of
 from ..measures.stale_blocks import stale_blocks as measured
 from . import Overview, figure
 
@@ -32,11 +31,8 @@ def stale_blocks(runs: DataFrame, *, ax: Axes) -> None:
     """
     for place, (name, label) in enumerate(level_labels(runs["network"]).items()):
         part = measured(runs[runs["network"] == name]).sort_values("interval")
-        look: dict[str, Any] = {"color": colour_of(place)}
-        ax.vlines(part["interval"], part["stale_low"], part["stale_high"], linewidth=1.4, **look)
-        marker = marker_of(place)
-        ax.plot(part["interval"], part["stale"], marker, markersize=3.5, label=label, **look)
-        ax.plot(part["interval"], part["stale_theory"], "--", linewidth=0.9, zorder=1, **look)
+        draw_means(ax, part["interval"], part, "stale", place, label)
+        ax.plot(part["interval"], part["stale_theory"], "--", linewidth=0.9, zorder=1, color=colour_of(place))
     ax.set_xscale("log")
     ax.xaxis.set_major_formatter(StrMethodFormatter("{x:g}"))
     ax.xaxis.set_minor_locator(NullLocator())

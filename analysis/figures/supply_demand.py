@@ -11,6 +11,8 @@ from pandas import DataFrame
 from ...experiments.result import Result
 from ..drawing.market_curves import band, controls, curves
 from ..drawing.style import BLACK, GREY, PURPLE
+from ..runs.rebuilding import rebuild
+from ..runs.scenarios import finished_runs
 from ..subjects.market import DealPrices
 from . import Overview, figure
 
@@ -23,12 +25,7 @@ _NAMED: Final = 8
 
 
 def _cases(result: Result) -> DataFrame:
-    from ..runs.frames import finished, require
-    from ..runs.scenarios import described
-
-    runs = described(finished(result.runs))
-    require(runs, ("valuation", "trader", "seed", "replicate"), "figure supply-demand")
-    return runs
+    return finished_runs(result, ("valuation", "trader", "seed", "replicate"), "figure supply-demand")
 
 
 @figure(
@@ -55,8 +52,6 @@ def supply_demand(runs: DataFrame, *, ax: Axes) -> None:
         `valuation`, `trader`, `seed`, `replicate` and other varied settings. The first run is simulated again and
         drawn.
     """
-    from ..runs.rebuilding import rebuild
-
     model: Any = rebuild(runs.iloc[0].to_dict()).run()
     _, prices, kept, closes = DealPrices.of(model)
     ends = [0, *(closes or ())]

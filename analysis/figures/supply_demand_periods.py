@@ -12,6 +12,9 @@ from ...experiments.result import Result
 from ...models.declarations import Theory
 from ..drawing.market_curves import band, controls, curves
 from ..drawing.style import BLACK, PURPLE
+from ..runs.frames import finished
+from ..runs.rebuilding import rebuild
+from ..runs.scenarios import described
 from ..subjects.market import DealPrices
 from . import figure
 
@@ -22,9 +25,6 @@ _MOST = 12  # largest number of panels
 
 def _cases(result: Result) -> DataFrame:
     """Return the first run once for each period that has a panel."""
-    from ..runs.frames import finished
-    from ..runs.scenarios import described
-
     run = described(finished(result.runs).head(1))
     last = int(run["steps"].iloc[0])
     periods = np.linspace(1, last, min(last, _MOST)).round().astype(int)
@@ -55,8 +55,6 @@ def supply_demand_periods(runs: DataFrame, *, ax: Axes) -> None:
         `valuation`, `seed`, `replicate` and other varied settings. The first run is simulated again. The column
         `period` selects the period; by default, it is the first.
     """
-    from ..runs.rebuilding import rebuild
-
     row = runs.iloc[0].to_dict()
     model: Any = rebuild(row)
     period = int(row.get("period", 1))

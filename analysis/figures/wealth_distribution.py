@@ -4,7 +4,8 @@ import numpy as np
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
-from ..drawing.style import BLACK, colour_of, marker_of
+from ..drawing.levels import draw_curve
+from ..drawing.style import BLACK, colour_of
 from ..runs.frames import at_the_end
 from ..subjects.exchange import economies, runs_with_wealth, tail
 from . import figure
@@ -43,16 +44,8 @@ def wealth_distribution(parties: DataFrame, *, ax: Axes) -> None:
         if len(levels) > _LEVELS:
             wanted = np.geomspace(levels[0], levels[-1], _LEVELS)
             levels = levels[np.unique(np.searchsorted(levels, wanted).clip(max=len(levels) - 1))]
-        ax.plot(
-            levels,
-            1 - np.searchsorted(held, levels) / len(held),
-            color=colour,
-            marker=marker_of(place),
-            markersize=3,
-            markevery=(0.03 * place, 0.2) if len(levels) > 1 else None,
-            linewidth=1.2,
-            label=label,
-        )
+        shares = 1 - np.searchsorted(held, levels) / len(held)
+        draw_curve(ax, levels, shares, place, label, marks_all=len(levels) == 1)
         sizes = part.groupby("run")["wealth"].agg(nodes="size", mean_wealth="mean")
         runs = part.drop_duplicates("run").drop(columns=[*sizes], errors="ignore").join(sizes, on="run")
         known = tail.of(runs).tolist()

@@ -38,6 +38,7 @@ __all__ = [
     "complete",
     "described",
     "design_points",
+    "finished_runs",
     "legible",
     "merged",
     "number_of_parties",
@@ -174,6 +175,13 @@ def described(frame: pd.DataFrame) -> pd.DataFrame:
     there = {str(name): column for name, column in for_runs(other).items()} if other else {}
     known = frame.assign(**outcomes, **there)
     return pd.concat([known, for_runs(new)], axis=1) if new else known
+
+
+def finished_runs(result: Result, needs: Iterable[str] = (), asker: str = "a figure") -> pd.DataFrame:
+    """Return the finished runs with all their settings. Raise InputError if there are none, or a column is missing."""
+    runs = described(finished(result.runs))
+    require(runs, needs, asker)
+    return runs
 
 
 def _has(frame: pd.DataFrame, rows: list[dict[Any, Any]], field: str, levels: list[Any]) -> bool:

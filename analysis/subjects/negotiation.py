@@ -15,9 +15,9 @@ from ...experiments.result import Result
 from ...models.bargaining.deal_quality import POINTS, standing
 from ...models.bargaining.session import Table
 from ..drawing.style import GREEN, GREY, ORANGE, PURPLE
-from ..runs.frames import at_the_end, finished, require
+from ..runs.frames import at_the_end
 from ..runs.rebuilding import rebuild
-from ..runs.scenarios import Row, described
+from ..runs.scenarios import Row, finished_runs
 
 __all__ = ["SOLUTIONS", "Bids", "OfferSpace", "bids", "examples", "session_of", "with_seller"]
 
@@ -117,8 +117,9 @@ def examples(result: Result) -> DataFrame:
 
     If the sweep has runs in which all parties use a tactic, only these runs are examples of this tactic.
     """
-    runs = described(finished(result.runs))
-    require(runs, ("tactic", "rivals", "seed", "replicate"), "picking examples of negotiations")
+    runs = finished_runs(
+        result, ("tactic", "rivals", "seed", "replicate"), "picking examples of negotiations"
+    )
     runs = runs[runs["replicate"] == runs["replicate"].min()]
     runs = runs[runs["tactic"].isin(runs["tactic"].unique()[:_MOST])]
     alike = runs["tactic"] == runs["rivals"]
