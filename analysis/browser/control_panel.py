@@ -86,16 +86,12 @@ def ControlPanel(
                 attributes={"title": "Run again with other random numbers"},
             )
         if first and rest:
-            is_used = any(_is_changed(playback.scenario, each) for each in rest) or wrong[0] in map(
-                _path, rest
+            is_used = any(
+                _is_changed(playback.scenario, control) or control.path == wrong[0] for control in rest
             )
             with rv.Html(tag="details", class_="accord-more", attributes={"open": True} if is_used else {}):
                 solara.HTML(tag="summary", unsafe_innerHTML="More")
                 typed(rest)
-
-
-def _path(control: Control) -> str:
-    return control.path
 
 
 def _field(control: Control) -> str:
@@ -121,7 +117,7 @@ def _readable(text: str) -> str:
 def _concerned(message: str, every: Sequence[Control]) -> str:
     """Return the control that an error message names first, such as "traitors=9"; empty if there is none."""
     found = re.search(r"(?:^|: )([\w.]+)=", message)
-    return found[1] if found and found[1] in map(_path, every) else ""
+    return found[1] if found and any(control.path == found[1] for control in every) else ""
 
 
 @solara.component

@@ -16,12 +16,14 @@ from ..drawing.style import GREY
 
 __all__ = [
     "TOOLTIP",
+    "WIDE_TOOLTIP",
     "Panel",
     "chart",
     "curve",
     "dashes",
     "mark",
     "meaning",
+    "named_axis",
     "rounded",
     "span",
     "thinned",
@@ -49,6 +51,11 @@ def meaning(column: Column) -> str:
     return axis_label(name[:1].upper() + name[1:], column.unit)
 
 
+def named_axis(name: str, gap: int) -> dict[str, Any]:
+    """Return the settings of an axis without grid lines. Its name is in the middle, at a distance of `gap` pixels."""
+    return {"name": name, "nameLocation": "middle", "nameGap": gap, "splitLine": {"show": False}}
+
+
 def upright(name: str, columns: int = 1) -> dict[str, Any]:
     """Return the settings that place the name of a vertical axis above it, in at most two lines."""
     return {
@@ -66,6 +73,12 @@ TOOLTIP: dict[str, Any] = {
     "extraCssText": "white-space: pre-line; max-width: 320px",
 }
 """The style of tooltips. ECharts escapes their text."""
+WIDE_TOOLTIP = {
+    "formatter": "{b}",
+    "confine": True,
+    "extraCssText": "white-space: pre-wrap; max-width: 420px",
+}
+"""The tooltip for long names of data items, such as messages and hashes."""
 
 
 class Panel(NamedTuple):
@@ -271,11 +284,8 @@ def chart(panels: Sequence[Panel], last: float, height: int, along: str = "Step"
                 "gridIndex": place,
                 "min": 0,
                 "max": upto(last),
-                "name": "" if place + columns < len(panels) else along,
-                "nameLocation": "middle",
-                "nameGap": 22,
+                **named_axis("" if place + columns < len(panels) else along, 22),
                 "minInterval": 1,
-                "splitLine": {"show": False},
                 "axisPointer": {"label": {"formatter": f"{along} {{value}}", "precision": 0}},
             }
             for place in range(len(panels))

@@ -22,6 +22,7 @@ __all__ = [
     "parties",
     "places",
     "plane",
+    "segments",
     "size",
     "symbols",
 ]
@@ -119,6 +120,11 @@ def plane(right: int = 20) -> dict[str, Any]:
     }
 
 
+def segments(data: list[Any], **options: Any) -> dict[str, Any]:
+    """Return a series of straight lines that do not react to the mouse. `options` are further entries of ECharts."""
+    return {"type": "lines", "coordinateSystem": "cartesian2d", "silent": True, "data": data, **options}
+
+
 def links(model: AgreementModel, where: NDArray[np.int64]) -> dict[str, Any]:
     """Return the links of a network as one series. The series is empty if there are too many links to draw.
 
@@ -129,30 +135,14 @@ def links(model: AgreementModel, where: NDArray[np.int64]) -> dict[str, Any]:
     sources, targets = net.edge_list[:2] if net.m <= _LINKS else (none, none)
     if net.directed and len(sources) < _THIN:
         tips = np.rint(where[sources] + _REACH * (where[targets] - where[sources])).astype(int)
-        return {
-            "type": "lines",
-            "coordinateSystem": "cartesian2d",
-            "silent": True,
-            "symbol": ["none", "arrow"],
-            "symbolSize": 7,
-            "lineStyle": {"width": 1, "opacity": 1},
-            "data": [
-                {"coords": ends, "visualMap": False}
-                for ends in np.stack([where[sources], tips], axis=1).tolist()
-            ],
-        }
+        arcs = [
+            {"coords": ends, "visualMap": False} for ends in np.stack([where[sources], tips], axis=1).tolist()
+        ]
+        return segments(arcs, symbol=["none", "arrow"], symbolSize=7, lineStyle={"width": 1, "opacity": 1})
     ends = np.column_stack([np.full(len(sources), 2), where[sources], where[targets]])
+    style = {"width": 1 if len(ends) < _THIN else 0.5, "opacity": 1}
     # one flat list of numbers is the fastest form that ECharts can draw
-    return {
-        "type": "lines",
-        "coordinateSystem": "cartesian2d",
-        "polyline": True,
-        "large": True,
-        "largeThreshold": 0,
-        "silent": True,
-        "lineStyle": {"width": 1 if len(ends) < _THIN else 0.5, "opacity": 1},
-        "data": ends.ravel().tolist(),
-    }
+    return segments(ends.ravel().tolist(), polyline=True, large=True, largeThreshold=0, lineStyle=style)
 
 
 def mark(number: int, *, is_traitor: bool) -> dict[str, Any]:

@@ -7,22 +7,22 @@ from typing import Any
 import numpy as np
 
 from ..diagrams.plots import Axis, Mark, Plot
-from .curves import TOOLTIP, rounded, upto
+from .curves import TOOLTIP, named_axis, rounded, upto
 
-__all__ = ["STAR", "plotted"]
+__all__ = ["CROSS", "KEYS", "STAR", "plotted"]
 
 STAR = "path://M50,0 L62,36 L98,36 L68,58 L80,95 L50,72 L20,95 L32,58 L2,36 L38,36 Z"
 """The symbol of a deal."""
-_CROSS = "path://M2 0L6 4L10 0L12 2L8 6L12 10L10 12L6 8L2 12L0 10L4 6L0 2z"
+CROSS = "path://M2 0L6 4L10 0L12 2L8 6L12 10L10 12L6 8L2 12L0 10L4 6L0 2z"
 _SYMBOLS = {
     "dot": ("circle", 10),
     "ring": ("circle", 16),
     "diamond": ("diamond", 13),
     "star": (STAR, 22),
-    "cross": (_CROSS, 14),
+    "cross": (CROSS, 14),
     "text": ("circle", 1),
 }
-_KEYS = {  # the symbols of lines in the legend
+KEYS = {  # the symbols of lines in the legend
     "line": "path://M0 0h20v3h-20z",
     "dashed": "path://M0 0h8v3h-8zM12 0h8v3h-8z",
     "dotted": "path://M0 0h3v3h-3zM8 0h3v3h-3zM17 0h3v3h-3z",
@@ -46,8 +46,7 @@ def plotted(plots: Sequence[Plot]) -> dict[str, Any]:
             "itemGap": 7,
             "textStyle": {"fontSize": 11},
             "data": [
-                {"name": name, **({"icon": _KEYS[kind]} if kind in _KEYS else {})}
-                for name, kind in key.items()
+                {"name": name, **({"icon": KEYS[kind]} if kind in KEYS else {})} for name, kind in key.items()
             ],
         },
         **wide,
@@ -86,14 +85,8 @@ def _layout(plots: Sequence[Plot], lines: int, *, is_narrow: bool) -> dict[str, 
 
 def _axis(axis: Axis, panel: int, *, is_upright: bool) -> dict[str, Any]:
     width = max(len(f"{end:,.0f}") for end in (axis.low, axis.high))
-    named = {
-        "gridIndex": panel,
-        "name": axis.name,
-        "nameLocation": "middle",
-        "nameGap": 22 if not is_upright else 8 if axis.names else 14 + 6 * max(width, 3),
-        "nameTextStyle": {"fontSize": 11},
-        "splitLine": {"show": False},
-    }
+    gap = 22 if not is_upright else 8 if axis.names else 14 + 6 * max(width, 3)
+    named = {"gridIndex": panel, **named_axis(axis.name, gap), "nameTextStyle": {"fontSize": 11}}
     if axis.names:
         labels = {"interval": 0, "fontSize": 11, "lineHeight": 13}
         ticks = {"axisTick": {"show": False}, "axisLine": {"show": False}, "axisLabel": labels}
@@ -122,7 +115,7 @@ def _axis(axis: Axis, panel: int, *, is_upright: bool) -> dict[str, Any]:
 def _series(mark: Mark) -> dict[str, Any]:
     kind, points = mark.kind, [[rounded(x), rounded(y)] for x, y in mark.xy.tolist()]
     series: dict[str, Any] = {"name": mark.name, "color": mark.colour or "transparent"}
-    if kind in _KEYS:
+    if kind in KEYS:
         line = {"width": 2 * mark.size, "type": "solid" if kind == "line" else kind}
         is_guide = kind != "line" or bool(np.isnan(mark.xy).any())
         return {

@@ -6,6 +6,7 @@ from typing import Any
 import solara
 
 from ...models.bargaining.session import Table
+from ..drawing.labels import party_name
 from ..reports.games import Line, lines, names_in, persons
 from .playback import Playback
 
@@ -32,14 +33,10 @@ def said(playback: Playback, most: int | None = None) -> list[Line]:
             return []
         moves, seats = list(table.transcript)[-(most or 0) :], persons(table)
         if not seats:
-            return lines(moves, table.space, [_name(playback.model.label(node)) for node in table.nodes])
+            return lines(moves, table.space, [party_name(playback.model.label(node)) for node in table.nodes])
         reader = playback.turn.view.seat if playback.turn else seats[0] if len(seats) == 1 else None
         utilities = None if reader is None else table.profiles[reader].utilities
         return lines(moves, table.space, names_in(table.transcript, reader), utilities)
-
-
-def _name(label: str) -> str:
-    return f"party {label}" if label.isdigit() else label
 
 
 def as_html(moves: list[Line]) -> str:

@@ -10,7 +10,7 @@ lists the features. A view declares its title and the features that it needs::
 
 from collections.abc import Callable, Collection, Mapping
 from functools import update_wrapper
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Required, TypedDict, Unpack
 
 from ....agents.catalogue import Catalogue
 from ....agents.parameters import name_of
@@ -29,6 +29,18 @@ Chart = Mapping[str, Any]
 
 HEIGHT = 420
 """The default height of a chart in pixels. It is fixed, so that the page does not move during a run."""
+
+
+class _Options(TypedDict, total=False):
+    """The options of a view, for type checkers. `View` has their meanings and their defaults."""
+
+    features: Collection[str]
+    model: str
+    fits: "Callable[[AgreementModel], bool]"
+    place: Required[int]
+    height: int
+    over_time: bool
+    heading: "Callable[[AgreementModel], str] | None"
 
 
 class View:
@@ -61,13 +73,13 @@ class View:
         draw: "Callable[[Playback], Chart]",
         title: str,
         *,
-        features: Collection[str],
-        model: str,
-        fits: "Callable[[AgreementModel], bool]",
+        features: Collection[str] = (),
+        model: str = "",
+        fits: "Callable[[AgreementModel], bool]" = lambda model: True,
         place: int,
-        height: int,
-        over_time: bool,
-        heading: "Callable[[AgreementModel], str] | None",
+        height: int = HEIGHT,
+        over_time: bool = False,
+        heading: "Callable[[AgreementModel], str] | None" = None,
     ) -> None:
         update_wrapper(self, draw)
         self.features = members(Feature, features)
@@ -101,29 +113,9 @@ class View:
         return " ".join((self.__doc__ or "").partition("\n\n")[0].split())
 
 
-def view(
-    title: str,
-    *,
-    features: Collection[str] = (),
-    model: str = "",
-    fits: "Callable[[AgreementModel], bool]" = lambda model: True,
-    place: int,
-    height: int = HEIGHT,
-    over_time: bool = False,
-    heading: "Callable[[AgreementModel], str] | None" = None,
-) -> "Callable[[Callable[[Playback], Chart]], View]":
+def view(title: str, **options: Unpack[_Options]) -> "Callable[[Callable[[Playback], Chart]], View]":
     """Turn a function into a view. `View` explains the parameters."""
-    return lambda draw: View(
-        draw,
-        title,
-        features=features,
-        model=model,
-        fits=fits,
-        place=place,
-        height=height,
-        over_time=over_time,
-        heading=heading,
-    )
+    return lambda draw: View(draw, title, **options)
 
 
 views: Catalogue[View] = Catalogue(__name__, "view")

@@ -6,8 +6,9 @@ import numpy as np
 
 from ...diagrams.accusations import FALSE, IGNORED, TRUE, Accusations, has_accusations
 from ...drawing.style import BLACK, BLUE, GREY, VERMILION
-from ..diagram import SIDE, is_drawable, links, places, plane, size
+from ..diagram import SIDE, is_drawable, links, places, plane, segments, size
 from ..playback import Playback
+from ..plots import CROSS, KEYS
 from . import Chart, view
 
 __all__ = ["accusations"]
@@ -15,13 +16,8 @@ __all__ = ["accusations"]
 _NAMED = 40  # with more traders, the chart shows no names
 _GAP = 3.0  # distance between an arrow and the centre of a mark, in units of the plane for each pixel of the mark
 _LINES = {TRUE: (BLUE, "solid"), FALSE: (VERMILION, "dashed"), IGNORED: (GREY, "dotted")}
-_KEYS = {  # the lines in the legend
-    TRUE: "path://M0 0h20v3h-20z",
-    FALSE: "path://M0 0h8v3h-8zM12 0h8v3h-8z",
-    IGNORED: "path://M0 0h3v3h-3zM8 0h3v3h-3zM17 0h3v3h-3z",
-}
+_KEYS = {TRUE: KEYS["line"], FALSE: KEYS["dashed"], IGNORED: KEYS["dotted"]}  # the lines in the legend
 _RING = {"borderColor": VERMILION, "borderWidth": 3}
-_CROSS = "path://M2 0L6 4L10 0L12 2L8 6L12 10L10 12L6 8L2 12L0 10L4 6L0 2z"
 
 
 @view(
@@ -59,7 +55,7 @@ def accusations(playback: Playback) -> Chart:
         marks("Buyer", np.flatnonzero(buys).tolist(), "circle", 1, color="#b8b8b8"),
         marks("Seller", np.flatnonzero(~buys).tolist(), "rect", 1, color="#b8b8b8"),
         marks("Traitor", model.traitors.tolist(), "circle", 1.6, color="transparent", **_RING),
-        marks("Banned", made.banned, _CROSS, 0.9, color=BLACK, borderColor="#fff", borderWidth=1),
+        marks("Banned", made.banned, CROSS, 0.9, color=BLACK, borderColor="#fff", borderWidth=1),
     ]
     kinds = [kind for kind in _LINES if kind != IGNORED or kind in made.arrows]
     key = [*(each["name"] for each in traders), "", *({"name": kind, "icon": _KEYS[kind]} for kind in kinds)]
@@ -83,15 +79,13 @@ def _arrows(kind: str, ends: Any, mark: float) -> dict[str, Any]:
     lengths = np.maximum(np.linalg.norm(along, axis=1, keepdims=True), 1)
     gap = along * np.minimum(_GAP * mark / lengths, 0.3)
     colour, dashes = _LINES[kind]
-    return {
-        "type": "lines",
-        "name": kind,
-        "coordinateSystem": "cartesian2d",
-        "silent": True,
-        "symbol": ["none", "arrow"],
-        "symbolSize": 11,
-        "itemStyle": {"color": colour},
-        # the curve separates two traders' accusations against each other
-        "lineStyle": {"color": colour, "type": dashes, "width": 2, "opacity": 1, "curveness": 0.08},
-        "data": [{"coords": each} for each in np.rint(ends + np.stack([gap, -gap], axis=1)).tolist()],
-    }
+    # the curve separates two traders' accusations against each other
+    style = {"color": colour, "type": dashes, "width": 2, "opacity": 1, "curveness": 0.08}
+    return segments(
+        [{"coords": pair} for pair in np.rint(ends + np.stack([gap, -gap], axis=1)).tolist()],
+        name=kind,
+        symbol=["none", "arrow"],
+        symbolSize=11,
+        itemStyle={"color": colour},
+        lineStyle=style,
+    )

@@ -4,7 +4,8 @@ from typing import Any
 
 from ...diagrams.branches import LANES, Branches
 from ...drawing.style import BLUE, GREY, VERMILION
-from ..diagram import foot
+from ..curves import named_axis
+from ..diagram import foot, segments
 from ..playback import Playback
 from . import Chart, view
 
@@ -28,10 +29,7 @@ def branches(playback: Playback) -> Chart:
             "max": max(height for height, _ in places.values()) + 1,
             "minInterval": 1,
             "axisLabel": {"showMinLabel": False, "showMaxLabel": False},
-            "name": "Height (blocks)",
-            "nameLocation": "middle",
-            "nameGap": 26,
-            "splitLine": {"show": False},
+            **named_axis("Height (blocks)", 26),
         },
         "yAxis": {
             "type": "category",
@@ -40,14 +38,11 @@ def branches(playback: Playback) -> Chart:
             "axisTick": {"show": False},
         },
         "series": [
-            {
-                "type": "lines",
-                "coordinateSystem": "cartesian2d",
-                "silent": True,
-                "z": 1,
-                "lineStyle": {"color": GREY, "width": 1.5, "opacity": 1},
-                "data": [{"coords": ends} for ends in links],
-            },
+            segments(
+                [{"coords": ends} for ends in links],
+                z=1,
+                lineStyle={"color": GREY, "width": 1.5, "opacity": 1},
+            ),
             *(
                 {
                     "type": "scatter",

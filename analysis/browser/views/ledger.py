@@ -6,13 +6,15 @@ import numpy as np
 
 from ...drawing.labels import number
 from ...drawing.style import BLUE, GREY, VERMILION
-from ..diagram import foot
+from ..curves import named_axis
+from ..diagram import foot, segments
 from ..playback import Playback
 from . import Chart, view
 
 __all__ = ["ledger"]
 
 _BLOCKS = 10
+_DASHED = {"color": VERMILION, "width": 2, "type": "dashed", "opacity": 1}
 
 
 @view("Ledger", model="ledgers", place=0)
@@ -60,14 +62,7 @@ def ledger(playback: Playback) -> Chart:
         "legend": {"top": 0, "left": 0, "data": ["Block", "Lost block", "Liars"]},
         "grid": {"left": 40, "right": 40, "top": 40, "bottom": 104},
         "title": [{**foot(line), "bottom": 16 * place} for place, line in enumerate(_costs(model)[::-1])],
-        "xAxis": {
-            "type": "value",
-            "scale": True,
-            "name": "Time (rounds)",
-            "nameLocation": "middle",
-            "nameGap": 26,
-            "splitLine": {"show": False},
-        },
+        "xAxis": {"type": "value", "scale": True, **named_axis("Time (rounds)", 26)},
         "yAxis": bare,
         "series": [
             {
@@ -78,13 +73,7 @@ def ledger(playback: Playback) -> Chart:
                 "z": 1,
                 "data": [each["value"] for each in kept],
             },
-            {
-                "type": "lines",
-                "coordinateSystem": "cartesian2d",
-                "silent": True,
-                "lineStyle": {"color": VERMILION, "width": 2, "type": "dashed", "opacity": 1},
-                "data": [{"coords": ends} for ends in links],
-            },
+            segments([{"coords": ends} for ends in links], lineStyle=_DASHED),
             {**block, "name": "Block", "color": BLUE, "data": kept},
             {**block, "name": "Lost block", "color": GREY, "data": stale},
             {

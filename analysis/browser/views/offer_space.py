@@ -12,7 +12,7 @@ from ...diagrams.concessions import MEDIATOR, YELLOW, colours_of
 from ...drawing.labels import shortened
 from ...drawing.style import GREY
 from ...subjects.negotiation import SOLUTIONS, OfferSpace, bids
-from ..curves import TOOLTIP, span, thinned, upright
+from ..curves import TOOLTIP, named_axis, span, thinned, upright
 from ..playback import Playback
 from ..plots import STAR
 from . import Chart, view
@@ -49,13 +49,7 @@ def offer_space(playback: Playback) -> Chart:
         "tooltip": {"formatter": "{b}", **TOOLTIP},
         "legend": {"top": 0, "itemWidth": 16, "itemGap": 8, "textStyle": {"fontSize": 11}},
         "grid": {"left": 64, "right": 16, "top": 96, "bottom": 40},
-        "xAxis": {
-            **across,
-            "name": f"Utility of {names[0]}",
-            "nameLocation": "middle",
-            "nameGap": 24,
-            "splitLine": {"show": False},
-        },
+        "xAxis": {**across, **named_axis(f"Utility of {names[0]}", 24)},
         "yAxis": {**along, **upright(f"Utility of {names[1]}{shown}"), "splitLine": {"show": False}},
         "series": [
             *_background(space, across, along),

@@ -9,7 +9,8 @@ from ....models.scenario import Scenario
 from ....models.seeds import Seed
 from ...drawing.style import BLUE, GREY, VERMILION
 from ...subjects.opinions import shown_opinions
-from ..curves import span
+from ..curves import named_axis, span
+from ..diagram import segments
 from ..playback import Playback
 from . import Chart, view
 
@@ -38,9 +39,9 @@ def plane(playback: Playback) -> Chart:
     start = first_opinions(kind, model.scenario, model.seed)
     both = np.concatenate([opinions, start])
     honest = [node for node in range(len(start)) if node not in traitors]
-    look = {"splitLine": {"show": False}, "nameLocation": "middle", "nameGap": 30}
+    ways = [{"coords": np.round([start[node], opinions[node]], 6).tolist()} for node in honest]
     axes = [
-        {**span(along.tolist()), **look, "name": f"{place} coordinate"}
+        {**span(along.tolist()), **named_axis(f"{place} coordinate", 30)}
         for place, along in zip(("First", "Second"), both.T, strict=True)
     ]
     kinds = {"Honest party": BLUE, **({"Traitor": VERMILION} if traitors else {})}
@@ -81,13 +82,6 @@ def plane(playback: Playback) -> Chart:
                     for node in honest
                 ],
             },
-            {
-                "type": "lines",
-                "coordinateSystem": "cartesian2d",
-                "silent": True,
-                "z": 0,
-                "lineStyle": {"color": GREY, "width": 1, "type": "dotted"},
-                "data": [{"coords": np.round([start[node], opinions[node]], 6).tolist()} for node in honest],
-            },
+            segments(ways, z=0, lineStyle={"color": GREY, "width": 1, "type": "dotted"}),
         ],
     }

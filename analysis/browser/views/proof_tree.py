@@ -9,6 +9,8 @@ from ....models.agreement import AgreementModel
 from ....models.stores.audit import Audit
 from ...drawing.labels import number, party_name
 from ...drawing.style import BLUE, GREEN, GREY, VERMILION
+from ..curves import WIDE_TOOLTIP
+from ..diagram import segments
 from ..playback import Playback
 from . import HEIGHT, Chart, view
 
@@ -44,23 +46,13 @@ def proof_tree(playback: Playback) -> Chart:
         links = [{"coords": ends} for ends in _links(audit, size / between / 2)]
     return {
         "animation": False,
-        "tooltip": {
-            "formatter": "{b}",
-            "confine": True,
-            "extraCssText": "white-space: pre-wrap; max-width: 420px",
-        },
+        "tooltip": WIDE_TOOLTIP,
         "legend": {"bottom": 0, "selectedMode": False, "itemHeight": 9, "itemWidth": 18, "itemGap": 14},
         "grid": {"left": 12, "right": 12, "top": _TOP, "bottom": _BOTTOM},
         "xAxis": {"show": False, "type": "value", "min": -1.8, "max": 1.8},
         "yAxis": {"show": False, "type": "value", "min": 0, "max": rows - 1},
         "series": [
-            {
-                "type": "lines",
-                "coordinateSystem": "cartesian2d",
-                "silent": True,
-                "lineStyle": {"color": GREY, "width": 1, "opacity": 0.6},
-                "data": links,
-            },
+            segments(links, lineStyle={"color": GREY, "width": 1, "opacity": 0.6}),
             *(
                 {
                     "type": "scatter",

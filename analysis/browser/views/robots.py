@@ -5,6 +5,7 @@ from typing import Any
 import numpy as np
 
 from ...drawing.style import BLUE, GREY, VERMILION
+from ..curves import named_axis
 from ..playback import Playback
 from . import Chart, view
 
@@ -44,14 +45,13 @@ def robots(playback: Playback) -> Chart:
         for robot, (position, moves, angle) in enumerate(zip(model.positions, moving, angles, strict=True))
     ]
     number = len(model.traitors)
-    axis = {"type": "value", "splitLine": {"show": False}, "nameLocation": "middle"}
     return {
         "animation": False,
         "tooltip": {"confine": True, "formatter": "{b}"},
         "legend": {"top": 0, "left": 0, "data": ["Honest robot", *(["Traitor"] if number else [])]},
         "grid": {"left": 56, "right": 20, "top": 34, "bottom": 42},
-        "xAxis": {**axis, "name": "x (distance)", "nameGap": 26, "min": ends[0][0], "max": ends[0][1]},
-        "yAxis": {**axis, "name": "y (distance)", "nameGap": 42, "min": ends[1][0], "max": ends[1][1]},
+        "xAxis": {"type": "value", **named_axis("x (distance)", 26), "min": ends[0][0], "max": ends[0][1]},
+        "yAxis": {"type": "value", **named_axis("y (distance)", 42), "min": ends[1][0], "max": ends[1][1]},
         "series": [
             {
                 "type": "line",

@@ -11,6 +11,8 @@ from ...drawing.labels import number, party_name, shortened, stacked
 from ...drawing.style import BLUE, GREEN, GREY, ORANGE, VERMILION
 from ...sequences.chart import SequenceChart
 from ...sequences.lines import CAME, FALLS, Line
+from ..curves import WIDE_TOOLTIP
+from ..diagram import segments
 from ..playback import Playback
 from . import Chart, view
 
@@ -56,13 +58,11 @@ def sequence(playback: Playback) -> Chart:
     chart = replace(chart, lines=tuple(line for line in chart.lines if _is_between(line, lanes)))
     traitors = set(chart.traitors)
     more = everybody - len(lanes)
+    lifelines = [_lifeline(lane, lies=party in traitors) for party, lane in lanes.items()]
+    borders = [_border(row, len(lanes)) for row, line in enumerate(chart.lines) if line.kind == "partition"]
     return {
         "animation": False,
-        "tooltip": {
-            "formatter": "{b}",
-            "confine": True,
-            "extraCssText": "white-space: pre-wrap; max-width: 420px",
-        },
+        "tooltip": WIDE_TOOLTIP,
         "grid": {"left": 52, "right": 70, "top": 48, "bottom": 6},
         "xAxis": {
             **_BARE,
@@ -79,19 +79,7 @@ def sequence(playback: Playback) -> Chart:
             "nameTextStyle": {"lineHeight": 14, "align": "right", "padding": [0, 8, 0, 0]},
         },
         "series": [
-            {
-                "type": "lines",
-                "coordinateSystem": "cartesian2d",
-                "silent": True,
-                "data": [
-                    *(_lifeline(lane, lies=party in traitors) for party, lane in lanes.items()),
-                    *(
-                        _border(row, len(lanes))
-                        for row, line in enumerate(chart.lines)
-                        if line.kind == "partition"
-                    ),
-                ],
-            },
+            segments([*lifelines, *borders]),
             {
                 "type": "lines",
                 "coordinateSystem": "cartesian2d",

@@ -6,7 +6,7 @@ from typing import Any
 import numpy as np
 
 from ...drawing.style import BLUE, GREY, VERMILION
-from ..diagram import foot
+from ..diagram import foot, segments
 from ..playback import Playback
 from . import Chart, view
 
@@ -81,13 +81,7 @@ def shard_boxes(playback: Playback) -> Chart:
         "xAxis": {**axis, "max": columns},
         "yAxis": {**axis, "max": rows, "inverse": True},
         "series": [
-            {
-                "type": "lines",
-                "coordinateSystem": "cartesian2d",
-                "polyline": True,
-                "silent": True,
-                "data": boxes,
-            },
+            segments(boxes, polyline=True),
             {**dots, "name": "Honest node", "color": BLUE, "data": honest},
             {**dots, "name": "Liar", "color": VERMILION, "symbol": "diamond", "data": liars},
             {
