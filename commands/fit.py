@@ -7,13 +7,13 @@ from typing import Annotated, Any
 import typer
 from accord.agents.errors import InputError, quoted
 from accord.commands.options import (
+    ModelName,
     MoreSettings,
     Out,
     SeedOption,
     Settings,
     TimeLimit,
     Workers,
-    completing,
     levels_of,
     with_own_parts,
 )
@@ -24,12 +24,7 @@ __all__ = ["fit"]
 
 
 def fit(
-    model: Annotated[
-        str,
-        typer.Argument(
-            help="Name of a model, or FILE.py:CLASS for your own model.", autocompletion=completing("model")
-        ),
-    ],
+    model: ModelName,
     data: Annotated[
         Path,
         typer.Option(

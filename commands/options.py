@@ -16,6 +16,7 @@ __all__ = [
     "Design",
     "DryRun",
     "Model",
+    "ModelName",
     "MoreSettings",
     "Most",
     "Out",
@@ -49,6 +50,12 @@ def completing(kind: str) -> Any:
     return names
 
 
+ModelName = Annotated[
+    str,
+    typer.Argument(
+        help="Name of a model, or FILE.py:CLASS for your own model.", autocompletion=completing("model")
+    ),
+]
 Settings = Annotated[
     list[str] | None,
     typer.Option(

@@ -4,6 +4,7 @@ from typing import Annotated
 
 import typer
 from accord.commands.options import (
+    ModelName,
     MoreSettings,
     Out,
     Replicates,
@@ -11,7 +12,6 @@ from accord.commands.options import (
     Settings,
     TimeLimit,
     Workers,
-    completing,
     levels_of,
 )
 from accord.commands.reports import show_report
@@ -20,12 +20,7 @@ __all__ = ["sensitivity"]
 
 
 def sensitivity(
-    model: Annotated[
-        str,
-        typer.Argument(
-            help="Name of a model, or FILE.py:CLASS for your own model.", autocompletion=completing("model")
-        ),
-    ],
+    model: ModelName,
     response: Annotated[
         str,
         typer.Option(

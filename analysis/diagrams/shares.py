@@ -25,8 +25,8 @@ def _course(title: str, name: str, marks: list[Mark], steps: int, *also: float, 
     return Plot(title, along, Axis.around(name, values)._replace(counts=counts), marks)
 
 
-def _by_step(values: Any, first: int = 0) -> Any:
-    return [(first + at, values[at]) for at in some(len(values), _POINTS).tolist()]
+def _by_step(values: Any) -> Any:
+    return [(at, values[at]) for at in some(len(values), _POINTS).tolist()]
 
 
 def gained(model: Any) -> Plot:

@@ -5,10 +5,11 @@ from html import escape
 from io import BytesIO
 from typing import Any
 
-from ...agents.parameters import name_of, written
+from ...agents.parameters import name_of
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
 from ...models.verdict import Verdict
+from ..browser.address import Address
 from ..drawing.labels import heading
 from ..reports.short_summary import short_summary
 from ..runs.outcomes import equal_replicates
@@ -23,12 +24,7 @@ _DPI = 70
 def of_model(model: AgreementModel) -> str:
     """Return the name, the settings, the step and the verdict of a run, and a small picture."""
     kind = getattr(model, "mesa_class", type(model))
-    scenario = model.scenario
-    settings = {
-        field: written(getattr(scenario, field))
-        for field in type(scenario).model_fields
-        if str(getattr(scenario, field)) != str(scenario.default_of(field))
-    }
+    settings = Address.of(name_of(kind), model.scenario).settings
     told = ", ".join(f"{name}={value}" for name, value in settings.items()) or "default settings"
     state = "running" if model.running else "ended"
     lines = [

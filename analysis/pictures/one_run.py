@@ -30,7 +30,6 @@ from .main import MainPicture, Paint, main_picture
 __all__ = ["picture", "picture_on"]
 
 _NODES = 500  # largest network that is drawn
-_FEW = 10  # largest number of parties whose deals fit a panel of the usual size
 _SIDE_BY_SIDE = 5  # smallest width in inches at which two panels stand side by side
 _KINDS = 7  # number of different colours
 _ROWS = 40  # largest number of parties that have a row each

@@ -4,10 +4,11 @@ import re
 from collections.abc import Hashable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 import pandas as pd
+from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
 from ...experiments.result import Result
@@ -24,9 +25,6 @@ from .indices import METHODS, Index, Method, Noise
 from .ranges import Range
 from .report_parts import figure_lines, range_lines, reproduction_lines, table_lines
 from .tally import remark_on, undecided
-
-if TYPE_CHECKING:
-    from matplotlib.axes import Axes
 
 __all__ = ["Sensitivity"]
 
@@ -135,7 +133,7 @@ class Sensitivity:
         doubt = " Undecided runs make the noise and the intervals too small." if undecided(self.tally) else ""
         return text + doubt
 
-    def plot(self, *, ax: "Axes | None" = None) -> "Axes":
+    def plot(self, *, ax: Axes | None = None) -> Axes:
         """Draw the indices with their 95 % confidence intervals, and return the axes."""
         rows = np.arange(len(self.table))
         ax = axes(aspect=self._height / COLUMN) if ax is None else ax

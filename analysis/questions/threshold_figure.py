@@ -1,6 +1,6 @@
 """The figure of a search: the runs around one threshold, or a curve or list of several thresholds."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -13,9 +13,7 @@ from ..drawing.style import BLUE, COLUMN, GREY, PAGE, axes, colour_of, marker_of
 from ..runs.quantities import quantities
 from ..statistics.intervals import share_interval
 from ..statistics.summary import keys, row_name
-
-if TYPE_CHECKING:
-    from .threshold_answer import Threshold
+from .threshold_answer import Threshold
 
 __all__ = ["draw", "title"]
 
@@ -30,7 +28,7 @@ _BELOW: dict[str, Any] = {
 _ABOVE: dict[str, Any] = {"loc": "lower right", "bbox_to_anchor": (1, 1), "ncols": 3, "borderaxespad": 0.2}
 
 
-def draw(found: "Threshold", by: str | None = None, ax: Axes | None = None) -> Axes:
+def draw(found: Threshold, by: str | None = None, ax: Axes | None = None) -> Axes:
     """Draw the result of a search.
 
     - One threshold: the share of successful runs at each level, with 95 % intervals. The grey area is the interval of
@@ -69,7 +67,7 @@ def draw(found: "Threshold", by: str | None = None, ax: Axes | None = None) -> A
     return ax
 
 
-def _shares(found: "Threshold", ax: Axes) -> None:
+def _shares(found: Threshold, ax: Axes) -> None:
     row, shares = found.table.iloc[0], found.shares[found.shares["runs"] > 0]
     levels = shares[found.factor]
     low, high = share_interval(shares["successes"], shares["runs"])
@@ -94,7 +92,7 @@ def _shares(found: "Threshold", ax: Axes) -> None:
     ax.legend(**_BELOW)
 
 
-def _curve(found: "Threshold", by: str, ax: Axes) -> None:
+def _curve(found: Threshold, by: str, ax: Axes) -> None:
     table = found.table.assign(**dict(zip(("low", "high"), _ends(found, found.table).T, strict=True)))
     others = [each for each in keys(table) if each != by]
     groups = [part for _, part in table.groupby(others, sort=False, dropna=False)] if others else [table]
@@ -119,7 +117,7 @@ def _curve(found: "Threshold", by: str, ax: Axes) -> None:
     ax.legend(**_BELOW)
 
 
-def _list(found: "Threshold", ax: Axes) -> None:
+def _list(found: Threshold, ax: Axes) -> None:
     table, rows = found.table, np.arange(len(found.table))
     texts = {each: level_labels(table[each]) for each in keys(table) if table[each].nunique() > 1}
     names = [
@@ -143,7 +141,7 @@ def _list(found: "Threshold", ax: Axes) -> None:
     ax.legend(**_ABOVE)
 
 
-def title(found: "Threshold") -> str:
+def title(found: Threshold) -> str:
     """Return the response and the target as a title, such as "Agreement in 50 % of runs"."""
     response = found.response
     quantity = quantities.get(response)
@@ -151,7 +149,7 @@ def title(found: "Threshold") -> str:
     return f"{name} in {100 * found.target:g} % of runs"
 
 
-def _ends(found: "Threshold", table: pd.DataFrame) -> Any:
+def _ends(found: Threshold, table: pd.DataFrame) -> Any:
     """Return the ends of the intervals. Infinite ends become the smallest or greatest level."""
     levels = found.shares[found.factor]
     return table[["threshold_low", "threshold_high"]].to_numpy(dtype=float).clip(levels.min(), levels.max())
@@ -163,6 +161,6 @@ def _widened(ends: Any, levels: "pd.Series[float]") -> tuple[float, float]:
     return (ends[0] - least, ends[1] + least) if ends[0] == ends[1] else (ends[0], ends[1])
 
 
-def _whole_ticks(found: "Threshold", ax: Axes) -> None:
+def _whole_ticks(found: Threshold, ax: Axes) -> None:
     if (found.shares[found.factor] % 1 == 0).all():
         ax.xaxis.set_major_locator(MaxNLocator(integer=True))

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ...experiments.result import Result
 from ..drawing.labels import number, plural
@@ -12,10 +12,8 @@ from ..reports.plain_text import code
 from ..reports.tables import without_absolute_paths, write_csv
 from ..statistics.summary import row_name
 from .report_parts import figure_lines, reproduction_lines, table_lines
+from .threshold_answer import Threshold
 from .threshold_figure import draw
-
-if TYPE_CHECKING:
-    from .threshold_answer import Threshold
 
 __all__ = ["answer", "first_screen", "write_report"]
 
@@ -28,13 +26,13 @@ _NONE = {
 }
 
 
-def answer(found: "Threshold") -> list[str]:
+def answer(found: Threshold) -> list[str]:
     """Return one line for each threshold, such as "Karate: traitors = 1 (95 % interval: 1 to 2)"."""
     rows = found.table.to_dict("records")
     return [": ".join(filter(None, (row_name(found.table, row), _value(found, row)))) for row in rows]
 
 
-def _value(found: "Threshold", row: dict[Any, Any]) -> str:
+def _value(found: Threshold, row: dict[Any, Any]) -> str:
     """Return a threshold with its interval, or the reason why there is none."""
     if row["trend"] in _NONE or not number(row["threshold"]):
         return f"no threshold is known, because {_NONE.get(row['trend'], _FEW)}"
@@ -43,7 +41,7 @@ def _value(found: "Threshold", row: dict[Any, Any]) -> str:
     return f"{found.factor} = {level} ({100 * found.confidence:g} % interval: {interval})"
 
 
-def first_screen(found: "Threshold") -> FirstScreen:
+def first_screen(found: Threshold) -> FirstScreen:
     """Return the beginning of the report, without its figure."""
     (table,) = without_absolute_paths(found.table)
     levels, trends = table["threshold"].dropna(), table["trend"][table["threshold"].isna()]
@@ -66,7 +64,7 @@ def first_screen(found: "Threshold") -> FirstScreen:
     )
 
 
-def write_report(found: "Threshold", folder: Path, by: str | None = None) -> Report:
+def write_report(found: Threshold, folder: Path, by: str | None = None) -> Report:
     """Write ``report.md``, the tables and the figure of a search, and return the path of the report."""
     table, shares = without_absolute_paths(found.table, found.shares)
     found = replace(found, table=table, shares=shares)
