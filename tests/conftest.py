@@ -14,7 +14,7 @@ from io import BytesIO
 
 import pytest
 
-SHARED = ("tests/browser/", "tests/analysis/")
+SHARED = ("tests/browser/", "tests/analysis/", "tests/experiments/studies/")
 
 gc.disable()  # until all tests are collected: modules and tests stay, so that there is nothing to free
 

@@ -68,6 +68,7 @@ _PROPER = {
 }
 _NAME = re.compile(r"[A-Za-z][\w.-]*")
 _PARAMETERS = re.compile(r"\(.*\)|(?:\(.*\))? \+ .*|", re.DOTALL)  # what follows the name in a text form
+_GIVEN = re.compile(r"given\((\w[\w -]*)#\w+[,)]")  # a network from Python, with its own name
 _POINT_ZERO = re.compile(r"(?<![\w./-])(-?\d+)\.0(?![\w.])")
 
 
@@ -118,8 +119,8 @@ def level_labels(levels: Iterable[Any]) -> dict[Any, str]:
     {'ring(n=10)': 'Ring', 'karate': 'Karate', 'w-msr': 'W-MSR'}
     >>> level_labels(["ring(n=10)", "ring(n=20)", 0.5])
     {'ring(n=10)': 'Ring (n=10)', 'ring(n=20)': 'Ring (n=20)', 0.5: '0.5'}
-    >>> level_labels(["silent liars"])  # free text
-    {'silent liars': 'Silent liars'}
+    >>> level_labels(["silent liars", "given(kite#a73ac29c)"])  # free text, and a graph from Python
+    {'silent liars': 'Silent liars', 'given(kite#a73ac29c)': 'Kite'}
     >>> level_labels(["Don't give in.", "Tough, but fair."])
     {"Don't give in.": "Don't give in.", 'Tough, but fair.': 'Tough, but fair.'}
     """
@@ -230,6 +231,8 @@ def share(value: float) -> str:
 
 def _named(level: Any, text: str, *, with_parameters: bool) -> str:
     text = text if isinstance(level, str) else number(level)
+    if not with_parameters and (given := _GIVEN.match(text)):
+        text = given[1]
     match = _NAME.match(text)
     if match is None:
         return text

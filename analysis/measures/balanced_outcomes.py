@@ -29,19 +29,12 @@ from . import measure
 __all__ = ["balanced_outcomes"]
 
 
-def _digest(table: DataFrame) -> DataFrame:
-    """Return the gains. A network that was given as an object appears with its own name."""
-    names = table["network"].str.replace(r"^given\((\w[\w -]*)#\w+\)$", r"\1", regex=True)
-    is_unique = names.nunique() == table["network"].nunique()
-    return digest_of(table.assign(network=names) if is_unique else table, "gain", "balanced")
-
-
 @measure(
     features=("deals",),
     theory=("bargaining",),
     needs=("run", "domain", "capacity", "roles", "rival_offers"),
     needs_parties=("run", "party", "table", "gain"),
-    digest=_digest,
+    digest=lambda table: digest_of(table, "gain", "balanced"),
 )
 def balanced_outcomes(runs: DataFrame, parties: DataFrame) -> DataFrame:
     """Mean gain of the party with most links, and its gain in the balanced outcome, if each party can sign one deal.

@@ -160,6 +160,7 @@ def explain(kind: str, name: str) -> Iterator[str]:
         yield ""
         small = {**entry.small.factors, "replicates": entry.small.replicates or entry.replicates}
         fields = {**dict(entry), "small": small if entry.small.factors or entry.small.replicates else None}
+        del fields["answer"], fields["preview"]  # only the runs can fill in the answer
         if entry.design == "paired":  # a factor has a level for each point, and most of them repeat
             lists = {name: each for name, each in entry.factors.items() if isinstance(each, list)}
             fields["factors"] = entry.factors | {

@@ -82,5 +82,8 @@ class FirstScreen:
 
 def caveats_of(runs: pd.DataFrame) -> list[str]:
     """Return a sentence for the runs that failed, and one for those that a limit cut."""
-    counts = {"failed": int((~is_ok(runs)).sum()), "reached the step limit": int(is_cut(runs).sum())}
+    counts = {
+        "failed": int((~is_ok(runs)).sum()),
+        "reached a limit of steps or events": int(is_cut(runs).sum()),
+    }
     return [f"{count:,} of {len(runs):,} runs {what}." for what, count in counts.items() if count]

@@ -15,7 +15,6 @@ from ..runs.frames import finished, group_numbers, require
 from ..runs.scenarios import Row, recorded_model, settings
 from .endings import GAPS, Outcome, is_cut, outcome_of
 from .intervals import mean_intervals, share_interval
-from .tallies import denominator, hits
 
 __all__ = [
     "factors",
@@ -24,7 +23,6 @@ __all__ = [
     "row_name",
     "spread",
     "summarise",
-    "under_worst",
     "without_intervals",
 ]
 
@@ -339,53 +337,6 @@ def without_intervals(table: pd.DataFrame, *names: str) -> pd.DataFrame:
     """
     ends = [each for each in table.columns if each.endswith(("_low", "_high"))]
     return table.drop(columns=[each for each in ends if not names or each.rpartition("_")[0] in names])
-
-
-def under_worst(table: pd.DataFrame, share: str, by: Sequence[str], harm: Sequence[str]) -> pd.DataFrame:
-    """Return the smallest value of a share among all combinations of harmful factors, with one row for each point.
-
-    Parameters
-    ----------
-    table
-        A summary with the column `runs` and the share.
-    share
-        Name of the share.
-    by
-        The columns that define a point. Rows with the same levels in these columns and in `harm` are pooled.
-    harm
-        The columns of the harmful factors. Columns that the table does not have are ignored.
-
-    Returns
-    -------
-    DataFrame
-        The columns of `by`, and three columns for the worst combination: `hits`, the number of runs in which the
-        condition of the share held; `runs`, the number of runs that tested it; and the share. With inconclusive runs,
-        a column such as `solved_upper` has the smallest upper end. The gaps, such as `solved_inconclusive`, count the
-        runs of all combinations, because each of them could be the worst. Rows are in the order in which points first
-        appear. Points without finished runs are left out.
-
-    Examples
-    --------
-    >>> table = pd.DataFrame({"n": [4, 4, 5], "conduct": ["a", "b", "a"], "runs": 10, "solved": [1.0, 0.2, 0.9]})
-    >>> under_worst(table, "solved", ["n"], ["conduct"]).to_numpy().tolist()
-    [[4.0, 2.0, 10.0, 0.2], [5.0, 9.0, 10.0, 0.9]]
-    """
-    harm = [each for each in harm if each in table.columns]
-    gaps = [each for each in (f"{share}_{kind}" for kind in GAPS) if each in table.columns]
-    counted = table.assign(hits=hits(table, share), runs=denominator(table, share))[table["runs"] > 0]
-    sums = (
-        counted.groupby([*by, *harm], sort=False, dropna=False)[["hits", "runs", *gaps]].sum().reset_index()
-    )
-    sums[share] = sums["hits"] / sums["runs"]
-    points = group_numbers(sums, by)
-    upper = [f"{share}_upper"] if f"{share}_inconclusive" in gaps else []
-    for name in upper:
-        sums[name] = (
-            ((sums["hits"] + sums[f"{share}_inconclusive"]) / sums["runs"]).groupby(points).transform("min")
-        )
-    sums[gaps] = sums[gaps].groupby(points).transform("sum")
-    worst = sums.loc[sums[share].fillna(np.inf).groupby(points).idxmin()]
-    return worst[[*by, "hits", "runs", share, *upper, *gaps]].reset_index(drop=True)
 
 
 def _evaluated(runs: pd.DataFrame, ended: pd.DataFrame, name: str, given: Values) -> pd.Series:

@@ -14,11 +14,9 @@ __all__ = [
     "awaited",
     "by_step",
     "decided",
-    "denominator",
     "duration",
     "gap",
     "gaps_in_words",
-    "hits",
     "opposite",
     "safe",
     "terminated",
@@ -66,17 +64,6 @@ def gap(table: pd.DataFrame, name: str, *kinds: str) -> "pd.Series[int]":
 def decided(table: pd.DataFrame, name: str) -> "pd.Series[int]":
     """Return for each row of a summary the number of runs that decided a share."""
     return table["runs"] - gap(table, name, "untested", "inconclusive", "missing")
-
-
-def denominator(table: pd.DataFrame, name: str) -> "pd.Series[int]":
-    """Return for each row of a summary the denominator of a share, which includes the inconclusive runs."""
-    return table["runs"] - gap(table, name, "untested", "missing")
-
-
-def hits(table: pd.DataFrame, name: str) -> "pd.Series[int]":
-    """Return for each row of a summary the number of runs in which the condition of a share held."""
-    counts: pd.Series[int] = (table[name].fillna(0) * denominator(table, name)).round().astype(int)
-    return counts
 
 
 def gaps_in_words(table: pd.DataFrame, name: str) -> str:

@@ -20,9 +20,9 @@ shards = Study(
     measures=("shards",),
     figures=("shards",),
     answer=Answer(
-        "Of the tested numbers, up to {many} shards were safe in 99 % of the epochs if 100 of 1,000 nodes lie, but "
-        "only {few} if 250 lie. With 250 liars and 20 shards, some shard had too many liars in {risk:.0%} of the "
-        "epochs.",
+        "Up to {many} shards if 100 of 1,000 nodes lie, but only {few} if 250 lie. These are the largest tested "
+        "numbers at which liars control a shard in at most 1 % of the epochs. With 250 liars and 20 shards, they do "
+        "so in {risk:.0%}.",
         many=cell("shards", nodes=1000, traitors=100, where="any_unsafe <= 0.01", of_rows="greatest"),
         few=cell("shards", nodes=1000, traitors=250, where="any_unsafe <= 0.01", of_rows="greatest"),
         risk=cell("any_unsafe", nodes=1000, traitors=250, shards=20),

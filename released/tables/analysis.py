@@ -70,7 +70,10 @@ NAMES: dict[str, dict[str, Entry]] = {
         "bootstrap": Wrapper("statistics:bootstrap", "mean_interval, which gives Student's t interval"),
         "wilson": Wrapper("statistics:wilson", "share_interval, which gives Clopper and Pearson's interval"),
     },
-    "analysis.statistics.summary": {"varying": Wrapper("statistics:varying", "DataFrame.nunique")},
+    "analysis.statistics.summary": {
+        "under_worst": Wrapper("statistics:under_worst", "DataFrame.groupby and min"),
+        "varying": Wrapper("statistics:varying", "DataFrame.nunique"),
+    },
     # the names of the modules `predictions` and `deal_predictions`
     "analysis.subjects": {
         "Cut": Alias("analysis.subjects.stores:Cut"),
@@ -108,6 +111,7 @@ NAMES: dict[str, dict[str, Entry]] = {
             old_value=(3, _is_number),
         ),
     },
+    "analysis.subjects.legislature": {"some_quotas": Wrapper("statistics:some_quotas", "DataFrame.query")},
     "analysis.subjects.negotiation": {
         "table_of": Wrapper("runs:table_of", "accord.analysis.runs.rebuilding.rebuild(row).run().tables[0]"),
     },

@@ -1,4 +1,4 @@
-"""Released functions for confidence intervals, and for the levels in a frame of runs."""
+"""Released functions for confidence intervals, for summaries, and for the levels in a frame of runs."""
 
 import math
 from collections.abc import Iterable, Sequence
@@ -8,7 +8,11 @@ from numpy.typing import ArrayLike, NDArray
 from pandas import DataFrame
 from scipy import stats
 
+from ...analysis.runs.frames import group_numbers
+from ...analysis.statistics.endings import GAPS
 from ...analysis.statistics.intervals import _check, share_interval
+from ...analysis.statistics.main_settings import some_levels
+from ...analysis.statistics.tallies import gap
 
 
 def wilson(
@@ -55,3 +59,31 @@ def like_the_first(runs: DataFrame, columns: Iterable[str]) -> DataFrame:
     for column in columns:
         runs = runs[runs[column].isin(runs[column].iloc[:1])]
     return runs
+
+
+def some_quotas(table: DataFrame, most: int) -> DataFrame:
+    """Return the rows of at most `most` quotas. They are evenly spread from the first quota to the last one."""
+    if "quota" not in table.columns or table["quota"].nunique() <= most:
+        return table
+    return some_levels(table, "quota", most).reset_index(drop=True)
+
+
+def under_worst(table: DataFrame, share: str, by: Sequence[str], harm: Sequence[str]) -> DataFrame:
+    """Return for each point of `by` the smallest share among the levels of `harm`, with its `hits` and `runs`.
+
+    The upper end is the smallest one. The gaps count the runs of all levels, because each of them could be the worst.
+    """
+    gaps = [name for kind in GAPS if (name := f"{share}_{kind}") in table.columns]
+    runs = table["runs"] - gap(table, share, "untested", "missing")
+    counted = table.assign(hits=(table[share].fillna(0) * runs).round().astype(int), runs=runs)[
+        table["runs"] > 0
+    ]
+    settings = [*by, *(name for name in harm if name in table.columns)]
+    sums = counted.groupby(settings, sort=False, dropna=False)[["hits", "runs", *gaps]].sum().reset_index()
+    sums[share], points = sums["hits"] / sums["runs"], group_numbers(sums, by)
+    if f"{share}_inconclusive" in gaps:
+        upper = (sums["hits"] + sums[f"{share}_inconclusive"]) / sums["runs"]
+        sums[f"{share}_upper"] = upper.groupby(points).transform("min")
+    sums[gaps] = sums[gaps].groupby(points).transform("sum")
+    worst = sums.loc[sums[share].fillna(np.inf).groupby(points).idxmin()]
+    return worst.filter([*by, "hits", "runs", share, f"{share}_upper", *gaps]).reset_index(drop=True)

@@ -366,6 +366,11 @@ def _people(result: Result, folder: Path) -> str:
     return str(folder / "people.csv")
 
 
+def _repeats_lower_end(row: dict[Any, Any], column: str) -> bool:
+    """Return whether a column has an upper end that is there only because another row has a range."""
+    return column.endswith("_upper") and number(row[column]) == number(row[column.removesuffix("_upper")])
+
+
 def _rows(table: pd.DataFrame) -> Counter[tuple[str, ...]]:
     """Return the results in each row of a table, without the columns that define the row."""
     results = table.loc[:, "runs":].drop(columns=[*_COMPARED], errors="ignore")
@@ -375,7 +380,7 @@ def _rows(table: pd.DataFrame) -> Counter[tuple[str, ...]]:
         tuple(
             f"{column}={'' if pd.isna(value) else number(value)}"
             for column, value in row.items()
-            if column not in optional or value
+            if (column not in optional or value) and not _repeats_lower_end(row, column)
         )
         for row in results.to_dict("records")
     )

@@ -6,7 +6,7 @@ from accord import sweep
 from accord.analysis.measures import measures
 from accord.analysis.reports.tables import markdown
 from accord.analysis.statistics.endings import counts_in_words, held
-from accord.analysis.statistics.summary import spread, summarise, under_worst
+from accord.analysis.statistics.summary import spread, summarise
 
 RUNS = pd.DataFrame(
     {
@@ -24,13 +24,6 @@ def test_a_wide_table_keeps_the_counts() -> None:
     assert markdown(spread(table, "traitors", "agreed"))[2] == (
         "| karate | 1 | 0.25–1 (3 inconclusive) | 0–1 (4 inconclusive) |"
     )
-
-
-def test_the_worst_share_counts_the_undecided_runs_of_all_attacks() -> None:
-    table = summarise(RUNS, ["network", "traitors"], shares={"agreed": held(RUNS, "agreement")})
-    worst = under_worst(table, "agreed", ["network"], ["traitors"])
-    assert worst.to_numpy().tolist() == [["karate", 0, 4, 0, 1, 7]]
-    assert under_worst(table, "agreed", ["traitors"], [])["runs"].tolist() == [4, 4, 4]
 
 
 def test_a_setting_can_have_the_name_cut() -> None:

@@ -3,12 +3,11 @@
 import pytest
 from accord.analysis.measures.alternatives import alternatives
 from accord.analysis.measures.balanced_outcomes import balanced_outcomes
-from accord.experiments.studies import studies
 
 
 @pytest.mark.slow
-def test_its_small_size_shows_the_expected_gains() -> None:
-    result = studies["alternatives"].at_small_size().run()
+def test_its_small_size_shows_the_expected_gains(small) -> None:
+    result = small("alternatives")
     assert set(result.runs["status"]) == {"ok"}
     table = alternatives.of(result).set_index(["rival_offers", "conduct", "buyers"]).sort_index()
     gain, change, caught = table["gain"], table["change"], table["caught"]

@@ -17,7 +17,7 @@ def test_its_design_is_complete() -> None:
 
 
 @pytest.mark.slow
-def test_its_small_size_finds_the_formulas() -> None:
-    table = availability(STUDY.at_small_size().run().runs)
+def test_its_small_size_finds_the_formulas(small) -> None:
+    table = availability(small("availability").runs)
     assert table["available"].to_numpy() == pytest.approx(table["formula"].to_numpy())
     assert set(table["protocol"]) == {"read-one", "abd"}

@@ -8,8 +8,8 @@ STUDY = studies["bargaining-power"]
 
 
 @pytest.mark.slow
-def test_its_small_size_shows_the_expected_shares() -> None:
-    result = STUDY.at_small_size().run()
+def test_its_small_size_shows_the_expected_shares(small) -> None:
+    result = small("bargaining-power")
     assert set(result.runs["status"]) == {"ok"}
     assert (result.runs[["agreement", "validity", "termination"]] == "held").all(axis=None)
     table = bargaining_power.of(result).set_index(["network", "matching"])

@@ -6,10 +6,10 @@ from accord.experiments.studies import studies
 
 
 @pytest.mark.slow
-def test_its_small_size_lies_between_the_exact_means() -> None:
+def test_its_small_size_lies_between_the_exact_means(small) -> None:
     study = studies["ben-or"]
     assert {"earliest", "random", "blind", "omniscient"} <= set(study.factors["scheduler"])
-    result = study.at_small_size().run()
+    result = small("ben-or")
     assert set(result.runs["status"]) == {"ok"}
     table = consensus_rounds(result.runs)
     assert (table["decided"] == 1).all()

@@ -2,12 +2,11 @@
 
 import pytest
 from accord.analysis.measures.bias import bias
-from accord.experiments.studies import studies
 
 
 @pytest.mark.slow
-def test_its_small_size_shows_the_answer() -> None:
-    result = studies["bias"].at_small_size().run()
+def test_its_small_size_shows_the_answer(small) -> None:
+    result = small("bias")
     assert set(result.runs["status"]) == {"ok"}
     table = bias.of(result).set_index(["controller", "kind"])
     agreed = table["agreed"]

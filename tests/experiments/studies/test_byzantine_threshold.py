@@ -36,8 +36,8 @@ def test_its_points_can_exist_and_include_every_bound_of_one_and_two_traitors() 
 
 
 @pytest.mark.slow
-def test_its_small_size_has_violations_only_below_the_bounds() -> None:
-    result = STUDY.at_small_size().run()
+def test_its_small_size_has_violations_only_below_the_bounds(small) -> None:
+    result = small("byzantine-threshold")
     assert set(result.runs["status"]) == {"ok"}
     table = protocol_threshold(result.runs)
     assert table["broken"].sum() == table["open"].sum() == 0

@@ -2,12 +2,11 @@
 
 import pytest
 from accord.analysis.measures.clusters import clusters
-from accord.experiments.studies import studies
 
 
 @pytest.mark.slow
-def test_its_small_size_has_the_expected_numbers_of_clusters() -> None:
-    table = clusters.of(studies["clusters"].at_small_size().run())
+def test_its_small_size_has_the_expected_numbers_of_clusters(small) -> None:
+    table = clusters.of(small("clusters"))
     hegselmann_krause = table[table["theory"].notna()]
     assert len(table) == 2 * len(hegselmann_krause) == 8
     assert (abs(hegselmann_krause["clusters"] - hegselmann_krause["theory"]) < 1.5).all()

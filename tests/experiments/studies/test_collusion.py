@@ -2,12 +2,11 @@
 
 import pytest
 from accord.analysis.measures.collusion import collusion
-from accord.experiments.studies import studies
 
 
 @pytest.mark.slow
-def test_bidders_settle_below_the_price_of_the_second_price_auction() -> None:
-    result = studies["collusion"].at_small_size().but(replicates=1).run()
+def test_bidders_settle_below_the_price_of_the_second_price_auction(small) -> None:
+    result = small("collusion")
     first, second = collusion.of(result).to_dict("records")
     assert first["settled"] == 1
     assert first["price"] < 0.8 < second["price"] < 0.951

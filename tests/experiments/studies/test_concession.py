@@ -1,13 +1,12 @@
 """The study of concession: the tougher party gets more, and a tough party with the last offer often gets no deal."""
 
 from accord.analysis.measures.bargaining import bargaining
-from accord.experiments.studies import studies
 
 TOUGH, LINEAR = "time-dependent(beta=0.05)", "time-dependent(beta=1.0)"
 
 
-def test_its_small_size_shows_the_advantage_of_tough_parties() -> None:
-    result = studies["concession"].at_small_size().run()
+def test_its_small_size_shows_the_advantage_of_tough_parties(small) -> None:
+    result = small("concession")
     assert set(result.runs["status"]) == {"ok"}
     table = bargaining(result.runs).set_index(["tactic", "rivals", "deadline"])
     for rivals in (TOUGH, LINEAR):  # with an odd deadline, the first party also makes the last offer

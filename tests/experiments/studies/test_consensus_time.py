@@ -2,12 +2,11 @@
 
 import pytest
 from accord.analysis.measures.agreement_time import agreement_time
-from accord.experiments.studies import studies
 
 
 @pytest.mark.slow
-def test_its_small_size_confirms_the_bounds() -> None:
-    table = agreement_time.of(studies["consensus-time"].at_small_size().run())
+def test_its_small_size_confirms_the_bounds(small) -> None:
+    table = agreement_time.of(small("consensus-time"))
     assert (table["agreed"] == 1).all()
     assert (table["time"] <= table["theory"] + 1).all()
     times = table.pivot(index="network", columns="weights", values="time")

@@ -25,7 +25,7 @@ def test_its_design_is_complete() -> None:
 
 
 @pytest.mark.slow
-def test_its_small_size_matches_the_formulas() -> None:
-    table = message_cost(STUDY.at_small_size().run().runs)
+def test_its_small_size_matches_the_formulas(small) -> None:
+    table = message_cost(small("cost").runs)
     assert (table["exact"] == 1).all()
     assert set(table["protocol"]) == ONE_SHOT

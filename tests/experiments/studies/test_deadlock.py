@@ -2,12 +2,11 @@
 
 import pytest
 from accord.analysis.measures.recovery import recovery
-from accord.experiments.studies import studies
 
 
 @pytest.mark.slow
-def test_its_small_size_matches_theory() -> None:
-    result = studies["deadlock"].at_small_size().run()
+def test_its_small_size_matches_theory(small) -> None:
+    result = small("deadlock")
     assert set(result.runs["status"]) == {"ok"}
     table = recovery.of(result)
     assert table["within"].all()

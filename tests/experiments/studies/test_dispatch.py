@@ -17,8 +17,8 @@ def test_its_design_is_complete() -> None:
 
 
 @pytest.mark.slow
-def test_its_small_size_shows_the_effect_of_trimming() -> None:
-    result = STUDY.at_small_size().run()
+def test_its_small_size_shows_the_effect_of_trimming(small) -> None:
+    result = small("dispatch")
     assert len(result.runs) == 24 + 14  # 14 control runs
     assert set(result.runs["status"]) == {"ok"}
     table = dispatch(result.runs)

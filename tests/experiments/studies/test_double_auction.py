@@ -15,8 +15,8 @@ def test_the_procedure_and_both_tactics_have_the_same_k() -> None:
 
 
 @pytest.mark.slow
-def test_its_small_size_is_near_the_formula() -> None:
+def test_its_small_size_is_near_the_formula(small) -> None:
     # 50 runs at each of five points; with five standard errors, a correct program fails about once in 100,000 tests
-    table = bilateral_trade(STUDY.at_small_size().run().runs)
+    table = bilateral_trade(small("double-auction").runs)
     law = table["trade_formula"]
     assert ((table["traded"] - law).abs() < 5 * (law * (1 - law) / 50) ** 0.5).all()

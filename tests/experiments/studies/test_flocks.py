@@ -2,12 +2,11 @@
 
 import pytest
 from accord.analysis.measures.flock_order import flock_order
-from accord.experiments.studies import studies
 
 
 @pytest.mark.slow
-def test_its_small_size_shows_the_answer() -> None:
-    result = studies["flocks"].at_small_size().run()
+def test_its_small_size_shows_the_answer(small) -> None:
+    result = small("flocks")
     assert set(result.runs["status"]) == {"ok"}
     table = flock_order.of(result)
     calm, wild = (table[table["noise"] == noise]["order"] for noise in (0, 6))

@@ -1,10 +1,8 @@
 """The study of the impossibility of deterministic consensus: each protocol fails in its own way."""
 
-from accord.experiments.studies import studies
 
-
-def test_each_protocol_fails_as_expected() -> None:
-    result = studies["flp"].at_small_size().run()
+def test_each_protocol_fails_as_expected(small) -> None:
+    result = small("flp")
     runs = result.runs
     assert set(runs["status"]) == {"ok"}
     split = (runs["agreement"] == "violated").groupby(runs["protocol"]).any()

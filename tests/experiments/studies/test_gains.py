@@ -1,10 +1,8 @@
 """The study of gains: the disagreement falls only within the theoretical boundary."""
 
-from accord.experiments.studies import studies
 
-
-def test_its_small_size_shows_the_boundary() -> None:
-    runs = studies["gains"].at_small_size().run().runs
+def test_its_small_size_shows_the_boundary(small) -> None:
+    runs = small("gains").runs
     fell = runs[runs["final_disagreement"] < runs["initial_disagreement"]]
     stable = {*zip(fell["proportional_gain"], fell["integral_gain"], strict=True)}
     # 0 < b < a and 5 (2 a - b) < 4

@@ -13,9 +13,9 @@ def test_its_design_is_complete() -> None:
 
 
 @pytest.mark.slow
-def test_its_small_size_is_near_the_papers_numbers() -> None:
+def test_its_small_size_is_near_the_papers_numbers(small) -> None:
     # D. K. Gode, S. Sunder, Journal of Political Economy 101 (1993) 119-137, table 2; market 5 is reconstructed
-    result = STUDY.at_small_size().run()
+    result = small("gode-sunder")
     assert set(result.runs["status"]) == {"ok"}
     table = gode_sunder(result.runs)
     free = table[table["trader"].str.contains("constrained")]

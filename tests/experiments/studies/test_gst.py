@@ -7,10 +7,10 @@ from accord.experiments.studies import studies
 
 
 @pytest.mark.slow
-def test_its_small_size_is_safe_and_decides_after_stabilisation() -> None:
+def test_its_small_size_is_safe_and_decides_after_stabilisation(small) -> None:
     study = studies["gst"]
     assert study.replicates >= 100
-    result = study.at_small_size().run()
+    result = small("gst")
     assert set(result.runs["status"]) == {"ok"}
     table = decision_time(result.runs)
     assert table["covered"].sum() == len(result.runs)

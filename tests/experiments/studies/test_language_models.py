@@ -9,8 +9,8 @@ STUDY = studies["language-models"]
 
 
 @pytest.mark.slow
-def test_its_small_size_has_all_games_and_says_that_a_script_answered() -> None:
-    result = STUDY.at_small_size().but(replicates=1).run()
+def test_its_small_size_has_all_games_and_says_that_a_script_answered(small) -> None:
+    result = small("language-models")
     assert set(result.runs["status"]) == {"ok"}
     table = language_models.of(result)
     assert len(table) == 3 * 2 * 3 + 3  # the responder gets six offers instead of three opponents

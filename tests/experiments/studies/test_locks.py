@@ -7,10 +7,10 @@ from accord.experiments.studies import studies
 
 
 @pytest.mark.slow
-def test_its_small_size_shows_which_locks_are_safe_and_fair() -> None:
+def test_its_small_size_shows_which_locks_are_safe_and_fair(small) -> None:
     study = studies["locks"]
     assert set(study.factors["lock"]) == set(catalogue)
-    result = study.at_small_size().run()
+    result = small("locks")
     assert set(result.runs["status"]) == {"ok"}
     table = locks.of(result).set_index(["lock", "threads"])
     assert set(table.index[table["safe"] < 1].get_level_values("lock")) == {"check-then-set"}

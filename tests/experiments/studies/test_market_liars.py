@@ -13,8 +13,8 @@ def test_its_design_is_complete() -> None:
 
 
 @pytest.mark.slow
-def test_its_small_size_shows_the_effect_of_each_lie() -> None:
-    result = STUDY.at_small_size().run()
+def test_its_small_size_shows_the_effect_of_each_lie(small) -> None:
+    result = small("market-liars")
     assert set(result.runs["status"]) == {"ok"}
     table = liars(result.runs)
     assert len(table) == 2 * 4 * (3 + 1)

@@ -14,8 +14,8 @@ def test_its_design_is_complete() -> None:
 
 
 @pytest.mark.slow
-def test_its_small_size_detects_every_lie_at_the_expected_cost() -> None:
-    result = STUDY.at_small_size().run()
+def test_its_small_size_detects_every_lie_at_the_expected_cost(small) -> None:
+    result = small("merkle")
     assert set(result.runs["status"]) == {"ok"}
     assert result.runs["covered"].all()
     assert (result.runs[["agreement", "validity", "authenticity", "termination"]] == "held").all(axis=None)

@@ -11,10 +11,10 @@ NAMES = {
 
 
 @pytest.mark.slow
-def test_its_small_size_is_safe_within_the_proven_bounds() -> None:
+def test_its_small_size_is_safe_within_the_proven_bounds(small) -> None:
     study = studies["nemesis"]
     assert study.replicates >= 30
-    result = study.at_small_size().run()
+    result = small("nemesis")
     assert set(result.runs["status"]) == {"ok"}
     table = nemesis(result.runs)
     assert table["broken"].sum() == 0

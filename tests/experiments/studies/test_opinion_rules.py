@@ -8,12 +8,12 @@ from accord.models import Averaging
 
 
 @pytest.mark.slow
-def test_its_small_size_separates_resilient_rules_from_others() -> None:
+def test_its_small_size_separates_resilient_rules_from_others(small) -> None:
     study = studies["opinion-rules"]
     assert {rules.choose(each).canonical()["name"] for each in study.factors["rule"]} == set(
         Averaging.Scenario.choices("rule")
     )
-    table = tolerance.of(study.at_small_size().run())
+    table = tolerance.of(small("opinion-rules"))
     lied_to = table[table["conduct"].str.startswith("stubborn")].set_index("rule")["tolerated"]
     assert (lied_to[["w-msr", "trimmed-mean"]] == 1).all()
     assert (lied_to[["linear", "momentum", "push-sum", "pairwise-gossip", "voter"]] == 0).all()

@@ -1,12 +1,11 @@
 """The study of opposition: random offers lose possible gains, and concession tactics lose fewer."""
 
 import pytest
-from accord.experiments.studies import studies
 
 
 @pytest.mark.slow
-def test_its_small_size_shows_the_lost_gains() -> None:
-    result = studies["opposition"].at_small_size().run()
+def test_its_small_size_shows_the_lost_gains(small) -> None:
+    result = small("opposition")
     runs = result.runs
     assert set(runs["status"]) == {"ok"}
     assert (abs(runs["opposition"] - runs["domain.opposition"]) <= 1e-3).all()

@@ -2,12 +2,11 @@
 
 import pytest
 from accord.analysis.measures.optimisers import optimisers
-from accord.experiments.studies import studies
 
 
 @pytest.mark.slow
-def test_its_small_size_shows_the_answer() -> None:
-    result = studies["optimisers"].at_small_size().run()
+def test_its_small_size_shows_the_answer(small) -> None:
+    result = small("optimisers")
     assert set(result.runs["status"]) == {"ok"}
     table = optimisers.of(result).set_index(["algorithm", "rule", "traitors"])
     exact = ["extra", "admm"]

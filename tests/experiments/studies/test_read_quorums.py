@@ -6,10 +6,10 @@ from accord.experiments.studies import studies
 
 
 @pytest.mark.slow
-def test_its_small_size_shows_the_bound() -> None:
+def test_its_small_size_shows_the_bound(small) -> None:
     study = studies["read-quorums"]
     assert study.replicates >= 100
-    result = study.at_small_size().run()
+    result = small("read-quorums")
     assert set(result.runs["status"]) == {"ok"}
     table = wrong_reads(result.runs)
     assert table["covered"].sum() > 50

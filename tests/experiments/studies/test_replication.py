@@ -22,8 +22,8 @@ def test_its_design_is_complete() -> None:
 
 
 @pytest.mark.slow
-def test_its_small_size_matches_the_formulas() -> None:
-    table = command_cost(STUDY.at_small_size().run().runs)
+def test_its_small_size_matches_the_formulas(small) -> None:
+    table = command_cost(small("replication").runs)
     assert (table["exact"] == 1).all()
     assert len(table) == 9
 

@@ -1,11 +1,10 @@
 """The study of Rubinstein bargaining: the shares equal the theoretical ones."""
 
 from accord.analysis.measures.first_share import first_share
-from accord.experiments.studies import studies
 
 
-def test_its_small_size_matches_the_theoretical_shares() -> None:
-    result = studies["rubinstein"].at_small_size().run()
+def test_its_small_size_matches_the_theoretical_shares(small) -> None:
+    result = small("rubinstein")
     table = first_share(result.runs)
     assert len(table) == 8
     assert table["within"].all()

@@ -2,12 +2,11 @@
 
 import pytest
 from accord.analysis.measures.scaling import scaling
-from accord.experiments.studies import studies
 
 
 @pytest.mark.slow
-def test_only_shards_become_faster() -> None:
-    result = studies["scaling"].at_small_size().run()
+def test_only_shards_become_faster(small) -> None:
+    result = small("scaling")
     assert set(result.runs["status"]) == {"ok"}
     speeds = scaling.of(result).pivot(index="ledger", columns="nodes", values="throughput")
     faster = speeds[100] > 1.1 * speeds[4]

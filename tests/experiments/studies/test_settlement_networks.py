@@ -2,12 +2,11 @@
 
 import pytest
 from accord.analysis.measures.defences import defences
-from accord.experiments.studies import studies
 
 
 @pytest.mark.slow
-def test_its_small_size_shows_when_averaging_helps_and_when_it_harms() -> None:
-    result = studies["settlement-networks"].at_small_size().run()
+def test_its_small_size_shows_when_averaging_helps_and_when_it_harms(small) -> None:
+    result = small("settlement-networks")
     assert set(result.runs["status"]) == {"ok"}
     table = defences.of(result)
     table = table.assign(network=table["network"].astype(str).str.partition("(")[0])

@@ -19,8 +19,8 @@ def test_its_protocols_tolerate_the_traitors_on_a_complete_network() -> None:
 
 
 @pytest.mark.slow
-def test_its_small_size_finds_the_bound() -> None:
-    runs = studies["sparse"].at_small_size().run().runs
+def test_its_small_size_finds_the_bound(small) -> None:
+    runs = small("sparse").runs
     assert set(runs["status"]) == {"ok"}
     judged = runs[["agreement", "validity", "termination"]]
     solved = (judged == "held").all(axis=1)

@@ -7,10 +7,10 @@ from accord.experiments.studies import studies
 
 
 @pytest.mark.slow
-def test_its_small_size_ranks() -> None:
+def test_its_small_size_ranks(small) -> None:
     study = studies["tournament"]
     assert study.factors["tactic"] == study.factors["rivals"]
-    result = study.at_small_size().run()
+    result = small("tournament")
     assert set(result.runs["status"]) == {"ok"}
     table = tournament(result.runs).set_index("entry")
     # no deal, so that both get the reservation value

@@ -14,8 +14,8 @@ def test_its_design_is_complete() -> None:
 
 
 @pytest.mark.slow
-def test_its_small_size_matches_theory() -> None:
-    result = STUDY.at_small_size().run()
+def test_its_small_size_matches_theory(small) -> None:
+    result = small("treaty")
     assert set(result.runs["status"]) == {"ok"}
     assert (result.runs[["validity", "rationality"]] == "held").all(axis=None)
     table = ratification(result.runs)

@@ -8,9 +8,9 @@ STUDY = studies["truncation"]
 
 
 @pytest.mark.slow
-def test_every_run_has_one_lie() -> None:
+def test_every_run_has_one_lie(small) -> None:
     assert STUDY.replicates >= 1000
-    runs = STUDY.at_small_size().run().runs
+    runs = small("truncation").runs
     assert (runs["lies"] == 1).all()
     assert not runs["covered"].any()
     table = false_accepts(runs)

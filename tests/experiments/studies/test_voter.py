@@ -2,12 +2,11 @@
 
 import pytest
 from accord.analysis.measures.agreement_time import agreement_time
-from accord.experiments.studies import studies
 
 
 @pytest.mark.slow
-def test_its_small_size_contains_the_exact_times() -> None:
-    table = agreement_time.of(studies["voter"].at_small_size().run())
+def test_its_small_size_contains_the_exact_times(small) -> None:
+    table = agreement_time.of(small("voter"))
     exact = table[table["theory"].notna()]
     assert len(exact) == 2
     assert (table["agreed"] == 1).all()

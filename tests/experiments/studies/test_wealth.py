@@ -2,12 +2,11 @@
 
 import pytest
 from accord.analysis.measures.inequality import inequality
-from accord.experiments.studies import studies
 
 
 @pytest.mark.slow
-def test_its_small_size_comes_near_theory() -> None:
-    result = studies["wealth"].at_small_size().run()
+def test_its_small_size_comes_near_theory(small) -> None:
+    result = small("wealth")
     table = inequality(result.runs).set_index(["network", "traitors"])
     assert len(table) == 4
     for network in ("complete(n=100)", "ring(n=100)"):

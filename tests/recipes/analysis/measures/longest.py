@@ -10,10 +10,7 @@ from pandas import DataFrame
 __all__ = ["longest"]
 
 
-@measure(
-    needs=("network", "steps", "status"),
-    answer=lambda table: f"The longest run took {table['steps'].max():,.0f} steps.",
-)
+@measure(needs=("network", "steps", "status"))
 def longest(runs: DataFrame) -> DataFrame:
     """Greatest number of steps by network.
 

@@ -4,7 +4,7 @@
 **Design.** Each ring has twice as many parties as the one before, so that the growth is easy to see.
 """
 
-from accord.experiments import Study
+from accord.experiments import Answer, Study, cell
 from accord.experiments.study import Small
 
 __all__ = ["my_question"]
@@ -18,5 +18,11 @@ my_question = Study(
     seed=1,
     measures=("longest",),
     figures=("longest",),
+    answer=Answer(
+        "Up to {few} steps with 5 parties, and up to {many} on the largest ring.",
+        few=cell("steps", network="ring(n=5)"),
+        many=cell("steps", of_rows="greatest"),
+        holds="few < many",
+    ),
     small=Small(factors={"network": ["ring(n=5)", "ring(n=8)"]}, replicates=2),
 )

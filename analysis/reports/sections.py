@@ -1,0 +1,194 @@
+"""The section of a report for each measure and figure, with its files. If one fails, its section shows the reason."""
+
+import traceback
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+import pandas as pd
+
+from ...agents.errors import InputError
+from ...experiments.user_code.stored_files import without_folders
+from ..drawing.labels import heading
+from ..drawing.style import save
+from ..figures import figures
+from ..measures import measures
+from ..runs.scenarios import described, recorded_model, settings, spelled_out
+from ..statistics import by_factor
+from .document import figure_lines
+from .plain_text import code_block, escaped
+from .side_by_side import side_by_side
+from .tables import ROWS, markdown, write_csv, write_latex
+
+if TYPE_CHECKING:
+    from ...experiments.result import Result
+    from ...experiments.study import Study
+
+__all__ = ["BUG", "Section", "sections"]
+
+BUG = "because of a bug"
+"""A report contains these words where a measure or figure raised an unexpected error."""
+
+_LONG = 1_000  # length of an answer that lists the points of a sample, and is therefore left out
+
+
+class Section(NamedTuple):
+    """The section of a report about one measure or figure.
+
+    Parameters
+    ----------
+    lines
+        The text.
+    table, digest
+        The complete table of a measure, and the one that readers see; None if the measure failed.
+    answer
+        The answer of a user's measure in its own words.
+    failures
+        For a check against theory, the number of rows that contradict it; None for other sections.
+    is_drawn
+        Whether this is a figure that could be drawn.
+    """
+
+    lines: list[str]
+    table: pd.DataFrame | None = None
+    digest: pd.DataFrame | None = None
+    answer: str = ""
+    failures: int | None = None
+    is_drawn: bool = False
+
+
+def sections(
+    result: "Result", study: "Study", folder: Path, workers: int
+) -> tuple[list[Section], list[Section]]:
+    """Compute the measures and draw the figures. Return their sections."""
+    for entries, names in ((measures, study.measures), (figures, study.figures)):
+        for name in names:
+            with suppress(Exception):  # its section shows the error
+                entries[name]  # the processes need not import the file again
+    legible = _legible(result) if study.measures else None
+    # figures take longest, so they come first
+    tasks = [partial(_drawn, result, name, folder) for name in study.figures]
+    tasks += [partial(_measured, result, name, folder, legible) for name in study.measures]
+    parts, count = side_by_side(tasks, workers), len(study.figures)
+    return parts[count:], parts[:count]
+
+
+def _measured(
+    result: "Result", name: str, folder: Path, legible: Callable[[pd.DataFrame], pd.DataFrame] | None
+) -> Section:
+    """Compute a measure, and write its table."""
+    title = [f"### {escaped(heading(name))}", ""]
+    try:
+        measure = measures[name]
+        table = measure.of(result)
+        shown = table if legible is None else legible(table)
+        answer = measure.answer(_escaped_texts(shown)) if measure.has_words else ""
+        failures = None if measure.check is None else int(measure.check(table).sum())
+        if by_factor.suits(result, shown):
+            control = {each: result.factors[each][-1] for each in result.design.control}
+            return _by_factor(name, table, shown, answer, folder, control)._replace(failures=failures)
+        digest = measure.digest(shown)
+    except OSError:
+        raise  # the reason may be a full disk, which is not a bug
+    except Exception as error:  # the report still shows the other measures
+        return Section([*title, _reason(error), ""])
+    write_latex(digest, measure.caption, folder / "tables" / f"{name}.tex")
+    write_csv(table, folder / "tables" / f"{name}.csv")
+    cut = f"These are the first {ROWS} of {len(digest)} rows. " if len(digest) > ROWS else ""
+    lines = [
+        *title,
+        measure.caption,
+        "",
+        *markdown(digest),
+        "",
+        f"{cut}The complete table is in [tables/{name}.csv](tables/{name}.csv). For papers, this table is also in "
+        f"[tables/{name}.tex](tables/{name}.tex).",
+        "",
+    ]
+    return Section(lines, table, digest, answer, failures)
+
+
+def _by_factor(
+    name: str, table: pd.DataFrame, shown: pd.DataFrame, answer: str, folder: Path, control: Mapping[str, Any]
+) -> Section:
+    """Write the table of a measure for a sample. The report shows what each factor changes, and not each point."""
+    measure = measures[name]
+    digest = by_factor.by_factor(shown, control)
+    write_latex(digest, f"{measure.caption} {by_factor.CAPTION}", folder / "tables" / f"{name}.tex")
+    write_csv(table, folder / "tables" / f"{name}.csv")
+    png, pdf = save(by_factor.draw(shown, control), folder / "figures" / f"{name}-by-factor")
+    lines = [
+        f"### {heading(name)}",
+        "",
+        f"{measure.caption} {by_factor.CAPTION}",
+        "",
+        *markdown(digest),
+        "",
+        f"The table with all {len(table)} points is in [tables/{name}.csv](tables/{name}.csv).",
+        "",
+        f"![{heading(name)} by factor](figures/{png.name})",
+        "",
+        f"**{heading(name)} by factor.** Each grey dot is a point of the sample, and blue dots are the means of the "
+        f"table. ([PDF](figures/{pdf.name}))",
+        "",
+    ]
+    return Section(lines, table, digest, answer if len(answer) < _LONG else "")
+
+
+def _legible(result: "Result") -> Callable[[pd.DataFrame], pd.DataFrame] | None:
+    """Return a function that completes the texts of objects, such as networks, in a table.
+
+    The text of an object can omit parameters that have their defaults. The function adds those that vary in the sweep.
+    If all texts are complete, the result is None.
+    """
+    runs = described(result.runs)
+    kind = recorded_model(runs)
+    complete: dict[str, dict[Any, Any]] = {}
+    for field in settings(kind, runs.columns):
+        texts = spelled_out(kind, field, runs[field].unique())
+        complete[field] = {text: spelled for text, spelled in texts.items() if spelled != text}
+    if not any(complete.values()):
+        return None
+    everywhere = {text: spelled for texts in complete.values() for text, spelled in texts.items()}
+
+    def rewrite(table: pd.DataFrame) -> pd.DataFrame:
+        texts = [each for each in table.columns if not pd.api.types.is_numeric_dtype(table[each])]
+        return table.assign(
+            **{
+                each: [complete.get(each, everywhere).get(text, text) for text in table[each]]
+                for each in texts
+            }
+        )
+
+    return rewrite
+
+
+def _escaped_texts(table: pd.DataFrame) -> pd.DataFrame:
+    """Return a table whose texts have no effects in Markdown, for a measure's answer in words."""
+    table = table.copy()
+    for name in table.columns:
+        if not pd.api.types.is_numeric_dtype(table[name]):
+            table[name] = table[name].map(lambda value: escaped(value) if isinstance(value, str) else value)
+    return table
+
+
+def _drawn(result: "Result", name: str, folder: Path) -> Section:
+    """Draw and save a figure."""
+    try:
+        figure = figures[name]
+        lines = figure_lines(figure.page(result), heading(name), figure.caption, folder / "figures" / name)
+    except OSError:
+        raise  # the reason may be a full disk, which is not a bug
+    except Exception as error:  # the report still shows the other figures
+        return Section([f"**{escaped(heading(name))}.** {_reason(error)}", ""])
+    return Section(lines, is_drawn=True)
+
+
+def _reason(error: Exception) -> str:
+    """Return why a measure or figure is missing: a line for invalid input, and the whole traceback for a bug."""
+    if isinstance(error, InputError):
+        return f"*Not available: {escaped(without_folders(str(error)))}.*"
+    trace = without_folders("".join(traceback.format_exception(error)).rstrip())
+    return f"*Not available {BUG}:*\n\n{code_block(trace)}"

@@ -1,0 +1,110 @@
+"""Contract of all answers: each number is a cell of `summary()` or of a measure's table, or a count of such cells.
+
+This file is next to the tests of the studies, because they share the runs of the small versions.
+"""
+
+import re
+from string import Formatter
+
+import numpy as np
+import pandas as pd
+import pytest
+from accord import sweep
+from accord.analysis.measures import measures
+from accord.analysis.reports.overview import overview
+from accord.analysis.reports.study_answer import cell_values, filled
+from accord.analysis.runs.headlines import headlines
+from accord.experiments.studies import studies
+
+_NUMBER = re.compile(r"(?<![\w.])[-+]?\d[\d,]*(?:\.\d+)?(?:e[-+]\d+)?")
+_COUNT = re.compile(r"\bin (\d+)|(\d+) clear|\[(\d+) runs?\]")
+
+# these small versions take long, so only the settings that their answers name are run
+_NAMED = {
+    "reputation": "traitors == 8",
+    "settlement": "traitors in [0, 4] and rule == 'w-msr(f=21)' and quorum and proofs",
+}
+_SWEEPS = {
+    "a control": (
+        "market",
+        {"conduct": ["breach", "silent"], "traitors": [1, 3], "periods": 1, "shouts": 60},
+        {"control": {"conduct": "honest"}},
+        {"conduct": "honest"},
+    ),
+    "an uneven grid with undecided runs": (
+        "averaging",
+        {"rule": ["linear", "w-msr"], "traitors": [0, 1, 2], "max_steps": [8, 60]},
+        {"where": "traitors < 2 or rule == 'w-msr'"},
+        {"rule": "linear"},
+    ),
+    "negotiations without deals": (
+        "negotiation",
+        {"deadline": [2, 5, 20], "tactic": ["micro", "random", "stubborn"]},
+        {},
+        {"deadline": 2},
+    ),
+}
+
+
+def _numbers(tables) -> np.ndarray:
+    values = pd.concat([pd.to_numeric(pd.Series(table.to_numpy().ravel()), "coerce") for table in tables])
+    return values.dropna().to_numpy(dtype=float)
+
+
+def _strangers(text: str, known: np.ndarray) -> list[str]:
+    """Return the numbers in a text that are no rounded form of a known number, or of its percentage."""
+    known, found = np.concatenate([known, 100 * known]), []
+    for written in _NUMBER.findall(text):
+        digits, _, exponent = written.replace(",", "").partition("e")
+        unit = 10.0 ** (int(exponent or 0) - len(digits.partition(".")[2]))
+        if not (np.abs(known - float(written.replace(",", ""))) <= unit * 0.5001).any():
+            found.append(written)
+    return found
+
+
+def test_a_pooled_mean_is_noticed() -> None:
+    assert _strangers("from 0.33 to 100 %, and 0.665 on average", np.array([0.3301, 1])) == ["0.665"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", studies)
+def test_the_answer_of_a_study_holds_and_has_only_cells(name: str, small) -> None:
+    study, answer = studies[name], studies[name].answer
+    if name in _NAMED:
+        where = " and ".join(f"({condition})" for condition in (study.where, _NAMED[name]) if condition)
+        result = study.at_small_size().but(where=where).run()
+    else:
+        result = small(name)
+    tables = {measure: measures[measure].of(result) for measure in study.measures}
+    text, values = filled(answer, result, tables), cell_values(answer, result, tables)
+    counts = [values[key] for key, cell in answer.cells.items() if cell.of_rows == "count"]
+    cells = _numbers([*tables.values()] or [result.summary([cell.column for cell in answer.cells.values()])])
+    # the author may write out only levels, and the limits of conditions
+    conditions = (
+        f"{study.factors} {answer.holds} {[(cell.row, cell.where) for cell in answer.cells.values()]}"
+    )
+    levels = [float(written.replace(",", "")) for written in _NUMBER.findall(conditions.replace(", ", " "))]
+    written_out = " ".join(words for words, *_ in Formatter().parse(answer.text))
+    assert not _strangers(written_out, np.array(levels))
+    assert not _strangers(text, np.concatenate([cells, counts, levels]))
+    for measure, table in tables.items():
+        assert measures[measure].check is None or not measures[measure].check(table).any()
+        assert measures[measure].answer(table).startswith(f"{measures[measure].title}\n")
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("blank_figures")
+@pytest.mark.parametrize("case", _SWEEPS)
+def test_the_answer_of_a_sweep_has_only_cells(case: str, tmp_path) -> None:
+    model, factors, design, baseline = _SWEEPS[case]
+    result = sweep(model, factors, replicates=4, record=(), **design)
+    first, _ = overview(result, tmp_path)
+    names = headlines(result).names
+    texts = [*first.answer, first.table.to_string(header=False, index=False)]
+    assert len(first.answer) == len(names)
+    for name, text in zip([*names, names], texts, strict=True):
+        means = result.summary(name)
+        text = re.sub(r"`.*?`", "", text)
+        counts = [int("".join(groups)) for groups in _COUNT.findall(text)]
+        assert all(count <= max(len(means), result.replicates) for count in counts)
+        assert not _strangers(_COUNT.sub("", text), _numbers([means, result.summary(name, against=baseline)]))
