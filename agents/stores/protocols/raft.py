@@ -317,10 +317,12 @@ class _Server(Machine):
         if isinstance(message, _RequestVote):
             return self._asked_for_vote(state, sender, message)
         if isinstance(message, _Vote):
-            return self._voted(state, sender, message)
+            return self._voted(state, sender, message, _Role.CANDIDATE)
         if isinstance(message, _RequestPreVote):
             return self._asked_for_pre_vote(state, sender, message)
-        return self._pre_voted(state, sender, message) if isinstance(message, _PreVote) else (state, ())
+        if isinstance(message, _PreVote):
+            return self._voted(state, sender, message, _Role.PRE_CANDIDATE)
+        return state, ()
 
     # Elections ----------------------------------------------------------------------------------------------
 
@@ -345,16 +347,6 @@ class _Server(Machine):
         granted = message.term == term and ahead and not is_led
         return state, (Send((sender,), _PreVote(term, granted)),)
 
-    def _pre_voted(self, state: _State, sender: int, message: _PreVote) -> Step:
-        if (
-            state.role is not _Role.PRE_CANDIDATE
-            or message.term != state.kept.term
-            or message.granted is not True
-        ):
-            return state, ()
-        state = state._replace(votes=state.votes | 1 << sender)
-        return self._start_election(state) if state.votes.bit_count() >= self.quorum else (state, ())
-
     def _start_election(self, state: _State) -> Step:
         """Become a candidate in a new term."""
         me = self.seat.node
@@ -376,15 +368,14 @@ class _Server(Machine):
         state = state._replace(kept=kept, role=_Role.FOLLOWER, quiet=0)
         return state, (Persist(kept), Send((sender,), _Vote(kept.term, True)))
 
-    def _voted(self, state: _State, sender: int, message: _Vote) -> Step:
-        if (
-            state.role is not _Role.CANDIDATE
-            or message.term != state.kept.term
-            or message.granted is not True
-        ):
+    def _voted(self, state: _State, sender: int, message: _Vote | _PreVote, asking: _Role) -> Step:
+        """Count a vote for a candidate, or a pre-vote for a pre-candidate. `asking` is this role."""
+        if state.role is not asking or message.term != state.kept.term or message.granted is not True:
             return state, ()
         state = state._replace(votes=state.votes | 1 << sender)
-        return self._elected(state) if state.votes.bit_count() >= self.quorum else (state, ())
+        if state.votes.bit_count() < self.quorum:
+            return state, ()
+        return self._elected(state) if asking is _Role.CANDIDATE else self._start_election(state)
 
     def _elected(self, state: _State) -> Step:
         """Become the leader, and begin the term with an empty entry."""
