@@ -99,6 +99,13 @@ class Links:
         """The greatest value of a deal; 0 without links."""
         return float(self.worths.max(initial=0.0))
 
+    def worst(self, faults: Values, slack: float) -> tuple[int, ...]:
+        """Return the two ends of the link with the greatest fault, (2m,); empty if no fault exceeds the slack."""
+        if faults.max(initial=0.0) <= slack:
+            return ()
+        link = int(np.argmax(faults))
+        return int(self.sources[link]), int(self.targets[link])
+
     def greatest(self, values: Values) -> Values:
         """Return the greatest value on each node's links, (n,); 0 without a link. Values must not be negative."""
         if self.loops:

@@ -126,10 +126,7 @@ class _Leaving(Play):
     def blocking(self, links: Links) -> tuple[int, ...]:
         """Return two neighbours whose gains sum to less than the value of their link."""
         missed = links.worths - self._gains[links.sources] - self._gains[links.targets]
-        if not links.m or missed.max() <= 2 * self._slack:
-            return ()
-        worst = int(np.argmax(missed))
-        return int(links.sources[worst]), int(links.targets[worst])
+        return links.worst(missed, 2 * self._slack)
 
     def unbalanced(self, links: Links) -> tuple[int, ...]:
         """Return two parties whose deal gives them different gains compared with their best alternatives."""
@@ -137,7 +134,4 @@ class _Leaving(Play):
         beyond = self._gains[links.sources] - alternatives
         signed = self._partners[links.sources] == links.targets
         apart = np.where(signed, np.abs(beyond - beyond[links.reverse]), 0.0)
-        if apart.max(initial=0.0) <= 4 * self._slack:
-            return ()
-        worst = int(np.argmax(apart))
-        return int(links.sources[worst]), int(links.targets[worst])
+        return links.worst(apart, 4 * self._slack)

@@ -122,10 +122,7 @@ class _Replacing(Play):
         """Return two parties that met without a deal, although a deal would have been better for both than waiting."""
         missed = links.worths - self._waiting[links.sources] - self._waiting[links.targets]
         missed = np.where(self._parted, missed, 0.0)
-        if missed.max(initial=0.0) <= self._slack:
-            return ()
-        worst = int(np.argmax(missed))
-        return int(links.sources[worst]), int(links.targets[worst])
+        return links.worst(missed, self._slack)
 
     def unbalanced(self, links: Links) -> tuple[int, ...]:
         """Return the first two parties whose deal gave the responder more or less than its value of waiting."""
