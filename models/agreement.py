@@ -218,7 +218,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario]):
         """Return the columns of the frame `parties`, including `step` and `party`."""
         return {}
 
-    def identities(self, parties: int, traitors: NDArray[np.intp]) -> dict[str, NDArray[Any]]:
+    def identities(self, parties: int, traitors: NDArray[np.intp] | None = None) -> dict[str, NDArray[Any]]:
         """Return the columns `step`, `party`, `label` and `role` of the frame `parties`, at the current step.
 
         Parameters
@@ -226,16 +226,17 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario]):
         parties
             Number of parties.
         traitors
-            The ids of the traitors.
+            The ids of the traitors. If this is None, there is no column `role`.
         """
-        roles = np.full(parties, "negotiator", dtype=object)
-        roles[traitors] = "traitor"
-        return {
+        columns: dict[str, NDArray[Any]] = {
             "step": np.full(parties, self.clock),
             "party": np.arange(parties),
             "label": np.array([self.label(party) for party in range(parties)], dtype=object),
-            "role": roles,
         }
+        if traitors is not None:
+            columns["role"] = np.full(parties, "negotiator", dtype=object)
+            columns["role"][traitors] = "traitor"
+        return columns
 
     def frame_columns(self, frame: str) -> dict[str, NDArray[Any]]:
         """Return the columns of a frame that `frame_outcomes` declares."""

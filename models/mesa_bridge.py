@@ -189,13 +189,17 @@ class MesaBridge(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 has no types
     def parties(self) -> None:
         """Create the parties as `mesa.Agent`s. The model calls this when its agents are first used.
 
-        By default, each node of `network` gets a `Negotiator` or a `Traitor`, unless the model creates agents itself.
+        By default, each node of `network` gets a `Negotiator` or a `Traitor`. If a model of the user does not derive
+        from a model of the catalogue and creates agents itself, it gets no others.
         """
-        if not self._last_agent_id:
+        has_engine = self._has_engine()
+        if has_engine or not self._last_agent_id:
             traitors = getattr(self, "traitors", ())
+            if isinstance(traitors, np.ndarray):
+                traitors = set(traitors.flat)  # a search in an array is slow
             for node in range(getattr(getattr(self, "network", None), "n", 0)):
                 (Traitor if isinstance(traitors, Collection) and node in traitors else Negotiator)(self, node)
-            self._has_default_agents = bool(self._last_agent_id)
+            self._has_default_agents = not has_engine and bool(self._last_agent_id)
 
     @property
     def agents(self) -> AgentSet:

@@ -10,7 +10,17 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-__all__ = ["Column", "Detail", "Record", "RunColumns", "free_names", "names_of"]
+__all__ = [
+    "TRAITOR_NODES",
+    "Column",
+    "Detail",
+    "Record",
+    "RunColumns",
+    "by_column",
+    "by_step",
+    "free_names",
+    "names_of",
+]
 
 _PLAIN = re.compile(r"[^\s'\";\\]+")
 
@@ -37,6 +47,13 @@ class Column:
     dtype: str
     unit: str
     meaning: str
+
+
+TRAITOR_NODES = Column(
+    "string",
+    "1",
+    "names of the traitors, or their node ids if the parties have no names; empty without traitors",
+)
 
 
 @dataclass(frozen=True)
@@ -107,6 +124,19 @@ class RunColumns:
 def _same(one: Any, two: Any) -> bool:
     one, two = np.asarray(one), np.asarray(two)
     return bool(np.array_equal(one, two, equal_nan=one.dtype.kind == "f" and two.dtype.kind == "f"))
+
+
+def by_column(rows: Sequence[Sequence[Any]], declared: Mapping[str, Column]) -> dict[str, NDArray[Any]]:
+    """Return the columns of rows that have one value for each declared column, in the same order."""
+    return {
+        name: np.array([row[place] for row in rows], dtype=object if column.dtype == "str" else column.dtype)
+        for place, (name, column) in enumerate(declared.items())
+    }
+
+
+def by_step(rows: Sequence[Sequence[Any]], declared: Mapping[str, Column]) -> dict[str, NDArray[Any]]:
+    """Return the columns of the frame `steps`, given one such row for each step from 0."""
+    return {"step": np.arange(len(rows)), **by_column(rows, declared)}
 
 
 def free_names(

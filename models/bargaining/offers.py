@@ -4,10 +4,9 @@ from collections.abc import Sequence
 from math import nan
 from typing import Any
 
-import numpy as np
 from numpy.typing import NDArray
 
-from ..records import Column
+from ..records import Column, by_column
 from .session import Table
 
 __all__ = ["OFFERS", "offer_columns", "values_text"]
@@ -50,10 +49,7 @@ def offer_columns(tables: Sequence[Table], labels: Sequence[str]) -> dict[str, N
             )
             utility = nan if seat < 0 or outcome is None else table.bargain.profiles[seat].utilities[outcome]
             rows.append((session, number, node, label, kind, values_text(table, outcome), utility, text))
-    return {
-        name: np.array([row[place] for row in rows], dtype=object if column.dtype == "str" else column.dtype)
-        for place, (name, column) in enumerate(OFFERS.items())
-    }
+    return by_column(rows, OFFERS)
 
 
 def values_text(table: Table, outcome: int | None) -> str:

@@ -28,6 +28,7 @@ from ...agents.opinions.rules import Contact, Coordinates, Rule, rules
 from ...agents.party import Negotiator, Traitor
 from ...agents.party.stage import Stage, acting_parts
 from ..agreement import AgreementModel, AnyScenario, together
+from ..deals.quotes import mean_quoted
 from ..declarations import Feature, Theory
 from ..limits import Sizes
 from ..networks.built import build, check_traitors
@@ -352,13 +353,7 @@ class Averaging(AgreementModel[AveragingScenario]):
     def mean_quotes(self) -> NDArray[np.float64]:
         """The mean of the opinions that each traitor quoted in the last step, (n,); NaN for all other parties."""
         opinions = self._batch.opinions
-        n = self.network.n
-        spoken = ~np.isnan(opinions.quotes)
-        speakers = opinions.speakers[spoken]
-        count = np.bincount(speakers, minlength=n)
-        total = np.bincount(speakers, opinions.quotes[spoken], minlength=n)
-        means: NDArray[np.float64] = np.divide(total, count, out=np.full(n, np.nan), where=count > 0)
-        return means
+        return mean_quoted(np.full(self.network.n, np.nan), opinions.speakers, opinions.quotes)
 
     def stated_opinions(self, most: float = inf) -> NDArray[np.float64]:
         """Repeat the run from its start, and return the opinions that neighbours know at every step, (steps + 1, n).
@@ -391,12 +386,10 @@ class Averaging(AgreementModel[AveragingScenario]):
         return batch if batch.opinions.can_leap else None
 
     def parties(self) -> None:
+        if self.stage is None:
+            return super().parties()
         traitors = set(self.traitors.tolist())
-        if self.stage is not None:
-            self.stage.register(lambda node: Traitor if node in traitors else Negotiator)
-            return
-        for node in range(self.network.n):
-            (Traitor if node in traitors else Negotiator)(self, node)
+        return self.stage.register(lambda node: Traitor if node in traitors else Negotiator)
 
     def judge(self) -> list[Judgement]:
         """Judge the four properties."""

@@ -21,7 +21,6 @@ from scipy.sparse import csr_array
 
 from ...agents.errors import InputError
 from ...agents.fields import Number
-from ...agents.party import Negotiator
 from ...agents.regulation.controllers import Controller, State, controllers
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature, Theory
@@ -279,11 +278,6 @@ class BiasedAveraging(AgreementModel):
         """Return the disagreement and the mean opinion."""
         return disagreement(self._state[0]), float(self._state[0].mean())
 
-    def parties(self) -> None:
-        """Create a `Negotiator` for each node. Parties with a bias are honest."""
-        for node in range(self.network.n):
-            Negotiator(self, node)
-
     def judge(self) -> list[Judgement]:
         tolerance, opinions = self.scenario.tolerance, self._state[0]
         spread, shift = float(np.ptp(opinions)), self._steps[-1][1] - float(self._initial.mean())
@@ -336,11 +330,4 @@ class BiasedAveraging(AgreementModel):
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return the opinion and the bias of each party, at the current step."""
-        n = self.network.n
-        return {
-            "step": np.full(n, self.clock),
-            "party": np.arange(n),
-            "label": np.array(self.network.node_labels, dtype=object),
-            "opinion": self.opinions,
-            "bias": self.bias,
-        }
+        return {**self.identities(self.network.n), "opinion": self.opinions, "bias": self.bias}

@@ -26,7 +26,6 @@ from numpy.typing import NDArray
 from pydantic import BeforeValidator, Field, model_validator
 
 from ...agents.errors import InputError
-from ...agents.party import Negotiator, Traitor
 from ...compiled import is_worthwhile
 from ..agreement import AgreementModel, AnyScenario
 from ..chains import mining
@@ -309,11 +308,6 @@ class Chain(AgreementModel):
     def opinions(self) -> NDArray[np.float64]:
         """The number of blocks that each miner has in the longest published chain, (n,)."""
         return self._longest()[0].astype(float)
-
-    def parties(self) -> None:
-        """Create a `Negotiator` for each miner, and a `Traitor` for an attacker."""
-        for node in range(self.network.n):
-            (Traitor if node == 0 and self.scenario.attack != "none" else Negotiator)(self, node)
 
     def event_steps(self) -> dict[str, int]:
         """Return the first step with a stale branch that had a final payment, if there is one."""

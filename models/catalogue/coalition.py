@@ -319,9 +319,7 @@ class Coalition(AgreementModel):
             "incentive": game.incentives(self.members),
         }
         return {
-            "step": np.full(game.n, self.clock),
-            "party": np.arange(game.n),
-            "label": np.array([self.label(each) for each in range(game.n)], dtype=object),
+            **self.identities(game.n),
             "member": self.opinions == 1,
             **{name: np.array(values, dtype=np.float64) for name, values in exact.items()},
         }

@@ -23,7 +23,7 @@ from ...agents.party import Party
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature, Theory
 from ..networks.network import Network
-from ..records import Column
+from ..records import Column, by_step
 from ..scenario import Scenario
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status
@@ -214,16 +214,12 @@ class Deadlock(AgreementModel):
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement and restarts."""
-        left, restarts = np.array(self._steps, dtype=np.int64).T
-        return {"step": np.arange(len(left)), "disagreement": left.astype(float), "restarts": restarts}
+        return by_step(self._steps, Deadlock.step_outcomes)
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return age, restarts and state of each process, at the current step."""
-        n = len(self.finished)
         return {
-            "step": np.full(n, self.clock),
-            "party": np.arange(n),
-            "label": np.array([self.label(node) for node in range(n)], dtype=object),
+            **self.identities(len(self.finished)),
             "age": self.ages,
             "restarts": self.restarts.copy(),
             "finished": self.finished.copy(),

@@ -27,7 +27,6 @@ from scipy.sparse import csr_array
 
 from ...agents.conducts import Claims
 from ...agents.opinions.rules import Rule
-from ...agents.party import Negotiator, Traitor
 from ..agreement import AnyScenario
 from ..deals.base import DealingModel
 from ..deals.deal import Catch, Deal, Ending
@@ -350,12 +349,6 @@ class Dispatch(DealingModel):
         """Return the prices that a unit quotes to its neighbours in the next round, by neighbour; NaN means silence."""
         held = float(self.prices[-1][node])
         return self._quotes.of(node) or dict.fromkeys(map(int, self.neighbours(node)), held)
-
-    def parties(self) -> None:
-        """Create a `Negotiator` or a `Traitor` for each unit."""
-        traitors = set(self.traitors.tolist())
-        for node in range(self.network.n):
-            (Traitor if node in traitors else Negotiator)(self, node)
 
     def gains(self) -> Values:
         """Return each unit's payment minus its true variable cost, (n,)."""

@@ -34,7 +34,7 @@ from ..messages.judge import PROPERTIES, judge
 from ..networks.built import size_of
 from ..networks.routes import connectivity
 from ..openings import Opening, openings
-from ..records import Column, Detail, Record
+from ..records import Column, Detail, Record, by_step
 from ..seeds import Seed, numbers_for
 from ..verdict import Judgement, Property, Status
 
@@ -213,7 +213,6 @@ class Generals(MessageModel):
         """Place the parties."""
         super().setup()
         self.inputs = self.party_setup.inputs
-        self._steps: list[tuple[float, int, int]] = [(0.0, 0, 0)]
         self._made, self._spread, self._decided = (0, len(self._traitors)), 0.0, 0
         if acting_parts(self.scenario, self.scenario.protocol):
             self.stage = stage = Stage(self, self.scenario.protocol, self.party_setup.f)
@@ -388,28 +387,18 @@ class Generals(MessageModel):
     def _ended(self, undecided: int) -> str:
         if self.over:
             return "blocked" if undecided else "decided"
-        if self.simulation.cut:
-            return "event-limit"
-        return "step-limit" if self.schedule is None else "schedule-limit"
+        return self._reached_limit
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement, number of decided parties and messages sent."""
-        spread, decided, messages = zip(*self._steps, strict=True)
-        return {
-            "step": np.arange(len(self._steps)),
-            "disagreement": np.array(spread, dtype=np.float64),
-            "decided": np.array(decided, dtype=np.int64),
-            "messages": np.array(messages, dtype=np.int64),
-        }
+        return by_step(self._steps, Generals.step_outcomes)
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return each party's input, decision and number of messages, at the current step."""
         n, decisions = self.network.n, self.simulation.decisions
         first = [made[0] if made else None for made in decisions]
         columns = {
-            "step": np.full(n, self.clock),
-            "party": np.arange(n),
-            "label": np.array(self.network.node_labels, dtype=object),
+            **self.identities(n),
             "role": np.array(
                 ["traitor" if node in self._traitors else "general" for node in range(n)], dtype=object
             ),

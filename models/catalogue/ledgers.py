@@ -33,7 +33,6 @@ from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
 from ...agents.errors import InputError
-from ...agents.party import Negotiator, Traitor
 from ..agreement import AgreementModel, AnyScenario
 from ..chains.double_spend import rosenfeld
 from ..chains.lags import distances
@@ -41,7 +40,7 @@ from ..chains.votes import PROTOCOLS, Votes
 from ..declarations import Feature, Theory
 from ..networks.built import build_undirected
 from ..networks.topologies import Topology, topologies
-from ..records import Column
+from ..records import Column, by_step
 from ..scenario import Scenario
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status
@@ -309,10 +308,6 @@ class Ledgers(AgreementModel):
         """The number of blocks in the longest chain that each node knows, (n,)."""
         return np.full(self.network.n, self.clock - self._steps[-1][0])
 
-    def parties(self) -> None:
-        for node in range(self.network.n):
-            (Traitor if node < len(self.traitors) else Negotiator)(self, node)
-
     def judge(self) -> list[Judgement]:
         calm = not len(self.traitors)
         agreement = Judgement(Status.HELD if self.safe else Status.VIOLATED, self.clock, vacuous=calm)
@@ -353,8 +348,7 @@ class Ledgers(AgreementModel):
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement and time."""
-        stale, times = np.array(self._steps).T
-        return {"step": np.arange(len(times)), "disagreement": stale, "time": times}
+        return by_step(self._steps, Ledgers.step_outcomes)
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return the shard of each node, at the current step."""

@@ -27,7 +27,7 @@ from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature, Theory
 from ..locks.memory import Memory
 from ..networks.everybody import Everybody
-from ..records import Column
+from ..records import Column, by_step
 from ..scenario import Scenario
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status
@@ -294,21 +294,13 @@ class Locks(AgreementModel):
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement, turns and transfers."""
-        overlap, turns, transfers = np.array(self._steps, dtype=np.int64).T
-        return {
-            "step": np.arange(len(turns)),
-            "disagreement": overlap.astype(float),
-            "turns": turns,
-            "transfers": transfers,
-        }
+        return by_step(self._steps, Locks.step_outcomes)
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return the turns and the longest waiting time of each thread, at the current step."""
         threads = len(self.states)
         return {
-            "step": np.full(threads, self.clock),
-            "party": np.arange(threads),
-            "label": np.array([self.label(thread) for thread in range(threads)], dtype=object),
+            **self.identities(threads),
             "turns": np.bincount(np.array(self.entries, dtype=np.int64), minlength=threads),
             "longest_wait": self.longest_waits(),
         }

@@ -38,7 +38,7 @@ from ..matching.matchings.replacement import Replacement
 from ..networks.built import Same, build_undirected
 from ..networks.topologies import Topology, topologies
 from ..parties.tables import Parties, parties_field
-from ..records import Column, Detail
+from ..records import Column, Detail, by_step
 from ..seeds import Purpose
 from ..verdict import Judgement, Property
 
@@ -328,12 +328,7 @@ class Matching(DealingModel):
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement and deals."""
-        moved, deals = zip(*self._steps, strict=True)
-        return {
-            "step": np.arange(self.clock + 1),
-            "disagreement": np.array(moved, dtype=float),
-            "deals": np.array(deals, dtype=np.int64),
-        }
+        return by_step(self._steps, Matching.step_outcomes)
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return the columns of the frame `parties`.

@@ -25,7 +25,6 @@ from ...agents.opinions.rules import Contact, Rule, rules
 from ...agents.optimisation.algorithms import Algorithm, State, algorithms
 from ...agents.optimisation.losses import Loss, losses
 from ...agents.parameters import name_of
-from ...agents.party import Negotiator, Traitor
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature, Theory
 from ..limits import HEARD, PRODUCTS, Sizes
@@ -42,7 +41,7 @@ from ..optimisation.private_losses import Optimum, PrivateLosses
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, parties_field
 from ..placements import Placement, placements
-from ..records import Column
+from ..records import TRAITOR_NODES, Column, by_step
 from ..seeds import Purpose
 from ..verdict import Judgement, Property
 
@@ -270,11 +269,7 @@ class Optimisation(AgreementModel):
             "first step from which all honest estimates were within the tolerance of the optimum; missing if they were "
             "not at the end",
         ),
-        "traitor_nodes": Column(
-            "string",
-            "1",
-            "names of the traitors, or their node ids if the parties have no names; empty without traitors",
-        ),
+        "traitor_nodes": TRAITOR_NODES,
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
         "disagreement": Column(
@@ -369,10 +364,6 @@ class Optimisation(AgreementModel):
         """The mean of the constant terms that each traitor sent in the last step, (n,); NaN means silence."""
         return self._exchange.stated(self.opinions)
 
-    def parties(self) -> None:
-        for node, honest in enumerate(self._is_honest):
-            (Negotiator if honest else Traitor)(self, node)
-
     def judge(self) -> list[Judgement]:
         last = self.estimates[self._is_honest]
         middle = np.broadcast_to(last.mean(axis=0), last.shape)
@@ -410,17 +401,12 @@ class Optimisation(AgreementModel):
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement and distance."""
-        disagreement, distance = np.array(self._steps).T
-        return {"step": np.arange(self.clock + 1), "disagreement": disagreement, "distance": distance}
+        return by_step(self._steps, Optimisation.step_outcomes)
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return each party's estimate, its distance from the optimum, and its loss, at the current step."""
-        n = self.network.n
         return {
-            "step": np.full(n, self.clock),
-            "party": np.arange(n),
-            "label": np.array(self.network.node_labels, dtype=object),
-            "role": np.where(self._is_honest, "negotiator", "traitor").astype(object),
+            **self.identities(self.network.n, self.traitors),
             "estimate": self.opinions,
             "distance": np.abs(self.estimates - self.best.coefficients).max(axis=1),
             "loss": self.losses.values(self.estimates),

@@ -32,7 +32,7 @@ from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature, Theory
 from ..limits import PARTIES, Sizes
 from ..networks.built import check_traitors
-from ..records import Column
+from ..records import Column, by_step
 from ..scenario import Scenario
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status
@@ -324,8 +324,7 @@ class Sampling(AgreementModel):
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement and decided."""
-        disagreement, decided = np.array(self._steps).T
-        return {"step": np.arange(len(disagreement)), "disagreement": disagreement, "decided": decided}
+        return by_step(self._steps, Sampling.step_outcomes)
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return the opinion and the counter of each voter, at the current step."""

@@ -25,7 +25,7 @@ from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature, Theory
 from ..limits import PARTIES, Sizes
 from ..networks.built import check_traitors
-from ..records import Column
+from ..records import Column, by_step
 from ..scenario import Scenario
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status
@@ -214,8 +214,7 @@ class Shards(AgreementModel):
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement and throughput."""
-        unsafe, throughput = np.array(self._steps).T
-        return {"step": np.arange(len(unsafe)), "disagreement": unsafe, "throughput": throughput}
+        return by_step(self._steps, Shards.step_outcomes)
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return the shard of each node, at the current step."""

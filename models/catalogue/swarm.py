@@ -28,7 +28,7 @@ from ..declarations import Feature, Theory
 from ..limits import PARTIES, SEEN, Sizes
 from ..networks.built import check_traitors
 from ..opinions.reductions import disagreement
-from ..records import Column
+from ..records import Column, by_step
 from ..scenario import Scenario
 from ..seeds import Purpose
 from ..swarm.judge import PROPERTIES, Account, judge
@@ -343,8 +343,7 @@ class Swarm(AgreementModel):
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement and order."""
-        disagreement, order = np.array(self._steps).T
-        return {"step": np.arange(self.clock + 1), "disagreement": disagreement, "order": order}
+        return by_step(self._steps, Swarm.step_outcomes)
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return the position and the velocity of each robot, at the current step."""

@@ -32,7 +32,7 @@ from ..limits import UTILITIES, Sizes
 from ..messages.base import MessageModel, MessageScenario
 from ..messages.simulation import Decision
 from ..networks.built import build
-from ..records import Column
+from ..records import Column, by_step
 from ..treaties.judge import PROPERTIES, Account, judge
 from ..treaties.setup import Drafting, TreatySetup
 from ..verdict import Judgement, Property
@@ -189,11 +189,6 @@ class Treaty(MessageModel):
 
     party_setup: TreatySetup
 
-    def setup(self) -> None:
-        """Place the parties."""
-        super().setup()
-        self._steps: list[tuple[float, int, int]] = [(0.0, 0, 0)]
-
     def noted(self) -> None:
         """Record the disagreement, the number of honest parties that ratified a deal, and the number of messages."""
         first = self.decided().first
@@ -314,22 +309,14 @@ class Treaty(MessageModel):
         if len(deals) > 1:
             return "conflict"
         if not self.over:
-            if self.simulation.cut:
-                return "event-limit"
-            return "step-limit" if self.schedule is None else "schedule-limit"
+            return self._reached_limit
         if not deals:
             return "rejected"
         return "ratified" if len(deals[0].parties) == len(self.honest) else "partly"
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement, number of parties that have ratified and messages sent."""
-        apart, ratified, messages = zip(*self._steps, strict=True)
-        return {
-            "step": np.arange(len(self._steps)),
-            "disagreement": np.array(apart, dtype=np.float64),
-            "ratified": np.array(ratified, dtype=np.int64),
-            "messages": np.array(messages, dtype=np.int64),
-        }
+        return by_step(self._steps, Treaty.step_outcomes)
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return each party's gain, approval, ratified deal and number of messages, at the current step."""

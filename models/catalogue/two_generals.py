@@ -243,13 +243,7 @@ class TwoGenerals(AgreementModel):
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return the knowledge and the decision of each general, at the current step."""
-        return {
-            "step": np.full(2, self.clock),
-            "party": np.arange(2),
-            "label": np.array(self.network.labels, dtype=object),
-            "level": self.levels,
-            "attacks": self.attacks,
-        }
+        return {**self.identities(2), "level": self.levels, "attacks": self.attacks}
 
 
 def _levels(depth: int | NDArray[np.int64]) -> NDArray[np.int64]:

@@ -19,7 +19,6 @@ from pydantic import Field
 
 from ...agents.errors import InputError
 from ...agents.opinions.rules import Coordinates, Rule, rules
-from ...agents.party import Negotiator, Traitor
 from ..agreement import AgreementModel, AnyScenario
 from ..deals.quotes import mean_quoted
 from ..declarations import Feature
@@ -31,7 +30,7 @@ from ..opinions.judge import PROPERTIES, judge
 from ..opinions.setup import Setting, initial_settings
 from ..opinions.sizes import opinion_sizes
 from ..placements.given import Given
-from ..records import Column
+from ..records import TRAITOR_NODES, Column
 from ..seeds import Purpose
 from ..verdict import Judgement, Property, Status
 from .averaging import AveragingScenario
@@ -126,11 +125,7 @@ class Vectors(AgreementModel):
         "shift": Column(
             "float64", "opinion", "distance between the mean of the final and of the initial honest opinions"
         ),
-        "traitor_nodes": Column(
-            "string",
-            "1",
-            "names of the traitors, or their node ids if the parties have no names; empty without traitors",
-        ),
+        "traitor_nodes": TRAITOR_NODES,
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
         "disagreement": Column(
@@ -218,11 +213,6 @@ class Vectors(AgreementModel):
     def holding(self, node: int) -> str:
         """Return a party's opinion as a short text."""
         return ", ".join(f"{value:.6g}" for value in (self._batch.now(each)[node] for each in self._each))
-
-    def parties(self) -> None:
-        traitors = set(self.traitors.tolist())
-        for node in range(self.network.n):
-            (Traitor if node in traitors else Negotiator)(self, node)
 
     def judge(self) -> list[Judgement]:
         """Judge the four properties. A property holds if it holds in each coordinate."""

@@ -26,7 +26,7 @@ from ..networks.network import Network
 from ..parties.scenario import PartyScenario
 from ..placements import Placement, placements
 from ..placements.given import Given
-from ..records import Column
+from ..records import TRAITOR_NODES, Column
 from ..seeds import Purpose
 from .deal import Catch, Deal, Ending
 
@@ -123,11 +123,7 @@ class DealingModel(AgreementModel[_Scenario]):
     shared_outcomes: ClassVar[dict[str, Column]] = {
         "nodes": Column("int64", "parties", "number of parties"),
         "edges": Column("int64", "edges", "number of links in the network"),
-        "traitor_nodes": Column(
-            "string",
-            "1",
-            "names of the traitors, or their node ids if the parties have no names; empty without traitors",
-        ),
+        "traitor_nodes": TRAITOR_NODES,
         "honest_gain": Column(
             "float64", "value", "mean gain of the honest parties, computed from their true values"
         ),

@@ -9,7 +9,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ..records import Column
+from ..records import Column, by_column
 from ..verdict import Judgement, Kind, Property, Status
 from .community import Community, Complaint
 from .session import Session
@@ -154,7 +154,4 @@ class Thefts:
             (period, *("" if node is None else labels[node] for node in nodes), is_true, counted, bans)
             for period, *nodes, is_true, counted, bans in self._accusations
         ]
-        return {
-            name: np.array([row[place] for row in rows], dtype=object if each.dtype == "str" else each.dtype)
-            for place, (name, each) in enumerate(ACCUSATION_OUTCOMES.items())
-        }
+        return by_column(rows, ACCUSATION_OUTCOMES)

@@ -215,6 +215,7 @@ class MessageModel(AgreementModel):
         self._traitors = setup.traitors
         self.over = False
         self._account: Account | None = None  # of a finished run
+        self._steps: list[tuple[float, int, int]] = [(0.0, 0, 0)]  # `noted` adds a row after each step
 
     def _worst(self, setup: MessageSetup) -> tuple[int, ...]:
         """Run each candidate placement, and return the placement that does most harm."""
@@ -302,6 +303,13 @@ class MessageModel(AgreementModel):
             over = not left or self.is_done()
         if over or not left or simulation.cut:
             self.over, self.running = over, False
+
+    @property
+    def _reached_limit(self) -> str:
+        """The limit that ended a run before it was over, as a value of the column `ended`."""
+        if self.simulation.cut:
+            return "event-limit"
+        return "step-limit" if self.schedule is None else "schedule-limit"
 
     @property
     def traitors(self) -> NDArray[np.intp]:

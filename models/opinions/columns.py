@@ -5,7 +5,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ..records import Column, names_of
+from ..records import TRAITOR_NODES, Column, names_of
 from .setup import Setting
 
 __all__ = [
@@ -62,11 +62,7 @@ OUTCOMES: dict[str, Column] = {
         "opinion",
         "largest distance between the mean of the honest opinions and its initial value, over all steps",
     ),
-    "traitor_nodes": Column(
-        "string",
-        "1",
-        "names of the traitors, or their node ids if the parties have no names; empty without traitors",
-    ),
+    "traitor_nodes": TRAITOR_NODES,
 }
 
 

@@ -352,10 +352,6 @@ class StoreModel(MessageModel):
             faulty = node in traitors
             machines[node] = setup.puppet(node, traitors) if faulty else setup.machine(setup.seat(node))
 
-    def setup(self) -> None:
-        super().setup()
-        self._steps: list[tuple[float, int, int]] = [(0, 0, 0)]
-
     def noted(self) -> None:
         """Record the disagreement of the servers and the numbers of answers and messages after a step."""
         simulation = self.simulation
@@ -503,11 +499,7 @@ class StoreModel(MessageModel):
     def _ended(self) -> str:
         if self.is_done():  # also if a schedule ended, and timers of servers are still pending
             return "answered"
-        if self.over:
-            return "blocked"
-        if self.simulation.cut:
-            return "event-limit"
-        return "step-limit" if self.schedule is None else "schedule-limit"
+        return "blocked" if self.over else self._reached_limit
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement, number of answered commands and messages sent."""
@@ -529,9 +521,7 @@ class StoreModel(MessageModel):
         ]
         kept = [len(self.ledger(node)) for node in range(self.network.n)]
         return {
-            "step": np.full(parties, self.clock),
-            "party": np.arange(parties),
-            "label": np.array([self.label(node) for node in range(parties)], dtype=object),
+            **self.identities(parties),
             "role": np.array(roles, dtype=object),
             "entries": np.array([*kept, *map(self.answered_of, clients)]),
             "messages": np.array(simulation.sent, dtype=np.int64),
