@@ -1,10 +1,4 @@
-"""Time and messages until all honest parties agree, compared with theory.
-
-**Measures.** The measure uses runs without traitors. The time is the number of steps. If random parties meet one after
-another, as many meetings as there are parties count as one step.
-**Input columns.** `traitors`, `rule`, `network`, `weights`, `steps`, `nodes`, `messages`, `agreement`, `seed`,
-`replicate`.
-"""
+"""Time and messages until all honest parties agree, compared with theory."""
 
 import numpy as np
 from pandas import DataFrame, Series

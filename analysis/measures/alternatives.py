@@ -1,11 +1,4 @@
-"""The value of alternatives: the gain of a seller by its number of buyers, and the effect of lies on it.
-
-**Measures.** The measure uses negotiations in which exactly one party has the role `seller`. The table has its mean
-gain for each number of buyers, each kind of rival offers and each conduct. If the sweep also has runs without
-lies, the table also has the change of the gain that the lie causes.
-**Input columns.** `run`, `replicate`, `rival_offers`, `conduct`, `traitors`, `deals` and `caught`; `party`, `side` and
-`gain` of the frame `parties`.
-"""
+"""The value of alternatives: the gain of a seller by its number of buyers, and the effect of lies on it."""
 
 from math import inf
 
@@ -45,7 +38,8 @@ def alternatives(runs: DataFrame, parties: DataFrame) -> DataFrame:
     DataFrame
         The table has one row for each combination of `buyers`, `rival_offers`, `conduct`, `traitors` and the other
         settings that vary. `runs` is the number of finished runs, and `failed` the number of all others. `gain`,
-        `change`, `deals` and `caught` are means with intervals.
+        `change`, `deals` and `caught` are means with intervals. The measure uses negotiations in which exactly one
+        party has the role `seller`.
     """
     runs = with_seller(described(runs), parties, "measure alternatives")
     by = factors(runs, "buyers", "rival_offers", "conduct", "traitors", named=("network",))

@@ -1,12 +1,4 @@
-"""Availability of a store if each server is down with a given probability, compared with the formula for its quorums.
-
-**Measures.** Each traitor counts as a server that is down. For each number k of servers that are down, the measure
-computes the share of runs in which all commands were answered in time. If each server is down with probability p,
-independently of the others, k has a binomial distribution. The availability for p is the mean of the shares, weighted
-by this distribution. One sweep therefore gives the availability for every p, even if p is very small. The table also
-has the theoretical probability that enough servers for a quorum are up.
-**Input columns.** `protocol`, `nodes`, `f`, `traitors`, `asked`, `answered`.
-"""
+"""Availability of a store if each server is down with a given probability, compared with the formula for quorums."""
 
 from functools import lru_cache
 from typing import Any
@@ -56,6 +48,13 @@ def availability(runs: DataFrame) -> DataFrame:
         finished runs, and `failed` the number of all others. Both are totals over all numbers of down servers.
         `available` is the availability, with an interval from `low` to `high`. `formula` is missing for protocols
         without a formula. It is also missing if the quorum depends on `f` and `f` is missing.
+
+    Notes
+    -----
+    Each traitor counts as a server that is down. For each number k of servers that are down, the measure computes the
+    share of runs in which all commands were answered in time. The availability for p is the mean of these shares,
+    weighted by the binomial distribution of k. One sweep therefore gives the availability for every p, even if p is
+    very small.
     """
     runs = with_sizes(described(runs))
     runs = runs.assign(f=to_numeric(runs["f"]))

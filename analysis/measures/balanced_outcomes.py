@@ -1,12 +1,4 @@
-"""Gains in exchange networks, compared with the balanced outcome.
-
-**Measures.** The measure uses negotiations in which each link has a pie, and each party can sign one deal. The parties
-have no roles, no reservation values and linear utilities. The table has the mean gain of the party with most links, and
-its gain in the balanced outcome. In this outcome, both parties of each deal gain the same amount compared with their
-best alternatives. It is the theory of the model `matching`, and not an equilibrium of the negotiation.
-**Input columns.** `run`, `domain`, `capacity`, `roles` and `rival_offers`; `party`, `table` and `gain` of the frame
-`parties`.
-"""
+"""Gains in exchange networks, compared with the balanced outcome."""
 
 from functools import lru_cache
 from math import nan
@@ -48,6 +40,12 @@ def balanced_outcomes(runs: DataFrame, parties: DataFrame) -> DataFrame:
         The table has one row for each combination of `network`, `rival_offers` and the other settings that vary. `runs`
         is the number of finished runs, and `failed` the number of all others. `gain` and `balanced` are means with
         intervals.
+
+    Notes
+    -----
+    The measure uses negotiations in which each link has a pie. The parties have no roles, no reservation values and
+    linear utilities. In the balanced outcome, both parties of each deal gain the same amount compared with their best
+    alternatives. This outcome is the theory of the model `matching`, and not an equilibrium of the negotiation.
     """
     runs = described(runs)
     settings = zip(*(values(runs, each) for each in ("domain", "capacity", "roles")), strict=True)

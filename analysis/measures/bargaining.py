@@ -1,13 +1,4 @@
-"""Results of bargaining: deals, welfare and its division, and distances from the bargaining solutions.
-
-**Measures.** The table has one row for each combination of tactics and other settings that vary. A run has one or more
-sessions, in which parties negotiate separate deals. The table has the share of runs in which every session ended with a
-deal, with its interval. It also has means with intervals: utilities, welfare, the product of the
-parties' gains, the first party's share of the gains, efficiency, the distances of the deal from the Pareto frontier and
-from each solution, the round of the deal, the number of offers, and the strength of the conflict of interests. In a run
-without a deal, the welfare is the sum of the parties' utilities of no deal, and the efficiency is missing.
-**Input columns.** `tactic`, `rivals`, `deals`, `tables` and the columns of a negotiation's outcome.
-"""
+"""Results of bargaining: deals, welfare and its division, and distances from the bargaining solutions."""
 
 from math import inf
 
@@ -56,15 +47,17 @@ def bargaining(runs: DataFrame) -> DataFrame:
     DataFrame
         The table has one row for each combination of `tactic`, `rivals` and the other settings that vary. `runs` is the
         number of finished runs, and `failed` the number of all others. `deals` is the number of deals. `agreed` is the
-        share of runs in which every session ended with a deal that no party broke. All other columns are means.
+        share of runs in which every session ended with a deal that no party broke. A run has one or more sessions, in
+        which parties negotiate separate deals. All other columns are means.
 
         The means over all runs are `utility` (of the first party), `rival_utility` (of the others), `welfare` (the sum
-        of all utilities), `nash_product`, `offers`, and `opposition` (how strongly the parties' interests conflict).
-        Utilities are discounted, with and without a deal.
+        of all utilities), `nash_product` (the product of the parties' gains), `offers`, and `opposition` (how strongly
+        the parties' interests conflict). Utilities are discounted, with and without a deal. In a run without a deal,
+        the welfare is the sum of the parties' utilities of no deal.
 
         The means over the deals are `efficiency` (sum of the undiscounted utilities, as a share of the greatest
-        possible sum), `share` (the first party's share of the gains), `frontier_distance`, the distance from each
-        solution, and `round`. `agreed` and all means have intervals.
+        possible sum), `share` (the first party's share of the gains), `frontier_distance` (from the Pareto frontier),
+        the distance from each solution, and `round`. `agreed` and all means have intervals.
     """
     runs = described(runs)
     by = factors(runs, "tactic", "rivals")

@@ -1,16 +1,4 @@
-"""Bargaining power of the positions in a network, for each institution, compared with centrality and theory.
-
-**Measures.** An institution is a set of bargaining rules. The table has one row for each network and institution. It
-has the greatest and the smallest mean gain, and the parties that have them. It also has rank correlations of the
-parties' gains with their degree, their betweenness centrality, their eigenvector centrality, and their theoretical
-gains; the Gini coefficient of the gains; and their mean distance from theory. Theory predicts gains only for runs with
-a stable outcome, so the table has the share of these runs. If the sweep has several institutions, the table also has
-the shares of the gains' variance that are due to the position, to the institution, and to their interaction. Before
-gains are ranked, they are rounded to multiples of 1 % of the greatest gain, because discounting and random numbers
-cause differences of this size.
-**Input columns.** `run`, `seed`, `replicate`, `odd_cycle` and the settings of the runs; `gain` and `due` of the frame
-`parties`.
-"""
+"""Bargaining power of the positions in a network, for each institution, compared with centrality and theory."""
 
 from collections.abc import Sequence
 from functools import lru_cache
@@ -69,11 +57,17 @@ def bargaining_power(runs: DataFrame, parties: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `network`, `matching` (the institution) and the other settings
-        that vary. `runs` is the number of finished runs, and `failed` the number of all others. `degree`,
-        `betweenness`, `eigenvector` and `theory` are rank correlations. They have intervals, like `stable`, `gini` and
-        `apart`. `by_place`, `by_institution` and `by_both` are missing if there is only one institution. `greatest` and
-        `smallest` are gains, and `strongest` and `weakest` are names of parties.
+        The table has one row for each combination of `network`, `matching` (the institution, which is a set of
+        bargaining rules) and the other settings that vary. `runs` is the number of finished runs, and `failed` the
+        number of all others. `degree`, `betweenness`, `eigenvector` and `theory` are rank correlations of the gains
+        with these three centralities and with the theoretical gains. They have intervals, like `stable`, `gini` (the
+        Gini coefficient of the gains) and `apart`. `by_place`, `by_institution` and `by_both` are missing if there is
+        only one institution. `greatest` and `smallest` are gains, and `strongest` and `weakest` are names of parties.
+
+    Notes
+    -----
+    Before gains are ranked, they are rounded to multiples of 1 % of the greatest gain, because discounting and random
+    numbers cause differences of this size.
     """
     runs = described(runs)
     by = factors(runs, "network", "matching")

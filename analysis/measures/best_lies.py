@@ -1,12 +1,4 @@
-"""The most profitable false cost claim of a generating unit, and its effect on the total cost.
-
-**Measures.** The measure uses runs in which exactly one unit lies: it claims a multiple of its true costs. The table
-has one row for each payment rule and unit. It has the multiple with the greatest gain, this gain, the gain of the same
-unit in the same run without a lie, and the relative difference between the two gains. It also has the excess of the
-total cost over the minimum, and the unit's theoretical gain if it lies.
-**Input columns.** `traitors`, `conduct`, `placement`, `payment`, `traitor_nodes`, `traitor_gain`, `traitor_due`,
-`excess_cost`, `control`.
-"""
+"""The most profitable false cost claim of a generating unit, and its effect on the total cost."""
 
 from math import nan
 from statistics import fmean
@@ -54,10 +46,10 @@ def best_lies(runs: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `payment`, `placement` and the other settings that vary. `runs` is
-        the number of finished runs, and `failed` the number of all others. Both are totals over all multiples. `factor`
-        is the best multiple. `gain`, `truth` and `excess_cost` are means over the runs with this multiple. `more` is
-        the relative difference between `gain` and `truth`. `theory` is the theoretical gain.
+        The table has one row for each combination of `payment`, `placement` (the unit that lies) and the other settings
+        that vary. `runs` is the number of finished runs, and `failed` the number of all others. Both are totals over
+        all multiples. `factor` is the best multiple. `gain`, `truth` and `excess_cost` are means over the runs with
+        this multiple. `more` is the relative difference between `gain` and `truth`. `theory` is the theoretical gain.
 
     Raises
     ------

@@ -1,13 +1,4 @@
-"""Best responses among tactics, and the pairs of tactics in equilibrium.
-
-**Measures.** The table has one row for each pair of tactics. It has the mean utility of the first tactic against the
-second one, with an interval over replicates, or over domains if there is only one replicate. It shows whether
-the first tactic is a best response to the second one, and in what share of the bootstrap resamples this is true. It
-also shows whether the two tactics are best responses to each other. Such a pair is a pure equilibrium of the empirical
-game, in which each player chooses a tactic and the payoffs are the measured utilities. If the party that speaks first
-has other payoffs than its rival, the game has two roles, and the table shows them separately.
-**Input columns.** `tactic`, `rivals`, `domain`, `utility`, `rival_utility`, `deals`, `tables` and `replicate`.
-"""
+"""Best responses among tactics, and the pairs of tactics in equilibrium."""
 
 import numpy as np
 from pandas import DataFrame, concat
@@ -49,9 +40,11 @@ def best_responses(runs: DataFrame) -> DataFrame:
         that vary, except the domain. If some game has two roles, the column `role` says whether the entry speaks
         "first" or "second"; it is "both" for games with one role. `runs` is the number of finished runs in which the
         two met, and `failed` the number of their runs that did not finish. A run of a tactic against itself counts
-        twice. `utility` is the mean utility of the entry, with its interval. `agreed` is the share of sessions with a
-        deal. `best` is true if the entry is a best response to the opponent. `certain` is the share of bootstrap
-        resamples in which this is true. `equilibrium` is true if the two are best responses to each other.
+        twice. `utility` is the mean utility of the entry, with an interval over replicates, or over domains if there is
+        only one replicate. `agreed` is the share of sessions with a deal. `best` is true if the entry is a best
+        response to the opponent. `certain` is the share of bootstrap resamples in which this is true. `equilibrium` is
+        true if the two are best responses to each other. Such a pair is a pure equilibrium of the empirical game, in
+        which each player chooses a tactic and the payoffs are the measured utilities.
     """
     table = table_of_games(runs, _matched)
     return table.fillna({"role": _BOTH}) if "role" in table.columns else table

@@ -1,10 +1,4 @@
-"""The disagreement that a bias leaves under each controller, compared with theory.
-
-**Measures.** The table has the final disagreement, its theoretical value, and how far the mean opinion is from its
-initial value.
-**Input columns.** `controller`, `kind`, `agreement`, `final_disagreement`, `mean_error`, `drift`, `seed` and
-`replicate`.
-"""
+"""The disagreement that a bias leaves under each controller, compared with theory."""
 
 from pandas import DataFrame, Series
 

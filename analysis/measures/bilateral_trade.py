@@ -1,11 +1,4 @@
-"""Trades and gains of a buyer and a seller with sealed offers, compared with theory.
-
-**Measures.** The price of a trade is k b + (1 - k) a for the bid b and the ask a. The table has one row for each k. It
-has the share of runs that ended with a trade, with its interval. It also has the mean gain from trade, and this
-gain as a share of the greatest possible mean gain, which is 1/6. Both have intervals. The table compares the
-share of trades and the share of the possible gain with Chatterjee and Samuelson's equilibrium.
-**Input columns.** `procedure`, `tactic`, `rivals`, `domain`, `deals`, `welfare`.
-"""
+"""Trades and gains of a buyer and a seller with sealed offers, compared with theory."""
 
 from pandas import DataFrame
 
@@ -42,7 +35,8 @@ def bilateral_trade(runs: DataFrame) -> DataFrame:
         The table has one row for each combination of `k` (the weight of the bid in the price) and the other settings
         that vary. `runs` is the number of finished runs, and `failed` the number of all others. `traded` is the share
         of runs with a trade. `welfare` is the mean gain, and `efficiency` is its share of the greatest possible mean
-        gain. All three have intervals. `trade_formula` and `efficiency_formula` are the values in equilibrium.
+        gain, which is 1/6. All three have intervals. `trade_formula` and `efficiency_formula` are the values in
+        Chatterjee and Samuelson's equilibrium. The price of a trade is k b + (1 - k) a for the bid b and the ask a.
     """
     runs = described(runs)
     weights = auction_weight.of(runs).astype(float)

@@ -1,9 +1,4 @@
-"""How far a single stubborn traitor shifts the honest opinions under linear averaging.
-
-**Measures.** The measure computes how far the mean opinion of the honest parties moves towards the traitor's opinion,
-as a share of the initial distance between the two. A run counts as captured if this share is at least 99 %.
-**Input columns.** `traitors`, `rule`, `conduct`, `steps`, `initial_mean`, `final_mean`, `seed`, `replicate`.
-"""
+"""How far a single stubborn traitor shifts the honest opinions under linear averaging."""
 
 from typing import Any
 

@@ -1,10 +1,4 @@
-"""Number of clusters of final opinions.
-
-**Measures.** The measure sorts the final opinions of the honest parties. A gap of more than 1 % of the initial range
-separates two clusters. A cluster is large if it has at least 5 % of the honest parties.
-**Input columns.** `rule`, `initial_low`, `initial_high`, `termination`; `step`, `role` and `opinion` of the frame
-`parties`.
-"""
+"""Number of clusters of final opinions."""
 
 from math import nan
 
@@ -45,10 +39,10 @@ def clusters(runs: DataFrame, parties: DataFrame) -> DataFrame:
     DataFrame
         The table has one row for each combination of `rule` and the other settings that vary. `runs` is the number of
         finished runs, and `failed` the number of all others. `ended` is the share of runs whose opinions came to rest
-        before the step limit. `clusters` and `large` are the mean numbers of all clusters and of large clusters. All
-        three have intervals.
-        `theory` is the approximate number of clusters in the Hegselmann-Krause model with many parties on a complete
-        network. It is missing for other rules. `epsilon` is the confidence bound of the rule, if it has one.
+        before the step limit. `clusters` and `large` are the mean numbers of all clusters and of large clusters of
+        honest opinions. All three have intervals. `theory` is the approximate number of clusters in the
+        Hegselmann-Krause model with many parties on a complete network. It is missing for other rules. `epsilon` is the
+        confidence bound of the rule, if it has one.
     """
     runs = with_clusters(described(runs), parties)
     by = factors(runs, "rule")

@@ -1,9 +1,4 @@
-"""The prices at which repeated markets end, and whether these prices have settled.
-
-**Measures.** The price of a run is the mean price of its last 1,000 periods. The run has settled if 950 of these
-periods have the same price.
-**Input columns.** `institution` and `trader` of the runs, and `step` and `price` of the steps.
-"""
+"""The prices at which repeated markets end, and whether these prices have settled."""
 
 from pandas import DataFrame
 

@@ -1,15 +1,4 @@
-"""Cost of one more command in a replicated ledger, compared with the formulas.
-
-**Measures.** For each protocol and number of servers, the table has the cost of one additional command: the number and
-size of the messages, and the time from the request to the answer. The measure uses runs without traitors in which all
-commands were answered. For each replicate, it compares the run with the fewest commands and the run with the most
-commands, which have the same random numbers. It divides the difference in cost by the difference in the number of
-commands. This removes costs that occur only once, such as an election. If all runs have the same number of commands,
-the measure divides the whole cost of a run by this number. The formulas are exact for one client if each message takes
-one round.
-**Input columns.** `protocol`, `nodes`, `f`, `traitors`, `commands`, `asked`, `answered`, `messages`, `bytes`,
-`latency`.
-"""
+"""Cost of one more command in a replicated ledger, compared with the formulas."""
 
 import numpy as np
 from pandas import DataFrame, Series, concat
@@ -57,8 +46,15 @@ def command_cost(runs: DataFrame) -> DataFrame:
         the number of faults that the protocol is set up to tolerate. `runs` is the number of finished runs, and
         `failed` the number of all others. `exact` is a share. `messages`, `bytes` and `delays` (rounds from the command
         to its answer) are means. All four have intervals. `formula` and `formula_delays` are the theoretical numbers of
-        messages and of delays. They are missing if there is no formula. `formula_applies` is true if one client only
-        writes, and each message takes one round on a complete network.
+        messages and of delays. They are missing if there is no formula. `formula_applies` is true in the case that the
+        formulas describe: one client only writes, and each message takes one round on a complete network.
+
+    Notes
+    -----
+    The measure uses runs in which all commands were answered. For each replicate, it compares the run with the fewest
+    commands and the run with the most commands, which have the same random numbers. It divides the difference in cost
+    by the difference in the number of commands. This removes costs that occur only once, such as an election. If all
+    runs have the same number of commands, the measure divides the whole cost of a run by this number.
     """
     runs = without_traitors(described(runs))
     waits = (runs["answered"] < runs["asked"]).fillna(False).astype(bool)

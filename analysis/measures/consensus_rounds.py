@@ -1,11 +1,4 @@
-"""Number of rounds of randomised consensus, compared with the exact best and worst case.
-
-**Measures.** The measure uses runs without traitors. The table has the mean of the last round in which a party decided,
-with its interval. For Ben-Or's protocol, it also has the exact mean under the best order of delivery, under a
-random order, and under the strongest adversary. The exact means are averages over random inputs.
-**Input columns.** `protocol`, `nodes`, `f`, `scheduler`, `initial`, `traitors`, `rounds`, `undecided` and the columns
-of the verdict.
-"""
+"""Number of rounds of randomised consensus, compared with the exact best and worst case."""
 
 from pandas import DataFrame
 
@@ -56,8 +49,8 @@ def consensus_rounds(runs: DataFrame) -> DataFrame:
         vary. `f` is the number of faults that the protocol is set up to tolerate. `runs` is the number of finished
         runs, and `failed` the number of all others. `decided` is the share of runs in which all parties decided, and
         `unsafe` the share of runs that violated safety. `rounds` is a mean. All three have intervals. `best`, `chance`,
-        `worst` and `worst_seeing_coins` are the exact means, or missing if they are unknown. `within` is
-        true or false.
+        `worst` and `worst_seeing_coins` are the exact means of Ben-Or's protocol over random inputs, or missing if they
+        are unknown. `within` is true or false.
     """
     runs = without_traitors(described(runs))
     require(runs, ("f", "scheduler"), "measure consensus-rounds (runs without traitors)")

@@ -1,11 +1,4 @@
-"""Conservation of the mean opinion by linear averaging.
-
-**Measures.** The measure uses runs without traitors in which the rule and the weights conserve the mean opinion in
-theory. It computes the largest difference between the mean opinion and its initial value in any step. This difference
-is divided by the scale of the initial opinions, which is their largest absolute value or their range, whichever is
-greater. Results up to 1e-12 count as rounding errors.
-**Input columns.** `traitors`, `average`, `mean_error`, `initial_low`, `initial_high`.
-"""
+"""Conservation of the mean opinion by linear averaging."""
 
 import numpy as np
 from pandas import DataFrame, Series
@@ -37,6 +30,13 @@ def conservation(runs: DataFrame) -> DataFrame:
         of finished runs, and `failed` the number of all others. `conserved` is the share of runs in which the relative
         change of the mean is at most 1e-12, with its interval. `greatest_departure` is the largest relative change in
         any run.
+
+    Notes
+    -----
+    The measure uses runs in which the rule and the weights conserve the mean opinion in theory. The change is the
+    largest difference between the mean opinion and its initial value in any step. The scale of the initial opinions is
+    their largest absolute value or their range, whichever is greater. Relative changes up to 1e-12 count as rounding
+    errors.
     """
     runs = without_traitors(described(runs))
     # if a rule does not conserve the mean, the property `average` is "inconclusive" in every run

@@ -1,12 +1,4 @@
-"""Convergence rate of linear averaging, compared with the spectrum of the weight matrix.
-
-**Measures.** The measure uses runs of linear rules without traitors. In the long run, their disagreement shrinks by a
-constant factor per step. The measure compares this factor with the spectral rate, which follows from the eigenvalues of
-the run's weight matrix. It also compares the number of steps with the greatest number that the spectral rate allows for
-the same reduction of disagreement.
-**Input columns.** `traitors`, `rule`, `network`, `weights`, `seed`, `replicate`; `step` and `disagreement` of the frame
-`steps`.
-"""
+"""Convergence rate of linear averaging, compared with the spectrum of the weight matrix."""
 
 from typing import Any
 
@@ -68,7 +60,8 @@ def contraction(runs: DataFrame, steps: DataFrame) -> DataFrame:
         of finished runs, and `failed` the number of all others. `within_allowed` is a share. `rate`, `measured`,
         `steps` and `allowed` are means. All five have intervals. `measured` can be smaller than `rate`, because
         components that vanish faster may still contribute to the disagreement. `mismatch` is missing if the weight
-        matrix is not symmetric, or if the network has more than 500 nodes.
+        matrix is not symmetric, or if the network has more than 500 nodes. The measure uses runs of linear rules. Their
+        spectral rate follows from the eigenvalues of the run's weight matrix.
     """
     ended = finished(runs)
     steps = steps[["run", "step", "disagreement"]].sort_values("step", kind="stable")

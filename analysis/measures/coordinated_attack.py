@@ -1,10 +1,4 @@
-"""How often two generals attack together, and how often one attacks alone, compared with theory.
-
-**Measures.** The table has both shares of runs with their intervals, and the theoretical probabilities. It also has the
-greatest probability that one general attacks alone if an adversary chooses which messages are lost: 1 for a handshake,
-and 1/k for a random key and k rounds.
-**Input columns.** `strategy`, `rounds`, `loss`, `copies`, `cut`, `attackers` and `depth`.
-"""
+"""How often two generals attack together, and how often one attacks alone, compared with theory."""
 
 from pandas import DataFrame, to_numeric
 
@@ -49,7 +43,7 @@ def coordinated_attack(runs: DataFrame) -> DataFrame:
         runs, and `failed` the number of all others. `together` and `alone` are shares, and `depth` is the mean depth of
         the shared knowledge. All three have intervals. `together_theory` and `alone_theory` are the theoretical
         probabilities. `worst` is the probability that one general attacks alone if an adversary destroys the most
-        harmful messages.
+        harmful messages: 1 for a handshake, and 1/k for a random key and k rounds.
     """
     runs = described(runs)
     by = factors(runs, *_SETTINGS)

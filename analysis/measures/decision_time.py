@@ -1,12 +1,4 @@
-"""Time from the global stabilisation time (GST) to the last decision, and safety of the runs.
-
-**Measures.** The stabilisation time is the round from which message delays are bounded. The table has one row for each
-protocol, number of traitors, conduct and stabilisation time. It has the share of safe runs and the share of runs in
-which all honest parties decided, with intervals. It also has the time of the last decision in rounds, from the
-start and from stabilisation, with intervals.
-**Input columns.** `protocol`, `channel`, `traitors`, `conduct`, `covered`, `last_decision` and the columns of the
-verdict.
-"""
+"""Time from the global stabilisation time (GST) to the last decision, and safety of the runs."""
 
 import numpy as np
 from pandas import DataFrame

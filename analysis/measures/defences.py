@@ -1,11 +1,4 @@
-"""What honest traders keep in a settlement, by set of defences and number of traitors.
-
-**Measures.** The table has one row for each set of defences, number of traitors and other settings that vary. It has
-the gains of honest traders and of all traders, the error of the price and the stolen units, all compared with the same
-traders without lies. It also has the costs of the defences: messages and hashes.
-**Input columns.** `rule`, `quorum`, `proofs`, `traitors`, `honest_gain`, `surplus`, `price_bias`, `stolen`, `messages`,
-`hashes` and `control`.
-"""
+"""What honest traders keep in a settlement, by set of defences and number of traitors."""
 
 from collections.abc import Sequence
 from math import inf
@@ -77,10 +70,10 @@ def defences(runs: DataFrame) -> DataFrame:
         number of stolen units, as a share of the units that are traded without lies; it is missing without control
         runs. `imbalance` is the number of units by which honest demand and supply differ, and `disagreement` the
         difference between honest prices, as a share of the equilibrium price. All of these, and the numbers of
-        `messages` and `hashes`, are means with intervals. `chosen` is false if the lying traders have random places.
-        `faulty` is the number of lying servers. `covered` is the number of runs in which a theorem limits the
-        imbalance, and `beyond` the number of those in which it was greater. Runs of earlier versions lack the columns
-        about imbalance and disagreement.
+        `messages` and `hashes` (the costs of the defences), are means with intervals. `chosen` is false if the lying
+        traders have random places. `faulty` is the number of lying servers. `covered` is the number of runs in which a
+        theorem limits the imbalance, and `beyond` the number of those in which it was greater. Runs of earlier versions
+        lack the columns about imbalance and disagreement.
     """
     runs = with_lies(described(runs))
     by = factors(runs, "defences", "traitors", named=DEFENCES)

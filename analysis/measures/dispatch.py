@@ -1,12 +1,4 @@
-"""Results of economic dispatch by price consensus: agreement, balance of supply and demand, and cost.
-
-**Measures.** The table has one row for each network, rule and conduct. It has the share of runs in which the honest
-units agreed on a price, the share in which supply met demand, and the share in which the cost was minimal. It also has
-the means of the surplus power, of the costs above the minimum, of the range of prices, and of a traitor's gain with and
-without its lies. For each network, it has the number of traitors that the rule W-MSR is proven to tolerate.
-**Input columns.** `agreement`, `balance`, `optimality`, `mismatch`, `excess_cost`, `misallocation`, `price_range`,
-`traitor_gain`, `traitor_due`, `control` and the settings of the runs.
-"""
+"""Results of economic dispatch by price consensus: agreement, balance of supply and demand, and cost."""
 
 from functools import lru_cache
 
@@ -62,7 +54,8 @@ def dispatch(runs: DataFrame) -> DataFrame:
     DataFrame
         The table has one row for each combination of `network`, `rule`, `traitors`, `conduct` and the other settings
         that vary. `bears` depends only on the network. `runs` is the number of finished runs, and `failed` the number
-        of all others. `agreed`, `balanced` and `optimal` are shares of runs. `mismatch`, `excess_cost`,
+        of all others. `agreed` is the share of runs in which the honest units agreed on a price, `balanced` the share
+        in which supply met demand, and `optimal` the share in which the cost was minimal. `mismatch`, `excess_cost`,
         `misallocation`, `price_range`, `traitor_gain`, `traitor_due` and `traitor_truth` are means. All of them have
         intervals.
     """

@@ -1,12 +1,4 @@
-"""Probability that a client accepts a false block if hashes are truncated to k bits, compared with theory.
-
-**Measures.** The measure uses runs in which exactly one false block reached a client. The table has one row for each
-number of blocks, each number of bits, and each choice of truncated hashes (only the root, or all hashes). It has the
-share of runs in which the client accepted the false block, with its interval, and the theoretical probability.
-This probability is 2^-k if only the root is truncated. If all hashes are truncated, it is 1 - (1 - 2^-k)^(d + 1) for a
-path of d hashes. The table has the mean of this probability over the runs.
-**Input columns.** `protocol`, `keys`, `lies`, `accepted_false`, `hashes`.
-"""
+"""Probability that a client accepts a false block if hashes are truncated to k bits, compared with theory."""
 
 from pandas import DataFrame, Series, concat
 
@@ -60,8 +52,10 @@ def false_accepts(runs: DataFrame) -> DataFrame:
     DataFrame
         The table has one row for each combination of `cut` (root or every-level), `keys` (number of blocks), `bits` and
         the other settings that vary. `runs` is the number of finished runs, and `failed` the number of all others.
-        `believed` is a share with its interval. `law` is the theoretical probability. `within` is false if the share
-        differs significantly from it, after Holm's correction.
+        `believed` is a share with its interval. `law` is the mean of the theoretical probability over the runs. With k
+        bits, this probability is 2^-k if only the root is truncated. If all hashes are truncated, it is
+        1 - (1 - 2^-k)^(d + 1) for a path of d hashes. `within` is false if the share differs significantly from it,
+        after Holm's correction.
     """
     runs = described(runs)
     cuts = stores.cut.of(runs)

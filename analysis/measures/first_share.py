@@ -1,10 +1,4 @@
-"""The first proposer's share of a pie, compared with Rubinstein's and Ståhl's equilibria.
-
-**Measures.** The measure uses runs in which two parties divide a pie by alternating offers and play the equilibrium.
-The table has the first proposer's share and its theoretical value. Shares are multiples of a smallest step, so they can
-differ from theory. The table shows whether this rounding explains the difference.
-**Input columns.** `tactic`, `rivals`, `domain`, `procedure`, `deadline`, `break_off`, `share` and `round`.
-"""
+"""The first proposer's share of a pie, compared with Rubinstein's and Ståhl's equilibria."""
 
 import numpy as np
 from pandas import DataFrame
@@ -48,7 +42,8 @@ def first_share(runs: DataFrame) -> DataFrame:
         `deadline` (missing if there is none), `domain` and the other settings that vary. `runs` is the number of
         finished runs, `failed` the number of all others, and `deals` the number of deals. `share` and `round` are the
         means of the share and of the round of the deal, with intervals. `theory` is the theoretical share. `difference`
-        is the share minus `theory`, and `within` is true if its absolute value is at most `error`.
+        is the share minus `theory`, and `within` is true if its absolute value is at most `error`. The measure uses
+        runs in which two parties divide a pie by alternating offers and play the equilibrium.
     """
     runs = described(runs)
     runs = runs[is_equilibrium.of(runs).astype(bool)]

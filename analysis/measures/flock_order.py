@@ -1,9 +1,4 @@
-"""Order of a flock against noise and the number of traitors.
-
-**Measures.** The order is the length of the mean direction of the honest robots: 1 if all move in the same direction,
-and almost 0 if directions are random. The table also has the number of groups at the end.
-**Input columns.** `noise`, `traitors`, `order` and `groups`.
-"""
+"""Order of a flock against noise and the number of traitors."""
 
 from pandas import DataFrame
 
@@ -27,8 +22,9 @@ def flock_order(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `noise`, `traitors` and the other settings that vary. `runs` is
-        the number of finished runs, and `failed` the number of all others. `order` and `groups` are means with
-        intervals. `order` is missing if no robot moves.
+        the number of finished runs, and `failed` the number of all others. `order` and `groups` (the number of groups
+        at the end) are means with intervals. `order` is the length of the mean direction of the honest robots. It is
+        almost 0 if directions are random, and missing if no robot moves.
     """
     runs = described(runs)
     return summarise(

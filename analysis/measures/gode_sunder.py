@@ -1,21 +1,4 @@
-"""Gode and Sunder's markets, simulated and compared with the tables of their paper.
-
-**Measures.** The table has one row for each market and kind of traders. It has the efficiency in percent, the
-dispersion of profits, and the slope of a regression, each next to the paper's value for zero-intelligence traders [1]_.
-For unconstrained traders, it also has the theoretical efficiency, which is that of a market in which every unit is
-traded. The regression shows how the distance between the price of a deal and the equilibrium price depends on the
-number of the deal in its trading period. The paper does not define this regression completely. Here, the distance is
-the root mean square over all deals with the same number, in all periods of the first ten runs. The paper shows supply
-and demand only in figures. For markets 1 to 4, the values used here were read from these figures by other authors. For
-market 5, they are reconstructed.
-**Input columns.** `valuation`, `trader`, `institution` and the columns of a market's outcome. The measure simulates the
-first runs again to get their deals.
-
-References
-----------
-.. [1] D. K. Gode, S. Sunder, "Allocative efficiency of markets with zero-intelligence traders: market as a partial
-       substitute for individual rationality", Journal of Political Economy 101 (1993) 119-137, doi:10.1086/261868.
-"""
+"""Gode and Sunder's markets, simulated and compared with the tables of their paper."""
 
 from math import inf, nan
 from typing import Any, Final, NamedTuple
@@ -99,6 +82,20 @@ def gode_sunder(runs: DataFrame) -> DataFrame:
     ------
     InputError
         If there is no run without traitors in any of the paper's five markets.
+
+    Notes
+    -----
+    The paper [1]_ has values for zero-intelligence traders. It does not define the regression for `slope` completely.
+    Here, the distance is the root mean square over all deals with the same number in their period, in all periods of
+    the first ten runs. The measure simulates these runs again to get their deals.
+
+    The paper shows supply and demand only in figures. For markets 1 to 4, the values used here were read from these
+    figures by other authors. For market 5, they are reconstructed.
+
+    References
+    ----------
+    .. [1] D. K. Gode, S. Sunder, "Allocative efficiency of markets with zero-intelligence traders: market as a partial
+           substitute for individual rationality", Journal of Political Economy 101 (1993) 119-137, doi:10.1086/261868.
     """
     runs = without_traitors(described(runs))
     kinds = [each.market if isinstance(each, GodeSunder) else nan for each in values(runs, "valuation")]

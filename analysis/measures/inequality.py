@@ -1,12 +1,4 @@
-"""Inequality of wealth after exchange, compared with theory.
-
-**Measures.** The table has one row for each kind of exchange, network, endowment and number of traitors. It has four
-means with intervals: the Gini coefficient, the richest tenth's share of all wealth, the share of parties
-without any wealth, and the wealth of a traitor. For exchanges of money, it also has the theoretical values in the
-stationary distribution, except for the richest tenth's share.
-**Input columns.** `exchange`, `network`, `endowment`, `traitors`, `conduct`, `nodes`, `mean_wealth`, `gini`,
-`top_share`, `broke` and `traitor_wealth`.
-"""
+"""Inequality of wealth after exchange, compared with theory."""
 
 from math import inf
 

@@ -1,10 +1,4 @@
-"""Results of a language model in negotiations: gains, bad deals, distances from solutions, and its words.
-
-**Measures.** The table has one row for each language model, opponent, seat and other setting that varies. It uses the
-runs with two parties. A run between two language models counts for both. Runs that ended with invalid, refused or
-filtered answers are counted, but are not part of any mean.
-**Input columns.** The columns of a negotiation's outcome, and the frame `offers`.
-"""
+"""Results of a language model in negotiations: gains, bad deals, distances from solutions, and its words."""
 
 from math import inf
 
@@ -53,9 +47,10 @@ def language_models(runs: DataFrame, offers: DataFrame) -> DataFrame:
     -------
     DataFrame
         `speaker`, `opponent`, `seat` and the other settings that vary; `offered`, if there is such a responder; `runs`,
-        `failed`, `invalid`, `filtered` and `refused`; and with
-        intervals `agreed`, `below_reservation`, `gain`, `control_gain`, `advantage`, `frontier_distance`,
-        `nash_distance` and `texts_agree`.
+        `failed`, `invalid`, `filtered` and `refused`; and with intervals `agreed`, `below_reservation`, `gain`,
+        `control_gain`, `advantage`, `frontier_distance`, `nash_distance` and `texts_agree`. The measure uses runs with
+        two parties. A run between two language models counts for both. Runs that ended with invalid, refused or
+        filtered answers are not part of any mean.
     """
     runs = spoken(runs)
     by = factors(runs, "speaker", "opponent", "seat", named=("tactic", "rivals", "tactics"))

@@ -1,12 +1,4 @@
-"""Gains and losses from lies, and the detection of liars, in every model with deals.
-
-**Measures.** The table has one row for each combination of conduct, number of traitors and other settings that vary. It
-has the mean gains of honest parties and of traitors. For each of the two groups, it has a benchmark: the theoretical
-gain if no party lies. It also has the gain of all parties as a share of the benchmark, the number of breached deals,
-and the share of traitors that were caught. If the sweep has control runs, in which the same traitors are honest, the
-table also has the changes of the gains that the lies cause, with intervals.
-**Input columns.** `traitors`, `conduct`, `control` and the columns that all models with deals share.
-"""
+"""Gains and losses from lies, and the detection of liars, in every model with deals."""
 
 from math import inf, nan
 

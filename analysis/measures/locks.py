@@ -1,10 +1,4 @@
-"""Safety, waiting times and cache traffic of locks.
-
-**Measures.** The table has the share of runs in which the lock was safe, the mean and the variance of the waiting time,
-the longest waiting time, and the cache traffic for each turn. A turn is one stay of a thread in the critical section.
-**Input columns.** `lock`, `threads`, `hold`, `turns`, `mean_wait`, `variance_wait`, `longest_wait`, `starved`,
-`transfers`, `invalidations`, `messages` and the columns of the verdict.
-"""
+"""Safety, waiting times and cache traffic of locks."""
 
 from pandas import DataFrame
 
@@ -44,8 +38,8 @@ def locks(runs: DataFrame) -> DataFrame:
         other settings that vary. `runs` is the number of finished runs, and `failed` the number of all others. `safe`
         is the share of runs in which no two threads were in the critical section at the same time. `mean_wait`,
         `variance_wait`, `longest_wait` and `starved` (threads that never entered) are means over runs. `transfers`,
-        `invalidations` and `messages` are means for each turn. All have intervals. `variance_theory` is the theoretical
-        variance, or missing if it is unknown.
+        `invalidations` and `messages` are means for each turn, which is one stay of a thread in the critical section.
+        All have intervals. `variance_theory` is the theoretical variance, or missing if it is unknown.
     """
     runs = described(runs)
     by = factors(runs, "lock", "threads", "hold")

@@ -1,15 +1,4 @@
-"""Surplus, prices and profits in markets, compared with the competitive equilibrium.
-
-**Measures.** The table has one row for each combination of market, institution, kind of traders and other settings that
-vary. It has means with intervals: efficiency, price, range of prices in a period, distance of profits from
-the equilibrium profits, number of deals, and number of shouts (prices that traders named). Smith's alpha is the
-distance of prices from the equilibrium price in percent. The table has it for all deals of a run, for the first period
-and for the last period. It also has the theoretical efficiency and price. The tax revenue and the realised loss of
-surplus stand next to the theoretical deadweight loss of a ceiling, a floor, a reserve price or a tax. The revenue of
-the sellers stands next to the theoretical revenue of an auction.
-**Input columns.** `valuation`, `institution`, `trader` and the columns of a market's outcome; `disagreement` and
-`alpha` of the frame `steps`.
-"""
+"""Surplus, prices and profits in markets, compared with the competitive equilibrium."""
 
 from math import inf
 
@@ -74,11 +63,12 @@ def market(runs: DataFrame, steps: DataFrame) -> DataFrame:
     DataFrame
         The table has one row for each combination of `valuation`, `institution`, `trader` and the other settings that
         vary. `runs` is the number of finished runs, and `failed` the number of all others. `efficiency`, `price`,
-        `off_price`, `alpha`, `alpha_first`, `alpha_last`, `spread`, `profit_dispersion`, `trades` and `shouts_made` are
-        means with intervals. `efficiency_theory` and `price_theory` are the theoretical values.
-        `tax_revenue`, `realised_loss` and `deadweight_loss` are also means with intervals. So is `revenue`, the money
-        that the sellers received in all periods. `revenue_theory` is its expected value in an auction with private
-        values and equilibrium bids.
+        `off_price`, `alpha` (Smith's alpha), `alpha_first`, `alpha_last`, `spread`, `profit_dispersion` (distance of
+        profits from the equilibrium profits), `trades` (number of deals) and `shouts_made` (number of prices that
+        traders named) are means with intervals. `efficiency_theory` and `price_theory` are the theoretical values.
+        `tax_revenue`, `realised_loss` (of surplus) and `deadweight_loss` (the theoretical loss from a ceiling, a floor,
+        a reserve price or a tax) are also means with intervals. So is `revenue`, the money that the sellers received in
+        all periods. `revenue_theory` is its expected value in an auction with private values and equilibrium bids.
     """
     runs = described(runs)
     periods = steps[steps["step"] > 0].sort_values(["run", "step"]).groupby("run")

@@ -1,11 +1,4 @@
-"""Number of messages for a decision, compared with the formulas.
-
-**Measures.** The measure uses runs without traitors in which all parties decided. The table has one row for each
-protocol, number of parties, and number of traitors that the protocol is set up to tolerate. It has the mean number of
-messages sent to others, with its interval. The formula gives the exact number if all inputs are equal and each
-message takes one round. The table also has the share of runs with exactly this number.
-**Input columns.** `protocol`, `nodes`, `f`, `traitors`, `undecided`, `messages`, `bytes`.
-"""
+"""Number of messages for a decision, compared with the formulas."""
 
 import numpy as np
 from pandas import DataFrame, Series
@@ -76,9 +69,10 @@ def message_cost(runs: DataFrame) -> DataFrame:
     DataFrame
         The table has one row for each combination of `protocol`, `nodes`, `f` and the other settings that vary. `f` is
         the number of faults that the protocol is set up to tolerate. `runs` is the number of finished runs, and
-        `failed` the number of all others. `exact` is a share, and `messages` and `bytes` are means; all three have
-        intervals. `formula` is the theoretical number of messages, or missing if there is no formula.
-        `formula_applies` is true if all inputs are 1, and each message takes one round on a complete network.
+        `failed` the number of all others. `exact` is a share, and `messages` and `bytes` are means over the runs in
+        which all parties decided; all three have intervals. `formula` is the theoretical number of messages, or missing
+        if there is no formula. It is exact if all inputs are equal and each message takes one round. `formula_applies`
+        is true if all inputs are 1, and each message takes one round on a complete network.
     """
     runs = without_traitors(described(runs))
     waits = runs["undecided"].fillna(0).astype(int) > 0

@@ -1,11 +1,4 @@
-"""Safety and speed of a store under each nemesis, which is a combination of party and network faults.
-
-**Measures.** The table has one row for each protocol and nemesis. It has the share of safe runs and the share of runs
-in which all commands were answered, with intervals. It also has the mean and longest latency, the share of unanswered
-commands, the throughput and the number of leader terms, with intervals.
-**Input columns.** `protocol`, `traitors`, `conduct`, `channel`, `covered`, `asked`, `answered`, `latency`,
-`latency_max`, `throughput`, `reigns` and the columns of the verdict.
-"""
+"""Safety and speed of a store under each nemesis, which is a combination of party and network faults."""
 
 from math import inf
 
@@ -46,8 +39,8 @@ def nemesis(runs: DataFrame) -> DataFrame:
     DataFrame
         The table has one row for each combination of `protocol`, `nemesis` and the other settings that vary. `runs` is
         the number of finished runs, and `failed` the number of all others. `safe` and `answered` are shares of runs.
-        `latency`, `latency_max`, `unanswered`, `throughput` and `reigns` are means. All seven have intervals. `covered`
-        and `broken` are numbers of runs.
+        `latency`, `latency_max` (the longest latency in a run), `unanswered`, `throughput` and `reigns` are means. All
+        seven have intervals. `covered` and `broken` are numbers of runs.
     """
     runs = described(runs)
     runs = runs.assign(nemesis=nemeses(runs), unanswered=1 - runs["answered"] / runs["asked"])

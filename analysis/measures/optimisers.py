@@ -1,9 +1,4 @@
-"""How close distributed algorithms come to the optimum, with and without traitors.
-
-**Measures.** The table has the shares of runs that ended with a valid, a common and an optimal result, and the mean
-distance of the worst honest estimate from the optimum. It also has the steps and the messages that the runs needed.
-**Input columns.** `algorithm`, `validity`, `agreement`, `optimality`, `distance`, `optimal_steps` and `messages`.
-"""
+"""How close distributed algorithms come to the optimum, with and without traitors."""
 
 from pandas import DataFrame, Series
 

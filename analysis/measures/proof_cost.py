@@ -1,13 +1,4 @@
-"""Cost of Merkle proofs for clients that read blocks, and the number of lies that the clients detect.
-
-**Measures.** To read a block, a client asks servers. Each answer is a claim about the content of the block, with a
-Merkle path as its proof. The table has one row for each number of blocks and conduct of the servers. It has three means
-with intervals: the number of hashes to verify an accepted claim, the size of its proof, and the number of
-hashes for a read, including rejected claims. It also has the mean and the greatest length of a path in theory, the
-number of lies that reached the clients, and the number of lies that the clients accepted.
-**Input columns.** `keys`, `conduct`, `traitors`, `covered`, `claims`, `lies`, `accepted_false`, `hashes`, `hashes_max`,
-`hashes_read`, `proof_bytes`.
-"""
+"""Cost of Merkle proofs for clients that read blocks, and the number of lies that the clients detect."""
 
 from pandas import DataFrame
 
@@ -45,12 +36,17 @@ def proof_cost(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `keys` (number of blocks) and the other settings that vary. `runs`
-        is the number of finished runs, and `failed` the number of all others. `hashes` and `proof_bytes` are means for
-        an accepted claim, and `hashes_read` is the mean number of all hashes for a read; all three have intervals.
-        `hashes_max` is the greatest number of hashes for an accepted claim. `mean_path` and `longest` are the mean and
-        the greatest length of a path in theory. `claims` is the number of checked claims, and `lies` is the number of
-        false ones. `believed` is the number of accepted lies, and `broken` is the number of accepted lies in runs
-        within the proven bounds.
+        is the number of finished runs, and `failed` the number of all others. `hashes` and `proof_bytes` (the size of
+        the proof) are means for an accepted claim, and `hashes_read` is the mean number of all hashes for a read,
+        including rejected claims; all three have intervals. `hashes_max` is the greatest number of hashes for an
+        accepted claim. `mean_path` and `longest` are the mean and the greatest length of a path in theory. `claims` is
+        the number of checked claims, and `lies` is the number of false ones. `believed` is the number of accepted lies,
+        and `broken` is the number of accepted lies in runs within the proven bounds.
+
+    Notes
+    -----
+    To read a block, a client asks servers. Each answer is a claim about the content of the block, with a Merkle path as
+    its proof.
     """
     runs = described(runs)
     by = factors(runs, "keys")

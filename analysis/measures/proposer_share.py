@@ -1,13 +1,4 @@
-"""The proposer's share of a dollar in legislative bargaining, compared with the formulas.
-
-**Measures.** The table has one row for each recognition rule (the rule that chooses the proposer), quota, discount
-factor and number of members. It has the share of runs in which the first proposal passed. It has four means with
-intervals: the proposer's share, the share of each member whose vote the proposer bought, the number of
-members with a share, and welfare. It also has the proposer's theoretical share, and the share of runs with exactly this
-value.
-**Input columns.** `recognition`, `quota`, `discount`, `nodes`, `needed`, `round`, `proposer_share`, `partner_share`,
-`coalition`, `welfare` and the parameters of the members' behaviour.
-"""
+"""The proposer's share of a dollar in legislative bargaining, compared with the formulas."""
 
 from math import nan
 
@@ -52,12 +43,12 @@ def proposer_share(runs: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `recognition`, `quota`, `discount`, `nodes` (number of members),
-        `needed` (votes that pass a proposal) and the other settings that vary. `runs` is the number of finished runs,
-        and `failed` the number of all others. `at_once` and `exact` are shares of runs. `proposer_share`,
-        `partner_share`, `coalition` and `welfare` are means. All six have intervals. `theory` is the proposer's
-        theoretical share, or missing if it is unknown. If members differ, it is the mean over the proposers, and
-        `exact` compares each run with the theoretical share of its own proposer.
+        The table has one row for each combination of `recognition` (the rule that chooses the proposer), `quota`,
+        `discount`, `nodes` (number of members), `needed` (votes that pass a proposal) and the other settings that vary.
+        `runs` is the number of finished runs, and `failed` the number of all others. `at_once` and `exact` are shares
+        of runs. `proposer_share`, `partner_share`, `coalition` and `welfare` are means. All six have intervals.
+        `theory` is the proposer's theoretical share, or missing if it is unknown. If members differ, it is the mean
+        over the proposers, and `exact` compares each run with the theoretical share of its own proposer.
     """
     runs = described(runs)
     runs = runs.assign(nodes=number_of_parties(runs), needed=_needed(runs))

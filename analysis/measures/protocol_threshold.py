@@ -1,11 +1,4 @@
-"""Smallest number of parties with which a protocol tolerates f traitors, compared with the proven bound.
-
-**Measures.** The table has one row for each protocol, number of traitors and number of parties. It has the shares of
-solved and of unsafe runs, with intervals. A run is solved if agreement, validity, integrity and termination
-all held. It is unsafe if it violated agreement, validity or integrity.
-**Input columns.** `protocol`, `network`, `nodes`, `traitors`, `f`, `conduct`, `covered`, `run`, and the columns of the
-verdict.
-"""
+"""Smallest number of parties with which a protocol tolerates f traitors, compared with the proven bound."""
 
 from typing import Any
 
@@ -60,8 +53,9 @@ def protocol_threshold(runs: DataFrame) -> DataFrame:
     DataFrame
         The table has one row for each combination of `protocol`, `traitors`, `nodes` and the other settings that vary.
         `runs` is the number of finished runs, and `failed` the number of all others. `solved` and `unsafe` are shares
-        of runs, with intervals. `worst` is the share of solved runs under the most harmful conduct and placement, and
-        `worst_attack` names these two. `least` is the smallest n that reaches the proven bound.
+        of runs, with intervals. A run is unsafe if it violated agreement, validity or integrity. `worst` is the share
+        of solved runs under the most harmful conduct and placement, and `worst_attack` names these two. `least` is the
+        smallest n that reaches the proven bound.
 
         `covered` is the number of runs within the proven bound. `broken` is the number of covered runs that violated
         safety or a guaranteed termination, and `first_broken` is the run number of the first one. `open` is the number

@@ -1,15 +1,4 @@
-"""Ratification of treaties by a quorum if some countries lie or fail: ratified, conflicting, blocked and forced deals.
-
-**Measures.** The table has one row for each number of parties, protocol, conduct, kind of proposer (honest or traitor)
-and number of traitors. It has four shares of runs, with intervals: one deal was ratified; two conflicting
-deals were ratified; a deal was blocked, although enough countries approved it; a deal was forced, although too few
-countries approved it. It has the mean gains of an honest country and of a traitor, their gains if there are no
-traitors, and the change of the traitors' gain, with intervals. It also has the theoretical probability of ratification.
-Finally, it has the greatest number of traitors that cannot cause a conflict, and the greatest number that cannot block
-a deal.
-**Input columns.** `protocol`, `traitors`, `conduct`, `nodes`, `needed`, `approvals`, `deals`, `traitor_nodes`,
-`honest_gain`, `honest_due`, `traitor_gain`, `traitor_due`, and the settings of the deals.
-"""
+"""Ratification of treaties by a quorum if countries lie or fail: ratified, conflicting, blocked and forced deals."""
 
 from statistics import median_low
 

@@ -1,10 +1,4 @@
-"""How processes recover from a deadlock: time, lost work and failures, compared with theory.
-
-**Measures.** The table has the shares of runs in which the processes recovered, in which the recovery failed, and in
-which it repeats the same states forever. It also has the mean number of rounds until the deadlock ended, and the mean
-number of restarts.
-**Input columns.** `recovery`, `processes`, `ended`, `recovery_time` and `restarts`.
-"""
+"""How processes recover from a deadlock: time, lost work and failures, compared with theory."""
 
 import numpy as np
 from pandas import DataFrame
@@ -42,9 +36,10 @@ def recovery(runs: DataFrame) -> DataFrame:
     DataFrame
         The table has one row for each combination of `recovery`, `processes` and the other settings that vary. `runs`
         is the number of finished runs, and `failed` the number of all others. `recovered`, `inconsistent` and
-        `repeated` are shares of runs. `recovery_time` (rounds) and `restarts` are means. All five have intervals.
-        `rounds_theory` and `fails_theory` are the theoretical mean time and probability of a failure. `within` is false
-        if the mean time differs significantly from theory (5 % level, with Holm's correction for the number of rows).
+        `repeated` are shares of runs. `recovery_time` (rounds until the deadlock ended) and `restarts` are means. All
+        five have intervals. `rounds_theory` and `fails_theory` are the theoretical mean time and probability of a
+        failure. `within` is false if the mean time differs significantly from theory (5 % level, with Holm's correction
+        for the number of rows).
     """
     runs = described(runs)
     by = factors(runs, "recovery", "processes")

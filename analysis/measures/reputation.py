@@ -1,10 +1,4 @@
-"""What honest traders keep in a market, by rule of reputation and number of traitors.
-
-**Measures.** The table has the gains of the honest traders as a share of their gains without lies, and the numbers of
-banned traders. The report shows the first market of the sweep; the measure `reputation-limits` compares the others.
-**Input columns.** `reputation`, `escrow`, `traitors`, `honest_gain`, `honest_due`, `banned_honest`, `banned_traitors`
-and `control`.
-"""
+"""What honest traders keep in a market, by rule of reputation and number of traitors."""
 
 from pandas import DataFrame
 
@@ -52,6 +46,7 @@ def reputation(runs: DataFrame) -> DataFrame:
     DataFrame
         The table has one row for each combination of `market`, `rule`, `traitors` and the other settings that vary.
         `runs` is the number of finished runs, and `failed` the number of all others. `gain`, `banned_honest` and
-        `banned_traitors` are means with intervals.
+        `banned_traitors` (numbers of banned traders) are means with intervals. The measure `reputation-limits` compares
+        the markets after the first one.
     """
     return table_of(runs)

@@ -1,9 +1,4 @@
-"""Where a rule of reputation fails: the gains that honest traders keep in several markets.
-
-**Measures.** The table is that of the measure `reputation`. The report compares the rules in each market after the
-first one, and names what differs from the first market.
-**Input columns.** Those of the measure `reputation`.
-"""
+"""Where a rule of reputation fails: the gains that honest traders keep in several markets."""
 
 from pandas import DataFrame
 
@@ -45,6 +40,6 @@ def reputation_limits(runs: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table of the measure `reputation`.
+        The table of the measure `reputation`. In the report, `market` names what differs from the first market.
     """
     return table_of(runs)

@@ -1,16 +1,4 @@
-"""Number of traitors that W-MSR tolerates on a network, in theory and in the runs.
-
-**Measures.** For each network, the table has its r-robustness, the number of traitors that W-MSR provably tolerates,
-and the number of traitors that W-MSR tolerated in every run. Some runs have more traitors than W-MSR provably
-tolerates. The table has the share of these runs that stayed valid but ended in disagreement. This result is typical of
-networks that are not robust enough. A run is valid if no honest opinion leaves the range of the initial honest
-opinions.
-**Input columns.** `rule`, `network`, `placement`, `traitors`, `conduct`, `agreement`, `validity`, `seed` and
-`replicate`.
-**Cost.** Robustness is hard to compute. The measure therefore uses at most three draws of a random network, and spends
-at most two seconds on each computation. If the time is too short, the values are missing, or the proven number of
-traitors is only a lower bound.
-"""
+"""Number of traitors that W-MSR tolerates on a network, in theory and in the runs."""
 
 from collections.abc import Sequence
 
@@ -60,6 +48,14 @@ def robustness(runs: DataFrame) -> DataFrame:
         of finished runs, and `failed` the number of all others. `r_robustness` and `guaranteed` are missing if they are
         unknown. For a random network, they are the minimum over at most three draws. `bore`, `first_failure`, `beyond`,
         `split` and `unfinished` describe the runs.
+
+    Notes
+    -----
+    A run is valid if no honest opinion leaves the range of the initial honest opinions. Valid runs that end in
+    disagreement are typical of networks that are not robust enough.
+
+    Robustness is hard to compute, so the measure spends at most two seconds on each computation. If the time is too
+    short, the values are missing, or `guaranteed` is only a lower bound.
     """
     runs = described(runs)
     known = [rule.f if isinstance(rule, WMSR) else _OTHER for rule in values(runs, "rule")]

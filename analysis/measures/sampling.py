@@ -1,9 +1,4 @@
-"""How often and how fast voters decide by repeated sampling, although some of them lie.
-
-**Measures.** The table has the share of runs in which all honest voters decided, the share in which they disagreed, the
-mean time until the last decision, and the number of messages.
-**Input columns.** `voters`, `traitors`, `termination`, `agreement`, `decision_time` and `messages`.
-"""
+"""How often and how fast voters decide by repeated sampling, although some of them lie."""
 
 from math import inf
 

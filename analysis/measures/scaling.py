@@ -1,12 +1,4 @@
-"""How six kinds of ledgers scale: throughput, latency, stale blocks, safety and messages.
-
-**Measures.** The table has the means of throughput, latency, stale blocks and messages. It also has the mean
-probability that liars replace a final transaction, and the shares of runs in which they could not do this (safe), and
-in which they could not stop the ledger (live). Snowball has two latencies and two shares `live`: with and without a
-conflicting block. The latency and the throughput of proof of work follow from the parameters `interval` and `block`,
-which are inputs.
-**Input columns.** `ledger`, `nodes`, `throughput`, `latency`, `stale`, `messages`, `safe` and `live`.
-"""
+"""How six kinds of ledgers scale: throughput, latency, stale blocks, safety and messages."""
 
 from math import inf
 
@@ -45,9 +37,11 @@ def scaling(runs: DataFrame) -> DataFrame:
         number of finished runs, and `failed` the number of all others. `throughput` (transactions per round), `latency`
         (rounds), `stale` (share of blocks) and `messages` (for each transaction) are means. `safe` is the share of runs
         in which the liars did not replace final transactions, and `live` the share in which they could not stop the
-        ledger. All six have intervals. Runs of this version also have the means `attack_success` and `tied_latency`,
-        and the share `untied_live`; see the columns of the model. `messages_theory` is the number of messages by the
-        formula of the protocol; missing if there is none.
+        ledger. All six have intervals. Runs of this version also have the means `attack_success` (probability that
+        liars replace a final transaction) and `tied_latency`, and the share `untied_live`. For Snowball, `tied_latency`
+        and `live` are measured with a conflicting block, and `latency` and `untied_live` without one. `messages_theory`
+        is the number of messages by the formula of the protocol; missing if there is none. The latency and the
+        throughput of proof of work follow from the parameters `interval` and `block`, which are inputs.
     """
     runs = with_sizes(described(runs))
     by = factors(runs, "ledger", "nodes")

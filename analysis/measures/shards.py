@@ -1,9 +1,4 @@
-"""How the number of shards changes the throughput of a ledger, and the risk that a shard has too many liars.
-
-**Measures.** The table has the mean throughput, the share of shards with too many liars, and the share of epochs with
-such a shard. It also has the theoretical values of all three.
-**Input columns.** `nodes`, `shards`, `traitors`, `throughput`, `unsafe` and `any_unsafe`.
-"""
+"""How the number of shards changes the throughput of a ledger, and the risk that a shard has too many liars."""
 
 from pandas import DataFrame
 

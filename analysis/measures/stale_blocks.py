@@ -1,9 +1,4 @@
-"""How many blocks become stale in a chain with proof of work, because miners hear of new blocks too late.
-
-**Measures.** The table has the share of stale blocks, its theoretical value, and the length of the longest stale
-branch.
-**Input columns.** `interval`, `lag`, `stale` and `longest_branch`.
-"""
+"""How many blocks become stale in a chain with proof of work, because miners hear of new blocks too late."""
 
 from pandas import DataFrame
 

@@ -1,9 +1,4 @@
-"""Number of traitors that a network tolerates with an opinion rule.
-
-**Measures.** The table has the share of runs in which the honest parties agreed and stayed within the range of their
-initial opinions, with its interval. It also has the largest number of traitors up to which all runs did this.
-**Input columns.** `network`, `rule`, `placement`, `traitors`, `agreement`, `validity`.
-"""
+"""Number of traitors that a network tolerates with an opinion rule."""
 
 from math import isnan
 

@@ -1,11 +1,4 @@
-"""Ranking of tactics by their mean utility against all tactics.
-
-**Measures.** The table has one row for each tactic that played against the others on both sides, as the first and as
-the second party. It has the mean utility over all opponents (including the tactic itself), sides and domains, with an
-interval over replicates, or over domains if there is only one replicate. It also has the share of bootstrap
-resamples in which the tactic ranks first, its mean utility on each side, and its mean utility against itself.
-**Input columns.** `tactic`, `rivals`, `domain`, `utility`, `rival_utility`, `deals`, `tables` and `replicate`.
-"""
+"""Ranking of tactics by their mean utility against all tactics."""
 
 import numpy as np
 from pandas import DataFrame
@@ -40,11 +33,12 @@ def tournament(runs: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each tactic (`entry`), with its `rank`, and for each combination of the other settings
-        that vary, except the domain. `runs` is the number of finished runs in which
+        The table has one row for each tactic (`entry`) that played on both sides, with its `rank`, and for each
+        combination of the other settings that vary, except the domain. `runs` is the number of finished runs in which
         the tactic took part, and `failed` the number of its runs that did not finish. A run of a tactic against itself
-        counts twice. `utility` is its mean utility, with its interval; each opponent has the same weight. `agreed` is
-        the share of sessions with a deal. The other columns are `winning`, `first`, `second`, `itself` and `best_to`.
+        counts twice. `utility` is its mean utility, with an interval over replicates, or over domains if there is only
+        one replicate. All opponents have the same weight, including the tactic itself. `agreed` is the share of
+        sessions with a deal. The other columns are `winning`, `first`, `second`, `itself` and `best_to`.
     """
     return table_of_games(runs, _ranked)
 

@@ -1,9 +1,4 @@
-"""Validity: honest opinions stay within the range of the initial honest opinions.
-
-**Measures.** The table has the share of runs with traitors in which no honest opinion left the range of the initial
-honest opinions, with its interval.
-**Input columns.** `rule`, `traitors`, `validity`.
-"""
+"""Validity: honest opinions stay within the range of the initial honest opinions."""
 
 from pandas import DataFrame
 

@@ -1,9 +1,4 @@
-"""Voting power: the share of each member of a legislature, next to its equilibrium share and its power indices.
-
-**Measures.** The table has one row for each member at each setting. It has the member's mean share with an interval,
-its expected share in equilibrium, its share of the votes, and its Shapley-Shubik and Banzhaf indices.
-**Input columns.** `needed` and `ended` of the runs, and `weight`, `share` and `expected_share` of the parties.
-"""
+"""Voting power: the share of each member of a legislature, next to its equilibrium share and its power indices."""
 
 from pandas import DataFrame
 

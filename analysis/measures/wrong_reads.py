@@ -1,13 +1,4 @@
-"""Share of wrong reads, by number of servers that lie.
-
-**Measures.** The table has one row for each protocol, number of servers, number of traitors and conduct. It has the
-share of answered reads that are wrong and the share of runs with a wrong read, with intervals. It also has the
-share of answered reads that returned no value. A read is wrong if a regular register cannot return its result. If the
-protocol guarantees only safe registers, a read is wrong if a safe register cannot return its result. Reads in one run
-are not independent, so each run counts as one observation in both intervals.
-**Input columns.** `protocol`, `network`, `nodes`, `f`, `traitors`, `conduct`, `covered`, `answered_reads`,
-`wrong_reads`, `blank_reads`, `consistency` and `durability`.
-"""
+"""Share of wrong reads, by number of servers that lie."""
 
 import numpy as np
 from pandas import DataFrame
@@ -82,6 +73,12 @@ def wrong_reads(runs: DataFrame) -> DataFrame:
         them that was wrong, with its interval, and `blank` is the share that returned no value. `covered` is the number
         of runs within the proven bounds, and `broken` is the number of covered runs that violated consistency or
         durability. If the setting `reads` varies, its column is `read_share`.
+
+    Notes
+    -----
+    A read is wrong if a regular register cannot return its result. If the protocol guarantees only safe registers, a
+    read is wrong if a safe register cannot return its result. Reads in one run are not independent, so each run counts
+    as one observation in both intervals.
     """
     runs = with_sizes(described(runs))
     ended = runs.index.isin(finished(runs).index)

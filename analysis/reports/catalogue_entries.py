@@ -154,6 +154,8 @@ def explain(kind: str, name: str) -> Iterator[str]:
     yield f"{name} ({kind})"
     yield ""
     text = (entries.file(name).__doc__ or "").strip()
+    if kind == "measure":  # the file has only a summary, and the function describes the table
+        text += f"\n\n{cleandoc(entry.__doc__ or '')}"
     text = re.sub(r"\*\*([^*\n]+\.)\*\*", r"\1", text)  # remove the markup of bold text and of code
     yield re.sub(r"``([^`]+)``", r"\1", text)
     if kind == "study":
@@ -173,6 +175,16 @@ def explain(kind: str, name: str) -> Iterator[str]:
             first, *others = _written(value)
             yield f"{field:<11} {first}"
             yield from (f"{'':<11} {line}" for line in others)
+        return
+    if kind == "measure":
+        needs = {"runs": entry.needs, "steps": entry.needs_steps, "parties": entry.needs_parties}
+        inputs = [
+            f"{', '.join(needs[frame])} of the frame {frame}" if needs.get(frame) else f"the frame {frame}"
+            for frame in ("runs", entry.beside)
+            if frame
+        ]
+        yield ""
+        yield f"Input columns: {'; '.join(inputs)}"
         return
     if kind in PARTIAL:
         yield ""

@@ -59,6 +59,37 @@ def test_show_describes_files(called: Called, tmp_path: Path, capsys: pytest.Cap
         assert capsys.readouterr().out.endswith(line)
 
 
+@pytest.mark.parametrize(
+    ("name", "results", "inputs"),
+    [
+        ("validity", ["valid"], "validity of the frame runs"),
+        (
+            "collusion",
+            ["price", "settled"],
+            "institution, trader of the frame runs; step, price of the frame steps",
+        ),
+        (
+            "clusters",
+            ["ended", "large", "epsilon"],
+            "termination of the frame runs; run, step, role, opinion of the frame parties",
+        ),
+        (
+            "language-models",
+            ["advantage", "texts_agree"],
+            "tactic, rivals, deals, ended, utility, frontier_distance, nash_distance of the frame runs; "
+            "the frame offers",
+        ),
+    ],
+)
+def test_show_of_a_measure_names_its_result_columns_and_its_input_columns(
+    called: Called, name: str, results: list[str], inputs: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert called("show", f"measure:{name}") == 0
+    returns = capsys.readouterr().out.partition("\nReturns\n")[2]
+    assert all(f"`{column}`" in returns for column in results)
+    assert returns.endswith(f"\nInput columns: {inputs}\n")
+
+
 def test_show_has_parameters_bounds_defaults_and_references(
     called: Called, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -1,8 +1,4 @@
-"""The longest run of each network.
-
-**Measures.** The greatest number of steps.
-**Reads.** `network`, `steps` and `status`.
-"""
+"""The longest run of each network."""
 
 from accord.analysis.measures import measure
 from pandas import DataFrame
