@@ -27,6 +27,7 @@ from .permissions import has_file
 __all__ = [
     "LONGEST_ADVICE",
     "OWN_NAME",
+    "Derived",
     "Parameters",
     "also_checked",
     "changed",
@@ -213,7 +214,7 @@ class Parameters(BaseModel):
     def as_given(self) -> dict[str, Any]:
         """Return the parameters that were given, without those that have their defaults."""
         return {
-            field: getattr(self, field) for field in type(self).model_fields if field in self.model_fields_set
+            field: vars(self)[field] for field in type(self).model_fields if field in self.model_fields_set
         }
 
     def default_of(self, field: str) -> Any:
@@ -223,6 +224,24 @@ class Parameters(BaseModel):
     def canonical(self) -> dict[str, Any]:
         """Return the name and all parameters as plain JSON values, which define the object completely."""
         return {"name": name_of(type(self)), **self.model_dump(mode="json")}
+
+
+class Derived:
+    """The attribute for a parameter whose default None stands for a value that the object derives.
+
+    Programs read the value that applies. `vars`, copies and text forms have the given value, which can be None.
+    """
+
+    def __init__(self, value_of: Callable[[Any], Any]) -> None:
+        self._value_of = value_of
+
+    def __get__(self, part: Parameters | None, kind: type | None = None) -> Any:
+        if part is None:  # pydantic would take this object for the default in a subclass
+            raise AttributeError
+        return self._value_of(part)
+
+    def __set__(self, part: Parameters, value: Any) -> None:
+        raise AttributeError  # without this method, the given value would hide the derived one
 
 
 def name_of(kind: type) -> str:
@@ -303,7 +322,7 @@ def changed(part: Parameters) -> set[str]:
         field
         for field, info in type(part).model_fields.items()
         # compared as text, because the default may be a text ("linear") that stands for an object
-        if info.is_required() or str(getattr(part, field)) != str(part.default_of(field))
+        if info.is_required() or str(vars(part)[field]) != str(part.default_of(field))
     }
     return differing | set(part.model_extra or ())  # a class can accept parameters that it does not declare
 
@@ -325,9 +344,9 @@ def spelled(part: Parameters, also: Mapping[str, Collection[str]] | None = None)
             calls.append(str(each))
             continue
         name, given = name_of(type(each)), changed(each)
-        given |= {field for field in (also or {}).get(name, ()) if getattr(each, field, None) is not None}
+        given |= {field for field in (also or {}).get(name, ()) if vars(each).get(field) is not None}
         settings = [
-            f"{field}={written(getattr(each, field))}" for field in type(each).model_fields if field in given
+            f"{field}={written(vars(each)[field])}" for field in type(each).model_fields if field in given
         ]
         calls.append(f"{name}({', '.join(settings)})" if settings else name)
     return " + ".join(calls)

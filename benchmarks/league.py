@@ -51,9 +51,7 @@ def measure() -> Iterator[str]:
     start = process_time()
     scores = {each: np.mean([met(each, guest)[0] for guest in GUESTS], axis=0) for each in GUESTS + TACTICS}
     for entry in sorted(scores, key=lambda each: -scores[each].mean()):
-        behind = (
-            "" if entry == STRONG else f"; minus the baseline {shown(scores[entry] - scores[STRONG])}"
-        )
+        behind = "" if entry == STRONG else f"; minus the baseline {shown(scores[entry] - scores[STRONG])}"
         yield f"{entry}: {shown(scores[entry])}{behind}"
     for entry in [*GUESTS, STRONG]:
         honest, lied = met(entry, DEFAULT), met(entry, DEFAULT, lies=True)

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from contextlib import contextmanager, nullcontext
+from logging import WARNING, getLogger
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -17,6 +18,7 @@ from accord.commands.options import (
     Design,
     DryRun,
     Model,
+    ModelName,
     MoreSettings,
     Most,
     Out,
@@ -123,6 +125,8 @@ def run(
     }
     chosen = chosen.but(**{name: value for name, value in changes.items() if value is not None})
     folder = out or Path("results") / chosen.name
+    if study in catalogue("study") and not factors:  # the user need not check how accord reads its own files
+        getLogger("accord").setLevel(WARNING)
     with _dry_if(dry_run):
         result = chosen.run(
             workers=1 if cluster else workers,  # with a cluster, they only draw the figures
@@ -138,12 +142,7 @@ def run(
 
 
 def sweep(
-    model: Annotated[
-        str,
-        typer.Argument(
-            help="Name of a model, or FILE.py:CLASS for your own model.", autocompletion=completing("model")
-        ),
-    ],
+    model: ModelName,
     more: MoreSettings = None,
     settings: Settings = None,
     design: Design = None,

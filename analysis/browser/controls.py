@@ -108,7 +108,7 @@ def changed(scenario: Scenario, edits: Mapping[str, str]) -> Any:
 
 def _controls(owner: Parameters, prefix: str) -> Iterator[Control]:
     for field, info in type(owner).model_fields.items():
-        value = getattr(owner, field)
+        value = vars(owner)[field]
         kind, choices = _kind(info)
         if isinstance(owner, Scenario):
             choices = owner.choices(field) or choices

@@ -272,6 +272,6 @@ def _held(playback: Playback, varied: Mapping[str, str]) -> dict[str, str]:
     for field in sorted({path.partition(".")[0] for path in varied} - set(varied)):
         part = getattr(playback.scenario, field)
         kept = [name for name in sorted(part.model_fields_set) if f"{field}.{name}" not in varied]
-        inside = ", ".join(f"{name}={written(getattr(part, name))}" for name in kept)
+        inside = ", ".join(f"{name}={written(vars(part)[name])}" for name in kept)
         held[field] = name_of(type(part)) + (f"({inside})" if inside else "")
     return {name: text for name, text in held.items() if name not in varied}

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.ticker import FixedLocator, NullLocator
 from numpy.typing import ArrayLike
@@ -22,7 +23,9 @@ def draw_curve(
     ax: Axes, x: ArrayLike, y: ArrayLike, place: int, label: str, *, marks_all: bool = False
 ) -> None:
     """Draw a line with a few marks. Equal lines stay visible, because their marks alternate."""
-    every = None if marks_all else (0.03 * place, 0.2)  # shares of the diagonal of the panel
+    every = (
+        None if marks_all or np.size(x) == 1 else (0.03 * place, 0.2)
+    )  # shares of the diagonal of the panel
     colour, marker = colour_of(place), marker_of(place)
     ax.plot(x, y, color=colour, marker=marker, markersize=3, linewidth=1.2, markevery=every, label=label)
 

@@ -46,7 +46,7 @@ def _digest(table: DataFrame) -> DataFrame:
 
 
 @measure(
-    needs=(*DEFENCES, "traitors", "honest_gain", "surplus", "price_bias", "stolen", "hashes"),
+    needs=(*DEFENCES, "traitors", "honest_gain", "surplus", "price_bias", "stolen", "hashes", "messages"),
     digest=_digest,
     check=lambda table: table.get("beyond", 0 * table["runs"]) > 0,
 )

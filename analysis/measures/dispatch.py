@@ -36,7 +36,16 @@ def _digest(table: DataFrame) -> DataFrame:
 
 @measure(
     features=("deals",),
-    needs=("balance", "optimality", "mismatch", "excess_cost", "price_range", "traitor_gain", "traitor_due"),
+    needs=(
+        "agreement",
+        "balance",
+        "optimality",
+        "mismatch",
+        "excess_cost",
+        "price_range",
+        "traitor_gain",
+        "traitor_due",
+    ),
     digest=_digest,
 )
 def dispatch(runs: DataFrame) -> DataFrame:

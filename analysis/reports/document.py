@@ -19,7 +19,8 @@ __all__ = ["Report", "figure_lines", "write_document"]
 _STYLE = """
 body { font: 15px/1.45 system-ui, sans-serif; max-width: 60rem; margin: 1rem auto; padding: 0 1rem; color: #1b1b1b }
 h1 { font-size: 1.5rem; margin: 0.3rem 0 } h2 { font-size: 1.15rem; margin: 1rem 0 0.3rem } p, ul { margin: 0.5rem 0 }
-img { max-width: 100%; max-height: 26rem } pre { overflow-x: auto } code { overflow-wrap: anywhere }
+img { max-width: 100%; max-height: 36rem } p:has(img) + p { font-size: 13px; color: #444 }
+pre { overflow-x: auto } code { overflow-wrap: anywhere }
 table { display: block; overflow-x: auto; border-collapse: collapse; font-size: 13px }
 th, td { padding: 0.1rem 0.6rem; border-bottom: 1px solid #ddd }
 """

@@ -34,7 +34,7 @@ from .plain_text import code, escaped
 from .short_summary import for_readers
 from .tables import ROWS, latex, markdown, write_csv
 
-__all__ = ["latex_of", "overview"]
+__all__ = ["headline_figure", "latex_of", "overview"]
 
 _MOST = 8  # largest number of results with a line, a table and figures
 _CLEAR = (
@@ -86,6 +86,11 @@ def overview(
     lines += _means(result, shown.names, folder)
     further = [line for picture in pictures if picture is not first.figure for line in picture]
     return first, [*lines, *(["## Figures", "", *further] if further else [])]
+
+
+def headline_figure(result: Result, folder: Path) -> list[str]:
+    """Return the lines of the figure of the first headline result, for a study without figures. Write its files."""
+    return [] if finished(result.runs).empty else next(_pictures(result, headlines(result).names, folder), [])
 
 
 def latex_of(
@@ -207,5 +212,6 @@ def _pictures(result: Result, outcomes: Sequence[str], folder: Path) -> Iterator
         files.append(file_name(words.lower().replace(" ", "-").replace("_", "-"), files))
         title = f"{title_of(outcome, [*result.runs.columns])} {kind}".strip()
         caption = f"{marks} Shown for {code(levels)}." if levels else marks
-        yield figure_lines(grid.figure, title, caption, folder / "figures" / f"{files[-1]}.png")
+        lines = figure_lines(grid.figure, title, caption, folder / "figures" / f"{files[-1]}.png")
         plt.close(grid.figure)
+        yield lines

@@ -24,7 +24,7 @@ from ..runs.scenarios import setting_warnings
 from .document import Report, write_document
 from .first_screen import FirstScreen, caveats_of
 from .methods import design, number_of_replicates, provenance, random_numbers, table_of_factors
-from .overview import overview
+from .overview import headline_figure, overview
 from .plain_text import code, escaped
 from .prompts import prompts
 from .sections import BUG, Section, sections
@@ -91,6 +91,8 @@ def write_report(
     figure = next((part.lines for part in drawn if part.is_drawn), None)
     if figure is not None:
         general, first = [*general, *first.figure], replace(first, figure=figure)
+    elif study.measures and not study.figures:
+        first = replace(first, figure=headline_figure(some, folder))
     remarks = [] if study.measures or study.figures else [*_available(some)]
     if study.answer is not None:
         parts = zip(study.measures, measured, strict=True)

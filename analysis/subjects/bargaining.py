@@ -135,7 +135,8 @@ def auction_weight(
         return nan
     drawn = (*domain.ends, domain.value, domain.cost) == (0, 1, None, None)
     plays = all(
-        isinstance(each, ChatterjeeSamuelson) and each.k in (None, procedure.k) for each in (tactic, rivals)
+        isinstance(each, ChatterjeeSamuelson) and (not each.has_k or each.k == procedure.k)
+        for each in (tactic, rivals)
     )
     return procedure.k if drawn and plays and not tactics.by_name else nan
 

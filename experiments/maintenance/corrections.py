@@ -249,7 +249,7 @@ CORRECTIONS: Mapping[str, Correction] = {
         lambda scenario: (
             isinstance(scenario.procedure, SealedOffers)
             and scenario.procedure.k != 0.5
-            and any(tactic.k is None for tactic in _playing(scenario, "chatterjee-samuelson"))
+            and any(not tactic.has_k for tactic in _playing(scenario, "chatterjee-samuelson"))
         ),
     ),
     "ties": Correction(

@@ -18,7 +18,7 @@ def with_weight(tactic: Tactic, scenario: Any) -> Tactic:
     """Return the tactic that plays: `chatterjee-samuelson` without a k gets the k of the procedure."""
     if isinstance(tactic, ChatterjeeSamuelson) and isinstance(scenario.procedure, SealedOffers):
         weight = _weight(scenario)
-        if tactic.k is None and weight != tactic.weight:
+        if not tactic.has_k and weight != tactic.weight:
             return tactic.model_copy(update={"k": weight})
     return tactic
 
@@ -31,7 +31,7 @@ def sealed_cautions(scenario: Any) -> list[str]:
         f"the tactic {tactic} does not play the equilibrium, because the buyer's bid has the weight "
         f"{_weight(scenario):g} with procedure={scenario.procedure}; omit the k of the tactic"
         for tactic in _bidders(scenario)
-        if tactic.k is not None and not np.isclose(tactic.k, _weight(scenario))
+        if tactic.has_k and not np.isclose(tactic.weight, _weight(scenario))
     ]
     issues = () if isinstance(scenario.domain, Trade) else _bargain(scenario).space.issues
     if len(issues) == 1 and not issues[0].is_ordered and 0 < scenario.procedure.k < 1:

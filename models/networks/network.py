@@ -528,6 +528,7 @@ class Network:
             indptr=np.concatenate([[0], np.cumsum(degrees)]).astype(np.int32),
             indices=new_id[self.indices[kept]],
             edge_weights=None if self.edge_weights is None else self.edge_weights[kept],
+            delays=None if self.delays is None else self.delays[kept],
             labels=None if self.labels is None else tuple(compress(self.labels, inside)),
             notes=(*self.notes, f"used only the giant {kind}component: {kept_of_all}"),
             positions=None if self.positions is None else self.positions[inside],

@@ -49,6 +49,7 @@ NAMES: dict[str, dict[str, Entry]] = {
     "analysis.reports.methods": {
         "provenance": Arguments("session", "reports:provenance", "provenance(result)")
     },
+    "analysis.reports.report": {"markdown": Alias("analysis.reports.tables:markdown")},
     "analysis.runs.frames": {
         "like_the_first": Wrapper(
             "statistics:like_the_first", "runs.groupby(columns), and take the first group"

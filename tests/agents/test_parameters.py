@@ -148,3 +148,18 @@ def test_any_text_is_read_or_refused(text: str) -> None:
         message = str(error)
         assert message.isprintable()
         assert len(message) < 300
+
+
+def test_a_derived_parameter_reads_as_the_value_that_applies() -> None:
+    from accord.agents.bargaining.tactics.chatterjee_samuelson import ChatterjeeSamuelson
+    from accord.models.bargaining.domains.trade import Trade
+
+    class Mine(Trade):
+        pass
+
+    assert (Trade().low, Mine().high, Trade(high=7).high, ChatterjeeSamuelson().k) == (0, 100, 7, 0.5)
+    house = Trade(value=9000, cost=4000, low=None)
+    assert (house.low, house.high, str(house)) == (4000, 9000, "trade(value=9000.0, cost=4000.0)")
+    assert house.but(cost=5000).low == 5000  # a copy derives the range again
+    assert house.canonical()["low"] is None
+    assert house != house.but(low=4000, high=9000)

@@ -45,7 +45,9 @@ def test_plot_of_a_plain_sweep_lists_possible_measures_and_figures(
     assert "### Tolerance" in report
     assert called("plot", "first", "--figure", "tolerance-map", "--out", "second") == 0
     assert (tmp_path / "first" / "report.md").read_text() == report
-    assert "No measure was selected." in (tmp_path / "second" / "report.md").read_text()
+    second = (tmp_path / "second" / "report.md").read_text()
+    assert "(figures/tolerance-map.png)" in second.split("\n## ")[1]
+    assert "### Tolerance" not in second
     assert (tmp_path / "second" / "figures" / "tolerance-map.png").exists()
 
 
@@ -152,7 +154,8 @@ def test_a_column_of_the_runs_can_be_the_measure(called: Called, capsys: pytest.
     assert called("plot", "r", "--measure", "final_mean", "--measure", "validity") == 0
     report = Path("r/report.md").read_text()
     assert all(
-        each in report for each in ("**Final mean**: the mean", "(figures/final-mean.png)", "### Validity")
+        each in report
+        for each in ("\nFinal mean with `traitors = 1`", "(figures/final-mean.png)", "### Validity")
     )
     for name, hint in (
         ("final_maen", "did you mean 'final_mean'"),

@@ -106,7 +106,7 @@ def test_a_study_writes_a_report_with_its_measure_and_figure(
     with pytest.raises(SystemExit) as end:
         main(["run", "my-question", "--small", "--out", "out"])
     assert not end.value.code
-    assert "The longest run took" in (tmp_path / "out" / "report.md").read_text()
+    assert "steps with 5 parties, and up to" in (tmp_path / "out" / "report.md").read_text()
     assert list(tmp_path.rglob("longest*.pdf"))
 
 

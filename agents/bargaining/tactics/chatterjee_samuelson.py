@@ -24,6 +24,7 @@ from typing import ClassVar
 
 from pydantic import Field
 
+from ...parameters import Derived
 from ..profile import Profile
 from ..view import View
 from . import Tactic
@@ -46,9 +47,15 @@ class ChatterjeeSamuelson(Tactic):
     )
 
     @property
+    def has_k(self) -> bool:
+        """Whether k was given. Otherwise it is 0.5, until a negotiation with sealed offers sets it for a run."""
+        return vars(self)["k"] is not None
+
+    @property
     def weight(self) -> float:
-        """The k with which the tactic bids. A negotiation with sealed offers sets a missing k when a run starts."""
-        return 0.5 if self.k is None else self.k
+        """The k with which the tactic bids."""
+        k: float | None = vars(self)["k"]
+        return 0.5 if k is None else k
 
     def bid(self, view: View) -> int:
         """Return the number of the price to bid.
@@ -75,3 +82,6 @@ class ChatterjeeSamuelson(Tactic):
             return min(max(floor(price * steps + _ROUNDING), 0), steps)
         price = max(worth / (2 - k) + (1 - k) / 2, worth)
         return min(max(ceil(price * steps - _ROUNDING), 0), steps)
+
+
+ChatterjeeSamuelson.k = Derived(lambda tactic: tactic.weight)  # type: ignore[assignment]

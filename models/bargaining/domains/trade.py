@@ -38,7 +38,7 @@ from ....agents.bargaining.preferences.quasi_linear import QuasiLinear
 from ....agents.bargaining.profile import Profile
 from ....agents.by_party import AttributeNumbers, numbers_in, serialised
 from ....agents.errors import InputError
-from ....agents.parameters import is_complete
+from ....agents.parameters import Derived, is_complete
 from ...deals.ranges import range_text
 from ..bargain import Bargain
 from . import Discount, Domain, one_each
@@ -97,14 +97,15 @@ class Trade(Domain):
         """The lowest and the highest price, also if `low` or `high` is not given. They must be in order."""
         if self.has_derived_range:
             return self._zone
-        low, high = _USUAL[0] if self.low is None else self.low, _USUAL[1] if self.high is None else self.high
+        low, high = vars(self)["low"], vars(self)["high"]
+        low, high = _USUAL[0] if low is None else low, _USUAL[1] if high is None else high
         if low >= high:
             raise InputError(f"low={low:g} must be less than high={high:g}; give both low and high")
         return low, high
 
     @property
     def _has_given_range(self) -> bool:
-        return self.low is not None or self.high is not None
+        return vars(self)["low"] is not None or vars(self)["high"] is not None
 
     @property
     def _zone(self) -> tuple[float, float]:
@@ -235,3 +236,7 @@ class Trade(Domain):
 
 def _profile(space: Space, side: Any, worth: float, discount: float) -> Profile:
     return Profile(QuasiLinear(side=side, worth=worth)(space), 0.0, discount, side)
+
+
+Trade.low = Derived(lambda trade: trade.ends[0])  # type: ignore[assignment]
+Trade.high = Derived(lambda trade: trade.ends[1])  # type: ignore[assignment]

@@ -10,6 +10,7 @@ import pytest
 from accord import Result, sweep
 from accord.agents.errors import InputError
 from accord.analysis.measures import Measure, measures
+from accord.analysis.reports.tables import plain
 
 # columns without values in failed runs
 MISSING = {
@@ -71,7 +72,7 @@ def test_returns_a_table_with_counts_and_an_answer(measure: Measure, own: Result
     assert (table["runs"] > 0).all()
     assert (table["failed"] == 0).all()
     assert measure.caption.endswith(".")
-    assert measure.answer(table).endswith(".")
+    assert measure.answer(table) == f"{measure.title}\n{plain(measure.digest(table))}"
     assert len(measure.digest(table))
 
 

@@ -1,6 +1,8 @@
 """The report: says what was asked, what was done and what came out, and survives whatever is wrong."""
 
 import json
+import re
+from base64 import b64decode
 from pathlib import Path
 
 import pandas as pd
@@ -9,6 +11,7 @@ from accord import Result, Study, sweep
 from accord.analysis.figures import figures
 from accord.analysis.measures import measures
 from accord.analysis.reports.report import BUG, fitting, write_report
+from accord.experiments import Answer, cell
 from accord.experiments.studies import studies
 
 
@@ -28,23 +31,65 @@ def report(result: Result, tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.mark.slow
-def test_answers_in_numbers(report: Path) -> None:
+def test_begins_with_one_figure_and_one_table_and_ends_with_the_checks(report: Path) -> None:
     text = report.read_text(encoding="utf-8")
-    assert text.startswith("# Who agrees?\n")
-    for sentence in (
-        "conserved the mean opinion in 6 of 6 runs",
-        "6 of 6 runs needed no more steps than the spectral rate",
-        "captured the honest parties in 12 of 12 runs",
-        "W-MSR in 12 of 12 runs",
-        "Petersen 0 (Random placement), 0 (Highest degree placement) [1-robust, proven 0]",
-    ):
-        assert sentence in text
+    title, first, *_, last = text.split("\n## ")
+    assert title == "# Who agrees?\n"
+    assert [paragraph[0] for paragraph in first.split("\n\n")][:6] == ["A", "S", "!", "*", "L", "|"]
+    assert first.count("![") == first.count("\n\n|") == 1
+    assert last.startswith("Checks against theory")
+    assert "### Conservation" in last
     assert "Not available" not in text
     assert "72 runs (72 ok)" in text
     assert "| network | `complete(n=6)`, `petersen` |" in text
     assert "Versions: python" in text
     assert "accord: agent-based models of agreement" in text.partition("## How to cite")[2]
     assert (report.parent / "citations.bib").read_text(encoding="utf-8").startswith("@misc{accord,")
+
+
+@pytest.mark.slow
+def test_the_page_contains_all_figures(report: Path) -> None:
+    page = report.with_suffix(".html").read_text(encoding="utf-8")
+    pictures = [b64decode(text) for text in re.findall(r'src="data:image/png;base64,(.*?)"', page)]
+    assert {*pictures} == {path.read_bytes() for path in (report.parent / "figures").glob("*.png")}
+    assert page.count("src=") == len(pictures) == len(studies["traitors"].figures)
+    assert "<h2>Answer</h2>" in page
+    assert "<table>" in page
+
+
+@pytest.mark.usefixtures("blank_figures")
+def test_a_measure_of_the_user_keeps_its_own_answer(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(measures["validity"], "_answer", lambda table: f"It has **{len(table)}** rows.")
+    found = sweep("averaging", {"network": "petersen", "traitors": [1, 2]})
+    assert measures["validity"].answer(measures["validity"].of(found)) == "It has **2** rows."
+    text = write_report(found, study(measures=("validity",)), tmp_path).read_text(encoding="utf-8")
+    assert text.split("\n## ")[1].split()[:5] == ["Answer", "It", "has", "**2**", "rows."]
+
+
+@pytest.mark.usefixtures("blank_figures")
+def test_a_failed_check_is_on_the_first_screen(tmp_path: Path) -> None:
+    found = sweep("averaging", {"network": "petersen"})
+    found.runs["mean_error"] = 0.5
+    report = write_report(found, study(measures=("tolerance", "conservation")), tmp_path)
+    assert "`conservation` contradicts the theory in 1 row" in report.first_screen.caveats[0]
+    assert "## Checks against theory" not in report.read_text(encoding="utf-8")
+
+
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
+@pytest.mark.parametrize("names", [(), ("tolerance",)])
+def test_an_answer_is_shown_only_if_it_holds(names: tuple[str, ...], tmp_path: Path) -> None:
+    cells = {"none": cell("tolerated", traitors=0), "one": cell("tolerated", traitors=1)}
+    asked = study(names, answer=Answer("{none:.0%} and {one:.0%}.", **cells, holds="one < none"))
+    found = asked.but(factors={"network": "petersen", "traitors": [0, 1]}, record=()).run(out=tmp_path)
+    first = Result.open(tmp_path).report().first_screen
+    assert (first.answer, len(first.figure) > 0, len(first.table) > 0) == (["100 % and 0 %."], True, True)
+    false = asked.but(answer=asked.answer.but(holds="one > none"))
+    for report in (
+        write_report(found, false, tmp_path),
+        write_report(found, asked, tmp_path / "b", {"traitors": 1}),
+    ):
+        assert "100 % and" not in report.read_text(encoding="utf-8")
+        assert report.first_screen.caveats[0] == "The study's answer does not fit these runs."
 
 
 @pytest.mark.slow
@@ -65,6 +110,7 @@ def test_writes_every_table_and_figure(report: Path) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("blank_figures")
 def test_is_the_same_after_a_network_file_has_changed(tmp_path: Path) -> None:
     network = tmp_path / "mine.csv"
     network.write_text("source,target\n1,2\n2,3\n3,4\n4,1\n")
@@ -84,7 +130,7 @@ def test_is_the_same_when_written_again(result: Result, tmp_path: Path) -> None:
     for workers in (1, 2):
         write_report(result, asked, tmp_path / str(workers), workers=workers)
     once, again = (sorted(each for each in (tmp_path / name).rglob("*.*")) for name in "12")
-    assert len(once) == len(again) == 11
+    assert len(once) == len(again) == 12
     assert all(one.read_bytes() == two.read_bytes() for one, two in zip(once, again, strict=True))
 
 
@@ -92,7 +138,7 @@ def test_is_the_same_when_written_again(result: Result, tmp_path: Path) -> None:
 @pytest.mark.usefixtures("blank_figures")
 def test_a_study_that_names_nothing_still_has_a_report(result: Result, tmp_path: Path) -> None:
     text = write_report(result, study(measures=()), tmp_path).read_text(encoding="utf-8")
-    assert "**Agreed and stayed valid**: the share of runs is highest with `network" in text
+    assert "- Agreed and stayed valid with `network = petersen`" in text
     assert "Available measures: " in text
     assert "`tolerance`" in text
     assert "`tolerance-map`" in text
@@ -110,12 +156,13 @@ def test_the_runs_determine_which_measures_and_figures_fit(agreements: Result) -
     assert not {"disagreement", "trajectories"} & set(fit["figure"])
 
 
+@pytest.mark.usefixtures("blank_figures")
 def test_levels_are_spelled_out(tmp_path: Path) -> None:
     found = sweep("averaging", {"network": ["ring(n=5)", "ring"], "tolerance": 1.0, "max_steps": 2})
     text = write_report(found, study(measures=("tolerance",)), tmp_path).read_text(encoding="utf-8")
     assert "| network | `ring(n=5)`, `ring(n=20)` |" in text
     assert "| tolerance | `1` |" in text
-    assert "| linear | ring(n=20) |" in text
+    assert "| Ring (n=20) |" in text
 
 
 @pytest.mark.usefixtures("blank_figures")
@@ -151,7 +198,7 @@ def test_one_that_fails_does_not_cost_the_rest(
     assert "ZeroDivisionError: a bug" in text
     assert "*Not available: unknown figure 'heat-map'" in text
     assert "![Disagreement]" in text
-    assert "W-MSR in 12 of 12 runs" in text
+    assert "### Validity" in text
 
 
 @pytest.mark.usefixtures("blank_figures")

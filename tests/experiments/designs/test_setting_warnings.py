@@ -98,4 +98,4 @@ def test_such_a_folder_resumes_and_replays_and_its_report_has_the_warning(tmp_pa
     report = write_report(
         result, Study(name="liar", question="", model="negotiation", factors=LIAR), tmp_path
     )
-    assert f"## Answer\n\n**Warning.** {sentence}." in report.read_text()
+    assert f"\n**Warning.** {sentence}." in report.read_text().split("\n## ")[1]

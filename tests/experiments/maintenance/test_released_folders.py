@@ -98,6 +98,8 @@ LATER: dict[str, tuple[str, dict[str, Any]]] = {
         {"tactic": "micro", "rivals": "time-dependent", "capacity": 2, "deadline": 9},
     ),
     "pairs": ("market", {**CALL, "network": "complete(n=22)"}),
+    "no-deal": ("negotiation", {"tactic": "micro", "deadline": [2, 4, 50]}),
+    "split": ("averaging", {"network": "ring(n=8)", "rule": "voter", "max_steps": 5}),
     "one-liar": ("negotiation", {"domain": "trade(value=80, cost=20)", "traitors": 1, "conduct": "bluff"}),
 }
 
@@ -107,7 +109,7 @@ def later_sweep(name: str, replicates: int, out: Path | None = None, **changes: 
     Path("ties.toml").write_text(TIES)
     Path("people.csv").write_text("name,role\na,buyer\nb,seller\nc,buyer\nd,seller\ne,buyer\nf,seller\n")
     model, factors = LATER[name]
-    record = () if model == "treaty" else ("deals",)
+    record = () if model in ("treaty", "averaging") else ("deals",)
     return sweep(model, factors | changes, replicates=replicates, seed=1, record=record, out=out)
 
 
@@ -164,6 +166,15 @@ def test_an_old_part_merges_with_a_new_one(tmp_path: Path, commit: str) -> None:
     assert versions_of(merged) == ["0.1.0", __version__]
     assert merged.manifest["corrections"] == old
     assert compare(merged, folder.parent / "zip").empty
+
+
+def test_old_folders_get_the_corrected_shares(tmp_path: Path) -> None:
+    split, no_deal = (Result.open(released(name, tmp_path)) for name in ("split", "no-deal"))
+    assert split.runs["agreement"].tolist() == ["inconclusive", "inconclusive", "held"]  # c6e0ccd0 gave 100 %
+    assert split.summary("agreement")[["agreement", "agreement_upper"]].to_numpy().tolist() == [[1 / 3, 1]]
+    assert no_deal.runs["agreement"].tolist() == ["inconclusive"] * 6 + ["held"] * 3
+    assert no_deal.summary("agreement")["agreement"].tolist() == [0, 0, 1]
+    assert "agreement_upper" not in no_deal.summary("agreement")
 
 
 def test_a_folder_from_before_copies_of_files_lacks_none(tmp_path: Path) -> None:

@@ -1,3 +1,5 @@
+from dataclasses import replace
+
 import numpy as np
 import pytest
 from accord.agents.errors import InputError
@@ -115,6 +117,12 @@ def test_a_disconnected_network_is_refused_with_the_way_out() -> None:
     with pytest.raises(InputError) as refused:
         TWO_PARTS.require_connected()
     assert str(refused.value) == told
+
+
+def test_giant_component_keeps_the_delays_of_its_links() -> None:
+    network = Network.from_edges(5, [0, 3, 1], [2, 1, 4], [1.0, 2.0, 3.0])
+    giant = replace(network, delays=10 * network.edge_weights.astype(int)).giant_component()
+    assert giant.delays.tolist() == (10 * giant.edge_weights).tolist() == [20, 30, 20, 30]
 
 
 def test_giant_component_keeps_labels_weights_and_places() -> None:
