@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from string import Formatter
-from typing import Any, Literal, Self
+from typing import TYPE_CHECKING, Any, Literal, Self
 
 from pydantic import Field, model_validator
 
@@ -62,6 +62,10 @@ class Answer(Parameters):
     )
     holds: str = Field(description="condition on the names of the cells, in the language of `where`")
     cells: dict[str, Cell] = Field(description="the cells by name; in Python, they can also be keywords")
+
+    if TYPE_CHECKING:
+
+        def __init__(self, text: str, *, holds: str, **cells: Cell) -> None: ...
 
     @model_validator(mode="before")
     @classmethod

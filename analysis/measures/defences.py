@@ -28,7 +28,7 @@ def _digest(table: DataFrame) -> DataFrame:
     by = [key for key in keys(table) if key.partition(".")[0] not in _ATTACK]
     servers = table.get("faulty", 0 * table["runs"])
     lied = (table["traitors"] > 0) | (servers > 0)
-    worst = table[lied | ~lied.any()].sort_values("gain", kind="stable").drop_duplicates(by).sort_index()
+    worst = table[lied | (not lied.any())].sort_values("gain", kind="stable").drop_duplicates(by).sort_index()
     sets = DataFrame([BY_NAME[name] for name in worst["defences"]], index=worst.index)
     rows = worst.assign(**sets, lying_servers=servers)
     missing = [name for name in ("quorum", "proofs") if not rows[name].all()]

@@ -75,7 +75,7 @@ class Comparison:
     def table(self) -> tuple[pd.DataFrame, str]:
         """Return the means and changes as texts, and a title. A long table keeps the rows with the extreme values."""
         across = self._across()
-        down = [factor for factor in self._levels if factor not in across]
+        down = [factor for factor in self._levels.columns if factor not in across]
         rows = group_numbers(self._levels, down)
         columns = self._names(across) if across else pd.Series(self.title, rows.index)
         sizes = self._cells[["change", "change_upper"] if self.differs else ["mean"]].mean(axis=1)
@@ -90,8 +90,8 @@ class Comparison:
         kept = [*first, *sorted(order)]
         has_interval = columns.nunique() <= _NARROW
         texts = {
-            (rows[place], columns[place]): self._cell(cell, has_interval=has_interval)
-            for place, cell in self._cells[rows.isin(kept)].iterrows()
+            (rows[place], columns[place]): self._cell(self._cells.loc[place], has_interval=has_interval)
+            for place in rows.index[rows.isin(kept)]
         }
         table = self._levels[down].set_axis(rows)[~rows.duplicated().to_numpy()].loc[kept]
         table.columns = pd.Index([heading(factor) for factor in down])
@@ -133,7 +133,7 @@ class Comparison:
         return pd.Series([setting_name(row) for row in levels.to_dict("records")], levels.index)
 
     def _baseline(self) -> str:
-        return code(setting_name(self._levels.loc[self._is_baseline.idxmax(), self._compared].to_dict()))
+        return code(setting_name(self._levels[self._compared].iloc[self._is_baseline.argmax()].to_dict()))
 
     def _counts(self, cells: pd.DataFrame, *, is_single: bool) -> str:
         """Return the number of settings with each direction, with the sizes of their changes."""

@@ -54,7 +54,8 @@ class Pairs(NamedTuple):
 
         lower, upper = outcome.ends()
         least, most = minus(lower, upper), minus(upper, lower)
-        gaps, counted = {}, pd.Series(False, index=index)
+        gaps: dict[str, Any] = {}
+        counted = pd.Series(False, index=index)
         for name, marks in outcome.gaps.items():
             flags = marks.to_numpy()
             gaps[name] = (flags[self.treated] | (flags[self.partners] & has_partner)) & ~counted

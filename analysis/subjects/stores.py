@@ -68,7 +68,7 @@ def by_protocol(table: DataFrame, *results: str) -> DataFrame:
     """
     table = table.assign(protocol=table["protocol"].map(level_labels(table["protocol"])))
     columns = {
-        name.replace("protocol=", f"{result}: "): column
+        str(name).replace("protocol=", f"{result}: "): column
         for result in results
         for name, column in spread(table, "protocol", result).to_dict("series").items()
     }

@@ -35,7 +35,7 @@ market_liars = Study(
     measures=("liars",),
     figures=("efficiency-liars",),
     answer=Answer(
-        "Liars rarely gain. Of {settings} settings, they clearly gain in {gain} and lose in {loss}; honest traders "
+        "Liars clearly gain in only {gain} of {settings} settings, and clearly lose in {loss}. Honest traders "
         "clearly lose in {harm}. The institution matters: in market 4, contradictory quotes change the gain of three "
         "liars by {open:.0f} each in a double auction, and by {sealed:.0f} in a call auction.",
         settings=cell("traitor_change", where="conduct != 'honest'", of_rows="count"),

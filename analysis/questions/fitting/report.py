@@ -72,8 +72,8 @@ def write_fit(found: Fit) -> tuple[Report, str]:
     if observed.notes:
         lines += [f"Notes on {code(observed.source)}: {escaped('; '.join(observed.notes))}.", ""]
     for each in fits:
-        table = range_lines(each.ranges, Result.open(each.best["folder"]))
-        lines += [f"{code(each.setting)}:", "", *table] if found.rivals and table else table
+        ranges = range_lines(each.ranges, Result.open(each.best["folder"]))
+        lines += [f"{code(each.setting)}:", "", *ranges] if found.rivals and ranges else ranges
     lines += [
         "This command repeats a run at the simulated point with the greatest likelihood:",
         "",
