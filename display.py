@@ -197,7 +197,7 @@ class Summarised(Displayed):
 
     def latex(self, *columns: str | Sequence[str], against: Mapping[str, Any] | None = None) -> str:
         """Return the table of `summary` in LaTeX, with one column for each result. It needs the package booktabs."""
-        text: str = _analysis("reports.overview").latex_of(self, columns, against)
+        text: str = _analysis("reports.short_summary").latex_of(self, columns, against)
         return text
 
     def report(

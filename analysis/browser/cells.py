@@ -10,6 +10,7 @@ import pandas as pd
 from matplotlib import colormaps
 from matplotlib.colors import to_hex
 
+from ...experiments.frames.outcomes import with_failed_negotiations
 from ...experiments.result import Result
 from ..drawing.labels import heading, level_labels, number, plural, share
 from ..drawing.style import VALUES, VERMILION, ink
@@ -327,7 +328,7 @@ def _outcome(result: Result, shown: str) -> Outcome:
     """Return the outcome of all runs."""
     name = _result_of(result, shown)
     if shown == f"{name} violated":  # a negotiation without a deal violates nothing
-        return opposite(outcome_of(result.runs, name, as_stored=True))
+        return opposite(outcome_of(with_failed_negotiations(result.runs, "held"), name))
     return outcome_of(result.runs, name)
 
 

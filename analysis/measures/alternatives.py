@@ -6,8 +6,7 @@ from pandas import DataFrame
 
 from ..runs.scenarios import described
 from ..runs.verdicts import ATTACK
-from ..statistics.digests import digest_of
-from ..statistics.main_settings import without_implied
+from ..statistics.digests import digest_of, without_implied
 from ..statistics.summary import factors, summarise
 from ..subjects.negotiation import with_seller
 from . import measure

@@ -1,13 +1,13 @@
 """Results of bargaining: deals, welfare and its division, and distances from the bargaining solutions."""
 
+import re
 from math import inf
 
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..statistics.digests import digest_of
+from ..statistics.digests import by_parameters, digest_of, some_settings, without_implied
 from ..statistics.endings import outcome_of
-from ..statistics.main_settings import by_parameters, some_settings, without_implied
 from ..statistics.summary import factors, summarise, without_intervals
 from . import measure
 
@@ -28,7 +28,8 @@ def _digest(table: DataFrame) -> DataFrame:
     shown = without_intervals(
         some_settings(without_implied(table, "rivals")), "agreed", "utility", "rival_utility"
     )
-    return digest_of(shown, "agreed", "utility", "rival_utility", "efficiency")
+    shown = shown.rename(columns=lambda name: re.sub(r"^efficiency", "efficiency_of_deals", name))
+    return digest_of(shown, "agreed", "utility", "rival_utility", "efficiency_of_deals")
 
 
 @measure(

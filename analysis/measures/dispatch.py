@@ -9,9 +9,8 @@ from ...agents.errors import InputError
 from ...experiments.frames.controls import honest_gains
 from ...models.networks.topologies import topologies
 from ..runs.scenarios import described
-from ..statistics.digests import digest_of
+from ..statistics.digests import digest_of, without_implied
 from ..statistics.endings import held
-from ..statistics.main_settings import without_implied
 from ..statistics.summary import factors, summarise, without_intervals
 from ..theory.robustness import ENUMERABLE, tolerated_traitors
 from . import measure

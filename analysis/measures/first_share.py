@@ -6,8 +6,7 @@ from pandas import DataFrame
 from ..drawing.labels import number
 from ..runs.frames import require
 from ..runs.scenarios import described
-from ..statistics.digests import digest_of
-from ..statistics.main_settings import some_settings, without_implied
+from ..statistics.digests import digest_of, some_settings, without_implied
 from ..statistics.summary import factors, summarise, without_intervals
 from ..subjects.bargaining import division, is_equilibrium
 from . import measure

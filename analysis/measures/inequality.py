@@ -5,8 +5,7 @@ from math import inf
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..statistics.digests import digest_of
-from ..statistics.main_settings import without_implied
+from ..statistics.digests import digest_of, without_implied
 from ..statistics.summary import factors, summarise, without_intervals
 from ..subjects.exchange import wealth
 from . import measure

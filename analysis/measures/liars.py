@@ -9,8 +9,7 @@ from ...experiments.frames.controls import differences
 from ..runs.frames import finished
 from ..runs.scenarios import described
 from ..statistics.comparisons import significant
-from ..statistics.digests import digest_of
-from ..statistics.main_settings import by_parameters, without_implied
+from ..statistics.digests import by_parameters, digest_of, without_implied
 from ..statistics.summary import factors, summarise, without_intervals
 from . import measure
 

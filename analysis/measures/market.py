@@ -6,8 +6,7 @@ from pandas import DataFrame
 
 from ...models.market.institutions import WithReserve, institutions
 from ..runs.scenarios import described
-from ..statistics.digests import digest_of
-from ..statistics.main_settings import by_parameters
+from ..statistics.digests import by_parameters, digest_of
 from ..statistics.summary import factors, summarise, without_intervals
 from ..subjects.market import auction_revenue, forecast
 from . import measure

@@ -5,8 +5,7 @@ from math import nan
 from pandas import DataFrame, Series
 
 from ..runs.scenarios import described, number_of_parties, with_sizes
-from ..statistics.digests import digest_of
-from ..statistics.main_settings import some_levels, without_implied
+from ..statistics.digests import digest_of, some_levels, without_implied
 from ..statistics.summary import factors, summarise
 from ..statistics.tallies import awaited
 from ..subjects.bargaining import proposer_share as predicted

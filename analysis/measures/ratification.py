@@ -6,9 +6,8 @@ from pandas import DataFrame
 
 from ..runs.scenarios import with_sizes
 from ..statistics.comparisons import significant
-from ..statistics.digests import digest_of
+from ..statistics.digests import LONG, by_parameters, digest_of, without_implied
 from ..statistics.endings import outcome_of
-from ..statistics.main_settings import LONG, by_parameters, without_implied
 from ..statistics.summary import factors, summarise, without_intervals
 from ..statistics.tallies import awaited, opposite
 from ..subjects.treaties import ratified, treaties

@@ -3,8 +3,7 @@
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..statistics.digests import digest_of
-from ..statistics.main_settings import some_levels, without_implied
+from ..statistics.digests import digest_of, some_levels, without_implied
 from ..statistics.summary import factors, summarise
 from ..subjects.legislature import INDICES, final_shares
 from . import measure

@@ -56,7 +56,8 @@ def write_attack(found: Attack, folder: Path) -> tuple[Report, str]:
     gaps = {f"mean_{gap}": [*(tally.get(gap, 0) for tally in found.tallies), 0] for gap in GAPS}
     question = f"Which strategy of the traitors is the worst for {name} in {owner_of(type(model.scenario))}?"
     what = f"Share that {_event(found)}" if found.response.is_share else f"Mean of {name}"
-    title = f"{what} in {found.check.replicates:,} new runs, with 95 % intervals. The difference is paired."
+    title = f"{what} in {found.check.replicates:,} new runs, with 95 % intervals. "
+    title += "The paired difference compares the first two rows."
     first = FirstScreen(question, [text], figure, table.assign(**gaps), title, caveats)
     hint = f"In the browser, click on the cell of the worst strategy, and then on run {found.run}."
     lines = ["## The worst run", "", code_block(commands), "", *([] if is_file else [hint, ""])]
@@ -88,14 +89,14 @@ def _conclusion(found: Attack, *, is_decided: bool) -> str:
         doubt = "" if is_decided else ", but some runs did not decide it"
         return f"The search tried {tried}, and no run {_event(found)}{doubt}."
     settings = [column for column in found.table.columns if not column.startswith(("traitors", "mean"))]
-    strategy = code(" ".join(f"{setting}={written(worst[setting])}" for setting in settings))
+    strategy, default = (
+        code(" ".join(f"{key}={written(row[key])}" for key in settings)) for row in (worst, usual)
+    )
     harm, known, honest = (_value(found, place) for place in range(3))
     is_share = found.response.is_share and not np.isnan(worst["mean"])
     harm = f"{harm} of the runs {_event(found)}" if is_share else f"{name} is {harm}"
-    text = (
-        f"The worst of {tried} is {strategy}: {harm}. Honest traitors give {honest}, and the worst conduct "
-    )
-    text += f"with default parameters, {code(usual['conduct'])}, gives {known}."
+    text = f"The worst of {tried} is {strategy}: {harm}. Honest traitors in the same places give {honest}. "
+    text += f"The worst conduct with default parameters, {default}, gives {known}."
     least = -change["mean_high"] if found.smallest else change["mean_low"]
     if np.isnan(least):  # all pairs of runs have the same difference
         least = -change["mean"] if found.smallest else change["mean"]

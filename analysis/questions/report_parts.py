@@ -15,24 +15,13 @@ from ...experiments.folders.manifest import files_of
 from ...experiments.result import Result
 from ..drawing.style import recolour
 from ..reports import document
+from ..reports.document import table_lines
 from ..reports.methods import provenance
 from ..reports.plain_text import code
-from ..reports.tables import ROWS, markdown, write_csv, write_latex
+from ..reports.tables import markdown
 from .ranges import Range
 
 __all__ = ["figure_lines", "range_lines", "reproduction_lines", "table_lines"]
-
-
-def table_lines(table: pd.DataFrame, caption: str, folder: Path, name: str, *, shown: int = 0) -> list[str]:
-    """Write a table as CSV and LaTeX to the folder `tables`. Return the table and its caption, with links.
-
-    The table is not repeated if it has only as many rows as the first screen has `shown`.
-    """
-    write_csv(table, folder / "tables" / f"{name}.csv")
-    write_latex(table, caption, folder / "tables" / f"{name}.tex")
-    cut = f" These are the first {ROWS} of {len(table):,} rows." if len(table) > ROWS else ""
-    rows = [*markdown(table), ""] if len(table) > shown else []
-    return [*rows, f"{caption}{cut} ([CSV](tables/{name}.csv), [LaTeX](tables/{name}.tex))", ""]
 
 
 def figure_lines(drawn: Figure | Axes, title: str, folder: Path, name: str, caption: str = "") -> list[str]:

@@ -37,7 +37,7 @@ class Comparison:
         self._cells = directions(result, outcome, pairs)
         factors = [factor for factor in varied(result) if runs[factor].nunique(dropna=False) > 1]
         self._levels = run_labels(result, factors, self._cells.index.tolist())
-        self._compared = [factor for factor in factors if pairs is None or factor not in pairs.shared]
+        self._compared = [factor for factor in factors if pairs is None or factor in pairs.factors]
         self._is_baseline = pd.Series(
             pairs is not None and pairs.is_baseline[self._cells.index], self._cells.index
         )
@@ -52,15 +52,20 @@ class Comparison:
             return f"{self.title}: 0 in every setting, apart from errors of convergence."
         if len(self._cells) == 1:
             return f"{self.title}: {self._cell(cells.iloc[0], has_interval=True)}."
-        ends = dict.fromkeys(
-            self._mean(cells.loc[place]) for place in cells["mean"].agg(["idxmin", "idxmax"])
-        )
+        ordered = cells.sort_values(["mean", "mean_upper"])
+        highest = cells.sort_values(["mean_upper", "mean"])
+        ends = dict.fromkeys(map(self._mean, (ordered.iloc[0], highest.iloc[-1])))
         span = f"{'from ' if len(ends) > 1 else ''}{' to '.join(ends)} in {plural(len(cells), 'setting')}"
         if self._pairs is None or (len(ends) == 1 and not self.differs):
             return f"{self.title}: {span}."
+        alone = len(cells[cells["way"].isna() & ~self._is_baseline[cells.index]])
+        unpaired = f" No pair has values in {plural(alone, 'other setting')}." if alone else ""
+        return self._changes(span) + (unpaired if self._cells["way"].notna().any() else "")
+
+    def _changes(self, span: str) -> str:
         cells, baseline = self._cells.dropna(subset="way"), self._baseline()
         if not self.differs:
-            pairs = "No pair with {} has values" if cells.empty else "Each mean is the same as with {}"
+            pairs = "No pair with {} has values" if cells.empty else "Each paired mean is the same as with {}"
             return f"{self.title}: {span}. {pairs.format(baseline)}."
         levels = list(cells.groupby(self._names(self._compared), sort=False))
         if len(levels) > _NARROW:
@@ -106,7 +111,7 @@ class Comparison:
         brackets = "; its ".join(filter(None, [change, interval]))
         title += f" ({brackets})." if brackets else "."
         if any(text.endswith("*") for text in texts.values()):
-            title += " A star marks a clear change."
+            title += " A star marks a clear change, which needs more evidence if there are more settings."
         if is_long:
             extreme = "changes" if self.differs else "values"
             title += f" Of {len(extremes):,} rows, these have the lowest and the highest {extreme}."

@@ -8,13 +8,15 @@ from pathlib import Path
 from urllib.parse import unquote
 
 from matplotlib.figure import Figure
+from pandas import DataFrame
 
 from ...models.files.safe_names import file_name
 from ..drawing.style import save
 from .first_screen import FirstScreen
 from .plain_text import escaped, image, link
+from .tables import ROWS, markdown, write_csv, write_latex
 
-__all__ = ["Report", "figure_lines", "write_document"]
+__all__ = ["Report", "figure_lines", "table_lines", "write_document"]
 
 _STYLE = """
 body { font: 15px/1.45 system-ui, sans-serif; max-width: 60rem; margin: 1rem auto; padding: 0 1rem; color: #1b1b1b }
@@ -49,6 +51,28 @@ def write_document(first: FirstScreen, lines: Iterable[str], path: Path) -> Repo
     page = f'<!doctype html>\n<html lang="en"><head>{head}</head>\n<body><main>\n{_html(path)}</main></body></html>\n'
     path.with_suffix(".html").write_text(page, encoding="utf-8", newline="\n")
     return report
+
+
+def table_lines(
+    table: DataFrame,
+    caption: str,
+    folder: Path,
+    name: str,
+    *,
+    shown: int = 0,
+    complete: DataFrame | None = None,
+) -> list[str]:
+    """Write a table as CSV and LaTeX to the folder `tables`. Return the table and its caption, with links.
+
+    The table is not repeated if it has only as many rows as the first screen has `shown`. If the table is a part of a
+    `complete` one, the CSV file has that one.
+    """
+    write_csv(table if complete is None else complete, folder / "tables" / f"{name}.csv")
+    write_latex(table, caption, folder / "tables" / f"{name}.tex")
+    cut = f" These are the first {ROWS} of {len(table):,} rows." if len(table) > ROWS else ""
+    rows = [*markdown(table), ""] if len(table) > shown else []
+    csv = "CSV" if complete is None else "complete table as CSV"
+    return [*rows, f"{caption}{cut} ([{csv}](tables/{name}.csv), [LaTeX](tables/{name}.tex))", ""]
 
 
 def figure_lines(page: Figure, title: str, caption: str, file: Path) -> list[str]:

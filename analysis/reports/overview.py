@@ -16,7 +16,7 @@ from matplotlib import pyplot as plt
 from ...agents.errors import InputError
 from ...experiments.result import Result
 from ...models.files.safe_names import file_name
-from ..drawing.labels import axis_label, heading, number
+from ..drawing.labels import axis_label, heading
 from ..pictures.many_runs import draw, without_pooling
 from ..runs.frames import finished
 from ..runs.headlines import Headlines, headlines
@@ -26,15 +26,16 @@ from ..statistics import by_factor
 from ..statistics.directions import baseline_of
 from ..statistics.effects import effects
 from ..statistics.endings import outcome_of, title_of
-from ..statistics.of_result import column_names, summary_of, varied
+from ..statistics.of_result import summary_of, varied
 from .answer import Comparison
 from .document import figure_lines
 from .first_screen import FirstScreen, caveats_of
+from .methods import number_of_replicates
 from .plain_text import code, escaped
-from .short_summary import for_readers
-from .tables import ROWS, latex, markdown, write_csv
+from .short_summary import for_readers, latex_table
+from .tables import ROWS, markdown, write_csv
 
-__all__ = ["headline_figure", "latex_of", "overview"]
+__all__ = ["headline_figure", "overview"]
 
 _MOST = 8  # largest number of results with a line, a table and figures
 _CLEAR = (
@@ -93,31 +94,6 @@ def headline_figure(result: Result, folder: Path) -> list[str]:
     return [] if finished(result.runs).empty else next(_pictures(result, headlines(result).names, folder), [])
 
 
-def latex_of(
-    result: Result, columns: Sequence[str | Sequence[str]], against: Mapping[str, Any] | None
-) -> str:
-    """Return the table that `Result.latex` documents."""
-    result, names = result.without_absolute_paths(), column_names(columns)
-    return _latex(result, summary_of(result, names, against), names or headlines(result).names)
-
-
-def _latex(result: Result, table: pd.DataFrame, names: Sequence[str]) -> str:
-    levels = ", ".join(
-        f"`{factor}` = {number(level)}" for factor, level in table.attrs.get("against", {}).items()
-    )
-    means = (
-        "Each setting has only one run." if one_replicate(result) else "Means over the runs of each setting."
-    )
-    caption = f"Paired differences to the runs with {levels}." if levels else means
-    if any(f"{name}_unfinished" in table.columns for name in names):
-        caption += (
-            " Differences of unfinished durations are uncertain in both directions."
-            if levels
-            else " Means with unfinished durations are lower bounds."
-        )
-    return latex(for_readers(result, table, names), caption, "differences" if levels else "means", equal=True)
-
-
 def _caveats(result: Result, shown: Headlines) -> Iterator[str]:
     """Yield what a reader must know about the runs. Some texts are empty."""
     yield from (*caveats_of(result.runs), shown.remark, one_replicate(result), equal_replicates(result))
@@ -165,7 +141,7 @@ def _means(result: Result, names: Sequence[str], folder: Path) -> list[str]:
     write_csv(summary_of(result, [*names, *properties(result), "steps"]), folder / "tables" / "means.csv")
     names = names[:_MOST]
     table = summary_of(result, names)
-    text = _latex(result, table, names) + "\n"
+    text = latex_table(result, table, names) + "\n"
     (folder / "tables" / "means.tex").write_text(text, encoding="utf-8", newline="\n")
     brackets = "Brackets contain 95 % confidence intervals, and the numbers of runs that a mean leaves out."
     declared, runs = result.columns["runs"], finished(result.runs)
@@ -199,7 +175,8 @@ def _first_rows(table: pd.DataFrame) -> str:
 def _pictures(result: Result, outcomes: Sequence[str], folder: Path) -> Iterator[list[str]]:
     """Draw outcomes against the factors, and over time if they were recorded in each step. Yield the lines of each."""
     files: list[str] = []
-    marks = "Each setting has only one run." if one_replicate(result) else "Means with 95 % intervals."
+    means = f"Means with 95 % intervals, from {number_of_replicates(result)}."
+    marks = "Each setting has only one run." if one_replicate(result) else means
     for outcome, (kind, x) in product(outcomes, (("", ""), ("over time", "step"))):
         if kind and outcome not in result.columns.get("steps", ()):
             continue
@@ -211,7 +188,9 @@ def _pictures(result: Result, outcomes: Sequence[str], folder: Path) -> Iterator
         words = f"{outcome} {kind}" if kind else outcome
         files.append(file_name(words.lower().replace(" ", "-").replace("_", "-"), files))
         title = f"{title_of(outcome, [*result.runs.columns])} {kind}".strip()
-        caption = f"{marks} Shown for {code(levels)}." if levels else marks
+        column = result.columns["steps" if kind else "runs"].get(outcome)
+        meaning = f"Meaning: {escaped(column.meaning)}. " if column and column.meaning != outcome else ""
+        caption = f"{meaning}{marks} Shown for {code(levels)}." if levels else meaning + marks
         lines = figure_lines(grid.figure, title, caption, folder / "figures" / f"{files[-1]}.png")
         plt.close(grid.figure)
         yield lines

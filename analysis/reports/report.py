@@ -6,9 +6,11 @@ still contains everything else.
 """
 
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from functools import lru_cache
+from itertools import product
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -29,7 +31,7 @@ from .plain_text import code, escaped
 from .prompts import prompts
 from .sections import BUG, Section, sections
 from .sources import sources
-from .study_answer import filled
+from .study_answer import columns_of, filled
 from .tables import write_latex
 
 if TYPE_CHECKING:
@@ -87,27 +89,47 @@ def write_report(
     folder = Path(folder)
     folder.mkdir(parents=True, exist_ok=True)
     measured, drawn = sections(some, study, folder, workers)
-    first, general = _first_screen(some, study, measured, folder, columns, against)
+    is_overview = bool(columns or against or not study.measures)
+    shown = columns or (() if study.answer is None or against else columns_of(study.answer, some))
+    first, general = (
+        overview(some, folder, shown, against) if is_overview else (_main_table(some, study, measured), [])
+    )
     figure = next((part.lines for part in drawn if part.is_drawn), None)
     if figure is not None:
-        general, first = [*general, *first.figure], replace(first, figure=figure)
-    elif study.measures and not study.figures:
-        first = replace(first, figure=headline_figure(some, folder))
-    remarks = [] if study.measures or study.figures else [*_available(some)]
-    if study.answer is not None:
-        parts = zip(study.measures, measured, strict=True)
+        general += first.figure
+    elif not (is_overview or study.figures):
+        figure = headline_figure(some, folder)
+    named = dict(zip(study.measures, measured, strict=True))
+    caveats = [
+        f"The check `{name}` contradicts the theory in {plural(part.failures, 'row')} of its table."
+        for name, part in named.items()
+        if part.failures
+    ]
+    remarks, own = [] if study.measures or study.figures else [*_available(some)], []
+    if study.answer is not None and not (columns or against):
         try:
-            own = filled(
-                study.answer, some, {name: part.table for name, part in parts if part.table is not None}
-            )
-            first = replace(first, answer=[own], is_complete=True)
+            own = [
+                filled(
+                    study.answer,
+                    some,
+                    {name: part.table for name, part in named.items() if part.table is not None},
+                )
+            ]
         except InputError as error:
             remarks += [escaped(f"The study's answer is not shown, because {error}."), ""]
-            first = replace(first, caveats=["The study's answer does not fit these runs.", *first.caveats])
-    question = study.question or heading(study.name)
-    if study.preview:
-        question += f" (Preview with {number_of_replicates(result)})"
-    first = replace(first, question=question, warnings=setting_warnings(some.runs))
+            caveats.append("The study's answer does not fit these runs.")
+    words = [part.answer for part in measured if part.answer]
+    preview = f" (Preview with {number_of_replicates(result)})" if study.preview else ""
+    first = replace(
+        first,
+        question=(study.question or heading(study.name)) + preview,
+        answer=own or ([] if words and not is_overview else first.answer),
+        figure=figure or first.figure,
+        caveats=[*caveats, *first.caveats],
+        warnings=setting_warnings(some.runs),
+        is_complete=bool(own or words) and not (columns or against),
+        own_words=words,
+    )
     # the main table stays among the tables, even if it is a check
     checks = [part for part in measured[1:] if part.failures == 0]
     tables = [part for part in measured if not any(part is check for check in checks)]
@@ -141,40 +163,13 @@ def write_report(
     return write_document(first, lines, folder / "report.md")
 
 
-def _first_screen(
-    result: "Result",
-    study: "Study",
-    measured: list[Section],
-    folder: Path,
-    columns: Sequence[str],
-    against: Mapping[str, Any] | None,
-) -> tuple[FirstScreen, list[str]]:
-    """Return the first screen without the study's own answer, and the lines of the overview."""
-    if not study.measures:
-        return overview(result, folder, columns, against)
-    general = []
-    if columns or against:
-        named, further = overview(result, folder, columns, against)
-        general = ["## Results that you named", "", *named.lines()[4:], *further]
-    parts = dict(zip(study.measures, measured, strict=True))
-    words = [part.answer for part in measured if part.answer]
-    failed = [
-        f"The check `{name}` contradicts the theory in {plural(part.failures, 'row')} of its table."
-        for name, part in parts.items()
-        if part.failures
-    ]
-    first = FirstScreen(
-        "",
-        [] if words else ["No table could be computed; the reasons follow."],
-        caveats=[*failed, *caveats_of(result.runs)],
-        is_complete=bool(words),
-        own_words=words,
-    )
-    for name, part in parts.items():
+def _main_table(result: "Result", study: "Study", measured: list[Section]) -> FirstScreen:
+    """Return a first screen with the table of the first measure that could be computed."""
+    caveats = caveats_of(result.runs)
+    for name, part in zip(study.measures, measured, strict=True):
         if part.digest is not None:
-            answer = [] if words else ["See the table."]
-            return replace(first, answer=answer, table=part.digest, title=measures[name].title), general
-    return first, general
+            return FirstScreen("", ["See the table."], (), part.digest, measures[name].title, caveats)
+    return FirstScreen("", ["No table could be computed; the reasons follow."], caveats=caveats)
 
 
 @lru_cache(maxsize=1)  # the report and the command line both call this
@@ -185,21 +180,12 @@ def fitting(result: "Result") -> dict[str, tuple[str, ...]]:
     """
     some = finished(result.runs)
     some = some.iloc[:: max(1, len(some) // _SAMPLE)]
-
-    return {
-        "measure": tuple(
-            name for name in measures if _works(lambda name: measures[name].of(result, some), name)
-        ),
-        "figure": tuple(name for name in figures if _works(lambda name: figures[name].cases(result), name)),
-    }
-
-
-def _works(make: Callable[[str], object], name: str) -> bool:
-    try:
-        make(name)
-    except Exception:  # a bug is reported when the user asks for this measure or figure
-        return False
-    return True
+    fit: dict[str, tuple[str, ...]] = {"measure": (), "figure": ()}
+    for kind, name in [*product(["measure"], measures), *product(["figure"], figures)]:
+        with suppress(Exception):  # a bug is reported when the user asks for this measure or figure
+            measures[name].of(result, some) if kind == "measure" else figures[name].cases(result)
+            fit[kind] += (name,)
+    return fit
 
 
 def _available(result: "Result") -> Iterator[str]:

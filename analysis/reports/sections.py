@@ -1,7 +1,7 @@
 """The section of a report for each measure and figure, with its files. If one fails, its section shows the reason."""
 
 import traceback
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
@@ -12,15 +12,13 @@ import pandas as pd
 from ...agents.errors import InputError
 from ...experiments.user_code.stored_files import without_folders
 from ..drawing.labels import heading
-from ..drawing.style import save
 from ..figures import figures
 from ..measures import measures
 from ..runs.scenarios import described, recorded_model, settings, spelled_out
 from ..statistics import by_factor
-from .document import figure_lines
+from .document import figure_lines, table_lines
 from .plain_text import code_block, escaped
 from .side_by_side import side_by_side
-from .tables import ROWS, markdown, write_csv, write_latex
 
 if TYPE_CHECKING:
     from ...experiments.result import Result
@@ -31,6 +29,7 @@ __all__ = ["BUG", "Section", "sections"]
 BUG = "because of a bug"
 """A report contains these words where a measure or figure raised an unexpected error."""
 
+_DOTS = "Each grey dot is a point of the sample, and blue dots are the means of the table."
 _LONG = 1_000  # length of an answer that lists the points of a sample, and is therefore left out
 
 
@@ -86,55 +85,23 @@ def _measured(
         shown = table if legible is None else legible(table)
         answer = measure.answer(_escaped_texts(shown)) if measure.has_words else ""
         failures = None if measure.check is None else int(measure.check(table).sum())
-        if by_factor.suits(result, shown):
-            control = {each: result.factors[each][-1] for each in result.design.control}
-            return _by_factor(name, table, shown, answer, folder, control)._replace(failures=failures)
-        digest = measure.digest(shown)
+        caption, figure = measure.caption, []
+        if by_factor.suits(
+            result, shown
+        ):  # the report of a sample shows what each factor changes, and not each point
+            control = {factor: result.factors[factor][-1] for factor in result.design.control}
+            digest, caption = by_factor.by_factor(shown, control), f"{caption} {by_factor.CAPTION}"
+            page, file = by_factor.draw(shown, control), folder / "figures" / f"{name}-by-factor"
+            figure = figure_lines(page, f"{heading(name)} by factor", _DOTS, file)
+            answer = answer if len(answer) < _LONG else ""
+        else:
+            digest = measure.digest(shown)
     except OSError:
         raise  # the reason may be a full disk, which is not a bug
     except Exception as error:  # the report still shows the other measures
         return Section([*title, _reason(error), ""])
-    write_latex(digest, measure.caption, folder / "tables" / f"{name}.tex")
-    write_csv(table, folder / "tables" / f"{name}.csv")
-    cut = f"These are the first {ROWS} of {len(digest)} rows. " if len(digest) > ROWS else ""
-    lines = [
-        *title,
-        measure.caption,
-        "",
-        *markdown(digest),
-        "",
-        f"{cut}The complete table is in [tables/{name}.csv](tables/{name}.csv). For papers, this table is also in "
-        f"[tables/{name}.tex](tables/{name}.tex).",
-        "",
-    ]
-    return Section(lines, table, digest, answer, failures)
-
-
-def _by_factor(
-    name: str, table: pd.DataFrame, shown: pd.DataFrame, answer: str, folder: Path, control: Mapping[str, Any]
-) -> Section:
-    """Write the table of a measure for a sample. The report shows what each factor changes, and not each point."""
-    measure = measures[name]
-    digest = by_factor.by_factor(shown, control)
-    write_latex(digest, f"{measure.caption} {by_factor.CAPTION}", folder / "tables" / f"{name}.tex")
-    write_csv(table, folder / "tables" / f"{name}.csv")
-    png, pdf = save(by_factor.draw(shown, control), folder / "figures" / f"{name}-by-factor")
-    lines = [
-        f"### {heading(name)}",
-        "",
-        f"{measure.caption} {by_factor.CAPTION}",
-        "",
-        *markdown(digest),
-        "",
-        f"The table with all {len(table)} points is in [tables/{name}.csv](tables/{name}.csv).",
-        "",
-        f"![{heading(name)} by factor](figures/{png.name})",
-        "",
-        f"**{heading(name)} by factor.** Each grey dot is a point of the sample, and blue dots are the means of the "
-        f"table. ([PDF](figures/{pdf.name}))",
-        "",
-    ]
-    return Section(lines, table, digest, answer if len(answer) < _LONG else "")
+    lines = table_lines(digest, caption, folder, name, complete=table)
+    return Section([*title, *lines, *figure], table, digest, answer, failures)
 
 
 def _legible(result: "Result") -> Callable[[pd.DataFrame], pd.DataFrame] | None:

@@ -8,18 +8,17 @@ import pandas as pd
 
 from ...experiments.frames.summary_names import ENDS, summary_names
 from ...experiments.result import Result
-from ..drawing.labels import heading
+from ..drawing.labels import heading, number
 from ..pictures.factor_labels import factor_labels
 from ..runs.headlines import headlines
 from ..runs.outcomes import one_replicate
 from ..statistics.endings import title_of
 from ..statistics.of_result import column_names, summary_of, varied
-from .first_screen import FirstScreen
-from .tables import cells
+from .first_screen import MOST_ROWS, FirstScreen
+from .tables import cells, latex
 
-__all__ = ["for_readers", "printable_summary", "short_summary"]
+__all__ = ["for_readers", "latex_of", "latex_table", "printable_summary", "short_summary"]
 
-_ROWS = 12
 _RESULTS = 4
 
 
@@ -50,6 +49,32 @@ def printable_summary(
     summary = _Summary(table)
     summary.attrs = {**table.attrs, **({"labels": labels} if labels else {})}
     return summary
+
+
+def latex_of(
+    result: Result, columns: Sequence[str | Sequence[str]], against: Mapping[str, Any] | None
+) -> str:
+    """Return the table that `Result.latex` documents."""
+    result, names = result.without_absolute_paths(), column_names(columns)
+    return latex_table(result, summary_of(result, names, against), names or headlines(result).names)
+
+
+def latex_table(result: Result, table: pd.DataFrame, names: Sequence[str]) -> str:
+    """Return a summary of these results as LaTeX."""
+    levels = ", ".join(
+        f"`{factor}` = {number(level)}" for factor, level in table.attrs.get("against", {}).items()
+    )
+    means = (
+        "Each setting has only one run." if one_replicate(result) else "Means over the runs of each setting."
+    )
+    caption = f"Paired differences to the runs with {levels}." if levels else means
+    if any(f"{name}_unfinished" in table.columns for name in names):
+        caption += (
+            " Differences of unfinished durations are uncertain in both directions."
+            if levels
+            else " Means with unfinished durations are lower bounds."
+        )
+    return latex(for_readers(result, table, names), caption, "differences" if levels else "means", equal=True)
 
 
 def _labels(result: Result, table: pd.DataFrame, names: Sequence[str]) -> dict[str, dict[str, str]]:
@@ -105,11 +130,11 @@ def short_summary(result: Result) -> tuple[pd.DataFrame, str]:
     names = shown.names[:_RESULTS]
     table = for_readers(result, summary_of(result, names), names)
     texts = pd.DataFrame(
-        {heading(str(name)): each for name, each in cells(table.head(_ROWS), equal=True).items()}
+        {heading(str(name)): each for name, each in cells(table.head(MOST_ROWS), equal=True).items()}
     )
     remarks = [
         one_replicate(result).replace("`", "") or "Means with 95 % intervals.",
-        f"These are the first {_ROWS} of {len(table):,} settings." if len(table) > _ROWS else "",
+        f"These are the first {MOST_ROWS} of {len(table):,} settings." if len(table) > MOST_ROWS else "",
         *FirstScreen("", (), table=texts).signs,
         shown.remark,
     ]

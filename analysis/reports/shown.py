@@ -23,8 +23,10 @@ def study_of(result: Result) -> Study:
     if not is_folder_name(study["name"]):  # earlier versions accepted such names
         study = {**study, "name": name}
     answer, preview = (result.manifest.get(f"study_{key}") for key in ("answer", "preview"))
-    if study["name"] in studies and (own := studies[study["name"]]).question == study["question"]:
-        answer = own.answer  # folders of earlier versions have none
+    own = studies[study["name"]] if answer is None and study["name"] in studies else None
+    if own is not None and (own.model, [*own.measures]) == (plan["model"], study.get("measures")):
+        # folders of earlier versions have no answer, and can have a wider question than the runs answer
+        answer, study = own.answer, {**study, "question": own.question}
     return Study(
         **study, answer=answer, preview=bool(preview), model=plan["model"], factors={}, record=plan["record"]
     )

@@ -10,11 +10,15 @@ import pandas as pd
 from ...agents.errors import InputError, quoted
 from ...experiments.answer import Answer, Cell
 from ...experiments.designs.conditions import evaluated
+from ...experiments.frames.summary_names import ENDS
 from ...experiments.result import Result
 from ..drawing.labels import number
+from ..runs.outcomes import numbers, properties
+from ..runs.quantities import quantities
 from ..statistics.of_result import summary_of
+from ..statistics.tallies import gap
 
-__all__ = ["cell_values", "filled"]
+__all__ = ["columns_of", "filled"]
 
 
 def filled(answer: Answer, result: Result, tables: Mapping[str, pd.DataFrame]) -> str:
@@ -25,18 +29,19 @@ def filled(answer: Answer, result: Result, tables: Mapping[str, pd.DataFrame]) -
     InputError
         If a cell is missing, or the cells do not meet the answer's condition.
     """
-    values = cell_values(answer, result, tables)
-    if not _true_rows(answer.holds, pd.DataFrame([values])).all():
+    found = {name: _found(name, cell, _table(cell, result, tables)) for name, cell in answer.cells.items()}
+    if not _true_rows(answer.holds, pd.DataFrame([{name: ends[0] for name, ends in found.items()}])).all():
         raise InputError(f"these runs do not meet its condition {answer.holds}")
     parts = Formatter().parse(answer.text)
-    return "".join(
-        text + (_written(values[name], form or "") if name else "") for text, name, form, _ in parts
-    )
+    return "".join(text + (_span(*found[name], form or "") if name else "") for text, name, form, _ in parts)
 
 
-def cell_values(answer: Answer, result: Result, tables: Mapping[str, pd.DataFrame]) -> dict[str, Any]:
-    """Return the value of each cell of an answer, or raise InputError if one is missing."""
-    return {name: _value(name, cell, _table(cell, result, tables)) for name, cell in answer.cells.items()}
+def columns_of(answer: Answer, result: Result) -> list[str]:
+    """Return the results of the runs that the text of an answer names, so that a report can show its evidence."""
+    named = (answer.cells[name].column for _, name, _, _ in Formatter().parse(answer.text) if name)
+    return [
+        name for name in dict.fromkeys(named) if name in (*numbers(result), *properties(result), *quantities)
+    ]
 
 
 def _table(cell: Cell, result: Result, tables: Mapping[str, pd.DataFrame]) -> pd.DataFrame:
@@ -45,30 +50,42 @@ def _table(cell: Cell, result: Result, tables: Mapping[str, pd.DataFrame]) -> pd
             return table
     if cell.table not in (None, "summary"):
         raise InputError(f"the table {cell.table} has no column {quoted(cell.column)}")
-    own = (
-        cell.column
-        if cell.column in result.runs.columns
-        else cell.column.removesuffix("_low").removesuffix("_high")
-    )
-    return summary_of(result, [own])
+    is_end = cell.column.endswith(ENDS) and cell.column not in result.runs.columns
+    return summary_of(result, [cell.column.rpartition("_")[0] if is_end else cell.column])
 
 
-def _value(name: str, cell: Cell, table: pd.DataFrame) -> Any:
-    fits = _true_rows(cell.where, table) if cell.where else np.ones(len(table), dtype=bool)
-    for column, level in cell.row.items():
+def _found(name: str, cell: Cell, table: pd.DataFrame) -> tuple[Any, Any]:
+    """Return the value of a cell, and its upper end. The upper end of a mean of unfinished durations is infinite."""
+    for column in (cell.column, *cell.row):
         if column not in table.columns:
             raise InputError(f"the table of its cell {name} has no column {quoted(column)}")
-        entries = table[column]
-        fits &= (entries.isna() if level is None else entries.isin([level, str(level)])).to_numpy()
+    fits = _true_rows(cell.where, table) if cell.where else np.ones(len(table), dtype=bool)
+    for column, level in cell.row.items():
+        has_level = table[column].isna() if level is None else table[column].isin([level, str(level)])
+        if not has_level.any() and not isinstance(
+            level, bool
+        ):  # otherwise, a count would be 0 without any runs
+            raise InputError(f"these runs lack {column}={quoted(level)} for its cell {name}")
+        fits &= has_level.to_numpy()
     values = table.loc[fits, cell.column]
     if cell.of_rows == "count":
-        return int(values.notna().sum())
+        return (int(values.count()),) * 2
     if values.empty or values.isna().any() or (cell.of_rows == "one" and len(values) > 1):
         raise InputError(
             f"these runs have {len(values)} rows and {values.count()} values for its cell {name}"
         )
     pick: Callable[[Any], Any] = max if cell.of_rows == "greatest" else min
-    return pick(values.tolist())
+    upper = table.get(f"{cell.column}_upper", table[cell.column])
+    upper = upper.mask(gap(table, cell.column, "unfinished") > 0, np.inf)
+    return pick(values.tolist()), pick(upper[fits].tolist())
+
+
+def _span(value: Any, upper: Any, form: str) -> str:
+    low = _written(value, form)
+    high = low if upper in (value, np.inf) else _written(upper, form)
+    return (
+        f"≥ {low}" if upper == np.inf != value else low if low == high else f"{low.removesuffix(' %')}–{high}"
+    )
 
 
 def _true_rows(condition: str, table: pd.DataFrame) -> Any:
@@ -96,4 +113,4 @@ def _written(value: Any, form: str) -> str:
     for digits in range(1, 7):
         if form.endswith("%") and 1e-9 < value < 1 - 1e-9 and float(text[:-1]) in (0, 100):
             text = f"{value:.{digits}%}"
-    return text.replace("%", " %")
+    return (text if text.strip("-0.%") else text.lstrip("-")).replace("%", " %")  # no "-0 %"

@@ -24,7 +24,7 @@ class Pairs(NamedTuple):
     Parameters
     ----------
     factors
-        The factors that define the baseline.
+        The factors in which partners can differ: those that define the baseline, and those of which it has one level.
     shared
         The factors whose levels partners share.
     is_baseline
@@ -105,7 +105,13 @@ def summary_of(
         pairs = pairs_against(result, against)
         changes = {name: pairs.difference(outcome) for name, outcome in outcomes.items()}
         table = summarise(runs.iloc[pairs.treated], varied(result), outcomes=changes)
-        table.attrs["against"] = dict(against)
+        further = {
+            factor: runs[factor][pairs.is_baseline].tolist()[0] for factor in pairs.factors[len(against) :]
+        }
+        table.attrs["against"] = {**against, **further}
+        if further:
+            remark = f"{remark} The baseline has only one level of {' and '.join(further)}, so pairs can differ in it."
+            remark = remark.lstrip()
     if remark := " ".join(filter(None, [remark, one_replicate(result)])):
         table.attrs["remark"] = remark
     return table
@@ -147,4 +153,7 @@ def pairs_of(result: Result, factors: list[str], is_baseline: NDArray[np.bool_])
     partner = np.full(keys.max() + 1, -1)
     partner[keys[is_baseline]] = np.flatnonzero(is_baseline)
     treated = np.flatnonzero(~is_baseline)
-    return Pairs(factors, shared, is_baseline, treated, partner[keys[treated]])
+    differing = [
+        factor for factor in others if factor not in shared and runs[factor].nunique(dropna=False) > 1
+    ]
+    return Pairs([*factors, *differing], shared, is_baseline, treated, partner[keys[treated]])

@@ -25,7 +25,7 @@ from scipy.special import betaincinv, stdtrit
 
 from ...agents.errors import InputError, UnknownNameError, quoted
 from ...models.records import Column
-from ..frames.outcomes import gaps_of, is_cut, outcome_values
+from ..frames.outcomes import gaps_of, is_cut, outcome_ends
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -123,11 +123,12 @@ class Precision:
     def wide(
         self, runs: "pd.DataFrame", points: NDArray[np.int64], size: int
     ) -> dict[str, NDArray[np.bool_]]:
-        """Return for each outcome whether its interval at each point is too wide."""
+        """Return for each outcome whether its interval at each point is too wide. Each end of a range has its own."""
         found = {}
         for outcome, width in self.widths.items():
-            low, high = intervals(outcome_values(runs, outcome), points, size, len(self.rounds))
-            found[outcome] = ~(high - low <= width)  # also if there are too few values for an interval
+            limits = [intervals(end, points, size, len(self.rounds)) for end in outcome_ends(runs, outcome)]
+            # also if there are too few values for an interval
+            found[outcome] = ~np.all([high - low <= width for low, high in limits], axis=0)
         return found
 
     def remarks(self, runs: "pd.DataFrame") -> list[str]:
@@ -136,9 +137,11 @@ class Precision:
         for outcome in self.widths:
             for gap, marks in gaps_of(runs, outcome).items():
                 if marks.any():
-                    effect = (
-                        "its mean is a lower bound" if gap == "unfinished" else "its share leaves them out"
-                    )
+                    effects = {
+                        "unfinished": "its mean is a lower bound",
+                        "inconclusive": "its share is a range",
+                    }
+                    effect = effects.get(gap, "its share leaves them out")
                     advice = "; use a greater max_steps" * bool((marks & is_cut(runs)).any())
                     lines.append(
                         f"{outcome} is {gap} in {marks.sum()} of {len(runs)} runs, so {effect}{advice}"

@@ -6,7 +6,7 @@ import numpy as np
 
 from ...agents.errors import InputError
 from ..designs.precision import Precision, intervals
-from .outcomes import gaps_of, is_cut, is_ok, outcome_values
+from .outcomes import gaps_of, is_cut, is_ok, outcome_ends
 from .summary_names import summary_names
 
 if TYPE_CHECKING:
@@ -30,8 +30,9 @@ def estimates(result: "Result") -> "pd.DataFrame":
     DataFrame
         One row for each point, with its factors, the number of `replicates`, and for each outcome its mean and the
         limits of the interval, as in `steps`, `steps_low` and `steps_high`. The mean of a property is the share of runs
-        in which it held, among the runs that decided it. Further counts of runs have a column only if they are not all
-        0: `failed`, `cut`, and for each outcome, as in `agreement_untested`, `agreement_inconclusive` and
+        in which it held. If runs are inconclusive, it is a range up to a column such as `agreement_upper`, and the
+        interval covers both ends. Further counts of runs have a column only if they are not all 0:
+        `failed`, `cut`, and for each outcome, as in `agreement_untested`, `agreement_inconclusive` and
         `steps_unfinished`. A mean with unfinished durations is a lower bound. `summary_names` renames factors and
         outcomes that have one of these names.
 
@@ -55,12 +56,15 @@ def estimates(result: "Result") -> "pd.DataFrame":
     columns["replicates"] = np.bincount(points, minlength=len(design))
     counted = {"failed": ~is_ok(runs), names.cut: is_cut(runs)}
     for outcome, column in names.results.items():
-        values = outcome_values(runs, outcome)
-        columns[column] = (
-            values.astype("float64").groupby(points).mean().reindex(range(len(design))).to_numpy()
+        lower, upper = ends = outcome_ends(runs, outcome)
+        for name, values in [(column, lower), (f"{column}_upper", upper)][: 1 if lower.equals(upper) else 2]:
+            columns[name] = (
+                values.astype("float64").groupby(points).mean().reindex(range(len(design))).to_numpy()
+            )
+        (low, _), (_, high) = (
+            intervals(values, points, len(design), len(precision.rounds)) for values in ends
         )
-        limits = intervals(values, points, len(design), len(precision.rounds))
-        columns[f"{column}_low"], columns[f"{column}_high"] = limits
+        columns[f"{column}_low"], columns[f"{column}_high"] = low, high
         counted |= {f"{column}_{gap}": marks for gap, marks in gaps_of(runs, outcome).items()}
     for name, marks in counted.items():
         if marks.any():

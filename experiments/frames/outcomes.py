@@ -31,6 +31,7 @@ __all__ = [
     "is_unfinished",
     "judges_termination",
     "marks",
+    "outcome_ends",
     "outcome_values",
     "with_failed_negotiations",
 ]
@@ -118,12 +119,19 @@ def outcome_values(runs: "pd.DataFrame", outcome: str) -> "pd.Series[Any]":
     raise InputError(f"{outcome} is not a number, so it has no mean; use another outcome")
 
 
+def outcome_ends(runs: "pd.DataFrame", outcome: str) -> "tuple[pd.Series[Any], pd.Series[Any]]":
+    """Return an outcome twice: with its inconclusive runs as failures, and with them as successes."""
+    values = outcome_values(with_failed_negotiations(runs), outcome)
+    is_open = gaps_of(runs, outcome).get("inconclusive")
+    return (values, values) if is_open is None else (values.mask(is_open, False), values.mask(is_open, True))
+
+
 def gaps_of(runs: "pd.DataFrame", outcome: str) -> "dict[str, Marks]":
     """Mark the runs in which a property was "untested" or "inconclusive", or in which a duration was "unfinished"."""
     if outcome not in runs:
         return {}
     if is_property(runs, outcome):
-        return decided(runs, [outcome])[1]
+        return decided(with_failed_negotiations(runs), [outcome])[1]
     unfinished = is_unfinished(runs, outcome)
     return {} if unfinished is None else {"unfinished": unfinished}
 
@@ -207,8 +215,8 @@ def decided(
     return values, {"untested": untested, "inconclusive": is_open}
 
 
-def with_failed_negotiations(runs: "pd.DataFrame") -> "pd.DataFrame":
-    """Return the runs with a violated agreement for each negotiation or legislature that ended without a deal.
+def with_failed_negotiations(runs: "pd.DataFrame", verdict: str = "violated") -> "pd.DataFrame":
+    """Return the runs with this verdict on agreement for each negotiation or legislature that ended without a deal.
 
     The stored verdict of such a run is inconclusive, because no protocol guarantees a deal.
     """
@@ -216,7 +224,7 @@ def with_failed_negotiations(runs: "pd.DataFrame") -> "pd.DataFrame":
     if not (is_bargaining and is_property(runs, "agreement") and judges_termination(runs)):
         return runs
     has_failed = marks(runs["agreement"] == "inconclusive") & marks(runs["termination"] == "held")
-    return runs.assign(agreement=runs["agreement"].astype(object).mask(has_failed, "violated"))
+    return runs.assign(agreement=runs["agreement"].astype(object).mask(has_failed, verdict))
 
 
 def is_unfinished(runs: "pd.DataFrame", name: str) -> "Marks | None":

@@ -237,9 +237,10 @@ def study(manifest: Mapping[str, Any]) -> str:
         "seed": plan["seed"],
         "record": plan["record"],
         **{name: about[name] for name in ("measures", "figures") if about.get(name)},
-        **({"where": plan["where"]} if plan["where"] else {}),
+        "where": plan["where"] or None,
+        "answer": manifest.get("study_answer"),
     }
-    lines = [f"{name} = {_toml(each)}" for name, each in fields.items()]
+    lines = [f"{name} = {_toml(each)}" for name, each in fields.items() if each is not None]
     if own:
         lines[1] = f"# this study runs code of its authors; read it, and then remove the next #\n# {lines[1]}"
     lines += ["", "[factors]", *(f"{json.dumps(name)} = {_toml(each)}" for name, each in factors.items())]
@@ -258,9 +259,10 @@ def _toml(value: Any) -> str:
         name, _, named = parse(value)
         return _toml({"name": name, **named})
     if isinstance(value, Mapping):
+        keys = {name: name if name.isidentifier() else json.dumps(name) for name in value}
         return (
             "{"
-            + ", ".join(f"{name} = {_toml(each)}" for name, each in value.items() if each is not None)
+            + ", ".join(f"{keys[name]} = {_toml(value[name])}" for name in value if value[name] is not None)
             + "}"
         )
     if isinstance(value, list | tuple):

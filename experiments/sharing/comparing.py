@@ -23,7 +23,7 @@ from ..designs.levels import label
 from ..executors.packet import RunStatus
 from ..folders.manifest import common, files_of, with_former_defaults
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
-from ..frames.outcomes import gaps_of, has_lists, has_status, outcome_values
+from ..frames.outcomes import gaps_of, has_lists, has_status, outcome_values, with_failed_negotiations
 from ..maintenance.verifying import check_question
 from ..result import Result
 from ..user_code.loading import known_model
@@ -455,7 +455,11 @@ def _exact(
 def _quantity(runs: "pd.DataFrame", name: str) -> NDArray[np.float64]:
     """Return a column as numbers. For verdicts and the status, they are 1 for success and 0 for failure."""
     try:
-        column = has_status(runs[name], RunStatus.OK) if name == "status" else outcome_values(runs, name)
+        column = (
+            has_status(runs[name], RunStatus.OK)
+            if name == "status"
+            else outcome_values(with_failed_negotiations(runs), name)
+        )
     except InputError:  # the column has texts, or only the other result has it
         return np.full(len(runs), np.nan)
     return column.to_numpy(dtype=float, na_value=np.nan)

@@ -284,8 +284,9 @@ class Negotiation(DealingModel[NegotiationScenario]):
             name for name in ("first_role_gain", "advantage") if name in runs.columns and runs[name].count()
         }
         if "first_role_gain" in known and ("roles" in runs.columns or "capacity" in runs.columns):
-            finer = {"honest_gain": ("first_role_gain", "other_roles_gain")}
-            return tuple(part for name in cls.headlines for part in finer.get(name, (name,)))
+            has_traitors = "traitor_gain" in runs.columns and runs["traitor_gain"].count()
+            whole = (name for name in cls.headlines if has_traitors or name != "honest_gain")
+            return (*whole, "first_role_gain", "other_roles_gain")
         tactics = [
             name for name in runs.columns if name == "tactic" or name.startswith(("tactic.", "rivals."))
         ]

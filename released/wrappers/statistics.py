@@ -9,9 +9,9 @@ from pandas import DataFrame
 from scipy import stats
 
 from ...analysis.runs.frames import group_numbers
+from ...analysis.statistics.digests import some_levels
 from ...analysis.statistics.endings import GAPS
 from ...analysis.statistics.intervals import _check, share_interval
-from ...analysis.statistics.main_settings import some_levels
 from ...analysis.statistics.tallies import gap
 
 

@@ -5,10 +5,13 @@ from typing import Any
 
 import accord
 import mesa
+import numpy as np
 import pytest
 from accord.analysis.reports.answer import Comparison
+from accord.analysis.reports.study_answer import filled
 from accord.analysis.statistics.directions import baseline_of, directions
 from accord.analysis.statistics.endings import outcome_of
+from accord.experiments import Answer, cell, estimates
 
 SHAPES = {
     "line": lambda a, b, c: 10 - 2 * a,
@@ -132,3 +135,46 @@ def test_a_model_can_use_the_names_of_the_counts(tmp_path: Path) -> None:
     ]
     assert "Failed mean" in result._repr_html_()
     assert "| 2 | 4 (+2)" in result.report(tmp_path).read_text()
+
+
+@pytest.mark.parametrize(("sides", "replicates"), [(2, 3), (6, 2)])
+def test_equal_throws_of_a_die_are_rarely_clear(sides: int, replicates: int) -> None:
+    result = accord.sweep(Known, {"shape": "flat", "a": [0, 1], "b": range(12)}, replicates=replicates)
+    rng, clear = np.random.default_rng(1), 0
+    for _ in range(20):
+        result.runs["y"] = rng.integers(sides, size=len(result.runs))
+        clear += cells_of(result)["is_clear"].any()
+    assert clear <= 2  # about 14 if every equal change were certain
+
+
+def test_a_certain_change_stays_clear_next_to_noisy_ones() -> None:
+    result = accord.sweep(Known, {"a": [0, 0.001], "noise": [0.0, 9.0]}, replicates=2)
+    result.runs["y"] += result.runs["a"] * result.runs["noise"] * result.runs["replicate"] * 123.4
+    assert cells_of(result).dropna(subset="way")["is_clear"].tolist() == [True, False]
+
+
+def test_settings_without_a_partner_are_counted() -> None:
+    result = accord.sweep(Known, {"c": [0, 1], "a": [0, 1, 2]}, where="c == 1 or a < 2")
+    assert (
+        compared(result).line().endswith("the same as with `c = 0`. No pair has values in 1 other setting.")
+    )
+
+
+def test_a_baseline_with_one_level_of_another_factor_names_it() -> None:
+    result = accord.sweep(Known, {"c": [0, 1], "a": [0, 1]}, where="c == 1 or a == 0")
+    assert result.summary("y", against={"c": 0}).attrs["against"] == {"c": 0, "a": 0}
+    assert "only one level of a" in result.summary("y", against={"c": 0}).attrs["remark"]
+
+
+def test_ranges_and_bounds_stay_visible_in_lines_answers_and_estimates() -> None:
+    factors = {"network": "ring(n=12)", "traitors": [1, 0], "max_steps": 3, "conduct": "stubborn(value=50)"}
+    result = accord.sweep("averaging", factors, replicates=2, until={"agreement": 0.9}, most=4, record=())
+    assert "from 0 % to 0–100 %" in Comparison(result, "tolerated", None).line()
+    cells = {"share": cell("agreement", traitors=0), "steps": cell("steps", traitors=0)}
+    assert (
+        filled(Answer("{share:.0%} after {steps}", holds="share == 0", **cells), result, {})
+        == "0–100 % after ≥ 3"
+    )
+    assert estimates(result)[["agreement", "agreement_upper"]].to_numpy().tolist() == [[0, 1]] * 2
+    with pytest.raises(accord.InputError, match="lack traitors=2"):
+        filled(Answer("{n}", holds="n == 0", n=cell("steps", traitors=2, of_rows="count")), result, {})

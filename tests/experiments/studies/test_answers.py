@@ -12,7 +12,7 @@ import pytest
 from accord import sweep
 from accord.analysis.measures import measures
 from accord.analysis.reports.overview import overview
-from accord.analysis.reports.study_answer import cell_values, filled
+from accord.analysis.reports.study_answer import filled
 from accord.analysis.runs.headlines import headlines
 from accord.experiments.studies import studies
 
@@ -76,8 +76,9 @@ def test_the_answer_of_a_study_holds_and_has_only_cells(name: str, small) -> Non
     else:
         result = small(name)
     tables = {measure: measures[measure].of(result) for measure in study.measures}
-    text, values = filled(answer, result, tables), cell_values(answer, result, tables)
-    counts = [values[key] for key, cell in answer.cells.items() if cell.of_rows == "count"]
+    text = filled(answer, result, tables)
+    counted = [key for key, cell in answer.cells.items() if cell.of_rows == "count"]
+    counts = [int(filled(answer.but(text=f"{{{key}}}"), result, tables)) for key in counted]
     cells = _numbers([*tables.values()] or [result.summary([cell.column for cell in answer.cells.values()])])
     # the author may write out only levels, and the limits of conditions
     conditions = (
