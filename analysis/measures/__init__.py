@@ -8,6 +8,7 @@ second parameter, it must be `steps` or `parties`, and the function gets the Dat
     def my_measure(runs):
         return ...
 
+In the tables of accord's measures, `runs` is the number of finished runs, and `failed` the number of all others.
 Runs that did not end normally follow the rule of `accord.analysis.statistics.endings`. A table has columns such as
 `cut` and `agreed_inconclusive` if it has such runs.
 

@@ -38,11 +38,10 @@ def agreement_time(runs: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `network` and the other settings that vary. `runs` is the number
-        of finished runs, and `failed` the number of all others. `agreed` is the share of runs that ended in agreement.
-        `time` (steps) and `messages` (for each party) are means over these runs and the runs that were cut. They are
-        lower bounds if some runs did not agree. `theory` is a mean over all runs. All four have intervals.
-        `theory` is missing if no result of theory applies.
+        The table has one row for each combination of `network` and the other settings that vary. `agreed` is the share
+        of runs that ended in agreement. `time` (steps) and `messages` (for each party) are means over these runs and
+        the runs that were cut. They are lower bounds if some runs did not agree. `theory` is a mean over all runs. All
+        four have intervals. `theory` is missing if no result of theory applies.
     """
     runs = without_traitors(described(runs))
     by = factors(runs, "network", pooled=ATTACK)

@@ -36,9 +36,8 @@ def alternatives(runs: DataFrame, parties: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `buyers`, `rival_offers`, `conduct`, `traitors` and the other
-        settings that vary. `runs` is the number of finished runs, and `failed` the number of all others. `gain`,
-        `change`, `deals` and `caught` are means with intervals. The measure uses negotiations in which exactly one
-        party has the role `seller`.
+        settings that vary. `gain`, `change`, `deals` and `caught` are means with intervals. The measure uses
+        negotiations in which exactly one party has the role `seller`.
     """
     runs = with_seller(described(runs), parties, "measure alternatives")
     by = factors(runs, "buyers", "rival_offers", "conduct", "traitors", named=("network",))

@@ -37,9 +37,8 @@ def balanced_outcomes(runs: DataFrame, parties: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `network`, `rival_offers` and the other settings that vary. `runs`
-        is the number of finished runs, and `failed` the number of all others. `gain` and `balanced` are means with
-        intervals.
+        The table has one row for each combination of `network`, `rival_offers` and the other settings that vary. `gain`
+        and `balanced` are means with intervals.
 
     Notes
     -----

@@ -46,10 +46,9 @@ def bargaining(runs: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `tactic`, `rivals` and the other settings that vary. `runs` is the
-        number of finished runs, and `failed` the number of all others. `deals` is the number of deals. `agreed` is the
-        share of runs in which every session ended with a deal that no party broke. A run has one or more sessions, in
-        which parties negotiate separate deals. All other columns are means.
+        The table has one row for each combination of `tactic`, `rivals` and the other settings that vary. `deals` is
+        the number of deals. `agreed` is the share of runs in which every session ended with a deal that no party broke.
+        A run has one or more sessions, in which parties negotiate separate deals. All other columns are means.
 
         The means over all runs are `utility` (of the first party), `rival_utility` (of the others), `welfare` (the sum
         of all utilities), `nash_product` (the product of the parties' gains), `offers`, and `opposition` (how strongly

@@ -58,11 +58,11 @@ def bargaining_power(runs: DataFrame, parties: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `network`, `matching` (the institution, which is a set of
-        bargaining rules) and the other settings that vary. `runs` is the number of finished runs, and `failed` the
-        number of all others. `degree`, `betweenness`, `eigenvector` and `theory` are rank correlations of the gains
-        with these three centralities and with the theoretical gains. They have intervals, like `stable`, `gini` (the
-        Gini coefficient of the gains) and `apart`. `by_place`, `by_institution` and `by_both` are missing if there is
-        only one institution. `greatest` and `smallest` are gains, and `strongest` and `weakest` are names of parties.
+        bargaining rules) and the other settings that vary. `degree`, `betweenness`, `eigenvector` and `theory` are rank
+        correlations of the gains with these three centralities and with the theoretical gains. They have intervals,
+        like `stable`, `gini` (the Gini coefficient of the gains) and `apart`. `by_place`, `by_institution` and
+        `by_both` are missing if there is only one institution. `greatest` and `smallest` are gains, and `strongest` and
+        `weakest` are names of parties.
 
     Notes
     -----

@@ -34,11 +34,11 @@ def bias(runs: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `controller`, `kind` and the other settings that vary. `runs` is
-        the number of finished runs, and `failed` the number of all others. `agreed` is the share of runs that ended
-        with an agreement. `final_disagreement`, `mean_error` (final minus initial mean opinion) and `drift` (change of
-        the mean opinion in the last step) are means. All four have intervals. `theory` is the mean theoretical
-        disagreement; it is infinite if the disagreement grows forever, and missing if it is unknown.
+        The table has one row for each combination of `controller`, `kind` and the other settings that vary. `agreed` is
+        the share of runs that ended with an agreement. `final_disagreement`, `mean_error` (final minus initial mean
+        opinion) and `drift` (change of the mean opinion in the last step) are means. All four have intervals. `theory`
+        is the mean theoretical disagreement; it is infinite if the disagreement grows forever, and missing if it is
+        unknown.
     """
     runs = described(runs)
     by = factors(runs, "controller", "kind")

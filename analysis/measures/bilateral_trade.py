@@ -33,10 +33,10 @@ def bilateral_trade(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `k` (the weight of the bid in the price) and the other settings
-        that vary. `runs` is the number of finished runs, and `failed` the number of all others. `traded` is the share
-        of runs with a trade. `welfare` is the mean gain, and `efficiency` is its share of the greatest possible mean
-        gain, which is 1/6. All three have intervals. `trade_formula` and `efficiency_formula` are the values in
-        Chatterjee and Samuelson's equilibrium. The price of a trade is k b + (1 - k) a for the bid b and the ask a.
+        that vary. `traded` is the share of runs with a trade. `welfare` is the mean gain, and `efficiency` is its share
+        of the greatest possible mean gain, which is 1/6. All three have intervals. `trade_formula` and
+        `efficiency_formula` are the values in Chatterjee and Samuelson's equilibrium. The price of a trade is k b + (1
+        - k) a for the bid b and the ask a.
     """
     runs = described(runs)
     weights = auction_weight.of(runs).astype(float)

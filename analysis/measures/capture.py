@@ -40,12 +40,11 @@ def capture(runs: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `network` and the other settings that vary. `runs` is the number
-        of finished runs, and `failed` the number of all others. `captured` is a share of runs. `way` (negative if the
-        honest opinions moved away from the traitor's opinion, and missing if their mean equals it from the start),
-        `to_traitor` and `from_average` (in units of opinion) are means. All four have intervals. `longest` follows
-        from the spectral radius of the run's weight matrix without the traitor. It is infinite if the traitor cannot
-        influence every party.
+        The table has one row for each combination of `network` and the other settings that vary. `captured` is a share
+        of runs. `way` (negative if the honest opinions moved away from the traitor's opinion, and missing if their mean
+        equals it from the start), `to_traitor` and `from_average` (in units of opinion) are means. All four have
+        intervals. `longest` follows from the spectral radius of the run's weight matrix without the traitor. It is
+        infinite if the traitor cannot influence every party.
     """
     runs = described(runs)
     runs = runs[runs["traitors"] == 1]

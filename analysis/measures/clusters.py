@@ -37,12 +37,11 @@ def clusters(runs: DataFrame, parties: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `rule` and the other settings that vary. `runs` is the number of
-        finished runs, and `failed` the number of all others. `ended` is the share of runs whose opinions came to rest
-        before the step limit. `clusters` and `large` are the mean numbers of all clusters and of large clusters of
-        honest opinions. All three have intervals. `theory` is the approximate number of clusters in the
-        Hegselmann-Krause model with many parties on a complete network. It is missing for other rules. `epsilon` is the
-        confidence bound of the rule, if it has one.
+        The table has one row for each combination of `rule` and the other settings that vary. `ended` is the share of
+        runs whose opinions came to rest before the step limit. `clusters` and `large` are the mean numbers of all
+        clusters and of large clusters of honest opinions. All three have intervals. `theory` is the approximate number
+        of clusters in the Hegselmann-Krause model with many parties on a complete network. It is missing for other
+        rules. `epsilon` is the confidence bound of the rule, if it has one.
     """
     runs = with_clusters(described(runs), parties)
     by = factors(runs, "rule")

@@ -25,8 +25,8 @@ def collusion(runs: DataFrame, steps: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `institution`, `trader` and the other settings that vary. `runs`
-        is the number of finished runs, and `failed` the number of all others. `price` and `settled` have intervals.
+        The table has one row for each combination of `institution`, `trader` and the other settings that vary. `price`
+        and `settled` have intervals.
     """
     runs = described(runs)
     last = last_prices(steps).reindex(runs["run"]).set_axis(runs.index)

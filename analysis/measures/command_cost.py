@@ -43,11 +43,11 @@ def command_cost(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `protocol`, `nodes`, `f` and the other settings that vary. `f` is
-        the number of faults that the protocol is set up to tolerate. `runs` is the number of finished runs, and
-        `failed` the number of all others. `exact` is a share. `messages`, `bytes` and `delays` (rounds from the command
-        to its answer) are means. All four have intervals. `formula` and `formula_delays` are the theoretical numbers of
-        messages and of delays. They are missing if there is no formula. `formula_applies` is true in the case that the
-        formulas describe: one client only writes, and each message takes one round on a complete network.
+        the number of faults that the protocol is set up to tolerate. `exact` is a share. `messages`, `bytes` and
+        `delays` (rounds from the command to its answer) are means. All four have intervals. `formula` and
+        `formula_delays` are the theoretical numbers of messages and of delays. They are missing if there is no formula.
+        `formula_applies` is true in the case that the formulas describe: one client only writes, and each message takes
+        one round on a complete network.
 
     Notes
     -----

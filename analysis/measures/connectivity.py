@@ -48,11 +48,11 @@ def connectivity(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `protocol`, `network`, `traitors` and the other settings that
-        vary. `runs` is the number of finished runs, and `failed` the number of all others. `solved` is the share of
-        solved runs, with its interval. A run is solved if agreement, validity, integrity and termination all held.
-        `connectivity` is the vertex connectivity of the network; for a random network, it is the minimum over the runs.
-        `needed` is the smallest sufficient connectivity in theory, whatever the traitors do. `covered` is the number of
-        runs within the proven bounds, and `broken` is the number of these that violated a guarantee.
+        vary. `solved` is the share of solved runs, with its interval. A run is solved if agreement, validity, integrity
+        and termination all held. `connectivity` is the vertex connectivity of the network; for a random network, it is
+        the minimum over the runs. `needed` is the smallest sufficient connectivity in theory, whatever the traitors do.
+        `covered` is the number of runs within the proven bounds, and `broken` is the number of these that violated a
+        guarantee.
     """
     runs = described(runs)
     runs = runs[runs["relay"].astype(bool)] if "relay" in runs.columns else runs[:0]

@@ -46,11 +46,10 @@ def consensus_rounds(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `protocol`, `nodes`, `f`, `scheduler` and the other settings that
-        vary. `f` is the number of faults that the protocol is set up to tolerate. `runs` is the number of finished
-        runs, and `failed` the number of all others. `decided` is the share of runs in which all parties decided, and
-        `unsafe` the share of runs that violated safety. `rounds` is a mean. All three have intervals. `best`, `chance`,
-        `worst` and `worst_seeing_coins` are the exact means of Ben-Or's protocol over random inputs, or missing if they
-        are unknown. `within` is true or false.
+        vary. `f` is the number of faults that the protocol is set up to tolerate. `decided` is the share of runs in
+        which all parties decided, and `unsafe` the share of runs that violated safety. `rounds` is a mean. All three
+        have intervals. `best`, `chance`, `worst` and `worst_seeing_coins` are the exact means of Ben-Or's protocol over
+        random inputs, or missing if they are unknown. `within` is true or false.
     """
     runs = without_traitors(described(runs))
     require(runs, ("f", "scheduler"), "measure consensus-rounds (runs without traitors)")

@@ -26,10 +26,9 @@ def conservation(runs: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `network` and the other settings that vary. `runs` is the number
-        of finished runs, and `failed` the number of all others. `conserved` is the share of runs in which the relative
-        change of the mean is at most 1e-12, with its interval. `greatest_departure` is the largest relative change in
-        any run.
+        The table has one row for each combination of `network` and the other settings that vary. `conserved` is the
+        share of runs in which the relative change of the mean is at most 1e-12, with its interval. `greatest_departure`
+        is the largest relative change in any run.
 
     Notes
     -----

@@ -56,12 +56,11 @@ def contraction(runs: DataFrame, steps: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `network` and the other settings that vary. `runs` is the number
-        of finished runs, and `failed` the number of all others. `within_allowed` is a share. `rate`, `measured`,
-        `steps` and `allowed` are means. All five have intervals. `measured` can be smaller than `rate`, because
-        components that vanish faster may still contribute to the disagreement. `mismatch` is missing if the weight
-        matrix is not symmetric, or if the network has more than 500 nodes. The measure uses runs of linear rules. Their
-        spectral rate follows from the eigenvalues of the run's weight matrix.
+        The table has one row for each combination of `network` and the other settings that vary. `within_allowed` is a
+        share. `rate`, `measured`, `steps` and `allowed` are means. All five have intervals. `measured` can be smaller
+        than `rate`, because components that vanish faster may still contribute to the disagreement. `mismatch` is
+        missing if the weight matrix is not symmetric, or if the network has more than 500 nodes. The measure uses runs
+        of linear rules. Their spectral rate follows from the eigenvalues of the run's weight matrix.
     """
     ended = finished(runs)
     steps = steps[["run", "step", "disagreement"]].sort_values("step", kind="stable")

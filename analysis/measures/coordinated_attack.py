@@ -39,11 +39,10 @@ def coordinated_attack(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `strategy`, `rounds`, `loss` (probability that a copy is lost),
-        `copies` and `cut` (final rounds in which an adversary destroys all messages). `runs` is the number of finished
-        runs, and `failed` the number of all others. `together` and `alone` are shares, and `depth` is the mean depth of
-        the shared knowledge. All three have intervals. `together_theory` and `alone_theory` are the theoretical
-        probabilities. `worst` is the probability that one general attacks alone if an adversary destroys the most
-        harmful messages: 1 for a handshake, and 1/k for a random key and k rounds.
+        `copies` and `cut` (final rounds in which an adversary destroys all messages). `together` and `alone` are
+        shares, and `depth` is the mean depth of the shared knowledge. All three have intervals. `together_theory` and
+        `alone_theory` are the theoretical probabilities. `worst` is the probability that one general attacks alone if
+        an adversary destroys the most harmful messages: 1 for a handshake, and 1/k for a random key and k rounds.
     """
     runs = described(runs)
     by = factors(runs, *_SETTINGS)

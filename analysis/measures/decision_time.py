@@ -55,12 +55,12 @@ def decision_time(runs: DataFrame) -> DataFrame:
     DataFrame
         The table has one row for each combination of `protocol`, `nodes`, `traitors`, `conduct`, `stable_from` and the
         other settings that vary. `stable_from` is the round from which message delays are bounded, or inf if they never
-        are. `runs` is the number of finished runs, and `failed` the number of all others. `safe` is the share of safe
-        runs, and `decided` the share of runs in which all honest parties decided. If the sender of a broadcast is a
-        traitor, a run without decisions can be correct. `last_decision` and `after` are the mean times of the last
-        decision, from the start and from stabilisation. They are lower bounds if some runs had not decided. Shares and
-        means have intervals. `latest` is the greatest `after` of any run. `covered` is the number of runs within the
-        proven bounds, and `broken` is the number of covered runs that violated safety or a guaranteed termination.
+        are. `safe` is the share of safe runs, and `decided` the share of runs in which all honest parties decided. If
+        the sender of a broadcast is a traitor, a run without decisions can be correct. `last_decision` and `after` are
+        the mean times of the last decision, from the start and from stabilisation. They are lower bounds if some runs
+        had not decided. Shares and means have intervals. `latest` is the greatest `after` of any run. `covered` is the
+        number of runs within the proven bounds, and `broken` is the number of covered runs that violated safety or a
+        guaranteed termination.
     """
     runs = with_sizes(described(runs))
     runs = runs.assign(stable_from=[each.since for each in stability.of(runs)])

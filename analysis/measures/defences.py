@@ -62,18 +62,17 @@ def defences(runs: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `defences`, `traitors` and the other settings that vary. `runs` is
-        the number of finished runs, and `failed` the number of all others. `gain` is the gain of the honest traders.
-        `lost` is the part of this gain that the missing defences would save: the difference from the runs with all
-        defences and the same random numbers. `welfare` is the gain of all traders. `price_error` is the distance of the
-        price from the nearest price at which supply meets demand, as a share of the equilibrium price. `stolen` is the
-        number of stolen units, as a share of the units that are traded without lies; it is missing without control
-        runs. `imbalance` is the number of units by which honest demand and supply differ, and `disagreement` the
-        difference between honest prices, as a share of the equilibrium price. All of these, and the numbers of
-        `messages` and `hashes` (the costs of the defences), are means with intervals. `chosen` is false if the lying
-        traders have random places. `faulty` is the number of lying servers. `covered` is the number of runs in which a
-        theorem limits the imbalance, and `beyond` the number of those in which it was greater. Runs of earlier versions
-        lack the columns about imbalance and disagreement.
+        The table has one row for each combination of `defences`, `traitors` and the other settings that vary. `gain` is
+        the gain of the honest traders. `lost` is the part of this gain that the missing defences would save: the
+        difference from the runs with all defences and the same random numbers. `welfare` is the gain of all traders.
+        `price_error` is the distance of the price from the nearest price at which supply meets demand, as a share of
+        the equilibrium price. `stolen` is the number of stolen units, as a share of the units that are traded without
+        lies; it is missing without control runs. `imbalance` is the number of units by which honest demand and supply
+        differ, and `disagreement` the difference between honest prices, as a share of the equilibrium price. All of
+        these, and the numbers of `messages` and `hashes` (the costs of the defences), are means with intervals.
+        `chosen` is false if the lying traders have random places. `faulty` is the number of lying servers. `covered` is
+        the number of runs in which a theorem limits the imbalance, and `beyond` the number of those in which it was
+        greater. Runs of earlier versions lack the columns about imbalance and disagreement.
     """
     runs = with_lies(described(runs))
     by = factors(runs, "defences", "traitors", named=DEFENCES)

@@ -61,11 +61,10 @@ def dispatch(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `network`, `rule`, `traitors`, `conduct` and the other settings
-        that vary. `bears` depends only on the network. `runs` is the number of finished runs, and `failed` the number
-        of all others. `agreed` is the share of runs in which the honest units agreed on a price, `balanced` the share
-        in which supply met demand, and `optimal` the share in which the cost was minimal. `mismatch`, `excess_cost`,
-        `misallocation`, `price_range`, `traitor_gain`, `traitor_due` and `traitor_truth` are means. All of them have
-        intervals.
+        that vary. `bears` depends only on the network. `agreed` is the share of runs in which the honest units agreed
+        on a price, `balanced` the share in which supply met demand, and `optimal` the share in which the cost was
+        minimal. `mismatch`, `excess_cost`, `misallocation`, `price_range`, `traitor_gain`, `traitor_due` and
+        `traitor_truth` are means. All of them have intervals.
     """
     runs = described(runs)
     nodes = runs["nodes"].fillna(0) if "nodes" in runs.columns else [0] * len(runs)

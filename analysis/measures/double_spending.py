@@ -26,11 +26,10 @@ def double_spending(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `share` (the attacker's share of the computing power),
-        `confirmations` and the other settings that vary. `runs` is the number of finished runs, and `failed` the number
-        of all others. `double_spent` is the share of runs with a double spend, with its interval. `rosenfeld` is
-        Rosenfeld's exact probability, and `nakamoto` is Nakamoto's approximation; both are missing if blocks have
-        delays. `within` is false if the share differs significantly from the exact probability (5 % level, with Holm's
-        correction for the number of rows).
+        `confirmations` and the other settings that vary. `double_spent` is the share of runs with a double spend, with
+        its interval. `rosenfeld` is Rosenfeld's exact probability, and `nakamoto` is Nakamoto's approximation; both are
+        missing if blocks have delays. `within` is false if the share differs significantly from the exact probability
+        (5 % level, with Holm's correction for the number of rows).
     """
     runs = described(runs)
     by = factors(runs, "share", "confirmations")

@@ -51,11 +51,10 @@ def false_accepts(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `cut` (root or every-level), `keys` (number of blocks), `bits` and
-        the other settings that vary. `runs` is the number of finished runs, and `failed` the number of all others.
-        `believed` is a share with its interval. `law` is the mean of the theoretical probability over the runs. With k
-        bits, this probability is 2^-k if only the root is truncated. If all hashes are truncated, it is
-        1 - (1 - 2^-k)^(d + 1) for a path of d hashes. `within` is false if the share differs significantly from it,
-        after Holm's correction.
+        the other settings that vary. `believed` is a share with its interval. `law` is the mean of the theoretical
+        probability over the runs. With k bits, this probability is 2^-k if only the root is truncated. If all hashes
+        are truncated, it is 1 - (1 - 2^-k)^(d + 1) for a path of d hashes. `within` is false if the share differs
+        significantly from it, after Holm's correction.
     """
     runs = described(runs)
     cuts = stores.cut.of(runs)

@@ -21,10 +21,9 @@ def flock_order(runs: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `noise`, `traitors` and the other settings that vary. `runs` is
-        the number of finished runs, and `failed` the number of all others. `order` and `groups` (the number of groups
-        at the end) are means with intervals. `order` is the length of the mean direction of the honest robots. It is
-        almost 0 if directions are random, and missing if no robot moves.
+        The table has one row for each combination of `noise`, `traitors` and the other settings that vary. `order` and
+        `groups` (the number of groups at the end) are means with intervals. `order` is the length of the mean direction
+        of the honest robots. It is almost 0 if directions are random, and missing if no robot moves.
     """
     runs = described(runs)
     return summarise(

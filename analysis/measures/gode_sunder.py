@@ -73,10 +73,9 @@ def gode_sunder(runs: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `market`, `trader` and the other settings that vary. `runs` is the
-        number of finished runs, and `failed` the number of all others. `efficiency` and `dispersion` are means with
-        intervals. Columns that end with `_paper` have the paper's values, and are empty for other institutions than the
-        paper's continuous double auction.
+        The table has one row for each combination of `market`, `trader` and the other settings that vary. `efficiency`
+        and `dispersion` are means with intervals. Columns that end with `_paper` have the paper's values, and are empty
+        for other institutions than the paper's continuous double auction.
 
     Raises
     ------

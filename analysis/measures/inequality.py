@@ -40,9 +40,8 @@ def inequality(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `exchange`, `network`, `endowment`, `traitors` and the other
-        settings that vary. `runs` is the number of finished runs, and `failed` the number of all others. `gini`,
-        `top_share`, `broke` and `traitor_wealth` are means with intervals. `gini_theory`, `broke_theory` and
-        `traitor_theory` are missing if there is no theory.
+        settings that vary. `gini`, `top_share`, `broke` and `traitor_wealth` are means with intervals. `gini_theory`,
+        `broke_theory` and `traitor_theory` are missing if there is no theory.
     """
     runs = described(runs)
     by = factors(runs, *_POINT)

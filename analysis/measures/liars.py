@@ -54,12 +54,12 @@ def liars(runs: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `conduct`, `traitors` and the other settings that vary. `runs` is
-        the number of finished runs, and `failed` the number of all others. `honest_gain`, `honest_due`, `traitor_gain`,
-        `traitor_due`, `honest_change`, `traitor_change`, `surplus`, `breached` (number of breached deals) and `caught`
-        (share of traitors that were caught) are means with intervals. `caught_by` lists the ways in which traitors were
-        caught. `honest_change_sure` and `traitor_change_sure` are true, false or missing. Treaties lack
-        `breached` and `caught_by`, because their liars are caught only if they vote twice.
+        The table has one row for each combination of `conduct`, `traitors` and the other settings that vary.
+        `honest_gain`, `honest_due`, `traitor_gain`, `traitor_due`, `honest_change`, `traitor_change`, `surplus`,
+        `breached` (number of breached deals) and `caught` (share of traitors that were caught) are means with
+        intervals. `caught_by` lists the ways in which traitors were caught. `honest_change_sure` and
+        `traitor_change_sure` are true, false or missing. Treaties lack `breached` and `caught_by`, because their liars
+        are caught only if they vote twice.
     """
     runs = _with_changes(described(runs))
     by = factors(runs, "conduct", "traitors")

@@ -27,12 +27,11 @@ def lie_checks(runs: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `defences`, `traitors` and the other settings that vary. `runs` is
-        the number of finished runs, and `failed` the number of all others. `lies` is the number of lies in a run, and
-        `caught` the share of them that was caught. The other columns are the shares that the single checks caught:
-        `ownership` (proofs of ownership), `comparison` (neighbours that compare quotes), `partner` (the other party of
-        a deal), `quorum` (the votes of other servers), `ledger` (rejected transfers) and `receipt` (receipts of
-        servers). All of these are means with intervals.
+        The table has one row for each combination of `defences`, `traitors` and the other settings that vary. `lies` is
+        the number of lies in a run, and `caught` the share of them that was caught. The other columns are the shares
+        that the single checks caught: `ownership` (proofs of ownership), `comparison` (neighbours that compare quotes),
+        `partner` (the other party of a deal), `quorum` (the votes of other servers), `ledger` (rejected transfers) and
+        `receipt` (receipts of servers). All of these are means with intervals.
     """
     runs = with_lies(described(runs))
     by = factors(runs, "defences", "traitors", named=DEFENCES)

@@ -35,11 +35,11 @@ def locks(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `lock`, `threads`, `hold` (rounds in the critical section) and the
-        other settings that vary. `runs` is the number of finished runs, and `failed` the number of all others. `safe`
-        is the share of runs in which no two threads were in the critical section at the same time. `mean_wait`,
-        `variance_wait`, `longest_wait` and `starved` (threads that never entered) are means over runs. `transfers`,
-        `invalidations` and `messages` are means for each turn, which is one stay of a thread in the critical section.
-        All have intervals. `variance_theory` is the theoretical variance, or missing if it is unknown.
+        other settings that vary. `safe` is the share of runs in which no two threads were in the critical section at
+        the same time. `mean_wait`, `variance_wait`, `longest_wait` and `starved` (threads that never entered) are means
+        over runs. `transfers`, `invalidations` and `messages` are means for each turn, which is one stay of a thread in
+        the critical section. All have intervals. `variance_theory` is the theoretical variance, or missing if it is
+        unknown.
     """
     runs = described(runs)
     by = factors(runs, "lock", "threads", "hold")

@@ -68,11 +68,10 @@ def message_cost(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `protocol`, `nodes`, `f` and the other settings that vary. `f` is
-        the number of faults that the protocol is set up to tolerate. `runs` is the number of finished runs, and
-        `failed` the number of all others. `exact` is a share, and `messages` and `bytes` are means over the runs in
-        which all parties decided; all three have intervals. `formula` is the theoretical number of messages, or missing
-        if there is no formula. It is exact if all inputs are equal and each message takes one round. `formula_applies`
-        is true if all inputs are 1, and each message takes one round on a complete network.
+        the number of faults that the protocol is set up to tolerate. `exact` is a share, and `messages` and `bytes` are
+        means over the runs in which all parties decided; all three have intervals. `formula` is the theoretical number
+        of messages, or missing if there is no formula. It is exact if all inputs are equal and each message takes one
+        round. `formula_applies` is true if all inputs are 1, and each message takes one round on a complete network.
     """
     runs = without_traitors(described(runs))
     waits = runs["undecided"].fillna(0).astype(int) > 0

@@ -37,10 +37,9 @@ def nemesis(runs: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `protocol`, `nemesis` and the other settings that vary. `runs` is
-        the number of finished runs, and `failed` the number of all others. `safe` and `answered` are shares of runs.
-        `latency`, `latency_max` (the longest latency in a run), `unanswered`, `throughput` and `reigns` are means. All
-        seven have intervals. `covered` and `broken` are numbers of runs.
+        The table has one row for each combination of `protocol`, `nemesis` and the other settings that vary. `safe` and
+        `answered` are shares of runs. `latency`, `latency_max` (the longest latency in a run), `unanswered`,
+        `throughput` and `reigns` are means. All seven have intervals. `covered` and `broken` are numbers of runs.
     """
     runs = described(runs)
     runs = runs.assign(nemesis=nemeses(runs), unanswered=1 - runs["answered"] / runs["asked"])

@@ -34,11 +34,10 @@ def optimisers(runs: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `algorithm` and the other settings that vary. `runs` is the number
-        of finished runs, and `failed` the number of all others. `valid`, `agreed` and `optimal` are shares of runs.
-        `distance` is the mean distance of the worst honest estimate from the optimum. `optimal_steps` is the mean
-        number of steps until all honest estimates were optimal, in runs that ended with an optimal result. `messages`
-        is the mean number of messages. All six have intervals.
+        The table has one row for each combination of `algorithm` and the other settings that vary. `valid`, `agreed`
+        and `optimal` are shares of runs. `distance` is the mean distance of the worst honest estimate from the optimum.
+        `optimal_steps` is the mean number of steps until all honest estimates were optimal, in runs that ended with an
+        optimal result. `messages` is the mean number of messages. All six have intervals.
     """
     runs = described(runs)
     return summarise(

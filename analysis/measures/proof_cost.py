@@ -35,13 +35,13 @@ def proof_cost(runs: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `keys` (number of blocks) and the other settings that vary. `runs`
-        is the number of finished runs, and `failed` the number of all others. `hashes` and `proof_bytes` (the size of
-        the proof) are means for an accepted claim, and `hashes_read` is the mean number of all hashes for a read,
-        including rejected claims; all three have intervals. `hashes_max` is the greatest number of hashes for an
-        accepted claim. `mean_path` and `longest` are the mean and the greatest length of a path in theory. `claims` is
-        the number of checked claims, and `lies` is the number of false ones. `believed` is the number of accepted lies,
-        and `broken` is the number of accepted lies in runs within the proven bounds.
+        The table has one row for each combination of `keys` (number of blocks) and the other settings that vary.
+        `hashes` and `proof_bytes` (the size of the proof) are means for an accepted claim, and `hashes_read` is the
+        mean number of all hashes for a read, including rejected claims; all three have intervals. `hashes_max` is the
+        greatest number of hashes for an accepted claim. `mean_path` and `longest` are the mean and the greatest length
+        of a path in theory. `claims` is the number of checked claims, and `lies` is the number of false ones.
+        `believed` is the number of accepted lies, and `broken` is the number of accepted lies in runs within the proven
+        bounds.
 
     Notes
     -----

@@ -44,10 +44,10 @@ def proposer_share(runs: DataFrame) -> DataFrame:
     DataFrame
         The table has one row for each combination of `recognition` (the rule that chooses the proposer), `quota`,
         `discount`, `nodes` (number of members), `needed` (votes that pass a proposal) and the other settings that vary.
-        `runs` is the number of finished runs, and `failed` the number of all others. `at_once` and `exact` are shares
-        of runs. `proposer_share`, `partner_share`, `coalition` and `welfare` are means. All six have intervals.
-        `theory` is the proposer's theoretical share, or missing if it is unknown. If members differ, it is the mean
-        over the proposers, and `exact` compares each run with the theoretical share of its own proposer.
+        `at_once` and `exact` are shares of runs. `proposer_share`, `partner_share`, `coalition` and `welfare` are
+        means. All six have intervals. `theory` is the proposer's theoretical share, or missing if it is unknown. If
+        members differ, it is the mean over the proposers, and `exact` compares each run with the theoretical share of
+        its own proposer.
     """
     runs = described(runs)
     runs = runs.assign(nodes=number_of_parties(runs), needed=_needed(runs))

@@ -52,10 +52,9 @@ def protocol_threshold(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `protocol`, `traitors`, `nodes` and the other settings that vary.
-        `runs` is the number of finished runs, and `failed` the number of all others. `solved` and `unsafe` are shares
-        of runs, with intervals. A run is unsafe if it violated agreement, validity or integrity. `worst` is the share
-        of solved runs under the most harmful conduct and placement, and `worst_attack` names these two. `least` is the
-        smallest n that reaches the proven bound.
+        `solved` and `unsafe` are shares of runs, with intervals. A run is unsafe if it violated agreement, validity or
+        integrity. `worst` is the share of solved runs under the most harmful conduct and placement, and `worst_attack`
+        names these two. `least` is the smallest n that reaches the proven bound.
 
         `covered` is the number of runs within the proven bound. `broken` is the number of covered runs that violated
         safety or a guaranteed termination, and `first_broken` is the run number of the first one. `open` is the number

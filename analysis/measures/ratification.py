@@ -58,12 +58,11 @@ def ratification(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `nodes` (number of countries), `protocol`, `needed` (votes that
-        ratify a deal), `conduct`, `proposer` (honest or traitor), `traitors` and the other settings that vary. `runs`
-        is the number of finished runs, and `failed` the number of all others. `ratified`, `conflict`, `blocked` and
-        `forced` are shares of runs. `honest_gain` and `traitor_gain` are mean gains, and `honest_due` and `traitor_due`
-        are the mean gains if there are no traitors. These eight and `traitor_change` have intervals. `theory` is the
-        theoretical probability of ratification, or missing if it is unknown. `within` and `traitor_change_sure` are
-        true or false. `safe` and `live` are numbers of traitors.
+        ratify a deal), `conduct`, `proposer` (honest or traitor), `traitors` and the other settings that vary.
+        `ratified`, `conflict`, `blocked` and `forced` are shares of runs. `honest_gain` and `traitor_gain` are mean
+        gains, and `honest_due` and `traitor_due` are the mean gains if there are no traitors. These eight and
+        `traitor_change` have intervals. `theory` is the theoretical probability of ratification, or missing if it is
+        unknown. `within` and `traitor_change_sure` are true or false. `safe` and `live` are numbers of traitors.
     """
     runs = treaties(runs)
     runs = with_sizes(

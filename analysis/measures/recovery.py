@@ -34,12 +34,11 @@ def recovery(runs: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `recovery`, `processes` and the other settings that vary. `runs`
-        is the number of finished runs, and `failed` the number of all others. `recovered`, `inconsistent` and
-        `repeated` are shares of runs. `recovery_time` (rounds until the deadlock ended) and `restarts` are means. All
-        five have intervals. `rounds_theory` and `fails_theory` are the theoretical mean time and probability of a
-        failure. `within` is false if the mean time differs significantly from theory (5 % level, with Holm's correction
-        for the number of rows).
+        The table has one row for each combination of `recovery`, `processes` and the other settings that vary.
+        `recovered`, `inconsistent` and `repeated` are shares of runs. `recovery_time` (rounds until the deadlock ended)
+        and `restarts` are means. All five have intervals. `rounds_theory` and `fails_theory` are the theoretical mean
+        time and probability of a failure. `within` is false if the mean time differs significantly from theory (5 %
+        level, with Holm's correction for the number of rows).
     """
     runs = described(runs)
     by = factors(runs, "recovery", "processes")

@@ -45,8 +45,7 @@ def reputation(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `market`, `rule`, `traitors` and the other settings that vary.
-        `runs` is the number of finished runs, and `failed` the number of all others. `gain`, `banned_honest` and
-        `banned_traitors` (numbers of banned traders) are means with intervals. The measure `reputation-limits` compares
-        the markets after the first one.
+        `gain`, `banned_honest` and `banned_traitors` (numbers of banned traders) are means with intervals. The measure
+        `reputation-limits` compares the markets after the first one.
     """
     return table_of(runs)

@@ -44,10 +44,9 @@ def robustness(runs: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `network` and the other settings that vary. `runs` is the number
-        of finished runs, and `failed` the number of all others. `r_robustness` and `guaranteed` are missing if they are
-        unknown. For a random network, they are the minimum over at most three draws. `bore`, `first_failure`, `beyond`,
-        `split` and `unfinished` describe the runs.
+        The table has one row for each combination of `network` and the other settings that vary. `r_robustness` and
+        `guaranteed` are missing if they are unknown. For a random network, they are the minimum over at most three
+        draws. `bore`, `first_failure`, `beyond`, `split` and `unfinished` describe the runs.
 
     Notes
     -----

@@ -26,11 +26,10 @@ def sampling(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `voters`, `traitors` (number of liars) and the other settings that
-        vary. `runs` is the number of finished runs, and `failed` the number of all others. `decided` is the share of
-        runs in which all honest voters decided before the step limit, and `disagreed` the share in which some of them
-        decided differently. `decision_time` is the mean time until the last decision in rounds, in runs in which all
-        decided. It is a lower bound if `decided` is below 1. `messages` is the mean number of messages for each voter.
-        All four have intervals.
+        vary. `decided` is the share of runs in which all honest voters decided before the step limit, and `disagreed`
+        the share in which some of them decided differently. `decision_time` is the mean time until the last decision in
+        rounds, in runs in which all decided. It is a lower bound if `decided` is below 1. `messages` is the mean number
+        of messages for each voter. All four have intervals.
     """
     runs = described(runs)
     by = factors(runs, "voters", "traitors")

@@ -33,15 +33,15 @@ def scaling(runs: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        The table has one row for each combination of `ledger`, `nodes` and the other settings that vary. `runs` is the
-        number of finished runs, and `failed` the number of all others. `throughput` (transactions per round), `latency`
-        (rounds), `stale` (share of blocks) and `messages` (for each transaction) are means. `safe` is the share of runs
-        in which the liars did not replace final transactions, and `live` the share in which they could not stop the
-        ledger. All six have intervals. Runs of this version also have the means `attack_success` (probability that
-        liars replace a final transaction) and `tied_latency`, and the share `untied_live`. For Snowball, `tied_latency`
-        and `live` are measured with a conflicting block, and `latency` and `untied_live` without one. `messages_theory`
-        is the number of messages by the formula of the protocol; missing if there is none. The latency and the
-        throughput of proof of work follow from the parameters `interval` and `block`, which are inputs.
+        The table has one row for each combination of `ledger`, `nodes` and the other settings that vary. `throughput`
+        (transactions per round), `latency` (rounds), `stale` (share of blocks) and `messages` (for each transaction)
+        are means. `safe` is the share of runs in which the liars did not replace final transactions, and `live` the
+        share in which they could not stop the ledger. All six have intervals. Runs of this version also have the means
+        `attack_success` (probability that liars replace a final transaction) and `tied_latency`, and the share
+        `untied_live`. For Snowball, `tied_latency` and `live` are measured with a conflicting block, and `latency` and
+        `untied_live` without one. `messages_theory` is the number of messages by the formula of the protocol; missing
+        if there is none. The latency and the throughput of proof of work follow from the parameters `interval` and
+        `block`, which are inputs.
     """
     runs = with_sizes(described(runs))
     by = factors(runs, "ledger", "nodes")

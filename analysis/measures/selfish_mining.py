@@ -25,12 +25,11 @@ def selfish_mining(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `share` (the miner's share of the computing power), `gamma` and
-        the other settings that vary. `runs` is the number of finished runs, and `failed` the number of all others.
-        `revenue` is the mean share of blocks in the longest chain that the miner found, and `income` the mean number of
-        these blocks per intended interval. Both have intervals. The share matters if the difficulty adjusts, because
-        the chain then always grows at the same speed. `revenue_theory` is the theoretical share of a very long run; it
-        is missing if blocks have delays. `within` is false if the revenue differs significantly from theory (5 % level,
-        with Holm's correction for the number of rows).
+        the other settings that vary. `revenue` is the mean share of blocks in the longest chain that the miner found,
+        and `income` the mean number of these blocks per intended interval. Both have intervals. The share matters if
+        the difficulty adjusts, because the chain then always grows at the same speed. `revenue_theory` is the
+        theoretical share of a very long run; it is missing if blocks have delays. `within` is false if the revenue
+        differs significantly from theory (5 % level, with Holm's correction for the number of rows).
     """
     runs = described(runs)
     by = factors(runs, "share", "gamma")

@@ -27,11 +27,11 @@ def shards(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `nodes`, `shards`, `traitors` (number of liars) and the other
-        settings that vary. `runs` is the number of finished runs, and `failed` the number of all others. `throughput`
-        is the mean number of transactions that safe shards process in an epoch. `unsafe` is the share of shards with
-        too many liars, and `any_unsafe` the share of epochs with such a shard. All three have intervals. Their
-        theoretical values are `throughput_theory`, `unsafe_theory` and `any_unsafe_theory`. `within` is false if
-        `unsafe` differs significantly from theory (5 % level, with Holm's correction for the number of rows).
+        settings that vary. `throughput` is the mean number of transactions that safe shards process in an epoch.
+        `unsafe` is the share of shards with too many liars, and `any_unsafe` the share of epochs with such a shard. All
+        three have intervals. Their theoretical values are `throughput_theory`, `unsafe_theory` and `any_unsafe_theory`.
+        `within` is false if `unsafe` differs significantly from theory (5 % level, with Holm's correction for the
+        number of rows).
     """
     runs = described(runs)
     by = factors(runs, "nodes", "shards", "traitors")

@@ -25,11 +25,10 @@ def stale_blocks(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `interval` (mean time between two blocks), `share` (share of the
-        computing power that miner 0 has) and the other settings that vary. `runs` is the number of finished runs, and
-        `failed` the number of all others. `lag` is the mean time that a block takes to a random miner. `stale` is the
-        mean share of stale blocks, and `longest_branch` the mean length of the longest stale branch. All three have
-        intervals. `stale_theory` is the theoretical share, which is an approximation; it is missing if a miner attacks
-        or the difficulty adjusts.
+        computing power that miner 0 has) and the other settings that vary. `lag` is the mean time that a block takes to
+        a random miner. `stale` is the mean share of stale blocks, and `longest_branch` the mean length of the longest
+        stale branch. All three have intervals. `stale_theory` is the theoretical share, which is an approximation; it
+        is missing if a miner attacks or the difficulty adjusts.
     """
     runs = described(runs)
     by = factors(runs, "interval", "share")

@@ -46,9 +46,9 @@ def tolerance(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `rule`, `network`, `traitors` and the other settings that vary.
-        `runs` is the number of finished runs, and `failed` the number of all others. `tolerated` is the share of runs
-        that agreed and stayed valid, with its interval. `most_traitors` is the largest number of traitors up to which
-        this share is 1 with the row's other settings. It is missing if the share is below 1 with the fewest traitors.
+        `tolerated` is the share of runs that agreed and stayed valid, with its interval. `most_traitors` is the largest
+        number of traitors up to which this share is 1 with the row's other settings. It is missing if the share is
+        below 1 with the fewest traitors.
     """
     runs = described(runs)
     by = factors(runs, "rule", "network", "traitors")

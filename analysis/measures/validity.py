@@ -29,8 +29,7 @@ def validity(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `rule`, `network`, `traitors` and the other settings that vary.
-        `runs` is the number of finished runs, and `failed` the number of all others. `valid` is the share, with its
-        interval.
+        `valid` is the share, with its interval.
     """
     runs = described(runs)
     require(runs, ("traitors", "rule"), "measure validity")

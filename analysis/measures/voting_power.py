@@ -33,9 +33,8 @@ def voting_power(runs: DataFrame, parties: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each member (`party`, `label`, `weight`), number of votes that pass a proposal
-        (`needed`) and combination of the settings that vary. `runs` is the number of finished runs, and `failed` the
-        number of all others. `share` is a mean with an interval. `expected_share`, `vote_share`, `shapley_shubik` and
-        `banzhaf` follow.
+        (`needed`) and combination of the settings that vary. `share` is a mean with an interval. `expected_share`,
+        `vote_share`, `shapley_shubik` and `banzhaf` follow.
     """
     runs = described(runs)
     settings = factors(runs, "quota")

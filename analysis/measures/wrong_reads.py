@@ -68,11 +68,10 @@ def wrong_reads(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `protocol`, `nodes`, `traitors`, `conduct` and the other settings
-        that vary. `runs` is the number of finished runs, and `failed` the number of all others. `spoilt` is the share
-        of runs with a wrong read, with its interval. `reads` is the number of answered reads. `wrong` is the share of
-        them that was wrong, with its interval, and `blank` is the share that returned no value. `covered` is the number
-        of runs within the proven bounds, and `broken` is the number of covered runs that violated consistency or
-        durability. If the setting `reads` varies, its column is `read_share`.
+        that vary. `spoilt` is the share of runs with a wrong read, with its interval. `reads` is the number of answered
+        reads. `wrong` is the share of them that was wrong, with its interval, and `blank` is the share that returned no
+        value. `covered` is the number of runs within the proven bounds, and `broken` is the number of covered runs that
+        violated consistency or durability. If the setting `reads` varies, its column is `read_share`.
 
     Notes
     -----

@@ -156,6 +156,11 @@ def explain(kind: str, name: str) -> Iterator[str]:
     text = (entries.file(name).__doc__ or "").strip()
     if kind == "measure":  # the file has only a summary, and the function describes the table
         text += f"\n\n{cleandoc(entry.__doc__ or '')}"
+        # a measure that counts differently explains both columns
+        if entry.__module__.startswith("accord.") and "`failed`" not in text:
+            text += (
+                "\n\nThe column `runs` is the number of finished runs, and `failed` the number of all others."
+            )
     text = re.sub(r"\*\*([^*\n]+\.)\*\*", r"\1", text)  # remove the markup of bold text and of code
     yield re.sub(r"``([^`]+)``", r"\1", text)
     if kind == "study":

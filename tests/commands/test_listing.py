@@ -87,6 +87,7 @@ def test_show_of_a_measure_names_its_result_columns_and_its_input_columns(
     assert called("show", f"measure:{name}") == 0
     returns = capsys.readouterr().out.partition("\nReturns\n")[2]
     assert all(f"`{column}`" in returns for column in results)
+    assert returns.count("`failed`") == 1
     assert returns.endswith(f"\nInput columns: {inputs}\n")
 
 
