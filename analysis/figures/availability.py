@@ -6,16 +6,13 @@ from matplotlib.ticker import PercentFormatter
 from pandas import DataFrame, isna
 
 from ..drawing.labels import number, plural
-from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
+from ..drawing.style import BLACK, colour_of, marker_of
 from ..drawing.undecided import note
 from ..measures.availability import availability as measured
 from ..theory.quorums import available
 from . import Overview, figure
 
 __all__ = ["availability"]
-
-_COLOURS = (BLUE, VERMILION, GREEN, ORANGE, PURPLE, BLACK)
-_MARKERS = "os^Dv<"
 
 
 @figure(
@@ -44,7 +41,7 @@ def availability(runs: DataFrame, *, ax: Axes) -> None:
     several = table.groupby("nodes")["f"].nunique(dropna=False).max() > 1
     for place, (_, part) in enumerate(table.groupby(["protocol", "nodes", "f"], dropna=False)):
         protocol, n, f = part[["protocol", "nodes", "f"]].iloc[0]
-        colour, marker = _COLOURS[place % len(_COLOURS)], _MARKERS[place % len(_MARKERS)]
+        colour, marker = colour_of(place), marker_of(place)
         label = f"n = {n}, f = {number(f) or 'number of traitors'}" if several else f"n = {n}"
         known = part[part["available"].notna()]
         found = known["available"].to_numpy()

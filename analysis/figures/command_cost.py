@@ -6,20 +6,19 @@ from typing import Any
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure as Page
 from matplotlib.lines import Line2D
-from matplotlib.ticker import FixedLocator, LogLocator, NullFormatter, StrMethodFormatter
+from matplotlib.ticker import LogLocator, NullFormatter, StrMethodFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
 from ..drawing.labels import heading, level_labels
-from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, VERMILION
+from ..drawing.levels import log_axis
+from ..drawing.style import GREY, colour_of, marker_of
 from ..measures.command_cost import command_cost as measured
 from ..runs.scenarios import finished_runs
 from . import Overview, figure
 
 __all__ = ["command_cost"]
 
-_COLOURS = (BLUE, VERMILION, GREEN, ORANGE, BLACK)
-_MARKERS = "osD^v"
 _MESSAGES, _DELAYS, _BYTES = "messages_per_command", "rounds_to_the_answer", "bytes_per_command"
 _COLUMNS = {
     _MESSAGES: ("messages", "formula"),
@@ -79,16 +78,11 @@ def command_cost(runs: DataFrame, *, ax: Axes) -> None:
     labels = level_labels(table["protocol"])
     for place, (protocol, label) in enumerate(labels.items()):
         part = table[table["protocol"] == protocol].sort_values("nodes")
-        colour, marker = _COLOURS[place % len(_COLOURS)], _MARKERS[place % len(_MARKERS)]
+        colour, marker = colour_of(place), marker_of(place)
         ax.plot(part["nodes"], part[measured_column], marker, color=colour, markersize=3.4, label=label)
         if formula is not None:
             ax.plot(part["nodes"], part[formula], "--", color=colour, linewidth=0.9, zorder=1)
-    ns = sorted(set(table["nodes"].astype(int)))
-    ax.set_xscale("log")
-    ax.xaxis.set_major_locator(FixedLocator(ns))
-    ax.xaxis.set_major_formatter(StrMethodFormatter("{x:g}"))
-    ax.xaxis.set_minor_formatter(NullFormatter())
-    ax.xaxis.set_minor_locator(FixedLocator([]))
+    log_axis(ax, table["nodes"].astype(int))
     if cost == _DELAYS:
         ax.set_ylim(0, 1.1 * table[measured_column].max())
     else:

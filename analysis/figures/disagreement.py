@@ -11,7 +11,7 @@ from pandas import DataFrame, Index, concat
 from ...experiments.result import Result
 from ...models.declarations import Theory
 from ..drawing.labels import axis_label, plural
-from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, VERMILION
+from ..drawing.style import BLACK, colour_of
 from ..runs.frames import marked_rows
 from ..runs.scenarios import beside_runs, finished_runs, origin, recorded_model
 from ..runs.starts import starts
@@ -20,7 +20,6 @@ from . import figure
 
 __all__ = ["disagreement"]
 
-_COLOURS = (BLUE, VERMILION, GREEN, ORANGE)
 _POINTS = 250  # a line has at most 2 * _POINTS points; more points would not be visible
 
 
@@ -74,25 +73,25 @@ def disagreement(steps: DataFrame, *, ax: Axes) -> None:
     """
     cases = _by_traitors(steps)
     end = min(int(steps["step"].max()), 3 * int(cases[0][1]["step"].max()))
-    for colour, (traitors, part) in zip(np.resize(_COLOURS, len(cases)), cases, strict=True):
+    for place, (traitors, part) in enumerate(cases):
         stride = max(1, end // _POINTS)
         shown = part.loc[(part["step"] <= end) & (part["disagreement"] > 0), ["run", "step", "disagreement"]]
         shown = shown[shown["step"] % stride == 0]
         runs = part["run"].nunique()
         look: Any = {"linewidth": 0.5, "alpha": 0.5} if runs > 1 else {"linewidth": 1.2}
-        ax.add_collection(LineCollection(_lines(shown), color=colour, zorder=2, **look))
-        ax.plot([], [], color=colour, label=_named(traitors))
+        ax.add_collection(LineCollection(_lines(shown), color=colour_of(place), zorder=2, **look))
+        ax.plot([], [], color=colour_of(place), label=_named(traitors))
     ax.autoscale_view()
     ax.set_yscale("log")
     ax.set_xlim(0, max(end, 1))
     limits = ax.get_ylim()
-    for colour, (_, part) in zip(np.resize(_COLOURS, len(cases)), cases, strict=True):
+    for place, (_, part) in enumerate(cases):
         lines = _theory(part)
         if lines:
             ks = np.linspace(0, min(end, part["step"].max()), _POINTS)
             slowest = np.max([line.at(ks) for line in lines], axis=0)
             label = f"Spectral {'bound' if all(line.is_bound for line in lines) else 'rate'}, slowest run"
-            ax.plot(ks, slowest, "--", color=colour, linewidth=0.9, zorder=3)
+            ax.plot(ks, slowest, "--", color=colour_of(place), linewidth=0.9, zorder=3)
             ax.plot([], [], "--", color=BLACK, linewidth=0.9, label=label)
             limits = limits[0], max(limits[1], 2 * slowest[0])
     ax.set_ylim(limits)

@@ -6,7 +6,7 @@ from pandas import DataFrame
 
 from ...models.deals.inequality import lorenz as curve_of
 from ..drawing.labels import level_labels
-from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
+from ..drawing.style import BLACK, GREY, colour_of
 from ..runs.frames import at_the_end
 from ..subjects.exchange import pays, runs_with_wealth
 from ..theory.wealth import geometric_lorenz
@@ -14,7 +14,6 @@ from . import Overview, figure
 
 __all__ = ["lorenz"]
 
-_COLOURS = (BLUE, VERMILION, GREEN, ORANGE, PURPLE)
 _SHARES = np.linspace(0, 1, 201)
 
 
@@ -47,7 +46,7 @@ def lorenz(parties: DataFrame, *, ax: Axes) -> None:
     ax.plot([0, 1], [0, 1], color=GREY, linewidth=0.5, label="Equal wealth")
     for place, ((exchange, endowment), part) in enumerate(cases):
         words = [exchanges[exchange]] * (len(exchanges) > 1) + [endowments[endowment]] * (len(endowments) > 1)
-        colour = _COLOURS[place % len(_COLOURS)]
+        colour = colour_of(place)
         held = [run["wealth"].to_numpy(dtype=float) for _, run in part.groupby("run", sort=False)]
         curves = [np.interp(_SHARES, np.linspace(0, 1, len(each) + 1), curve_of(each)) for each in held]
         ax.plot(_SHARES, np.mean(curves, axis=0), color=colour, label=", ".join(words) or "Runs")

@@ -9,15 +9,13 @@ from pandas import DataFrame
 from ...experiments.result import Result
 from ...models.bargaining.domains.random import Random
 from ..drawing.labels import plural
-from ..drawing.style import BLUE, GREEN, ORANGE, PURPLE
+from ..drawing.style import colour_of, marker_of
 from ..runs.scenarios import finished_runs, values
 from ..statistics.summary import summarise
 from ..subjects.tournaments import require_two_sides
 from . import Overview, figure
 
 __all__ = ["negotiation_welfare"]
-
-_COLOURS, _MARKERS = (BLUE, ORANGE, GREEN, PURPLE), "osD^v"
 
 
 def _cases(result: Result) -> DataFrame:
@@ -60,7 +58,7 @@ def negotiation_welfare(runs: DataFrame, *, ax: Axes) -> None:
     runs = runs.assign(issues=_places(runs)["issues"])
     counts: Sequence[int] = sorted(set(runs["issues"]))
     for place, issues in enumerate(counts):
-        colour = _COLOURS[place % len(_COLOURS)]
+        colour = colour_of(place)
         part = runs[runs["issues"] == issues]
         points = summarise(part, ["domain"], means=["opposition", "efficiency"]).dropna(subset="efficiency")
         points = points.sort_values("opposition", kind="stable")
@@ -71,7 +69,7 @@ def negotiation_welfare(runs: DataFrame, *, ax: Axes) -> None:
             x,
             points["efficiency"],
             "-",
-            marker=_MARKERS[place % len(_MARKERS)],
+            marker=marker_of(place),
             color=colour,
             markersize=3,
             linewidth=0.9,

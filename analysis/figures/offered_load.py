@@ -7,7 +7,7 @@ from pandas import DataFrame, concat
 from ...agents.errors import InputError
 from ...experiments.result import Result
 from ..drawing.labels import axis_label, level_labels, plural
-from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
+from ..drawing.style import BLACK, GREY, colour_of, marker_of
 from ..drawing.undecided import note
 from ..runs.scenarios import finished_runs
 from ..statistics.summary import summarise
@@ -15,8 +15,6 @@ from . import Overview, figure
 
 __all__ = ["offered_load"]
 
-_COLOURS = (BLUE, ORANGE, GREEN, PURPLE)
-_MARKERS = "osD^"
 _QUANTITIES = {"throughput": "throughput in commands per round", "latency": "mean latency in rounds"}
 
 
@@ -58,7 +56,7 @@ def offered_load(runs: DataFrame, *, ax: Axes) -> None:
     if quantity == "throughput":
         ax.plot(loads, loads, "--", color=GREY, linewidth=0.8, zorder=1)
     for place, (protocol, label) in enumerate(level_labels(runs["protocol"]).items()):
-        colour, marker = _COLOURS[place % len(_COLOURS)], _MARKERS[place % len(_MARKERS)]
+        colour, marker = colour_of(place), marker_of(place)
         some = runs[(runs["protocol"] == protocol) & runs[quantity].notna()]
         if not len(some):
             continue
