@@ -12,7 +12,7 @@ from ...agents.errors import InputError, quoted
 if TYPE_CHECKING:
     from ...experiments.result import Result
 
-__all__ = ["at_the_end", "finished", "group_numbers", "marked_rows", "require", "require_model"]
+__all__ = ["as_floats", "at_the_end", "finished", "group_numbers", "marked_rows", "require", "require_model"]
 
 
 def require(frame: pd.DataFrame, columns: Iterable[str], asker: str) -> None:
@@ -92,3 +92,8 @@ def group_numbers(frame: pd.DataFrame, by: Iterable[str]) -> "pd.Series[int]":
 def at_the_end(recorded: pd.DataFrame) -> pd.DataFrame:
     """Return the rows of each run's last step from a frame of steps or parties."""
     return recorded[recorded["step"] == recorded.groupby("run")["step"].transform("max")]
+
+
+def as_floats(column: pd.Series) -> "pd.Series[float]":
+    """Return a column as plain floats, with NaN for missing values."""
+    return pd.Series(column.to_numpy(dtype=float, na_value=np.nan), index=column.index)

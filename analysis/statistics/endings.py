@@ -41,7 +41,7 @@ from ...experiments.frames.outcomes import (
 from ...experiments.frames.summary_names import GAPS
 from ...experiments.user_code.loading import known_model
 from ..drawing.labels import heading, plural
-from ..runs.frames import require
+from ..runs.frames import as_floats, require
 from ..runs.quantities import Quantity, quantities
 from ..runs.scenarios import recorded_model
 
@@ -139,7 +139,7 @@ def outcome_of(runs: pd.DataFrame, name: str, *, as_stored: bool = False) -> Out
     if not pd.api.types.is_numeric_dtype(column) and has_verdicts(column):
         return held(runs, name)
     try:
-        values = pd.Series(column.to_numpy(dtype=float, na_value=np.nan), index=runs.index).where(is_ok(runs))
+        values = as_floats(column).where(is_ok(runs))
     except (TypeError, ValueError):
         kind = "lists" if has_lists(column) else "texts"
         raise InputError(
@@ -254,7 +254,7 @@ def _of_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome:
         return held(runs, *quantity.properties, fails=quantity.fails(runs) if quantity.fails else None)
     ok = is_ok(runs)
     given = quantity.of(runs[ok]).reindex(runs.index) if ok.any() else pd.Series(np.nan, index=runs.index)
-    values = pd.Series(given.to_numpy(dtype=float, na_value=np.nan), index=runs.index)
+    values = as_floats(given)
     if quantity.is_duration:
         return Outcome(values, False, {"unfinished": (values.isna() & ok) | is_cut(runs)})
     gaps = {"missing": values.isna() & ok}

@@ -11,7 +11,7 @@ from ...agents.errors import InputError, quoted
 from ...experiments.frames.outcomes import has_lists, is_unfinished
 from ...experiments.frames.summary_names import summary_names
 from ..drawing.labels import level_labels, number, panel_title, plural
-from ..runs.frames import finished, group_numbers, require
+from ..runs.frames import as_floats, finished, group_numbers, require
 from ..runs.scenarios import Row, recorded_model, settings
 from .endings import GAPS, Outcome, is_cut, outcome_of
 from .intervals import mean_intervals, share_interval
@@ -171,8 +171,7 @@ def summarise(
 def _share(runs: pd.DataFrame, ended: pd.DataFrame, name: str, given: Values | Outcome) -> Outcome:
     if isinstance(given, Outcome):
         return given
-    flags = _evaluated(runs, ended, name, given)
-    values = pd.Series(flags.to_numpy(dtype=float, na_value=np.nan), index=flags.index)
+    values = as_floats(_evaluated(runs, ended, name, given))
     return Outcome(values, True, {"inconclusive": values.isna()}, (0, 1))
 
 
@@ -180,8 +179,7 @@ def _mean(runs: pd.DataFrame, ended: pd.DataFrame, name: str, given: Values | Ou
     """Return the values of a mean. Only a column can be known as a duration."""
     if isinstance(given, Outcome):
         return given
-    numbers = _evaluated(runs, ended, name, given)
-    values = pd.Series(numbers.to_numpy(dtype=float, na_value=np.nan), index=numbers.index)
+    values = as_floats(_evaluated(runs, ended, name, given))
     is_duration = isinstance(given, str) and given in runs.columns and is_unfinished(runs, given) is not None
     gaps = outcome_of(runs, str(given)).gaps if is_duration else {}
     return Outcome(values, False, {gap: marks for gap, marks in gaps.items() if gap == "unfinished"})

@@ -7,6 +7,7 @@ The functions here count with the right number.
 import numpy as np
 import pandas as pd
 
+from ..runs.frames import as_floats
 from ..runs.verdicts import is_blocked, safety_properties
 from .endings import Outcome, at_steps, counts_in_words, held, is_cut
 
@@ -30,14 +31,14 @@ def awaited(runs: pd.DataFrame, happened: pd.Series) -> Outcome:
     >>> awaited(runs, runs["deals"] > 0).values.tolist()
     [0.0, nan, 1.0]
     """
-    values = _numbers(happened).reindex(runs.index)
+    values = as_floats(happened).reindex(runs.index)
     is_open = is_cut(runs) & (values != 1)
     return Outcome(values.mask(is_open), True, {"inconclusive": is_open}, (0, 1))
 
 
 def duration(values: pd.Series, unfinished: pd.Series, least: float | None = 0) -> Outcome:
     """Return some times, which are at least `least`. The mean is a lower bound if it has `unfinished` runs."""
-    return Outcome(_numbers(values), False, {"unfinished": _numbers(unfinished) == 1}, (least, None))
+    return Outcome(as_floats(values), False, {"unfinished": as_floats(unfinished) == 1}, (least, None))
 
 
 def opposite(outcome: Outcome) -> Outcome:
@@ -88,7 +89,3 @@ def by_step(steps: pd.DataFrame, column: str) -> pd.DataFrame:
     last = steps.drop_duplicates("run", keep="last")
     runs = last.filter(["run", "max_steps"]).assign(steps=last["step"]).set_index(last["run"].to_numpy())
     return at_steps(steps, runs if "max_steps" in runs else runs[["run"]], column, np.unique(steps["step"])).T
-
-
-def _numbers(values: pd.Series) -> "pd.Series[float]":
-    return pd.Series(values.to_numpy(dtype=float, na_value=np.nan), index=values.index)
