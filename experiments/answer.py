@@ -90,6 +90,3 @@ class Answer(Parameters):
             if form and len(form) > 5:  # a folder of unknown origin could ask for a huge text
                 raise InputError(f"the format {quoted(form)} is too long; use one such as .0% or ,.1f")
         return self
-
-    def __str__(self) -> str:
-        return self.text

@@ -9,7 +9,7 @@ from ..questions.tally import remark_on
 from ..runs.quantities import quantities
 from ..statistics.endings import outcome_of
 
-__all__ = ["AT_LEAST", "NO_VALUE", "cell_label", "is_share", "remark_with_ranges", "run_texts", "span"]
+__all__ = ["AT_LEAST", "NO_VALUE", "cell_label", "is_share", "remark_with_ranges", "run_texts"]
 
 AT_LEAST = "≥ "
 """The sign before a lower bound."""
@@ -46,15 +46,6 @@ def cell_label(value: str, valued: int, counts: Mapping[str, int]) -> str:
 def remark_with_ranges(counts: Mapping[str, int], *, advice: bool = True) -> str:
     """Return how many runs did not end normally. Unlike a question, a map has upper ends, which the text explains."""
     return remark_on({**counts, "value_upper": 0}, advice=advice)
-
-
-def span(lower: str, upper: str) -> str:
-    """Return the two ends of a share or a mean as one text.
-
-    >>> span("0 %", "70 %"), span("70 %", "70 %")
-    ('0–70 %', '70 %')
-    """
-    return lower if lower == upper else f"{lower.rstrip(' %')}–{upper}"
 
 
 def is_share(runs: pd.DataFrame, name: str) -> bool:

@@ -20,6 +20,7 @@ __all__ = [
     "range_of",
     "share",
     "shortened",
+    "span",
     "stacked",
 ]
 
@@ -244,6 +245,15 @@ def _named(level: Any, text: str, *, with_parameters: bool) -> str:
     proper = _PROPER.get(name, name.replace("-", " ").replace("_", " "))
     proper = proper[:1].upper() + proper[1:]
     return f"{proper} {rest}".strip() if with_parameters and rest else proper
+
+
+def span(lower: str, upper: str) -> str:
+    """Return the two ends of a share or a mean as one text.
+
+    >>> span("0 %", "70 %"), span("70 %", "70 %")
+    ('0–70 %', '70 %')
+    """
+    return lower if lower == upper else f"{lower.rstrip(' %')}–{upper}"
 
 
 def shortened(text: str, most: int) -> str:

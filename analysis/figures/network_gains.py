@@ -7,7 +7,6 @@ from matplotlib.colors import Normalize
 from matplotlib.figure import Figure as Page
 from pandas import DataFrame
 
-from ...experiments.result import Result
 from ...models.networks.network import Network
 from ..drawing.node_link import draw_links, ends_of_run, name_nodes, node_size
 from ..drawing.style import GREY, VALUES, VERMILION
@@ -15,10 +14,6 @@ from ..runs.scenarios import finished_runs
 from . import Overview, figure
 
 __all__ = ["network_gains"]
-
-
-def _cases(result: Result) -> DataFrame:
-    return finished_runs(result, ("odd_cycle", "network", "matching"), "figure network-gains")
 
 
 def _explain(page: Page, drawn: Sequence[Axes]) -> None:
@@ -36,7 +31,7 @@ def _explain(page: Page, drawn: Sequence[Axes]) -> None:
 @figure(
     features=("network", "deals"),
     needs=("party", "gain", "due", "traitor"),
-    cases=_cases,
+    cases=lambda result: finished_runs(result, ("odd_cycle", "network", "matching"), "figure network-gains"),
     rows="network",
     columns="matching",
     separates=(),

@@ -8,7 +8,6 @@ from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator
 from pandas import DataFrame
 
-from ...experiments.result import Result
 from ..drawing.market_curves import band, controls, curves
 from ..drawing.style import BLACK, GREY, PURPLE
 from ..runs.rebuilding import rebuild
@@ -24,14 +23,12 @@ _GAP: Final = 0.06  # width of the gap between the parts, divided by the width o
 _NAMED: Final = 8
 
 
-def _cases(result: Result) -> DataFrame:
-    return finished_runs(result, ("valuation", "trader", "seed", "replicate"), "figure supply-demand")
-
-
 @figure(
     features=("deals",),
     needs=("valuation", "trader", "seed", "replicate"),
-    cases=_cases,
+    cases=lambda result: finished_runs(
+        result, ("valuation", "trader", "seed", "replicate"), "figure supply-demand"
+    ),
     rows="valuation",
     columns="trader",
     separates=(),

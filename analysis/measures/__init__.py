@@ -16,7 +16,7 @@ Each measure has the name of its file. The names can therefore be listed without
 """
 
 from collections.abc import Callable, Collection, Sequence
-from functools import update_wrapper
+from functools import partial, update_wrapper
 from inspect import signature
 from typing import TYPE_CHECKING
 
@@ -79,7 +79,7 @@ class Measure:
         self.features, self.theory = members(Feature, features), members(Theory, theory)
         self.needs, self.needs_steps, self.needs_parties = map(tuple, (needs, needs_steps, needs_parties))
         self._cases = cases or (lambda runs: runs)
-        self._answer = answer
+        self._answer, self.has_words = answer, answer is not None
         self.check = check
         self.digest = digest or (lambda table: table)
         self._counted = counted or (lambda table: table)
@@ -97,11 +97,6 @@ class Measure:
     def title(self) -> str:
         """The line that says what the table compares: the first sentence of `caption`."""
         return "".join(self.caption.partition(". ")[:2]).strip()
-
-    @property
-    def has_words(self) -> bool:
-        """Whether the measure describes its table in its own words."""
-        return self._answer is not None
 
     def of(self, result: "Result", runs: "DataFrame | None" = None) -> "DataFrame":
         """Return the measure's table for a result, or for some of its runs.
@@ -202,19 +197,7 @@ def measure(
     check: "Callable[[DataFrame], Series[bool]] | None" = None,
 ) -> "Callable[[Callable[..., DataFrame]], Measure]":
     """Turn the decorated function into a measure. The parameters are those of `Measure`."""
-    return lambda take: Measure(
-        take,
-        features=features,
-        theory=theory,
-        needs=needs,
-        needs_steps=needs_steps,
-        needs_parties=needs_parties,
-        cases=cases,
-        answer=answer,
-        digest=digest,
-        counted=counted,
-        check=check,
-    )
+    return partial(Measure, **locals())
 
 
 measures: Catalogue[Measure] = Catalogue(__name__, "measure")

@@ -14,16 +14,12 @@ from . import measure
 __all__ = ["alternatives"]
 
 
-def _digest(table: DataFrame) -> DataFrame:
-    return digest_of(without_implied(table, "placement"), "gain", across="buyers")
-
-
 @measure(
     features=("deals",),
     theory=("bargaining",),
     needs=("run", "replicate", "rival_offers", "conduct", "traitors", "deals", "caught"),
     needs_parties=("run", "party", "side", "gain"),
-    digest=_digest,
+    digest=lambda table: digest_of(without_implied(table, "placement"), "gain", across="buyers"),
 )
 def alternatives(runs: DataFrame, parties: DataFrame) -> DataFrame:
     """Mean gain of the only seller, by its number of buyers, the kind of rival offers and the conduct of the traitors.

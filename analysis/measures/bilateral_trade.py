@@ -14,15 +14,11 @@ from . import measure
 __all__ = ["bilateral_trade"]
 
 
-def _digest(table: DataFrame) -> DataFrame:
-    return digest_of(table, "efficiency", "efficiency_formula", "traded", "trade_formula")
-
-
 @measure(
     features=("deals",),
     theory=("bargaining",),
     needs=("procedure", "tactic", "rivals", "domain", "deals", "welfare"),
-    digest=_digest,
+    digest=lambda table: digest_of(table, "efficiency", "efficiency_formula", "traded", "trade_formula"),
 )
 def bilateral_trade(runs: DataFrame) -> DataFrame:
     """Trades and gains in a sealed double auction with values and costs from [0, 1], compared with the equilibrium.

@@ -12,14 +12,10 @@ from . import measure
 __all__ = ["tournament"]
 
 
-def _digest(table: DataFrame) -> DataFrame:
-    return digest_of(table, "utility", "itself", "agreed", "best_to", keep="entry")
-
-
 @measure(
     features=("deals",),
     needs=("tactic", "rivals", "utility", "rival_utility", "deals", "tables"),
-    digest=_digest,
+    digest=lambda table: digest_of(table, "utility", "itself", "agreed", "best_to", keep="entry"),
 )
 def tournament(runs: DataFrame) -> DataFrame:
     """Mean utility of each tactic against all tactics, over both sides and all domains, in descending order.

@@ -9,7 +9,7 @@ from ..runs.scenarios import described, with_sizes
 from ..statistics.endings import held, outcome_of
 from ..statistics.intervals import share_interval
 from ..statistics.summary import factors, keys, summarise
-from ..statistics.tallies import decided
+from ..statistics.tallies import gap
 from ..subjects.guarantees import guarantee_counts
 from . import measure
 
@@ -93,7 +93,8 @@ def wrong_reads(runs: DataFrame) -> DataFrame:
     sums = runs.groupby(by, sort=False, dropna=False)[["answered_reads", "wrong_reads", "blank_reads"]].sum()
     reads, wrong, blank = (sums[each].to_numpy(dtype=int) for each in sums)
     some = np.where(reads > 0, reads, np.nan)
-    observed = decided(table, "spoilt").where((reads > 0) & table["spoilt_low"].notna(), 0)
+    decided = table["runs"] - gap(table, "spoilt", "untested", "inconclusive", "missing")
+    observed = decided.where((reads > 0) & table["spoilt_low"].notna(), 0)
     low, high = share_interval(np.nan_to_num(wrong / some) * observed, observed)
     return table.assign(
         reads=reads,

@@ -7,7 +7,7 @@ import numpy as np
 import pandas as pd
 
 from ...experiments.result import Result
-from ..drawing.labels import heading, number, plural, share
+from ..drawing.labels import heading, number, plural, share, span
 from ..pictures.factor_labels import run_labels, setting_name
 from ..runs.frames import group_numbers
 from ..statistics.directions import directions
@@ -55,18 +55,18 @@ class Comparison:
         ordered = cells.sort_values(["mean", "mean_upper"])
         highest = cells.sort_values(["mean_upper", "mean"])
         ends = dict.fromkeys(map(self._mean, (ordered.iloc[0], highest.iloc[-1])))
-        span = f"{'from ' if len(ends) > 1 else ''}{' to '.join(ends)} in {plural(len(cells), 'setting')}"
+        spread = f"{'from ' if len(ends) > 1 else ''}{' to '.join(ends)} in {plural(len(cells), 'setting')}"
         if self._pairs is None or (len(ends) == 1 and not self.differs):
-            return f"{self.title}: {span}."
+            return f"{self.title}: {spread}."
         alone = len(cells[cells["way"].isna() & ~self._is_baseline[cells.index]])
         unpaired = f" No pair has values in {plural(alone, 'other setting')}." if alone else ""
-        return self._changes(span) + (unpaired if self._cells["way"].notna().any() else "")
+        return self._changes(spread) + (unpaired if self._cells["way"].notna().any() else "")
 
-    def _changes(self, span: str) -> str:
+    def _changes(self, spread: str) -> str:
         cells, baseline = self._cells.dropna(subset="way"), self._baseline()
         if not self.differs:
             pairs = "No pair with {} has values" if cells.empty else "Each paired mean is the same as with {}"
-            return f"{self.title}: {span}. {pairs.format(baseline)}."
+            return f"{self.title}: {spread}. {pairs.format(baseline)}."
         levels = list(cells.groupby(self._names(self._compared), sort=False))
         if len(levels) > _NARROW:
             return f"{self.title}, compared with {baseline}: {self._counts(cells, is_single=False)}."
@@ -178,9 +178,7 @@ class Comparison:
 
     def _mean(self, cell: "pd.Series[Any]") -> str:
         lower, upper = self._number(cell["mean"]), self._number(cell["mean_upper"])
-        if cell["mean_unfinished"] > 0:
-            return f"≥ {lower}"
-        return lower if lower == upper else f"{lower.removesuffix(' %')}–{upper}"
+        return f"≥ {lower}" if cell["mean_unfinished"] > 0 else span(lower, upper)
 
     def _number(self, value: float) -> str:
         return share(value) if self._is_share else _rounded(value)

@@ -6,17 +6,14 @@ from dataclasses import dataclass, field
 import pandas as pd
 
 from ...experiments.frames.outcomes import is_ok
-from ..statistics.endings import is_cut
+from ..statistics.endings import RANGES, is_cut
 from .plain_text import escaped
 from .tables import markdown, plain
 
 __all__ = ["MOST_ROWS", "FirstScreen", "caveats_of"]
 
 MOST_ROWS = 12
-_SIGNS = {
-    "≥": "≥ marks a lower bound.",
-    "–": "A range such as a–b counts inconclusive runs first as failures, and then as successes.",
-}
+_SIGNS = {"≥": "≥ marks a lower bound.", "–": RANGES}
 
 
 @dataclass(frozen=True)

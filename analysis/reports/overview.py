@@ -10,7 +10,6 @@ from itertools import product
 from pathlib import Path
 from typing import Any
 
-import pandas as pd
 from matplotlib import pyplot as plt
 
 from ...agents.errors import InputError
@@ -28,7 +27,7 @@ from ..statistics.effects import effects
 from ..statistics.endings import outcome_of, title_of
 from ..statistics.of_result import summary_of, varied
 from .answer import Comparison
-from .document import figure_lines
+from .document import figure_lines, table_lines
 from .first_screen import FirstScreen, caveats_of
 from .methods import number_of_replicates
 from .plain_text import code, escaped
@@ -113,9 +112,7 @@ def _of_sample(
     found = effects(runs, varied(result), {name: outcome_of(runs, name).ends()[0] for name in names})
     if found.empty:
         return first, []
-    write_csv(found, folder / "tables" / "effects.csv")
-    whole = f"{_first_rows(found)}The table is also in [tables/effects.csv](tables/effects.csv)."
-    lines = ["## Which factor changes what", "", _EXPLAINED, "", *markdown(found), "", whole, ""]
+    lines = ["## Which factor changes what", "", *table_lines(found, _EXPLAINED, folder, "effects")]
     if has_pairs:
         return first, lines
     # a factor without any effect rarely explains more than this by chance
@@ -144,6 +141,7 @@ def _means(result: Result, names: Sequence[str], folder: Path) -> list[str]:
     text = latex_table(result, table, names) + "\n"
     (folder / "tables" / "means.tex").write_text(text, encoding="utf-8", newline="\n")
     brackets = "Brackets contain 95 % confidence intervals, and the numbers of runs that a mean leaves out."
+    cut = f"These are the first {ROWS} of {len(table)} rows. " if len(table) > ROWS else ""
     declared, runs = result.columns["runs"], finished(result.runs)
     items = [
         f"- **{escaped(axis_label(heading(name), declared[name].unit))}**: {escaped(declared[name].meaning)}."
@@ -162,14 +160,10 @@ def _means(result: Result, names: Sequence[str], folder: Path) -> list[str]:
         *markdown(for_readers(result, table, names), equal=True),
         "",
         *([*items, ""] if items else []),
-        f"{_first_rows(table)}For papers, this table is also in [tables/means.tex](tables/means.tex). "
+        f"{cut}For papers, this table is also in [tables/means.tex](tables/means.tex). "
         "[tables/means.csv](tables/means.csv) has all rows, and also the verdicts.",
         "",
     ]
-
-
-def _first_rows(table: pd.DataFrame) -> str:
-    return f"These are the first {ROWS} of {len(table)} rows. " if len(table) > ROWS else ""
 
 
 def _pictures(result: Result, outcomes: Sequence[str], folder: Path) -> Iterator[list[str]]:

@@ -12,10 +12,12 @@ from dataclasses import replace
 from functools import lru_cache
 from itertools import product
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ...agents.errors import InputError
 from ...experiments.folders.links import check_destination
+from ...experiments.result import Result
+from ...experiments.study import Study
 from ...experiments.user_code.provenance import accord_code
 from ...experiments.user_code.stored_files import without_folders
 from ..drawing.labels import heading, number, plural
@@ -34,10 +36,6 @@ from .sources import sources
 from .study_answer import columns_of, filled
 from .tables import write_latex
 
-if TYPE_CHECKING:
-    from ...experiments.result import Result
-    from ...experiments.study import Study
-
 __all__ = ["BUG", "fitting", "write_report"]
 
 _FAILURES = 5  # largest number of different errors in the report
@@ -45,8 +43,8 @@ _SAMPLE = 50  # approximate number of runs on which measures are tried
 
 
 def write_report(
-    result: "Result",
-    study: "Study",
+    result: Result,
+    study: Study,
     folder: Path | str,
     only: Mapping[str, Any] | None = None,
     *,
@@ -163,7 +161,7 @@ def write_report(
     return write_document(first, lines, folder / "report.md")
 
 
-def _main_table(result: "Result", study: "Study", measured: list[Section]) -> FirstScreen:
+def _main_table(result: Result, study: Study, measured: list[Section]) -> FirstScreen:
     """Return a first screen with the table of the first measure that could be computed."""
     caveats = caveats_of(result.runs)
     for name, part in zip(study.measures, measured, strict=True):
@@ -173,7 +171,7 @@ def _main_table(result: "Result", study: "Study", measured: list[Section]) -> Fi
 
 
 @lru_cache(maxsize=1)  # the report and the command line both call this
-def fitting(result: "Result") -> dict[str, tuple[str, ...]]:
+def fitting(result: Result) -> dict[str, tuple[str, ...]]:
     """Return the names of the measures and figures that work for a result.
 
     The keys are "measure" and "figure". Measures are tried on a sample of the runs.
@@ -188,7 +186,7 @@ def fitting(result: "Result") -> dict[str, tuple[str, ...]]:
     return fit
 
 
-def _available(result: "Result") -> Iterator[str]:
+def _available(result: Result) -> Iterator[str]:
     """Yield a sentence with the measures and figures that the user can select."""
     fit = fitting(result)
     available = " ".join(
@@ -219,7 +217,7 @@ def _tables(measured: list[Section]) -> list[str]:
 
 
 def _figures(
-    result: "Result", study: "Study", drawn: list[Section], folder: Path, general: list[str]
+    result: Result, study: Study, drawn: list[Section], folder: Path, general: list[str]
 ) -> list[str]:
     """Return the section of the report with the figures. It also names figures of earlier reports in the folder.
 
@@ -267,7 +265,7 @@ def _selected(only: Mapping[str, Any]) -> list[str]:
     return [f"The answer, the tables and the figures use only runs with {' and '.join(texts)}.", ""]
 
 
-def _failures(result: "Result") -> list[str]:
+def _failures(result: Result) -> list[str]:
     failed = result.failed
     if failed.empty:
         return []
@@ -292,7 +290,7 @@ def _failures(result: "Result") -> list[str]:
     ]
 
 
-def _citation(result: "Result", folder: Path) -> list[str]:
+def _citation(result: Result, folder: Path) -> list[str]:
     """Return the section of the report with the works to cite, and write them to a BibTeX file."""
     references = sources(result.runs)
     (folder / "citations.bib").write_text(references.bibtex() + "\n", encoding="utf-8", newline="\n")
@@ -306,7 +304,7 @@ def _citation(result: "Result", folder: Path) -> list[str]:
     ]
 
 
-def _changed_code(result: "Result") -> Iterator[str]:
+def _changed_code(result: Result) -> Iterator[str]:
     sessions = [each for each in result.sessions if each["runs"]] or result.sessions
     if any(each["code"]["accord"] != accord_code() for each in sessions):
         yield ""

@@ -5,11 +5,13 @@ from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 import pandas as pd
 
 from ...agents.errors import InputError
+from ...experiments.result import Result
+from ...experiments.study import Study
 from ...experiments.user_code.stored_files import without_folders
 from ..drawing.labels import heading
 from ..figures import figures
@@ -19,10 +21,6 @@ from ..statistics import by_factor
 from .document import figure_lines, table_lines
 from .plain_text import code_block, escaped
 from .side_by_side import side_by_side
-
-if TYPE_CHECKING:
-    from ...experiments.result import Result
-    from ...experiments.study import Study
 
 __all__ = ["BUG", "Section", "sections"]
 
@@ -58,9 +56,7 @@ class Section(NamedTuple):
     is_drawn: bool = False
 
 
-def sections(
-    result: "Result", study: "Study", folder: Path, workers: int
-) -> tuple[list[Section], list[Section]]:
+def sections(result: Result, study: Study, folder: Path, workers: int) -> tuple[list[Section], list[Section]]:
     """Compute the measures and draw the figures. Return their sections."""
     for entries, names in ((measures, study.measures), (figures, study.figures)):
         for name in names:
@@ -75,7 +71,7 @@ def sections(
 
 
 def _measured(
-    result: "Result", name: str, folder: Path, legible: Callable[[pd.DataFrame], pd.DataFrame] | None
+    result: Result, name: str, folder: Path, legible: Callable[[pd.DataFrame], pd.DataFrame] | None
 ) -> Section:
     """Compute a measure, and write its table."""
     title = [f"### {escaped(heading(name))}", ""]
@@ -104,7 +100,7 @@ def _measured(
     return Section([*title, *lines, *figure], table, digest, answer, failures)
 
 
-def _legible(result: "Result") -> Callable[[pd.DataFrame], pd.DataFrame] | None:
+def _legible(result: Result) -> Callable[[pd.DataFrame], pd.DataFrame] | None:
     """Return a function that completes the texts of objects, such as networks, in a table.
 
     The text of an object can omit parameters that have their defaults. The function adds those that vary in the sweep.
@@ -141,7 +137,7 @@ def _escaped_texts(table: pd.DataFrame) -> pd.DataFrame:
     return table
 
 
-def _drawn(result: "Result", name: str, folder: Path) -> Section:
+def _drawn(result: Result, name: str, folder: Path) -> Section:
     """Draw and save a figure."""
     try:
         figure = figures[name]

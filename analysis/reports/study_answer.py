@@ -12,7 +12,7 @@ from ...experiments.answer import Answer, Cell
 from ...experiments.designs.conditions import evaluated
 from ...experiments.frames.summary_names import ENDS
 from ...experiments.result import Result
-from ..drawing.labels import number
+from ..drawing.labels import number, span
 from ..runs.outcomes import numbers, properties
 from ..runs.quantities import quantities
 from ..statistics.of_result import summary_of
@@ -82,10 +82,7 @@ def _found(name: str, cell: Cell, table: pd.DataFrame) -> tuple[Any, Any]:
 
 def _span(value: Any, upper: Any, form: str) -> str:
     low = _written(value, form)
-    high = low if upper in (value, np.inf) else _written(upper, form)
-    return (
-        f"≥ {low}" if upper == np.inf != value else low if low == high else f"{low.removesuffix(' %')}–{high}"
-    )
+    return f"≥ {low}" if upper == np.inf != value else span(low, _written(upper, form))
 
 
 def _true_rows(condition: str, table: pd.DataFrame) -> Any:

@@ -14,7 +14,7 @@ import pandas as pd
 
 from ...experiments.frames.summary_names import ENDS, GAPS
 from ...experiments.user_code.stored_files import StoredFiles
-from ..drawing.labels import heading, number
+from ..drawing.labels import heading, number, span
 from .plain_text import csv_text, escaped
 
 __all__ = [
@@ -233,8 +233,7 @@ def _cell(row: dict[Any, Any], column: Any, written: Callable[[Any], str], is_ch
     """Return a value with its interval, and with the numbers of runs that lack it. A lower bound has no interval."""
     value = written(row[column])
     upper, low, high = (written(row.get(f"{column}_{end}")) for end in ("upper", "low", "high"))
-    if value and upper and upper != value:
-        value = f"{value}–{upper}"
+    value = value and span(value, upper or value)
     counts = {gap: row.get(f"{column}_{gap}", 0) for gap in GAPS}
     # an empty cell already says that all values are missing
     notes = [f"{number(n)} {gap}" for gap, n in counts.items() if n > 0 and (value or gap != "missing")]

@@ -1,8 +1,4 @@
-"""Tallies: the rule of `accord.analysis.statistics.endings` for the events and times of measures.
-
-A share in a summary leaves out the runs that did not test it. Its number of runs is therefore not the column `runs`.
-The functions here count with the right number.
-"""
+"""Tallies: the rule of `accord.analysis.statistics.endings` for the events and times of measures."""
 
 import numpy as np
 import pandas as pd
@@ -14,7 +10,6 @@ from .endings import Outcome, at_steps, counts_in_words, held, is_cut
 __all__ = [
     "awaited",
     "by_step",
-    "decided",
     "duration",
     "gap",
     "gaps_in_words",
@@ -60,11 +55,6 @@ def gap(table: pd.DataFrame, name: str, *kinds: str) -> "pd.Series[int]":
     """Return for each row of a summary how many runs lack a result in some ways, such as "untested"."""
     columns = [each for kind in kinds if (each := f"{name}_{kind}") in table.columns]
     return table[columns].sum(axis=1).astype(int) if columns else pd.Series(0, index=table.index)
-
-
-def decided(table: pd.DataFrame, name: str) -> "pd.Series[int]":
-    """Return for each row of a summary the number of runs that decided a share."""
-    return table["runs"] - gap(table, name, "untested", "inconclusive", "missing")
 
 
 def gaps_in_words(table: pd.DataFrame, name: str) -> str:

@@ -24,9 +24,11 @@ def test_cut_runs_are_counted_and_are_no_failures(caplog: pytest.LogCaptureFixtu
     factors = {"network": "path(n=4)", "max_steps": [2, 500]}
     result = sweep("averaging", factors, replicates=3, until={"agreement": 0.9, "steps": 99}, most=6)
     short, long = estimates(result).to_dict("records")
-    assert short["agreement"] != short["agreement"]
+    assert (short["agreement"], short["agreement_upper"]) == (0, 1)
     assert (short["agreement_low"], short["agreement_high"], long["agreement"]) == (0, 1, 1)
-    assert short["cut"] == short["agreement_inconclusive"] == short["steps_unfinished"] == 6
+    assert (
+        short["cut"] == short["agreement_inconclusive"] == short["steps_unfinished"] == 3
+    )  # more cannot help
     assert long["cut"] == 0
-    assert "agreement is inconclusive in 6 of" in caplog.text
+    assert "agreement is inconclusive in 3 of" in caplog.text
     assert "its mean is a lower bound; use a greater max_steps" in caplog.text
