@@ -18,13 +18,13 @@ from ...experiments.designs.plan import Plan
 from ...models.agreement import AgreementModel
 from ...models.mesa_model.model import MesaModel
 from ...models.verdict import Status
-from ..drawing.labels import heading, number, plural, share
+from ..drawing.labels import heading, number, plural, share, span
 from ..questions.tally import has_gaps, marks_of, tally_of
 from ..runs.quantities import quantities
 from ..statistics.endings import outcome_of, title_of
 from .address import Address
 from .allowance import without_answers
-from .cell_texts import AT_LEAST, NO_VALUE, cell_label, is_share, remark_with_ranges, run_texts, span
+from .cell_texts import AT_LEAST, NO_VALUE, cell_label, is_share, remark_with_ranges, run_texts
 from .playback import Playback
 from .scale import gradient
 
