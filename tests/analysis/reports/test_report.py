@@ -60,6 +60,7 @@ def test_the_page_contains_all_figures(report: Path) -> None:
 @pytest.mark.usefixtures("blank_figures")
 def test_a_measure_of_the_user_keeps_its_own_answer(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(measures["validity"], "_answer", lambda table: f"It has **{len(table)}** rows.")
+    monkeypatch.setattr(measures["validity"], "has_words", True)
     found = sweep("averaging", {"network": "petersen", "traitors": [1, 2]})
     assert measures["validity"].answer(measures["validity"].of(found)) == "It has **2** rows."
     text = write_report(found, study(measures=("validity",)), tmp_path).read_text(encoding="utf-8")
