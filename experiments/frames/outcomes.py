@@ -44,7 +44,11 @@ _LIMITS = (
     "step-limit|event-limit|schedule-limit|open"  # the values of the column `ended` for runs that were cut
 )
 
-_ENDLESS = ({"order", "alone", "nearest"}, {"turns", "starved"}, {"shard_size", "any_unsafe"})
+_ENDLESS = (
+    {"order", "alone", "nearest"},
+    {"turns", "starved", "variance_wait"},
+    {"shard_size", "any_unsafe"},
+)
 """Columns of the models whose runs last until `max_steps`: swarms with their default behaviour, locks and shards."""
 
 _DURATIONS: Mapping[str, tuple[str, "Callable[[pd.DataFrame], Marks]"] | None] = {

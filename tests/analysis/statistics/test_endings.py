@@ -153,3 +153,8 @@ def test_a_run_of_the_planned_length_was_not_cut(
     assert {*runs["termination"]} == {"inconclusive"}
     assert is_cut(runs).tolist() == cut
     assert is_stopped(runs).all()
+
+
+def test_common_names_of_columns_do_not_hide_a_cut_run() -> None:
+    runs = pd.DataFrame({"termination": ["held", "inconclusive"], "turns": 3, "starved": 0})
+    assert is_cut(runs).tolist() == [False, True]
