@@ -10,7 +10,7 @@ from multiprocessing import get_context
 from signal import SIG_IGN, SIGINT, signal
 from typing import TypeVar
 
-from ...experiments.executors.copies import copyable
+from ...experiments.executors.copies import copyable, postponed_interrupts
 
 __all__ = ["side_by_side"]
 
@@ -38,8 +38,13 @@ def side_by_side(tasks: Sequence[Callable[[], T]], workers: int) -> list[T]:
     with warnings.catch_warnings():
         warnings.simplefilter("ignore", DeprecationWarning)  # Python 3.12 warns of native threads
         # copies inherit the initial arguments, so they need not be pickled
-        with ProcessPoolExecutor(workers, get_context("fork"), _begin, (tasks,)) as pool:
-            return list(pool.map(_perform, range(len(tasks))))  # type: ignore[arg-type]
+        pool = ProcessPoolExecutor(workers, get_context("fork"), _begin, (tasks,))
+        try:
+            with postponed_interrupts():  # the first task starts the processes
+                results = pool.map(_perform, range(len(tasks)))
+            return list(results)  # type: ignore[arg-type]
+        finally:
+            pool.shutdown(cancel_futures=True)
 
 
 def _begin(tasks: Sequence[Callable[[], object]]) -> None:

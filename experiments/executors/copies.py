@@ -11,9 +11,10 @@ import sys
 import threading
 import traceback
 import warnings
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 
-__all__ = ["Copy", "copyable"]
+__all__ = ["Copy", "copyable", "postponed_interrupts"]
 
 
 _UNPREPARED = {"cupy", "jax", "tensorflow", "torch"}
@@ -22,6 +23,25 @@ _UNPREPARED = {"cupy", "jax", "tensorflow", "torch"}
 def copyable() -> bool:
     """Return whether the current process can be copied."""
     return sys.platform == "linux" and threading.active_count() == 1 and _UNPREPARED.isdisjoint(sys.modules)
+
+
+@contextmanager
+def postponed_interrupts() -> Iterator[None]:
+    """Handle Ctrl-C and SIGTERM only after the block, which makes copies in the main thread.
+
+    Python calls the hooks of libraries when it makes a copy, and ignores a KeyboardInterrupt in such a hook. A mask of
+    signals would not help, because a native thread can receive the signal.
+    """
+    arrived: list[int] = []
+    handled = [number for number in (signal.SIGINT, signal.SIGTERM) if callable(signal.getsignal(number))]
+    usual = {number: signal.signal(number, lambda sent, _: arrived.append(sent)) for number in handled}
+    try:
+        yield
+    finally:
+        for number, handler in usual.items():
+            signal.signal(number, handler)
+        for sent in arrived:
+            signal.raise_signal(sent)
 
 
 class Copy:

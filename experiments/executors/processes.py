@@ -25,7 +25,7 @@ from threadpoolctl import threadpool_limits
 from ...agents.errors import InputError
 from ...compiled import QUIET
 from ..user_code.own_modules import is_own_module
-from .copies import Copy, copyable
+from .copies import Copy, copyable, postponed_interrupts
 from .packet import Outcome, Packet, RunStatus
 from .parcel import Parcel, parcels
 from .worker import main
@@ -107,8 +107,13 @@ class Pool:
 
     def copy(self) -> None:
         """Start all workers as copies of this process. They need no time for imports."""
-        copies = [Copy(_work_quietly if number else _work) for number in range(self._size)]
-        self._workers = [_Worker(each, self._hello, self._events) for each in copies]
+        try:
+            with postponed_interrupts():
+                copies = [Copy(_work_quietly if number else _work) for number in range(self._size)]
+                self._workers = [_Worker(copy, self._hello, self._events) for copy in copies]
+        except KeyboardInterrupt:
+            self.close()
+            raise
 
     def packets(self, blocks: Iterable[Parcel], time_limit: float | None) -> Iterator[Packet]:
         """Yield packets until all blocks are finished. The workers then wait for the next call."""

@@ -74,3 +74,35 @@ def test_a_copy_is_killed_before_it_has_a_process_group(monkeypatch):
     worker = processes._Worker(processes.Copy(lambda: None), b"", SimpleQueue())
     worker.kill()
     assert worker.bury() == -signal.SIGKILL
+
+
+INTERRUPTED = """
+import os, signal
+import accord
+from accord.analysis.reports.side_by_side import side_by_side
+
+def interrupt():
+    os.kill(os.getpid(), sent)
+    sum(range(1000))
+
+def sweep():
+    accord.sweep("averaging", replicates=4, workers=2, progress=False)
+
+signal.signal(signal.SIGINT, signal.default_int_handler)
+os.register_at_fork(after_in_parent=interrupt)
+for sent, work in ((2, sweep), (15, sweep), (2, lambda: side_by_side([int, int], 2))):
+    try:
+        work()
+    except KeyboardInterrupt:
+        try:
+            os.waitpid(-1, os.WNOHANG)
+        except ChildProcessError:
+            print("stopped without children")
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux makes copies")
+def test_an_interrupt_in_a_hook_of_fork_is_not_lost() -> None:
+    done = subprocess.run([sys.executable, "-c", INTERRUPTED], capture_output=True, text=True, check=True)
+    assert done.stdout == "stopped without children\n" * 3
