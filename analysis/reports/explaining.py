@@ -151,8 +151,8 @@ def _explained(name: str) -> Iterator[str]:
         yield chosen.summary if hasattr(chosen, "summary") else chosen.build().summary
         return
     found, listed = find(kinds, entry)
-    if listed and not colon and is_kind(entry):
-        yield from _listed(entry)
+    if not colon and is_kind(entry):
+        yield from _kind_and_namesakes(entry)
     elif not found and not colon and has_file(name):
         yield _read(name)
     elif not found:
@@ -166,6 +166,14 @@ def _explained(name: str) -> Iterator[str]:
             yield f"{f'{each}:{entry}':<{width}}  {summary(entries_of(each).modules, entry)}"
     else:
         yield "\n\n".join("\n".join(explain(each, entry)) for each, entry in found)
+
+
+def _kind_and_namesakes(word: str) -> Iterator[str]:
+    """Yield the entries of a kind, and explain the entries with exactly this name. A model comes first."""
+    namesakes = ["\n".join(explain(kind, word)) for kind in KINDS if word in entries_of(kind)]
+    heading = [f"{kind_of(word)} (kind of entries)", ""] if namesakes else []
+    entries = "\n".join([*heading, *_listed(word)])
+    yield "\n\n".join([*namesakes, entries] if word in entries_of("model") else [entries, *namesakes])
 
 
 def _read(name: str) -> str:

@@ -266,3 +266,17 @@ def test_a_search_imports_no_entry() -> None:
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
     assert "rule:linear" in done.stdout
     assert done.stdout.splitlines()[-1] == "LOADED"
+
+
+def test_show_of_each_kind_has_its_entries(called: Called, capsys: pytest.CaptureFixture[str]) -> None:
+    shown = {}
+    for kind in KINDS:
+        assert called("list", kind) == 0
+        entries = capsys.readouterr().out
+        assert called("show", kind) == 0
+        shown[kind] = capsys.readouterr().out
+        assert entries in shown[kind]
+    assert "(domain)" not in shown["trader"]
+    assert shown["exchange"].startswith("exchange (model)")
+    assert shown["network"].startswith("network (kind of entries)")
+    assert "network (view)" in shown["network"]
