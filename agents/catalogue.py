@@ -54,11 +54,6 @@ A catalogue never imports such a file itself, because the name may come from a r
 GUESTS: dict[str, Callable[[], Any]] = {}
 """The negotiators of NegMAS that the user has allowed, by name. A worker gets the class by calling the function."""
 _CATALOGUES: list["Catalogue[Any]"] = []  # those that are imported
-_BASES = {
-    "rule": "Negotiator",
-    "protocol": "Server",
-    "conduct": "Traitor",
-}  # whose classes can stand for an entry
 _JOINED = 100  # largest number of parts that are joined with +
 _SHARED = 1_000  # limit of the cache, because a web server may receive any number of different choices
 _NAMES = re.compile(r"\*\*Names\.\*\*(.*?)(?=\*\*|\n\s*\n|\Z)", re.DOTALL)
@@ -221,8 +216,7 @@ class Catalogue(Mapping[str, T], Generic[T]):
         chosen = self._choose(choice)
         if (place := getattr(type(chosen), "stands_for", self.noun)) != self.noun:
             raise InputError(
-                f"{chosen} is a class of agents, which can be a {place} but no {self.noun}; give it as {place}, or "
-                f"derive a class from accord.agents.{_BASES.get(self.noun, self.noun.title())}"
+                f"{chosen} is a class of agents, which can be a {place} but no {self.noun}; choose another {self.noun}"
             )
         return chosen
 
@@ -234,8 +228,7 @@ class Catalogue(Mapping[str, T], Generic[T]):
                 return kind.as_part(choice)
             if isinstance(kind, type) and hasattr(kind, "create_agents"):
                 raise InputError(
-                    f"{kind.__name__} is a plain agent of Mesa; derive it from accord.Negotiator, accord.Server or "
-                    "accord.Traitor, which are Mesa agents too"
+                    f"{kind.__name__} is a plain agent of Mesa, and no {self.noun}; choose another {self.noun}"
                 )
         made = _MADE.fullmatch(choice) if isinstance(choice, str) and self._given else None
         if made:

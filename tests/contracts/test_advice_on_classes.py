@@ -1,0 +1,62 @@
+"""If a model refuses a user's class, the advice works in this model."""
+
+import re
+from pydoc import locate
+from typing import Any
+
+import accord
+import mesa
+import pytest
+from accord.agents.fields import entries
+from accord.models.catalogue import models
+
+
+def own(base: Any) -> Any:
+    """Return a user's class. A class of agents has a step."""
+    methods = {"step": lambda self: None} if issubclass(base, mesa.Agent) else {}
+    return type("Mine", (base,), {"__module__": "__main__", **methods})
+
+
+CLASSES = [
+    *map(own, (accord.Negotiator, accord.agents.Buyer, accord.Server, accord.Traitor, mesa.Agent)),
+    own(accord.agents.bargaining.tactics.tactics["micro"]),
+    own(accord.agents.market.traders.traders["truthful"]),
+    own(accord.agents.opinions.rules.rules["median"]),
+]
+
+
+@pytest.mark.parametrize("name", models)
+def test_the_advice_names_a_parameter_that_accepts_the_class(name: str) -> None:
+    scenario = models[name].Scenario
+    fields = scenario.model_fields
+    usual = {"rule", "protocol", "conduct", "tactic", "trader"} - fields.keys()
+    for parameter in [*usual, *(field for field, info in fields.items() if entries(info))]:
+        for kind in CLASSES:
+            try:
+                scenario(**{parameter: kind})
+                continue
+            except accord.InputError as error:
+                told = str(error)
+            if found := re.search(r"derive a class from (\S+), and write (\w+)=Mine(\(\))?", told):
+                base: Any = locate(found[1])
+                if found[3]:
+                    assert fields[found[2]].annotation in (base, base | None), told
+                else:
+                    scenario(**{found[2]: own(base)})
+            elif found := re.search(r"give Mine as (\w+)$", told):
+                scenario(**{found[1]: kind})
+            elif found := re.search(r"write (\w+)=Mine\(\) in place", told):
+                assert isinstance(kind(), fields[found[1]].annotation), told
+            else:
+                assert told.endswith("this model has no parameter for Mine"), told
+
+
+def test_a_sweep_gives_the_same_advice() -> None:
+    for parameter in ("tactic", "rule"):
+        with pytest.raises(accord.InputError, match=r"accord\.agents\.Tactic, and write tactic=Mine\(\)"):
+            accord.sweep("negotiation", {parameter: CLASSES[0]})
+
+
+def test_a_class_in_the_right_place_does_not_hide_another_error() -> None:
+    with pytest.raises(accord.InputError, match="max_steps=-1"):
+        accord.models.Averaging(rule=CLASSES[0], max_steps=-1)
