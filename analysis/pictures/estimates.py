@@ -11,6 +11,7 @@ from ...experiments.frames.outcomes import has_lists, is_stopped, judges_termina
 from ...experiments.result import Result
 from ..drawing.labels import heading
 from ..runs.frames import group_numbers
+from ..runs.reporters import reporter_means, reporters
 from ..statistics.endings import (
     CONVERGED,
     Outcome,
@@ -119,7 +120,8 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     InputError
         If the steps were not recorded, if the column has texts, or if no run has a value.
     """
-    runs, steps = result.runs, result.steps_with([name])
+    runs = result.runs
+    steps = reporter_means(result) if name in reporters(result) else result.steps_with([name])
     if not pd.api.types.is_numeric_dtype(steps[name]):
         kind = "lists" if has_lists(steps[name]) else "texts"
         raise InputError(f"{name} contains {kind}, which have no mean; draw a column with numbers")

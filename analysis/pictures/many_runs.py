@@ -21,6 +21,7 @@ from ..runs.frames import finished, group_numbers, require
 from ..runs.headlines import headlines
 from ..runs.outcomes import numbers, properties
 from ..runs.quantities import quantities
+from ..runs.reporters import reporters, with_advice_to_record, with_reporters
 from ..statistics.by_factor import is_sample
 from ..statistics.endings import outcome_of, title_of
 from ..statistics.of_result import Pairs, column_names, pairs_against, varied
@@ -69,7 +70,9 @@ def draw(
     y, *more = column_names([] if y is None else [y]) or [""]
     if more and ax is not None:
         raise InputError("ax is one panel, but each result needs its own; leave out ax, or name one result")
-    is_result = y in quantities or y in {*result.runs.columns, *_recorded(result)} - {*result.design.levels}
+    is_result = y in quantities or y in {*result.runs.columns, *_recorded(result), *reporters(result)} - {
+        *result.design.levels
+    }
     if y and not (more or figure or x or is_result):  # the name of a figure, or of a factor
         is_factor = y in varied(result)
         if figures.get(y) and not (by or against or options):
@@ -87,7 +90,7 @@ def draw(
             f'{name} cannot be given; by="FACTOR" chooses the colours, and further factors have panels'
         )
     pairs = None if against is None else pairs_against(result, against).complete()
-    result = result.without_absolute_paths()
+    result = with_reporters(result.without_absolute_paths(), filter(None, (y, *more)))
     baseline = "" if pairs is None else _name(result, pairs.factors, int(pairs.partners[0]))
     if STEP in varied(result):  # this name belongs to the steps of the runs
         name = free_names([STEP], {*result.runs.columns}, "_level")[STEP]
@@ -190,8 +193,8 @@ def _is_over_time(result: Result, y: str, x: str, by: str, factors: Sequence[str
     is_final = y in columns or (y in quantities and y not in recorded)
     if not is_final and y not in recorded:
         combined = [name for name, each in quantities.items() if set(each.needs) <= set(columns)]
-        known = [*properties(result), *numbers(result), *combined, *recorded]
-        raise UnknownNameError("column of this result", y, known)
+        known = [*properties(result), *numbers(result), *combined, *recorded, *reporters(result)]
+        raise with_advice_to_record(UnknownNameError("column of this result", y, known), result)
     if x == STEP and y not in recorded:
         raise InputError(
             f"{y} is one number for each run; draw it against a factor, or a column over time "
@@ -206,8 +209,9 @@ def _is_over_time(result: Result, y: str, x: str, by: str, factors: Sequence[str
 
 
 def _recorded(result: Result) -> list[str]:
-    """Return the columns of the frame of steps that can be drawn over time."""
-    return [name for name in result.columns.get("steps", ()) if name not in ("run", STEP)]
+    """Return the columns of the frame of steps, and the reporters of agents, that can be drawn over time."""
+    reported = reporters(result) if "trajectories" in result.manifest["plan"]["record"] else {}
+    return [name for name in (*result.columns.get("steps", ()), *reported) if name not in ("run", STEP)]
 
 
 def _roles(result: Result, x: str, by: str, factors: Sequence[str], *, has_one_panel: bool) -> _Roles:

@@ -20,6 +20,7 @@ from ..pictures.many_runs import draw, without_pooling
 from ..runs.frames import finished
 from ..runs.headlines import Headlines, headlines
 from ..runs.outcomes import equal_replicates, one_replicate, properties
+from ..runs.reporters import reporters, with_reporters
 from ..runs.scenarios import recorded_model
 from ..statistics import by_factor
 from ..statistics.directions import baseline_of
@@ -59,6 +60,9 @@ def overview(
     if finished(result.runs).empty:
         return FirstScreen("", ["No run has finished."]), []
     shown = Headlines(tuple(columns)) if columns else headlines(result)
+    if not columns:
+        shown = shown._replace(names=(*shown.names, *reporters(result)))
+    result = with_reporters(result, shown.names)
     names = list(shown.names[:_MOST])
     is_sample = by_factor.is_sample(result)
     pairs = baseline_of(result, against) if against or result.design.control or not is_sample else None

@@ -12,6 +12,7 @@ from ...experiments.result import Result
 from ..runs.frames import group_numbers, require
 from ..runs.headlines import headlines
 from ..runs.outcomes import one_replicate
+from ..runs.reporters import with_advice_to_record, with_reporters
 from .endings import Outcome, outcome_of
 from .summary import summarise
 
@@ -91,14 +92,17 @@ def summary_of(
     result: Result, columns: Sequence[str | Sequence[str]] = (), against: Mapping[str, Any] | None = None
 ) -> pd.DataFrame:
     """Return the table that `Result.summary` documents."""
-    runs = result.runs
-    require(runs, (), "a summary")
+    require(result.runs, (), "a summary")
     given = column_names(columns)
+    runs = with_reporters(result, given).runs
     names, remark = (given, "") if given else headlines(result)
     for name in names:
         if name in varied(result):
             raise InputError(f'{quoted(name)} is no result of the runs; name results as in summary("steps")')
-    outcomes = {name: outcome_of(runs, name) for name in names}
+    try:
+        outcomes = {name: outcome_of(runs, name) for name in names}
+    except UnknownNameError as error:
+        raise with_advice_to_record(error, result) from None
     if against is None:
         table = summarise(runs, varied(result) or ["model"], outcomes=outcomes)
     else:

@@ -1,0 +1,58 @@
+"""The reporters of users' agents as results: their means over the honest parties of a run."""
+
+from collections.abc import Iterable
+from copy import copy
+
+import pandas as pd
+
+from ...experiments.result import Result
+from ...models.records import free_names
+from .quantities import quantities
+
+__all__ = ["reporter_means", "reporters", "with_advice_to_record", "with_reporters"]
+
+
+def reporters(result: Result) -> dict[str, str]:
+    """Return the column of the frame of parties for each reporter with numbers, by its name as a result."""
+    columns = result.columns
+    own = [
+        name
+        for name, column in columns.get("parties", {}).items()
+        if column.meaning == name and column.dtype in ("bool", "int64", "float64")
+    ]
+    taken = {*columns["runs"], *columns.get("steps", ()), *quantities}
+    return {name: column for column, name in free_names(own, taken, "_reported").items()}
+
+
+def with_advice_to_record(error: Exception, result: Result) -> Exception:
+    """Return an error about an unknown result. It gets advice if the result can be a reporter that was not recorded."""
+    has_own_code = ":" in result.model or result.manifest["identity"].get("code", {}).get("model")
+    if has_own_code and not {"parties", "trajectories"} & {*result.manifest["plan"]["record"]}:
+        error.args = (f'{error}; a reporter of agents needs record=["parties"], or --record parties',)
+    return error
+
+
+def reporter_means(result: Result) -> pd.DataFrame:
+    """Return the mean of each reporter by run and step. Traitors count only if no honest party has the reporter."""
+    parties, means = result.parties, {}
+    is_honest = parties.get("role", pd.Series("", parties.index)) != "traitor"
+    for name, column in reporters(result).items():
+        values = pd.to_numeric(parties.get(column, pd.Series(index=parties.index)), errors="coerce").astype(
+            float
+        )
+        counted = values.where(is_honest) if values[is_honest].notna().any() else values
+        means[name] = counted.groupby([parties["run"], parties["step"]]).mean()
+    return pd.DataFrame(means).reset_index()
+
+
+def with_reporters(result: Result, names: Iterable[str]) -> Result:
+    """Return a result whose runs also have the last mean of each reporter, if some of the names need them."""
+    missing = {*names} - {*result.runs.columns, *result.columns.get("steps", ()), *quantities}
+    if not missing or not reporters(result):
+        return result
+    last = reporter_means(result).set_index(["run", "step"])
+    extended = copy(result)
+    vars(extended).update(
+        runs=result.runs.join(last[last.columns.difference(result.runs.columns)], on=["run", "steps"])
+    )
+    return extended
