@@ -9,12 +9,14 @@ import warnings
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from itertools import chain
+from traceback import format_exception
 from typing import Annotated, Any
 
 import typer
 from accord import __version__
 from accord.agents.errors import InputError, SettingWarning
 from accord.commands.attack import attack
+from accord.commands.error_places import place_in
 from accord.commands.exploring import check, explore
 from accord.commands.fit import fit
 from accord.commands.folders import bundle, compare, merge, verify
@@ -162,15 +164,18 @@ def main(arguments: list[str] | None = None) -> None:
 
 def _explained(error: Exception) -> tuple[str, int]:
     """Return what the user reads about an error, and the exit code."""
+    place = place_in("".join(format_exception(error)))
     if isinstance(error, InputError):
-        return str(error), 2
+        return f"{error}{place}", 2
     if isinstance(error, RunError):
-        return f"{error}; --debug shows the traceback", 1
+        return f"{error}{place}; --debug shows the traceback", 1
     if isinstance(error, MemoryError):
         reason = f" ({error})" if str(error) else ""
         return f"this machine has not enough memory{reason} for {cause(error)}", 2
     if isinstance(error, OSError):
-        return f"{error.filename or 'output'}: {error.strerror or error}", 2
+        return f"{error.filename or 'output'}: {error.strerror or error}{place}", 2
+    if place:
+        return f"{type(error).__name__}: {error}{place}; --debug shows the traceback", 1
     return f"a bug: {type(error).__name__}: {error}; --debug shows the traceback", 3
 
 

@@ -4,7 +4,7 @@ from pathlib import Path
 from typing import Annotated
 
 import typer
-from accord.commands.options import check_writable, completing
+from accord.commands.options import check_writable, completing, items_of
 from accord.models.files.safe_names import file_name
 
 __all__ = ["check", "explore"]
@@ -28,11 +28,11 @@ def explore(
         ),
     ] = None,
     inputs: Annotated[
-        str | None,
+        list[str] | None,
         typer.Option(
             metavar="VALUES",
             help="Inputs of the parties, such as 0,1,1, or all for every combination of 0 and 1. Default: all if the "
-            "search is short, and otherwise 0 for party 0, and 1 for all others.",
+            "search is short, and otherwise 0 for party 0, and 1 for all others. A repeated option continues the list.",
         ),
     ] = None,
     crashes: Annotated[
@@ -102,7 +102,7 @@ def explore(
     found = explore_(
         protocol,
         n,
-        inputs if inputs in (None, "all") else [read(each.strip()) for each in inputs.split(",")],
+        None if not inputs else "all" if "all" in inputs else [*map(read, items_of(inputs))],
         crashes=crashes,
         traitors=traitors,
         conduct=conduct,

@@ -14,6 +14,7 @@ from accord.commands.options import (
     Settings,
     TimeLimit,
     Workers,
+    items_of,
     levels_of,
     with_own_parts,
 )
@@ -90,7 +91,7 @@ def fit(
         against=[_ranges(_split(each), None) for each in against or ()],
         runs=runs,
         error=error,
-        ignore=[name.strip() for each in ignore or () for name in each.split(",")],
+        ignore=items_of(ignore),
         sheet=sheet,
         seed=seed or 0,
         workers=workers,

@@ -33,6 +33,8 @@ __all__ = [
     "check_sweep",
     "check_writable",
     "completing",
+    "condition_of",
+    "items_of",
     "levels_of",
     "nested_levels_of",
     "single_levels_of",
@@ -85,11 +87,11 @@ Points = Annotated[
     typer.Option(metavar="N", min=1, help="Number of points of a sample, such as --design sobol."),
 ]
 Where = Annotated[
-    str | None,
+    list[str] | None,
     typer.Option(
         metavar="EXPR",
         help="Run only the combinations of levels that satisfy this expression, such as "
-        "'traitors <= `network.n` - 2'.",
+        "'traitors <= `network.n` - 2'. If you repeat this option, all expressions must hold.",
     ),
 ]
 Control = Annotated[
@@ -192,6 +194,17 @@ def levels_of(
         levels[factor.strip()] = list(read_levels(text, factor.strip()))
         check_commas(factor.strip(), text)
     return levels or None
+
+
+def items_of(lists: list[str] | None) -> list[str]:
+    """Return the items of an option that takes a list with commas, and can be repeated."""
+    return [item.strip() for text in lists or () for item in text.split(",")]
+
+
+def condition_of(conditions: list[str] | None) -> str | None:
+    """Return the condition that all values of a repeated option hold; None if there are none."""
+    different = [*dict.fromkeys(conditions or ())]
+    return " and ".join(f"({text})" for text in different) if different[1:] else next(iter(different), None)
 
 
 def budget_of(limits: list[str] | None) -> dict[str, float]:

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 from accord.agents.errors import InputError, UnknownNameError, quoted
 from accord.agents.shell import command
+from accord.commands.error_places import place_in
 from accord.commands.options import MoreSettings, SeedOption, Settings, completing, single_levels_of
 from accord.commands.runs import RunError
 
@@ -76,7 +77,8 @@ def play(
         why = "the input ended" if terminal.has_ended else "stopped"
         raise KeyboardInterrupt(f"{why} before the end of the game; nothing is stored") from None
     if result.runs["status"].iloc[0] != "ok" and not status_by_ending(result.runs.iloc[0].to_dict()):
-        raise RunError(f"the game in {folder} failed: {result.runs['error'].iloc[0]}")
+        run = result.runs.iloc[0]
+        raise RunError(f"the game in {folder} failed: {run['error']}{place_in(run['traceback'])}")
     run = result.replay(0)
     typer.echo("\n".join(["", *_last_moves(run), "", *conclusion(run), ""]))
     typer.echo(f"results  {folder}\nreplay   {command('accord', 'replay', folder, 0)}")

@@ -13,6 +13,7 @@ import typer
 from accord.agents.errors import InputError, UnknownNameError
 from accord.agents.shell import command
 from accord.analysis.reports.catalogue_entries import catalogue
+from accord.commands.error_places import place_in
 from accord.commands.libraries import import_libraries
 from accord.commands.options import (
     Model,
@@ -125,20 +126,27 @@ def _is_column(result: "Result", kind: str, name: str) -> bool:
     from accord.analysis.reports.report import fitting
     from accord.analysis.runs.outcomes import numbers, properties
     from accord.analysis.runs.quantities import quantities
+    from accord.analysis.runs.reporters import reporters, with_advice_to_record
     from accord.analysis.statistics.of_result import summary_of
 
     try:
         entry = catalogue(kind)[name]
-        if name in catalogue(kind).synonyms and name in result.runs.columns:
+        if (name in catalogue(kind).synonyms and name in result.runs.columns) or name in reporters(result):
             # the earlier name of an entry that does not fit means the column, such as a market's efficiency
             (entry.cases if kind == "figure" else entry.of)(result)
     except InputError:
-        stored = {*result.runs.columns}
+        stored = {*result.runs.columns, *reporters(result)}
         combined = [each for each, quantity in quantities.items() if {*quantity.needs} <= stored]
         if name not in (*stored, *combined):
-            known = {*fitting(result)[kind], *properties(result), *numbers(result), *combined}
+            known = {
+                *fitting(result)[kind],
+                *properties(result),
+                *numbers(result),
+                *combined,
+                *reporters(result),
+            }
             meant = next(iter(get_close_matches(name, list(catalogue(kind)), n=1)), None)
-            raise UnknownNameError(kind, name, known, meant=meant) from None
+            raise with_advice_to_record(UnknownNameError(kind, name, known, meant=meant), result) from None
     else:
         return False
     if name in result.factors:
@@ -311,6 +319,7 @@ def show_result(result: "Result") -> None:
         typer.echo(f"next     {command('accord', 'plot', result.folder)}")
     if set(result.counts) - {"ok", "missing"}:
         first = result.failed.iloc[0]
-        typer.echo(f"accord: the first unsuccessful run is run {first['run']}: {first['error']}", err=True)
+        error = f"{first['error']}{place_in(first['traceback'])}"
+        typer.echo(f"accord: the first unsuccessful run is run {first['run']}: {error}", err=True)
     if set(result.counts) - {"ok"}:
         raise typer.Exit(1)

@@ -34,6 +34,8 @@ from accord.commands.options import (
     budget_of,
     check_sweep,
     completing,
+    condition_of,
+    items_of,
     levels_of,
     nested_levels_of,
     widths_of,
@@ -119,7 +121,7 @@ def run(
         "until": widths_of(until),
         "most": most,
         "seed": seed,
-        "where": where,
+        "where": condition_of(where),
         "control": levels_of(control, None),
         "factors": factors,
     }
@@ -157,7 +159,7 @@ def sweep(
     cluster: Cluster = None,
     out: Out = None,
     record: Annotated[
-        str,
+        list[str] | None,
         typer.Option(
             metavar="FRAMES",
             help="Data to record in addition to the results of each run: steps, parties (at the first and the last "
@@ -167,9 +169,9 @@ def sweep(
             "records evidence (one row for each party that contradicted itself). Models with deals record "
             "deals (one row for each deal), negotiation records offers (one row for each offer and answer, with its "
             "text), market records accusations, and Mesa models the tables of their DataCollector. Separate "
-            "several names by commas. With none, only the results are recorded.",
+            "several names by commas, or repeat this option. With none, only the results are recorded. Default: steps.",
         ),
-    ] = "steps",
+    ] = None,
     time_limit: TimeLimit = None,
     part: PartOption = None,
     budget: Budget = None,
@@ -190,7 +192,7 @@ def sweep(
             f"{model} is a study, and no model; use {command('accord', 'run', model)}, or see accord list models"
         )
     folder = out or Path("results") / file_name(model.rpartition(":")[2].lower())
-    details = [each for each in record.split(",") if each not in ("", "none")]
+    details = [name for name in dict.fromkeys(items_of(record or ["steps"])) if name not in ("", "none")]
     factors, nested = nested_levels_of(settings, more, design)
     with _dry_if(dry_run):
         result = sweep_(
@@ -199,7 +201,7 @@ def sweep(
             design=design or "grid",
             points=points,
             nested=nested,
-            where=where,
+            where=condition_of(where),
             control=levels_of(control, None),
             replicates=replicates or 1,
             until=widths_of(until),
@@ -224,11 +226,11 @@ def resume(
     time_limit: TimeLimit = None,
     model: Model = None,
     retry: Annotated[
-        str | None,
+        list[str] | None,
         typer.Option(
             metavar="STATUSES",
             help="Also repeat finished runs with these statuses: failed, crashed, timeout, invalid, refused or "
-            "filtered, with commas.",
+            "filtered, with commas. You can repeat this option.",
         ),
     ] = None,
     budget: Budget = None,
@@ -247,14 +249,13 @@ def resume(
     import_libraries()
     from accord.experiments import resume as resume_
 
-    again = [each.strip() for each in retry.split(",")] if retry else []
     result = resume_(
         folder,
         workers=1 if cluster else workers,
         cluster=cluster,
         time_limit=time_limit,
         model=model,
-        retry=again,
+        retry=[*filter(None, items_of(retry))],
         budget=budget_of(budget),
     )
     study = study_of(result)

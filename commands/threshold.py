@@ -1,9 +1,11 @@
 """The command that finds the level of a factor at which agreement breaks."""
 
+import warnings
 from pathlib import Path
 from typing import Annotated
 
 import typer
+from accord.agents.errors import NoEffectWarning, quoted
 from accord.commands.options import (
     MoreSettings,
     Out,
@@ -13,6 +15,7 @@ from accord.commands.options import (
     Where,
     Workers,
     completing,
+    condition_of,
     levels_of,
 )
 from accord.commands.reports import show_report
@@ -38,14 +41,14 @@ def threshold(
         float, typer.Option(metavar="SHARE", help="The share of runs to find, between 0 and 1.")
     ] = 0.5,
     response: Annotated[
-        str,
+        list[str] | None,
         typer.Option(
             metavar="NAME|EXPR",
             help="What a run must have: a property that held, solved, tolerated (agreed and stayed valid), or a "
             "condition on columns of the results, such as 'steps < 100' or, for a value at a step, "
-            "'disagreement@4 < 0.1'.",
+            "'disagreement@4 < 0.1'. Repeated conditions must all hold. Default: agreement.",
         ),
-    ] = "agreement",
+    ] = None,
     by: Annotated[
         str | None,
         typer.Option(
@@ -101,10 +104,10 @@ def threshold(
         study,
         factor,
         target=target,
-        response=response,
+        response=_response(response or ["agreement"]),
         by=by,
         factors=levels_of(settings, more),
-        where=where,
+        where=condition_of(where),
         replicates=replicates,
         runs=runs,
         seed=seed,
@@ -117,3 +120,17 @@ def threshold(
     report.first_screen = first_screen(found)
     typer.echo(f"runs     {found.runs:,} of the {found.grid:,} runs of the full grid")
     show_report(report)
+
+
+def _response(given: list[str]) -> str:
+    """Return all conditions together. A name is a single value, so the last one counts."""
+    from accord.analysis.questions.response import is_condition
+
+    if all(map(is_condition, given)):
+        return str(condition_of(given))
+    if any(map(is_condition, given)):
+        fix = "to combine them, write a property as a condition, such as \"agreement == 'held'\""
+        warnings.warn(
+            f"only the last --response counts, {quoted(given[-1])}; {fix}", NoEffectWarning, stacklevel=1
+        )
+    return given[-1]
