@@ -48,7 +48,7 @@ class Accusations(NamedTuple):
 
 def _story(model: Any) -> str:
     traitors = set(model.traitors.tolist())
-    bans = [each for each in model.community.accusations if each.bans and each.listener not in traitors]
+    bans = model.community.bans
     if not bans:
         return ""
     ban = next((each for each in bans if each.accused not in traitors), bans[-1])

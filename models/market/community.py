@@ -2,6 +2,9 @@
 
 Honest traders follow the rule of reputation. Traitors know each other, and never accuse each other unless their conduct
 does so. The conduct also chooses their partners, their breaches, their accusations and their names.
+
+A rule need not announce its bans. An honest trader also bans a partner if it refuses this partner for another reason
+than its own experience.
 """
 
 from collections import defaultdict
@@ -15,10 +18,13 @@ from ...agents.conducts import Conduct
 from ...agents.errors import InputError
 from ...agents.reputation.outlook import Outlook, Plan
 from ...agents.reputation.rules import Reputation
+from ...agents.reputation.rules.accusers import Accusers
+from ...agents.reputation.rules.none import NoMemory
+from ...agents.reputation.rules.own import Own
 from ...agents.reputation.tally import Accusation, Dealt
 from .session import Session
 
-__all__ = ["Community", "Complaint"]
+__all__ = ["Ban", "Community", "Complaint"]
 
 
 class Complaint(NamedTuple):
@@ -31,6 +37,14 @@ class Complaint(NamedTuple):
     is_true: bool
     counted: bool
     bans: bool = False
+
+
+class Ban(NamedTuple):
+    """A ban of a node after a period, by a listener or by everybody (None)."""
+
+    period: int
+    listener: int | None
+    accused: int
 
 
 class Community:
@@ -71,6 +85,10 @@ class Community:
         self.rule.begin(n, secret)
         self.names, self.nodes = list(range(n)), list(range(n))
         self.accusations: list[Complaint] = []
+        self._found: list[Ban] = []  # the bans that the rule has not announced
+        self._announces_bans = type(rule) in (NoMemory, Own, Accusers)
+        self._shunned: set[int] = set()  # the names that the refusals of honest traders ban now
+        self._met: set[tuple[int, int]] = set()  # the names in each deal, in both orders
         self._session, self._conduct, self._periods, self._rng = session, conduct, periods, rng
         self._liars, self._is_liar = tuple(liars), frozenset(liars)
         self._honest_partners = [] if session.public else [self._honest(each) for each in session.opposite]
@@ -81,17 +99,36 @@ class Community:
         self._returns: dict[int, int] = {}  # the period in which a traitor is back, by node
         self._outlooks: dict[int, Outlook] = {}
         self._first_deal = 0
+        self._first_accusation = 0  # of the latest period that has ended
+        self._accused: set[tuple[int, int]] = set()  # the names of each accused trader and of its accuser
         session.keeps = self._keeps
 
     def _honest(self, nodes: Sequence[int]) -> list[int]:
         return [each for each in nodes if each not in self._is_liar]
 
     @property
+    def bans(self) -> list[Ban]:
+        """The bans by the record and by honest traders, in order of time."""
+        marked = [
+            Ban(complaint.period, complaint.listener, complaint.accused)
+            for complaint in self.accusations
+            if complaint.bans and complaint.listener not in self._is_liar
+        ]
+        return sorted(marked + self._found, key=lambda ban: ban.period)
+
+    @property
     def banned(self) -> set[int]:
         """The nodes that are banned now: by the record, or by at least one honest listener."""
-        tallies = (each for listener, each in self.rule.tallies.items() if listener not in self._is_liar)
-        banned = set[int]().union(*(each.banned for each in tallies))
-        return {self.nodes[name] for name in banned if self.names[self.nodes[name]] == name}
+        return self._current(self._tallied() | self._shunned)
+
+    def _tallied(self) -> set[int]:
+        """Return the names that the record or the tally of an honest listener bans."""
+        tallies = (tally for listener, tally in self.rule.tallies.items() if listener not in self._is_liar)
+        return set[int]().union(*(tally.banned for tally in tallies))
+
+    def _current(self, names: Set[int]) -> set[int]:
+        """Return the nodes that have one of these names now."""
+        return {self.nodes[name] for name in names if self.names[self.nodes[name]] == name}
 
     # Before a period ----------------------------------------------------------------------------
 
@@ -100,6 +137,8 @@ class Community:
         session = self._session
         self._first_deal = len(session.deals)
         absent, refused, plans = self._planned()
+        if not self._announces_bans:
+            self._find_bans(session.period - 1, refused)
         if leaving := {node: plan.away for node, plan in plans.items() if plan.away is not None}:
             for node, away in leaving.items():
                 self.names[node], self._returns[node] = len(self.nodes), session.period + away
@@ -135,11 +174,8 @@ class Community:
         session, names, tallies = self._session, self.names, self.rule.tallies
         absent = {node for node, period in self._returns.items() if period > session.period}
         if None in tallies:
-            absent |= self.banned
-        refused = [
-            self.rule.refused(name, map(names.__getitem__, others))
-            for name, others in zip(names, () if session.public else session.opposite, strict=False)
-        ]
+            absent |= self._current(self._tallied())
+        refused = self._refused()
         plans = {}
         for node in self._liars:
             name, willing = names[node], None
@@ -163,6 +199,14 @@ class Community:
                 plans[node] = self._conduct.plan(outlook, Plan())
         return absent, refused, plans
 
+    def _refused(self) -> list[Set[int]]:
+        """Return the names that each node refuses by the rule."""
+        session, names = self._session, self.names
+        return [
+            self.rule.refused(name, map(names.__getitem__, others))
+            for name, others in zip(names, () if session.public else session.opposite, strict=False)
+        ]
+
     def _keeps(self, node: int, partner: int, price: float, luck: float) -> bool:
         return self._conduct.keeps(self._outlooks[node], partner, price, luck)
 
@@ -177,11 +221,43 @@ class Community:
                 if self._returns.get(node, 0) <= session.period:
                     self._accuse(node, failed[node])
         bans = {(listener, self.nodes[name]) for listener, name in self.rule.close(session.period) or ()}
-        for place in reversed(range(first, len(self.accusations)) if bans else ()):
-            each = self.accusations[place]
-            if each.counted and (each.listener, each.accused) in bans:
-                bans.remove((each.listener, each.accused))
-                self.accusations[place] = each._replace(bans=True)
+        if bans:
+            self._mark(first, bans)
+        self._first_accusation = first
+        if not self._announces_bans and session.period == self._periods:  # no further period asks the rule
+            self._find_bans(session.period, self._refused())
+
+    def _mark(self, first: int, bans: set[tuple[int | None, int]]) -> None:
+        """Mark the last counted accusation of each pair of a listener and a banned node, from the index `first` on."""
+        for place in reversed(range(first, len(self.accusations))):
+            complaint = self.accusations[place]
+            if complaint.counted and (complaint.listener, complaint.accused) in bans:
+                bans.remove((complaint.listener, complaint.accused))
+                self.accusations[place] = complaint._replace(bans=True)
+
+    def _find_bans(self, period: int, refused: Sequence[Set[int]]) -> None:
+        """Add the bans that the rule has not announced after a period, given the names that each node refuses.
+
+        A refusal is own experience if the partner has failed or accused the trader. So is one after a deal between the
+        two, if nobody has anything against the partner.
+        """
+        names, quarrels = self.names, self._failed | self._accused
+        suspects = self._broke | {accused for accused, _ in self._accused}
+        public = self.rule.tallies.get(None)
+        listeners: dict[int, int | None] = dict.fromkeys(public.banned if public else ())  # by banned name
+        for node in self._honest(range(len(refused))):
+            for partner in self._session.opposite[node] if refused[node] else ():
+                pair = node, names[partner]
+                is_own = pair in quarrels or (pair in self._met and pair[1] not in suspects)
+                if names[partner] in refused[node] and not is_own:
+                    listeners.setdefault(names[partner], node)
+        new = sorted(listeners.keys() - self._shunned)
+        announced = {ban.accused for ban in self.bans if ban.period == period} if new else ()
+        for name in new:
+            if (node := self.nodes[name]) not in announced:
+                self._found.append(Ban(period, listeners[name], node))
+                self._mark(self._first_accusation, {(None, node), (listeners[name], node)})
+        self._shunned = set(listeners)
 
     def _hear_deals(self) -> defaultdict[int, list[int]]:
         """Tell the rule the deals of the period. Return the partners that each node can truly accuse."""
@@ -192,6 +268,8 @@ class Community:
             broken_by = session.broken_by.get(place, ())
             deal = Dealt(session.period, names[buyer], names[seller], price)
             self.rule.hear(deal, [names[each] for each in broken_by])
+            if not self._announces_bans:
+                self._met |= {(deal.buyer, deal.seller), (deal.seller, deal.buyer)}
             for node, partner in ((buyer, seller), (seller, buyer)) if broken_by or liars else ():
                 if partner in broken_by:
                     self._failed.add((names[node], names[partner]))
@@ -212,6 +290,8 @@ class Community:
                         f"conduct={self._conduct} accused {accused}; accuse nodes from 0 to {len(names) - 1}"
                     )
                 pair = names[node], names[accused]
+                if not self._announces_bans:
+                    self._accused.add((names[accused], names[node]))
                 counted = bool(self.rule.take(Accusation(session.period, *pair, listener)))
                 self.accusations.append(
                     Complaint(session.period, node, int(accused), listener, pair in self._failed, counted)

@@ -11,7 +11,7 @@ from numpy.typing import NDArray
 
 from ..records import Column, by_column
 from ..verdict import Judgement, Kind, Property, Status
-from .community import Community, Complaint
+from .community import Ban, Community, Complaint
 from .session import Session
 
 __all__ = ["ACCUSATION_OUTCOMES", "NO_THEFT", "THEFT_OUTCOMES", "THEFT_PROPERTIES", "Thefts"]
@@ -99,8 +99,8 @@ class Thefts:
         ]
 
     @cached_property
-    def _bans(self) -> list[Complaint]:
-        return [each for each in self._accusations if each.bans and each.listener not in self.traitors]
+    def _bans(self) -> Sequence[Ban]:
+        return () if self.community is None else self.community.bans
 
     def outcomes(self) -> dict[str, Any]:
         """Return the values of `THEFT_OUTCOMES`."""
@@ -124,12 +124,16 @@ class Thefts:
         if ban is None:
             return Judgement(Status.HELD, vacuous=not self._accusations)
         causes = {
-            each.is_true
-            for each in self._accusations
-            if each.counted and each[2:4] == ban[2:4] and each.period <= ban.period
+            complaint.is_true
+            for complaint in self._accusations
+            if complaint.counted
+            and complaint.accused == ban.accused
+            and complaint.listener in (None, ban.listener)
+            and complaint.period <= ban.period
         }
         cause = " and ".join("accidents" if is_true else "false accusations" for is_true in sorted(causes))
-        return Judgement(Status.VIOLATED, ban.period, (ban.accused,), f"{cause} banned an honest trader")
+        reason = f"{cause or 'the rule of reputation'} banned an honest trader"
+        return Judgement(Status.VIOLATED, ban.period, (ban.accused,), reason)
 
     def _containment(self) -> Judgement:
         if self.community is None or not self._cheated:

@@ -39,7 +39,10 @@ class Reputation(Parameters, ABC):
         return False
 
     def close(self, period: int) -> Iterable[tuple[int | None, int]]:
-        """End a period. Return the new bans as pairs of a listener (None: everybody) and the banned name."""
+        """End a period. Return the new bans as pairs of a listener (None: everybody) and the banned name.
+
+        A rule need not return its bans. The market also finds them in the refusals of honest traders.
+        """
         return ()
 
     @abstractmethod

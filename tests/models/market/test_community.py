@@ -1,11 +1,14 @@
 """Refusals, bans and the plans of traitors, among five buyers and five sellers who all gain from every deal."""
 
 import copy
+import warnings
 from itertools import combinations
 from math import inf
 
 import pytest
-from accord.agents import Conduct, InputError, Reputation
+from accord.agents import Conduct, InputError, NoEffectWarning, Reputation
+from accord.agents.reputation.rules.accusers import Accusers
+from accord.agents.reputation.rules.own import Own
 from accord.models import Market
 from accord.models.market.institutions.call_auction import CallAuction
 from accord.models.market.supply_demand import Schedules
@@ -248,3 +251,72 @@ def test_the_first_theft_beyond_the_bound_violates_containment(bound, expected):
     found = verdict["containment"]
     assert (found.status, found.step, found.vacuous) == expected
     assert verdict["innocence"].vacuous
+
+
+class Complaints(Reputation):
+    """One accusation shuts a trader out, and the rule announces no ban."""
+
+    def begin(self, n, secret):
+        self._accused = set()
+
+    def take(self, accusation):
+        self._accused.add(accusation.accused)
+        return True
+
+    def accepts(self, party, partner):
+        return partner not in self._accused
+
+
+class Blacklist(Complaints):
+    """All traders learn of each failure without an accusation."""
+
+    take = Reputation.take
+
+    def hear(self, deal, broken_by):
+        self._accused.update(broken_by)
+
+
+@pytest.mark.parametrize("periods", [1, 3])
+def test_refusals_after_a_false_accusation_are_a_ban(periods):
+    model = market(reputation=Complaints(), conduct="slander", periods=periods, escrow=True).run()
+    slandered = sorted({complaint.accused for complaint in model.community.accusations})
+    assert (model.outcome()["banned_honest"], model.outcome()["banned_traitors"]) == (len(slandered), 0)
+    assert model.party_columns()["banned"].nonzero()[0].tolist() == slandered
+    assert model.frame_columns("accusations")["bans"].sum() == len(slandered) > 0
+    found = model.verdict["innocence"]
+    assert (found.status, found.step) == ("violated", 1)
+    assert "false accusations banned" in str(model.verdict)
+
+
+def test_a_rule_can_ban_without_accusations():
+    row = market(reputation=Blacklist(), periods=3).run().outcome()
+    assert (row["cheated"], row["banned_traitors"], row["banned_honest"]) == (1, 1, 0)
+    model = market(reputation=Blacklist(), traitors=0, accidents=0.2, periods=2).run()
+    assert model.outcome()["banned_honest"] == model.outcome()["mishaps"] > 0
+    assert "the rule of reputation banned an honest trader" in str(model.verdict)
+
+
+def test_a_refusal_after_a_deal_with_a_blameless_partner_is_no_ban():
+    class Once(Blacklist):
+        def hear(self, deal, broken_by):
+            self._accused.add((deal.buyer, deal.seller))
+
+        def accepts(self, party, partner):
+            return (party, partner) not in self._accused
+
+    assert market(reputation=Once(), periods=6).run().outcome()["banned_honest"] == 0
+
+
+@pytest.mark.parametrize("conduct", ["slander + breach(p=0.3)", "breach(rename=0)"])
+@pytest.mark.parametrize(
+    "rule", [Own(), Accusers(q=2), Accusers(q=2, record=False), Accusers(q=1, forget=2)], ids=str
+)
+def test_the_refusals_of_a_derived_rule_give_the_bans_of_the_original(rule, conduct):
+    derived = type("Derived", (type(rule),), {})(**dict(rule))
+    settings = {"conduct": conduct, "traitors": 3, "accidents": 0.1, "periods": 8}
+    with warnings.catch_warnings():
+        warnings.simplefilter("ignore", NoEffectWarning)  # of slander without accusations
+        first, second = (market(reputation=chosen, **settings).run() for chosen in (rule, derived))
+    assert first.community.bans == second.community.bans
+    assert first.community.banned == second.community.banned
+    assert first.community.accusations == second.community.accusations
