@@ -4,10 +4,12 @@ from collections.abc import Callable, Mapping
 from copy import deepcopy
 from types import MappingProxyType
 from typing import Any, ClassVar
+from warnings import warn
 
 import mesa
 
-from ...agents.errors import InputError, quoted
+from ...agents.errors import InputError, NoEffectWarning, quoted
+from ..agreement import AgreementModel
 
 __all__ = ["observed"]
 
@@ -25,7 +27,8 @@ def observed(
     kind
         The class of the Mesa model.
     reporters
-        Functions that take the model and return a value. The results have a column for each of them.
+        Functions that take the model and return a value. The results have a column for each of them. A model of accord
+        records only its own columns, so its reporters cause a `NoEffectWarning`.
     stop
         A function that takes the model after each step. The run ends when it returns True.
 
@@ -52,6 +55,13 @@ def observed(
             raise InputError(
                 f"{role} is {quoted(function)}; give a function of the model, such as lambda model: ..."
             )
+    if reporters and issubclass(kind, AgreementModel):
+        warn(
+            f"reporters ({', '.join(map(str, reporters))}) have no effect on the results, because {kind.__name__} "
+            "records only its own columns; derive a class from it, and add your columns to outcomes and outcome()",
+            NoEffectWarning,
+            stacklevel=2,
+        )
 
     class Observed(kind):  # type: ignore[misc]
         reporters_from_outside: ClassVar[dict[str, Callable[[Any], Any]]] = dict(reporters)
@@ -66,7 +76,8 @@ def observed(
                 collector = self.datacollector = mesa.DataCollector()
             collected = len(next(iter(collector.model_vars.values()), ()))
             self._collects_itself = bool(collected)
-            for name, report in self.reporters_from_outside.items():
+            # `self` has the reporters of the outer class if an observed model is observed again
+            for name, report in Observed.reporters_from_outside.items():
                 collector.model_reporters[name] = report
                 collector.model_vars[name] = [deepcopy(report(self)) for _ in range(collected)]
             if not collected:
@@ -77,7 +88,7 @@ def observed(
             super().step()
             if _count(self) == before:  # the model itself collects no data in its steps
                 self.datacollector.collect(self)
-            if self.stop_from_outside(self):
+            if Observed.stop_from_outside(self):
                 self.running = False
 
     Observed.__name__ = kind.__name__

@@ -3,9 +3,10 @@
 import mesa
 import pytest
 from accord import sweep
+from accord.agents import NoEffectWarning
 from accord.agents.errors import InputError
 from accord.experiments.user_code.provenance import user_code
-from accord.models import observed
+from accord.models import Averaging, observed
 from mesa.examples import BoltzmannWealth
 
 
@@ -62,3 +63,18 @@ def test_only_mesa_models_can_be_observed() -> None:
 def test_reporters_and_the_stop_condition_must_be_functions(given: dict) -> None:
     with pytest.raises(InputError, match="give a function of the model"):
         observed(BoltzmannWealth, **given)
+
+
+def test_a_model_of_accord_says_that_it_records_no_reporters() -> None:
+    with pytest.warns(NoEffectWarning, match=r"reporters \(top\) have no effect .* Averaging records only"):
+        observed(Averaging, reporters={"top": lambda model: model.opinions.max()})
+    stopping = observed(Averaging, stop=lambda model: model.clock == 3)
+    assert sweep(stopping, {}, replicates=2).runs["steps"].tolist() == [3, 3]
+
+
+def test_an_observed_model_can_be_observed_again() -> None:
+    inner = observed(
+        Silent, reporters={"last": lambda model: model.size}, stop=lambda model: model.steps == 2
+    )
+    runs = sweep(observed(inner, reporters={"double": lambda model: 2 * model.size}), {}).runs
+    assert (runs["steps"][0], runs["double"][0]) == (2, 2 * runs["last"][0])
