@@ -293,7 +293,7 @@ def has_own_code(part: object) -> bool:
         return False
     if isinstance(part, Parameters):
         # the dict also has cached properties, which can lead back to the same object
-        fields = (part.__dict__[name] for name in type(part).model_fields)
+        fields = [*(part.__dict__[name] for name in type(part).model_fields), part.__pydantic_extra__]
         return not is_of_accord(type(part)) or any(map(has_own_code, fields))
     if isinstance(part, str):
         return ".py:" in part

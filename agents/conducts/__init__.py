@@ -288,6 +288,10 @@ class Conduct(Parameters, ABC):
 
     def check_dealing(self) -> None:
         """Raise InputError unless parties that make deals can have this conduct."""
+        if not self.deals and self.defines("keeps"):
+            raise InputError(
+                f"conduct={self}: only the model market calls keeps; define honours for other models"
+            )
         if not self.deals:
             raise self._unable("makes no deals, because it only changes messages", "deals")
 

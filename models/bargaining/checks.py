@@ -11,12 +11,12 @@ from ...agents.parameters import changed, written
 from .procedures.alternating_offers import AlternatingOffers
 from .seating import Seating
 
-__all__ = ["check"]
+__all__ = ["check", "used_tactics"]
 
 
 def check(scenario: Any, seating: Seating) -> None:
     """Check everything that can be checked before a run."""
-    used = _used_tactics(scenario)
+    used = used_tactics(scenario)
     for name, tactic in used.items():
         _check_knowledge(scenario, seating, name, tactic)
     # on a random network, only some runs may have the largest kind of session
@@ -38,7 +38,7 @@ def check(scenario: Any, seating: Seating) -> None:
         _check_alternatives(scenario, seating, list(used.values()))
 
 
-def _used_tactics(scenario: Any) -> dict[str, Tactic]:
+def used_tactics(scenario: Any) -> dict[str, Tactic]:
     """Return all tactics, by their names in messages."""
     used = {"tactic": scenario.tactic, "rivals": scenario.rivals}
     if isinstance(scenario.tactic, PerParty):

@@ -15,15 +15,16 @@ from ...agents.conducts.inventing import Inventing
 from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.silent import Silent
 from ...agents.errors import InputError
-from ...agents.parameters import changed
+from ...agents.parameters import changed, is_of_accord
 from ..deals.base import DealingScenario
 from ..limits import UTILITIES, Sizes
 from ..networks.built import size_of
 from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
+from ..parties.hooks import Calls, calls, own_hooks
 from ..parties.tables import Parties, parties_field
 from .alternatives import RivalOffers
-from .checks import check
+from .checks import check, used_tactics
 from .domains import Domain, domains
 from .domains.trade import Trade
 from .procedures import Procedure, procedures
@@ -225,6 +226,57 @@ class NegotiationScenario(DealingScenario):
             ] = self.capacity is not None
         return rules
 
+    def called_hooks(self) -> Calls:
+        """Return the methods of the conduct and of the tactics that the procedure can call."""
+        called, procedure = super().called_hooks(), self.procedure
+        if not is_of_accord(type(procedure)):
+            return called
+        # in other procedures, nobody answers an offer
+        skipped = "" if isinstance(procedure, AlternatingOffers) else "least"
+        seated = self._seated_tactics()
+        shared = ["begin_session", "end_session", *(["plan"] if self._can_plan(seated) else [])]
+        for tactic, is_overruled in seated:
+            hooks = ["say" if tactic.speaks else "respond"]
+            if is_overruled and tactic.only_responds:
+                hooks = ["say"]
+            elif is_overruled and not tactic.speaks:
+                hooks = ["bid"] if skipped else ["bid", "least"]
+            if isinstance(procedure, SingleText):
+                hooks = ["approves", *(["bid"] if is_overruled else [])]
+            called += calls(
+                tactic, *shared, *hooks, *(["overruled"] if is_overruled else []), skipped=skipped
+            )
+        return called
+
+    def _seated_tactics(self) -> list[tuple[Tactic, bool]]:
+        """Return the tactics that some run can have, each with whether a conduct changes its bids."""
+        used = used_tactics(self).values()
+        if not (self.traitors and self.conduct.quotes):
+            return [(tactic, False) for tactic in used]
+        seating = Seating(self)
+        lying = None if self.network.is_random else self.placement.fixed(seating.network, self.traitors)
+        if lying is None:
+            return [(tactic, is_overruled) for tactic in used for is_overruled in (False, True)]
+        sessions = zip(seating.seats, seating.tactics(seating.seats), strict=True)
+        return [
+            (tactic, node in lying)
+            for nodes, chosen in sessions
+            for node, tactic in zip(nodes, chosen, strict=True)
+        ]
+
+    def _can_plan(self, seated: list[tuple[Tactic, bool]]) -> bool:
+        """Return whether sessions can be computed from the plans of the tactics."""
+        has_plain_rounds = self.deadline and not self.break_off and self.discounting == "all"
+        return (
+            isinstance(self.procedure, AlternatingOffers)
+            and bool(has_plain_rounds and self.capacity is None and not self.inventions)
+            and not any(is_overruled or type(tactic).plan is Tactic.plan for tactic, is_overruled in seated)
+            and len(Seating(self).meetings[-1]) == 2
+            and all(
+                tactic.keeps_to_plan and not (tactic.follows_session or tactic.speaks) for tactic, _ in seated
+            )
+        )
+
     def idle_settings(self) -> list[str]:
         """Return a sentence for each conduct that cannot act, and for tactics that the procedure does not use."""
         sentences, seating = super().idle_settings(), Seating(self)
@@ -253,6 +305,7 @@ class NegotiationScenario(DealingScenario):
                 # `stubborn` is the usual name for a party that accepts no loss
                 if not isinstance(getattr(self, name), PerParty | Stubborn)
                 and type(getattr(self, name)).approves is Tactic.approves
+                and not own_hooks(type(getattr(self, name)))  # another sentence names them
             ]
         return sentences
 

@@ -103,6 +103,8 @@ class OptimisationScenario(PartyScenario):
     max_steps: int = Field(10_000, ge=1, le=10_000_000, description="maximal number of steps in a run")
     parties: Parties = parties_field()
 
+    conduct_hooks: ClassVar[tuple[str, ...]] = ("check", "quote")
+
     @classmethod
     def accepts(cls, parameter: str, entry: str) -> bool:
         """Return whether a parameter accepts a catalogue entry.

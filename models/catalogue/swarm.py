@@ -28,6 +28,7 @@ from ..declarations import Feature, Theory
 from ..limits import PARTIES, SEEN, Sizes
 from ..networks.built import check_traitors
 from ..opinions.reductions import disagreement
+from ..parties.hooks import conduct_calls, ignored_hooks
 from ..records import Column, by_step
 from ..scenario import Scenario
 from ..seeds import Purpose
@@ -72,6 +73,10 @@ class SwarmScenario(Scenario):
         1e-3, gt=0, description="largest difference between robots that counts as agreement on their goal"
     )
     max_steps: int = Field(500, ge=1, le=10_000_000, description="maximal number of steps in a run")
+
+    def idle_settings(self) -> list[str]:
+        """Return a sentence if the user's conduct has hooks that robots never call."""
+        return ignored_hooks(conduct_calls(self.conduct, "check", "quote")) if self.traitors else []
 
     @classmethod
     def accepts(cls, parameter: str, entry: str) -> bool:

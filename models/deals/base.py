@@ -23,6 +23,7 @@ from ..agreement import AgreementModel
 from ..declarations import Feature
 from ..networks.built import check_traitors
 from ..networks.network import Network
+from ..parties.hooks import own_hooks
 from ..parties.scenario import PartyScenario
 from ..placements import Placement, placements
 from ..placements.given import Given
@@ -43,6 +44,8 @@ class DealingScenario(PartyScenario):
     placement: Annotated[Placement, *placements.choice] = placements.option(
         "random", "choice of the traitors' nodes"
     )
+
+    conduct_hooks: ClassVar[tuple[str, ...]] = ("check_dealing", "claim", "quote", "honours")
 
     @classmethod
     def accepts(cls, parameter: str, entry: str) -> bool:
@@ -71,6 +74,11 @@ class DealingScenario(PartyScenario):
             changed |= methods
             if is_first and single.lies and is_of_accord(type(single)) and (reason := self.hinders(single)):
                 sentences.append(f"conduct={single} has no effect, because {reason}")
+            if not self.conduct.lies and (hooks := own_hooks(type(single))):
+                sentences.append(
+                    f"conduct={single} has no effect, because its property lies is False, so the model never calls "
+                    f"{', '.join(hooks)}; derive the class from accord.agents.Conduct"
+                )
         return sentences
 
     def hinders(self, conduct: Conduct) -> str:

@@ -13,6 +13,7 @@ from ...agents.exchange.exchanges import ExchangeRule, exchanges
 from ..deals.base import DealingScenario
 from ..networks.built import build_undirected
 from ..networks.topologies import Topology, topologies
+from ..parties.hooks import Calls, conduct_calls
 from ..parties.tables import Parties, parties_field
 from ..scenario import Grain
 from .endowments import Endowment, endowments
@@ -60,6 +61,11 @@ class ExchangeScenario(DealingScenario):
 
     def _needed_nodes(self) -> int:
         return super()._needed_nodes() or len(getattr(self.endowment, "amounts", ()))
+
+    def called_hooks(self) -> Calls:
+        """Return the methods of the conduct that the model can call. Parties with money claim nothing."""
+        hooks = [hook for hook in self.conduct_hooks if hook != "claim" or self.exchange.priced]
+        return conduct_calls(self.conduct, *hooks) if self.traitors else []
 
     def idle_settings(self) -> list[str]:
         """Return one sentence for each setting that cannot change the runs of this exchange."""

@@ -22,6 +22,7 @@ from ..networks.attributes import name_in
 from ..networks.built import build, build_undirected
 from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
+from ..parties.hooks import Calls, calls, conduct_calls
 from ..parties.joining import Join, WithParties
 from ..parties.tables import Parties, parties_field
 from ..scenario import Grain
@@ -277,6 +278,24 @@ class MarketScenario(DealingScenario):
         if self.mix_side != "both":
             return self.mix_side == "buyers", self.mix_side == "sellers"
         return True, self.sellers is None or schedules.sellers > 1
+
+    def called_hooks(self) -> Calls:
+        """Return the methods of the conduct and of the strategies that the market can call."""
+        conduct, strategies = self.conduct, self.used_strategies
+        trading = ["check", "facing", "mind", "prices"]
+        if any(trader.learns for trader in strategies):
+            trading.append("hear")
+        is_briefed = conduct.needs_briefing or any(trader.needs_briefing for trader in strategies)
+        claim, honours = ("claim_by", "honours_by") if is_briefed else ("claim", "honours")
+        lying = ["check_trading", "quote", claim]
+        if self.remembers or conduct.schemes:
+            lying += ["plan", honours if conduct.needs_briefing else "keeps"]
+        else:
+            lying.append(honours)
+        if self.reputation.takes_accusations:
+            lying.append("accuses")
+        called = conduct_calls(conduct, *lying) if self.traitors else []
+        return called + [pair for trader in strategies for pair in calls(trader, *trading)]
 
     def idle_settings(self) -> list[str]:
         """Return one sentence for each setting that cannot change the runs of this market."""

@@ -27,6 +27,7 @@ from ..networks.built import size_of
 from ..networks.network import Network
 from ..networks.routes import is_complete
 from ..networks.topologies import Topology, topologies
+from ..parties.hooks import Calls, conduct_calls
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, parties_field
 from ..placements import Placement, placements
@@ -35,7 +36,7 @@ from ..seeds import UNUSED, Purpose, Seed
 from ..verdict import Kind
 from .channels import Channel, channels
 from .channels.constant import Constant
-from .guarantees import are_bound, effective_traitors, uncovered, unguaranteed, untimely
+from .guarantees import are_bound, effective_traitors, recovers_fully, uncovered, unguaranteed, untimely
 from .idle_conducts import idle_traitors
 from .judge import Account
 from .schedulers import Scheduler, schedulers
@@ -123,6 +124,11 @@ class MessageScenario(PartyScenario):
             self.setup_class.of(self, Seed(0))
         elif self.traitors:
             self.conduct.check(opinions=False)
+
+    def called_hooks(self) -> Calls:
+        """Return the methods of the conduct that the model can call."""
+        hooks = ["check", "of", "puppet", "tempted", *(["at_once"] if recovers_fully(self) else [])]
+        return conduct_calls(self.conduct, *hooks) if self.traitors else []
 
     def idle_settings(self) -> list[str]:
         """Return a sentence for each conduct that cannot act."""

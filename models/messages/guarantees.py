@@ -30,6 +30,7 @@ __all__ = [
     "effective_traitors",
     "may_lie",
     "most_tolerated",
+    "recovers_fully",
     "routes_needed",
     "uncovered",
     "unguaranteed",
@@ -37,7 +38,7 @@ __all__ = [
 ]
 
 
-def _recovers_fully(scenario: Any) -> bool:
+def recovers_fully(scenario: Any) -> bool:
     """Return whether a party that recovers from its fault counts as a party that never failed.
 
     This is true in two cases. In the first case, the party forgot its state, but stable storage contains everything
@@ -57,7 +58,7 @@ def effective_traitors(scenario: Any) -> int:
     all traitors count.
     """
     traitors: int = scenario.traitors
-    return int(scenario.conduct.at_once(traitors)) if _recovers_fully(scenario) else traitors
+    return int(scenario.conduct.at_once(traitors)) if recovers_fully(scenario) else traitors
 
 
 def are_bound(scenario: Any) -> bool:
@@ -66,7 +67,7 @@ def are_bound(scenario: Any) -> bool:
     This is true if they recover completely, or if the protocol assumes that no party lies, and none does.
     """
     return (
-        _recovers_fully(scenario) or max(scenario.protocol.faults, scenario.conduct.faults) < Faults.BYZANTINE
+        recovers_fully(scenario) or max(scenario.protocol.faults, scenario.conduct.faults) < Faults.BYZANTINE
     )
 
 

@@ -13,7 +13,7 @@ from pydantic import PrivateAttr
 
 from ...agents.by_party import FromAttribute, GivenNumbers, PerParty, parts_of
 from ...agents.errors import InputError, quoted
-from ...agents.parameters import Parameters
+from ...agents.parameters import Parameters, has_own_code
 from ..limits import PLACED, Sizes
 from ..networks.attributes import entries_of
 from ..networks.built import build, size_of
@@ -27,6 +27,7 @@ from ..placements.attribute import Attribute
 from ..placements.given import Given
 from ..scenario import Scenario
 from .gaps import listed
+from .hooks import Calls, conduct_calls, ignored_hooks
 from .joining import Join, WithParties, innermost
 from .table_parts import notes_on, table_parts
 from .tables import Table
@@ -44,6 +45,8 @@ class PartyScenario(Scenario):
         network: Any = None
 
     per_party: ClassVar[tuple[str, ...]] = ("conduct",)
+    conduct_hooks: ClassVar[tuple[str, ...]] = ()
+    """The methods of `conduct` that the model calls if it has traitors; empty if the model does not state them."""
     sorts_nodes: ClassVar[bool] = False
     """Whether the model can sort the nodes like the parties of another input, such as a domain."""
     has_coordinates: ClassVar[bool] = False
@@ -60,6 +63,15 @@ class PartyScenario(Scenario):
     def as_given(self) -> dict[str, Any]:
         """Return the parameters that were given. A changed copy chooses the size of its network again."""
         return super().as_given() | ({"network": self._unsized} if self.is_resized else {})
+
+    def idle_settings(self) -> list[str]:
+        """Return a sentence for each class of the user with hooks that are not among the `called_hooks`."""
+        return ignored_hooks(self.called_hooks()) if has_own_code(self) else []
+
+    def called_hooks(self) -> Calls:
+        """Return the methods of conducts, tactics and traders that the model can call with these settings."""
+        has_traitors = self.conduct_hooks and self.__dict__["traitors"]
+        return conduct_calls(self.__dict__["conduct"], *self.conduct_hooks) if has_traitors else []
 
     @property
     def table(self) -> Table | None:

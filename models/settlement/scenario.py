@@ -26,6 +26,7 @@ from ..networks.names import with_names
 from ..networks.network import Network
 from ..networks.schemes import Scheme, schemes
 from ..networks.topologies import Topology, topologies
+from ..parties.hooks import Calls, conduct_calls
 from ..parties.tables import Parties, parties_field
 from ..placements import Placement, placements
 from ..stores.ledgers.scenario import ServersScenario
@@ -178,6 +179,12 @@ class SettlementScenario(DealingScenario):
             )
         _ = self.voting
         return self
+
+    def called_hooks(self) -> Calls:
+        """Return the methods of the conducts of traders and servers that the model can call."""
+        if self.quorum or not self.voting.traitors:
+            return super().called_hooks() + self.voting.called_hooks()
+        return super().called_hooks() + conduct_calls(self.server_conduct, "check")
 
     def idle_settings(self) -> list[str]:
         """Return a sentence for each conduct of traders or servers that cannot act."""

@@ -29,6 +29,7 @@ from ..messages.guarantees import are_bound, effective_traitors, most_tolerated
 from ..messages.idle_conducts import idle_clients
 from ..networks.built import size_of
 from ..networks.topologies import Topology, topologies
+from ..parties.hooks import Calls, conduct_calls
 from ..records import Column
 from .histories import Access, Operation
 from .judge import Account
@@ -142,6 +143,11 @@ class StoreScenario(MessageScenario):
             )
         self.check_setup()
         return self
+
+    def called_hooks(self) -> Calls:
+        """Return the methods of the conducts of servers and clients that the model can call."""
+        of_clients = conduct_calls(self.client_conduct, "check", "puppet") if self.liars else []
+        return super().called_hooks() + of_clients
 
     def idle_settings(self) -> list[str]:
         """Return a sentence for each conduct of servers or clients that cannot act."""

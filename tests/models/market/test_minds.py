@@ -1,5 +1,6 @@
 """The minds: each request goes to the strategy of its trader."""
 
+from contextlib import nullcontext
 from typing import Any, ClassVar
 
 import numpy as np
@@ -58,5 +59,10 @@ def test_only_a_strategy_that_learns_hears_deals(is_learning) -> None:
         def hear(self, shout) -> None:
             heard.append(shout)
 
-    Market(institution="call-auction", trader=Listening(), periods=1, rng=1).run()
+    with (
+        nullcontext()
+        if is_learning
+        else pytest.warns(UserWarning, match="Listening.hear .* set learns = True")
+    ):
+        Market(institution="call-auction", trader=Listening(), periods=1, rng=1).run()
     assert len(heard) == (12 if is_learning else 0)  # Smith's market has 6 deals, each with two makers

@@ -42,6 +42,9 @@ def offered(model: Negotiation) -> list[list[int]]:
     ]
 
 
+@pytest.mark.filterwarnings(
+    "ignore:Counting.(bid|approves) has no effect"
+)  # a procedure calls only one of them
 @pytest.mark.parametrize("discounting", ["all", "deals"])
 @pytest.mark.parametrize("procedure", list(procedures))
 def test_parties_and_runs_share_a_tactic_but_no_state(procedure: str, discounting: str) -> None:
