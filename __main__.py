@@ -164,7 +164,9 @@ def main(arguments: list[str] | None = None) -> None:
 
 def _explained(error: Exception) -> tuple[str, int]:
     """Return what the user reads about an error, and the exit code."""
-    place = place_in("".join(format_exception(error)))
+    # an error in an import names its line already
+    has_place = isinstance(error, InputError) and ".py, line " in str(error)
+    place = "" if has_place else place_in("".join(format_exception(error)))
     if isinstance(error, InputError):
         return f"{error}{place}", 2
     if isinstance(error, RunError):

@@ -165,7 +165,8 @@ def test_replay_always_says_whether_the_run_ended_as_recorded(
     code, text = told("out", "1")
     assert (code, text) == (
         1,
-        "accord: run 1 failed as recorded: RuntimeError: no luck; --debug shows the traceback\n",
+        "accord: run 1 failed as recorded: RuntimeError: no luck (chance.py, line 9, in setup); --debug shows the "
+        "traceback\n",
     )
     code, text = told("out", "2")
     assert code == 1
