@@ -17,6 +17,7 @@ from ...agents.errors import InputError, quoted, shortened
 from ...agents.parameters import LONGEST_ADVICE, Parameters, name_of, names_files, parse, read, split
 from ...agents.shell import command
 from ..user_code.level_contents import checksum
+from ..user_code.value_checksums import value_checksum
 
 __all__ = [
     "MOST_LEVELS",
@@ -48,7 +49,7 @@ MOST_LEVELS = 1_000_000
 PLAIN = frozenset({bool, int, float, type(None)})
 """The types of levels that have no parts and no parameters."""
 _SHOWN = 10  # largest number of entries of an array that its label lists
-_ADDRESS = re.compile(r"(<function \S+|<functools\.\w+ object) at 0x[0-9a-fA-F]+>")
+_ADDRESS = re.compile(r"(<function \S+|<\S+ object) at 0x[0-9a-fA-F]+>")
 _NAMED = re.compile(r"[^\W\d]\w*\s*=")
 _RANGE_KEYS = {"from", "to", "step", "num"}
 
@@ -277,24 +278,27 @@ def labels(read: Sequence[Any], written: Callable[[Any], Any] = label) -> list[A
     return found
 
 
-def exactly(level: Any) -> Any:
+def exactly(level: Any, checksum_of: Callable[[Any], str] = checksum) -> Any:
     """Return the whole content of a level as plain JSON values. Objects of the user have a checksum of it."""
     if isinstance(level, Parameters):
         try:
             return level.canonical()
         except PydanticSerializationError:  # a parameter is an object of the user, such as a function
-            return {"name": name_of(type(level)), **exactly(dict(level))}
+            return {"name": name_of(type(level)), **exactly(dict(level), value_checksum)}
     if level is None or isinstance(level, bool | int | float | str):
         return level
     if isinstance(level, list | tuple):
-        return [exactly(each) for each in level]
+        return [exactly(each, checksum_of) for each in level]
     if isinstance(level, Mapping):
-        return {str(key): exactly(each) for key, each in level.items()}
-    return without_addresses(f"{level} #{checksum(level)}")
+        return {str(key): exactly(each, checksum_of) for key, each in level.items()}
+    # the text of an object can differ between processes, but recorded levels have it
+    return without_addresses(
+        f"{level if checksum_of is checksum else type(level).__name__} #{checksum_of(level)}"
+    )
 
 
 def without_addresses(text: str) -> str:
-    """Return a text without the places of functions in the memory, which differ between processes.
+    """Return a text without the places of objects in the memory, which differ between processes.
 
     >>> without_addresses("functools.partial(<function grow at 0x7f3a>, 2)")
     'functools.partial(<function grow>, 2)'

@@ -32,6 +32,7 @@ from ..frames.columns import schema
 from ..user_code.level_contents import code_in
 from ..user_code.loading import address, load_model, result_name
 from ..user_code.provenance import DECISIVE, LEVEL, accord_code, code_by_name, user_code, versions
+from ..user_code.read_values import ReadValues
 from ..user_code.stored_files import checksums
 from .design import Design, grid
 from .factors import finished, with_defaults
@@ -93,6 +94,8 @@ class Plan:
         The network of each point at which the model chose its size.
     drawn : list
         The points whose network is random.
+    opened : set
+        The folders to which this plan has written, for example in an earlier round.
     """
 
     model: type[AgreementModel]
@@ -108,6 +111,7 @@ class Plan:
     warnings: SettingWarnings = field(default_factory=SettingWarnings, repr=False, compare=False)
     resized: dict[int, Parameters] = field(default_factory=dict, repr=False, compare=False)
     drawn: list[int] = field(default_factory=list, repr=False, compare=False)
+    opened: set[str] = field(default_factory=set, repr=False, compare=False)
 
     @classmethod
     def of(
@@ -264,11 +268,25 @@ class Plan:
             "model": user_code(own),
             "model_source": user_code(own, portable=True),
             **{f"{LEVEL}{name}": each for name, each in _code_of(levels).items()},
+            **self.read_values().checksums,
         }
+
+    def read_values(self) -> ReadValues:
+        """Return the values that the user's code reads, as they are now."""
+        factors = self.design.levels
+        levels = {
+            id(level): level for values in factors.values() for level in values if type(level) not in PLAIN
+        }
+        own = {factor for factor, values in factors.items() if any(map(has_own_code, values))}
+        # a factor such as `tactic.weights` can name a file
+        texts = [
+            values for factor, values in factors.items() if "." in factor and factor.partition(".")[0] in own
+        ]
+        return ReadValues(self.model, levels.values(), texts)
 
     def files(self) -> dict[str, str]:
         """Return the SHA-256 checksum of each user's file that the runs read, by path."""
-        return checksums([each.canonical() for each in self._parts()])
+        return checksums([exactly(each) for each in self._parts()])
 
     @property
     def input_factors(self) -> list[str]:
@@ -514,7 +532,7 @@ def _has_input(level: Any) -> bool:
         return False
     inner = (part for _, part in parts_of(level))
     return any(map(_is_input, (level, *inner))) or (
-        is_of_accord(type(level)) and bool(checksums([level.canonical()]))
+        is_of_accord(type(level)) and bool(checksums([exactly(level)]))
     )
 
 

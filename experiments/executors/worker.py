@@ -30,6 +30,7 @@ def main() -> None:
         sys.path[:] = pickle.load(source)
         job = pickle.load(source)
         from ...models.seeds import many_runs
+        from ..user_code.read_values import Watch
         from .block import Block, perform
     except BaseException as error:
         _send(sink, f"{type(error).__name__}: {error}")
@@ -39,13 +40,13 @@ def main() -> None:
     parcels: SimpleQueue[Any] = SimpleQueue()
     threading.Thread(target=_listen, args=(source, parcels), daemon=True).start()
     _send(sink, None)
-    values = b""
+    values, watch = b"", Watch()
     with many_runs():
         while True:
             parcel = parcels.get()
             values = values if parcel.values is None else parcel.values
             # each block gets its own copy of the values, because a user's tactic or rule can have a state
-            _send(sink, perform(job, Block(pickle.loads(values), parcel.runs, parcel.seeds)))
+            _send(sink, watch.perform(perform, job, Block(pickle.loads(values), parcel.runs, parcel.seeds)))
 
 
 def _pipes() -> tuple[BinaryIO, BinaryIO]:

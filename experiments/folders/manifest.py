@@ -19,9 +19,10 @@ from logging import getLogger
 from operator import index
 from pathlib import Path
 from typing import Any
+from warnings import warn
 
 from ...agents.catalogue import is_changed
-from ...agents.errors import InputError
+from ...agents.errors import InputError, SettingWarning, shortened
 from ...agents.shell import command
 from ...models.networks.stored import search_in
 from ...models.records import Column
@@ -34,8 +35,19 @@ from ..maintenance.rewriting import check_complete, complete, is_interrupted
 from ..user_code.loading import located, relative, result_name
 from ..user_code.model_source import ModelSource, copies
 from ..user_code.own_parts import origins
-from ..user_code.provenance import LEVEL, changed_levels, code_of_levels, model_sources
+from ..user_code.provenance import (
+    CODE,
+    FILE,
+    LEVEL,
+    VALUE,
+    changed,
+    changed_levels,
+    code_of_levels,
+    has_values,
+    model_sources,
+)
 from ..user_code.stored_files import NO_FILES, StoredFiles, with_absolute_paths, with_relative_paths
+from ..user_code.value_checksums import INCOMPLETE, value_checksum
 from .file_names import MANIFEST, MANIFEST_COPY, shard_files
 from .layout import Layout
 from .locking import LOCK_FILES, Lock
@@ -271,15 +283,21 @@ def claimed(folder: Path, plan: Plan) -> dict[str, Any]:
         if not is_same_code:
             _check_code(folder, manifest, description["model"])
         before, after = (dict.fromkeys(each["factors"]) for each in (recorded, description))
-        changed = (
+        other = (
             another_run(*map(fixed, (manifest["identity"], identity)))
             or difference(before, after, "factors")
             or another_run(manifest["identity"], identity)
             or difference(recorded["factors"], description["factors"], "factors")
         )
-        if changed:
+        # a changed value also keeps a sweep from growing, so it comes before other differences
+        for name in changed([manifest["identity"], identity], VALUE) if is_same_code else ():
             raise InputError(
-                f"{folder} contains another sweep: {changed}; give another folder for the argument `out`, "
+                f"{name} has changed since the first runs in {folder}, and your code reads it; restore it, or give "
+                "another folder for the argument `out`"
+            )
+        if other:
+            raise InputError(
+                f"{folder} contains another sweep: {other}; give another folder for the argument `out`, "
                 "or delete this one"
             )
         for name in changed_levels([manifest["identity"], identity]):
@@ -288,10 +306,13 @@ def claimed(folder: Path, plan: Plan) -> dict[str, Any]:
                 "that code (including comments), or give another folder for the argument `out`"
             )
         if not is_same_code:
+            names = ", ".join(changed([manifest["identity"], identity], CODE)[:3])
             raise InputError(
                 f"{folder} contains runs of another version of this model's source code; restore that code "
-                "(including comments), or give another folder for the argument `out`"
+                f"(including comments){names and f' of {names}'}, or give another folder for the argument `out`"
             )
+        if str(folder) not in plan.opened:
+            _warn_of_unchecked(folder, manifest["identity"], identity)
         manifest["files"] = files
         recorded["model"] = description["model"]  # the file of the model can have moved
         add_code_of_levels(folder, manifest["identity"], identity)
@@ -318,6 +339,35 @@ def claimed(folder: Path, plan: Plan) -> dict[str, Any]:
     }
 
 
+def _warn_of_unchecked(folder: Path, recorded: Mapping[str, Any], identity: Mapping[str, Any]) -> None:
+    """Warn if a folder continues although the values that the user's code reads may have changed."""
+    values = [key for key in identity["code"] if key.startswith(VALUE)]
+    if has_values(recorded):
+        values = [
+            key for key in values if INCOMPLETE in f"{identity['code'][key]}{recorded['code'].get(key)}"
+        ]
+    else:  # defaults such as rng=None are no reason to warn
+        values = [key for key in values if identity["code"][key] != value_checksum(None)]
+    if values:
+        names = shortened(", ".join(key.removeprefix(VALUE) for key in values))
+        reason = (
+            "no stable checksum exists"
+            if has_values(recorded)
+            else "an earlier version of accord recorded none"
+        )
+        warn(
+            f"{folder} continues, but accord cannot compare the checksum of {names}, which your code reads, because "
+            f"{reason}; after a change of such a value, use another folder",
+            SettingWarning,
+            stacklevel=2,
+        )
+    for name in changed([recorded, identity], FILE):
+        message = (
+            f"{name} has changed since the first runs in {folder}; if your code reads it, use another folder"
+        )
+        warn(message, SettingWarning, stacklevel=2)
+
+
 def add_code_of_levels(folder: Path, recorded: dict[str, Any], identity: Mapping[str, Any]) -> None:
     """Add the fingerprints of the code in levels that a folder's identity lacks. Earlier versions recorded none."""
     now, then = code_of_levels(identity), code_of_levels(recorded)
@@ -327,6 +377,11 @@ def add_code_of_levels(folder: Path, recorded: dict[str, Any], identity: Mapping
             *(folder, ", ".join(now)),
         )
     recorded["code"] |= {f"{LEVEL}{name}": each for name, each in now.items() if name not in then}
+    if has_values(recorded) or not (recorded["code"].get("model") or then or now):
+        for key, sums in identity["code"].items():
+            known = recorded["code"].get(key, "")
+            if key.startswith((CODE, VALUE)) and known not in (INCOMPLETE, None):
+                recorded["code"][key] = " ".join(sorted({*known.split(), *sums.split()}))
 
 
 def with_recorded_meanings(columns: Mapping[str, Any], recorded: Mapping[str, Any]) -> dict[str, Any]:
@@ -346,15 +401,14 @@ def _check_code(folder: Path, manifest: Mapping[str, Any], model: str) -> None:
         addresses["model"] = model
     for name, address in addresses.items():
         source = parts[name]
-        now = ModelSource.of(address, loaded=True).like(source).checksums
-        for file, checksum in source.items():
-            if now.get(file, checksum) != checksum:
-                copy = copies(folder, source) / file
-                raise InputError(
-                    f"{file} has changed since the first runs in {folder}; restore that code (including comments)"
-                    + (f" from {copy}" if copy.exists() else "")
-                    + ", or give another folder for the argument `out`"
-                )
+        now = ModelSource.of(address, loaded=True)
+        if (file := now.changed_file(source)) is not None and file in now.files:
+            copy = copies(folder, source) / file
+            raise InputError(
+                f"{file} has changed since the first runs in {folder}; restore that code (including comments)"
+                + (f" from {copy}" if copy.exists() else "")
+                + ", or give another folder for the argument `out`"
+            )
 
 
 def first_defaults(manifest: Mapping[str, Any]) -> dict[str, Any]:
@@ -453,7 +507,19 @@ def difference(recorded: Any, current: Any, name: str = "") -> str:
         return (
             "the code of accord has changed" if name == "code.accord" else "the code of the model has changed"
         )
-    return f"{name} was {_short(recorded)} and is now {_short(current)}"
+    before, now = _short(recorded), _short(current)
+    if (
+        isinstance(recorded, list)
+        and isinstance(current, list)
+        and (before == now or " levels" in before + now)
+    ):
+        for place, (old, new) in enumerate(zip(recorded, current, strict=False)):
+            if level_text(common(old, new)) != level_text(common(new, old)):
+                sizes = "" if len(recorded) == len(current) else f" (of {len(recorded)}, now {len(current)})"
+                return difference(old, new, f"level {place + 1}{sizes} of {name}")
+    if before == now:
+        before, now = level_text(recorded), level_text(current)
+    return f"{name} was {before} and is now {now}"
 
 
 def level_text(level: Any) -> str:

@@ -13,10 +13,11 @@ from dataclasses import asdict, replace
 from itertools import count
 from pathlib import Path
 from typing import Any, Self
+from warnings import warn
 
 import numpy as np
 
-from ...agents.errors import InputError
+from ...agents.errors import InputError, SettingWarning
 from ...agents.language.records import Answer, Records, recorded_in
 from ...models.declarations import features
 from ..designs.parts import Needed, Part
@@ -30,8 +31,9 @@ from ..maintenance.rewriting import SHARD_RUNS, compact, complete, forget_runs
 from ..maintenance.verifying import mend
 from ..user_code.model_source import ModelSource
 from ..user_code.own_parts import origins, store_parts
-from ..user_code.provenance import accord_code, command, git, versions
+from ..user_code.provenance import VALUE, accord_code, command, git, versions
 from ..user_code.stored_files import contents
+from ..user_code.value_checksums import INCOMPLETE
 from .file_names import MANIFEST, journal_file, shard_file, shard_files
 from .journal import Journal
 from .locking import LOCK_FILES, Lock
@@ -91,6 +93,9 @@ class Store:
                     check_mixture(folder, plan, retry)
                 is_mended = (folder / MANIFEST).exists() and grow(folder, plan)
             self._manifest = claimed(folder, plan)
+            plan.opened.add(str(folder))
+            self._values = plan.read_values()
+            self._carried: set[str] = set()
             self.plan = replace(plan, constants=first_defaults(self._manifest))
             if study is not None:
                 # earlier versions refuse a study with further keys
@@ -156,6 +161,7 @@ class Store:
         with self._writing():
             self._journal.append(packet.payload)
             self._count(packet.runs, packet.statuses)
+            self._carried.update(packet.changed)
             self._waiting += len(packet.runs)
             if self._journal.size > _SHARD_BYTES or self._waiting >= _SHARD_RUNS:
                 self._roll()
@@ -189,6 +195,7 @@ class Store:
                     self._roll()
                 self._journal.close()
                 self._session["finished"] = now()
+                self._note_changed_values()
                 self._manifest["sessions"] = attributed(self._manifest, np.flatnonzero(self.done))
                 self._manifest["counts"] = self.counts
                 if not lost_answers(self.folder, self._manifest):  # the next session repairs new damage
@@ -207,9 +214,25 @@ class Store:
     def __exit__(self, kind: object, error: BaseException | None, trace: object) -> None:
         if not isinstance(error, StorageError):
             self.close()
+            if error is None and self._carried and self._layout.total > 1:
+                names = ", ".join(sorted(key.removeprefix(VALUE) for key in self._carried))
+                warn(
+                    f"the runs have changed {names}, which later runs read, so results can depend on the number of "
+                    "workers; create such a state in __init__, or use functools.cache for a cache",
+                    SettingWarning,
+                    stacklevel=2,
+                )
             return
         with suppress(StorageError):  # the first StorageError already describes the problem
             self.close()
+
+    def _note_changed_values(self) -> None:
+        """Remove the checksums of values that the runs have changed. Mark those on which later runs can depend."""
+        changed = self._values.changed(self.plan.read_values()) if self._values.checksums else {}
+        self._carried.update(key for key in changed if changed[key])
+        marks = dict.fromkeys(changed) | dict.fromkeys(self._carried, INCOMPLETE)
+        for origin in (self._manifest["identity"], *self._manifest["sessions"]):
+            origin["code"] |= {key: mark for key, mark in marks.items() if key in origin["code"]}
 
     def _pack_answers(self) -> None:
         self._manifest.pop("answers", None)

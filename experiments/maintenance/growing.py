@@ -34,7 +34,7 @@ from ..folders.manifest import (
 from ..folders.sessions import attributed, renumbered
 from ..folders.shard_tables import Tables
 from ..folders.shards import read_shards, read_statuses
-from ..user_code.provenance import model_sources
+from ..user_code.provenance import VALUE, changed, model_sources
 from .rewriting import rewritten
 from .verifying import mend
 
@@ -58,7 +58,7 @@ def grow(folder: Path, plan: Plan) -> bool:
     recorded, identity = manifest["identity"], json.loads(json.dumps(plan.identity()))
     identity = files_of(folder, manifest).with_recorded_checksums(identity)
     is_same = not another_run(recorded, identity) and layout.design.levels == plan.layout.design.levels
-    if is_same or len(set(model_sources([recorded, identity]))) > 1:
+    if is_same or len(set(model_sources([recorded, identity]))) > 1 or changed([recorded, identity], VALUE):
         return False
     if another_run(fixed(recorded), fixed(identity)) or layout.replicates > plan.replicates:
         return False

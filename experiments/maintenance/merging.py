@@ -32,7 +32,7 @@ from ..folders.sessions import attributed, renumbered
 from ..folders.shards import read_shards, read_statuses
 from ..folders.writing import atomically
 from ..result import Result
-from ..user_code.provenance import model_sources
+from ..user_code.provenance import VALUE, changed, model_sources
 from .answers import check_same_answers, lost_answers, packed
 from .rewriting import NewShards, rewritten
 from .verifying import check_intact, mend
@@ -137,15 +137,17 @@ def _check_same_sweep(one: Path, manifest: Any, source: Path, other: Any) -> Non
     """Raise InputError if two folders have runs of different sweeps."""
     pairs = (one, manifest), (source, other)
     identities = [files_of(folder, each).with_unix_checksums(each["identity"]) for folder, each in pairs]
-    changed, levels = another_run(*identities), [identity["factors"] for identity in identities]
+    other_run, levels = another_run(*identities), [identity["factors"] for identity in identities]
     can_derive = all("trade-range" in recorded.get("corrections", ()) for recorded in (manifest, other))
-    if can_derive and not changed and not difference(*with_former_defaults(levels)):
-        changed = difference(levels[0], levels[1], "factors")  # a given value differs from a derived one
-    if not changed and len(set(model_sources(identities))) > 1:
-        changed = "the code of the model differs"
-    if changed:
+    if can_derive and not other_run and not difference(*with_former_defaults(levels)):
+        other_run = difference(levels[0], levels[1], "factors")  # a given value differs from a derived one
+    if not other_run and len(set(model_sources(identities))) > 1:
+        other_run = "the code of the model differs"
+    if not other_run and (names := changed(identities, VALUE)):
+        other_run = f"{names[0]} differs, and your code reads it"
+    if other_run:
         raise InputError(
-            f"{source} has runs of another sweep than {one}: {changed}; merge the parts of one sweep"
+            f"{source} has runs of another sweep than {one}: {other_run}; merge the parts of one sweep"
         )
 
 

@@ -17,7 +17,7 @@ import numpy as np
 
 from ...agents.errors import InputError, shortened
 
-__all__ = ["checksum", "code_in"]
+__all__ = ["checksum", "code_in", "enclosed"]
 
 _PLAIN = (bool, int, float, complex, str, bytes, tuple, type(None))
 
@@ -108,8 +108,13 @@ def _parts(thing: type | FunctionType) -> list[Any]:
             name: each for name, each in members.items() if isinstance(each, (*_PLAIN, type, FunctionType))
         }
         return [thing.__bases__, {name: each for name, each in kept.items() if name != "__firstlineno__"}]
-    enclosed = []
-    for cell in thing.__closure__ or ():
+    return [thing.__code__, thing.__defaults__, thing.__kwdefaults__, [*enclosed(thing).values()]]
+
+
+def enclosed(function: FunctionType) -> dict[str, Any]:
+    """Return the variables that a function has from the functions around it."""
+    found = {}
+    for name, cell in zip(function.__code__.co_freevars, function.__closure__ or (), strict=True):
         with suppress(ValueError):  # the variable has no value yet
-            enclosed.append(cell.cell_contents)
-    return [thing.__code__, thing.__defaults__, thing.__kwdefaults__, enclosed]
+            found[name] = cell.cell_contents
+    return found

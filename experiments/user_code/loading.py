@@ -179,6 +179,8 @@ def trusted_model(address: str, folder: Path, checksums: Mapping[str, str] | Non
     reason = "has changed since the sweep" if changed else "you have not run in this place before"
     if changed and not source.files:
         reason = "is missing"
+    elif changed and (file := source.changed_file(checksums or {})) not in (None, copy.name):
+        reason, copy = f"needs {file}, and this file {reason}", copy.parent / str(file)
     raise InputError(
         f"{folder} needs the code of {address}, which {reason}; {way_out(address)}"
         + (f"; {copy} is a copy of the original file" if changed and copy.is_file() else "")

@@ -112,6 +112,12 @@ class ModelSource:
         """Return whether this is the code with the given checksums. Line ends do not count."""
         return self.like(checksums).checksums == checksums
 
+    def changed_file(self, checksums: Mapping[str, str]) -> str | None:
+        """Return the first file whose checksum differs from the given one, or else the first missing file."""
+        now = self.like(checksums).checksums
+        edited = (file for file in checksums if now.get(file, checksums[file]) != checksums[file])
+        return next(edited, None) or min(checksums.keys() - now.keys(), default=None)
+
     def store(self, folder: Path) -> None:
         """Write copies of the files to a results folder."""
         for key, content in self.contents.items():

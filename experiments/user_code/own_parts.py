@@ -147,8 +147,11 @@ def trust_parts(recorded: Mapping[str, Any], folder: Path) -> None:
         if not source.files:
             raise InputError(f"{folder} needs the code of {address}, which is missing; restore this file")
         if not source.matches(origin["source"]):
+            file = source.changed_file(origin["source"]) or Path(place).name
+            copy = copies(folder.resolve(), origin["source"]) / file
+            reason = "which" if file == Path(place).name else f"whose imported file {file}"
             raise InputError(
-                f"{folder} needs the code of {address}, which has changed; restore the file"
+                f"{folder} needs the code of {address}, {reason} has changed; restore the file"
                 + (f" from {copy}" if copy.exists() else "")
             )
         if not source.is_remembered():

@@ -25,19 +25,26 @@ import numpy as np
 from ... import __version__
 from ...agents.errors import InputError
 from .level_contents import checksum
+from .value_checksums import INCOMPLETE
 
 __all__ = [
+    "CODE",
     "DECISIVE",
+    "FILE",
     "LEVEL",
     "OWN_PACKAGE",
+    "VALUE",
     "accord_code",
+    "changed",
     "changed_levels",
     "code_by_name",
     "code_of_levels",
     "command",
     "git",
+    "has_values",
     "imported_names",
     "is_launcher",
+    "is_users",
     "is_users_file",
     "loaded_source",
     "model_sources",
@@ -51,6 +58,9 @@ DECISIVE = ("python", "accord", "mesa", "numpy", "scipy", "networkx")
 
 LEVEL = "level "
 """The beginning of the keys for the classes and functions in levels, among the fingerprints of a sweep's code."""
+
+CODE, VALUE, FILE = "code ", "value ", "input "
+"""The beginnings of the keys of `ReadValues`: for definitions, for values, and for files that the code may read."""
 
 OWN_PACKAGE = "accord_model_"
 """The beginning of the names of packages for the user's files; see `accord.experiments.user_code.own_modules`."""
@@ -200,9 +210,35 @@ def changed_levels(origins: Sequence[Mapping[str, Any]]) -> list[str]:
 
     Only those count that all origins have. Earlier versions recorded none.
     """
+    if _are_equal(origins):
+        return []
     first, *others = map(code_of_levels, origins)
     shared = [name for name in first if all(name in each for each in others)]
     return [name for name in shared if any(each[name] != first[name] for each in others)]
+
+
+def has_values(origin: Mapping[str, Any]) -> bool:
+    """Return whether an origin has the checksums of `ReadValues`. Earlier versions recorded none."""
+    return any(key.startswith(CODE) for key in origin["code"])
+
+
+def changed(origins: Sequence[Mapping[str, Any]], *prefixes: str) -> list[str]:
+    """Return the names whose checksums differ between origins, among the keys of `ReadValues` with some prefixes.
+
+    A larger sweep can have more names, and more checksums for a name.
+    """
+    names = []
+    for key in (key for key in origins[0]["code"] if key.startswith(prefixes)):
+        recorded = [origin["code"].get(key) or INCOMPLETE for origin in origins]
+        sums = sorted(({*text.split()} for text in recorded if text != INCOMPLETE), key=len)
+        if not all(found <= sums[-1] for found in sums):
+            names.append(key.partition(" ")[2])
+    return names
+
+
+def _are_equal(origins: Sequence[Mapping[str, Any]]) -> bool:
+    """Return whether `ReadValues` shows equal code. The older fingerprints also change if runs append to a list."""
+    return all(map(has_values, origins)) and not changed(origins, CODE)
 
 
 def _fingerprint(pieces: Collection[str]) -> str | None:
@@ -215,6 +251,8 @@ def loaded_source(module: ModuleType, source: str | None = None) -> str:
     The first call stores `source`, or the current content of the module's file. Later calls return the stored text. If
     the user edits the file later, the text still matches the code that runs in this process.
     """
+    if source is None:
+        source = module.__dict__.get("__accord_source__")
     if source is None:
         source = Path(str(module.__file__)).read_text(encoding="utf-8", errors="replace")
     return str(module.__dict__.setdefault("__accord_source__", source))
@@ -236,8 +274,11 @@ def told_apart(origins: Sequence[Mapping[str, Any]]) -> list[str]:
     >>> told_apart([old, new]), told_apart([old, old])
     (['numpy 2.4.6', 'numpy 2.5.0'], ['', ''])
     """
+    values = changed(origins, VALUE)
     known = [
-        _versions_of(each) | {"model source": str(source).lower()[:8]}
+        _versions_of(each)
+        | {"model source": str(source).lower()[:8]}
+        | {name: str(each["code"].get(f"{VALUE}{name}"))[:8] for name in values}
         for each, source in zip(origins, model_sources(origins), strict=True)
     ]
     shared = [name for name in known[0] if all(name in each for each in known)]
@@ -253,9 +294,12 @@ def model_sources(origins: Sequence[Mapping[str, Any]]) -> list[str | None]:
     """
     portable = all("model_source" in each["code"] for each in origins)
     sources = [each["code"].get("model_source" if portable else "model") for each in origins]
-    if changed := changed_levels(origins):
+    if _are_equal(origins):
+        return sources[:1] * len(origins)
+    keys = [f"{LEVEL}{name}" for name in changed_levels(origins)]
+    if keys := keys + [f"{CODE}{name}" for name in changed(origins, CODE)]:
         return [
-            _fingerprint([str(source), *(f"{name}: {code_of_levels(each)[name]}" for name in changed)])
+            _fingerprint([str(source), *(f"{key}: {each['code'].get(key)}" for key in keys)])
             for source, each in zip(sources, origins, strict=True)
         ]
     return sources
@@ -276,7 +320,7 @@ def _pieces(roots: Iterable[Any], portable: bool) -> Iterator[str]:
         seen.add(id(thing))
         name = thing.__name__ if isinstance(thing, ModuleType) else getattr(thing, "__module__", None)
         module = sys.modules.get(str(name))
-        if module is None or not _is_users(module):
+        if module is None or not is_users(module):
             continue
         file = getattr(module, "__file__", None)
         if file and module.__name__ != "__main__":
@@ -348,10 +392,13 @@ def _imported(module: ModuleType, source: str) -> Iterator[ModuleType]:
 
 @lru_cache(maxsize=256)
 def _imported_by(source: str, package: str) -> tuple[str, ...]:
-    return tuple(sorted(imported_names(ast.parse(source), package)))
+    with suppress(SyntaxError, ValueError):  # a compiled module has no source
+        return tuple(sorted(imported_names(ast.parse(source), package)))
+    return ()
 
 
-def _is_users(module: ModuleType) -> bool:
+def is_users(module: ModuleType) -> bool:
+    """Return whether a module is a script, a notebook or a file of the user."""
     return module.__name__ == "__main__" or is_users_file(module.__name__, getattr(module, "__file__", None))
 
 

@@ -44,6 +44,9 @@ __all__ = [
 HERE = "$FOLDER/"
 """The beginning of a path that is relative to the folder of a manifest or run file."""
 
+_PACKAGED = "$ACCORD/studies/"  # the same for the files of accord's studies, in any installation
+_STUDIES = Path(__file__).parents[1] / "studies"
+
 LIMIT = 16 * 2**20
 """Largest size of a copy, in bytes: as large as files of bargains and markets can be, or a million edges."""
 
@@ -313,7 +316,9 @@ def with_relative_paths(content: Mapping[str, Any], folder: Path) -> Any:
     """
     names = {}
     for path in _paths(content):
-        if Path(path).is_absolute() and os.path.normpath(path) == path:
+        if Path(path).parent == _STUDIES:
+            names[path] = _PACKAGED + Path(path).name
+        elif Path(path).is_absolute() and os.path.normpath(path) == path:
             with suppress(ValueError):  # on Windows, the file and the folder can be on different drives
                 names[path] = HERE + Path(os.path.relpath(path, folder.resolve())).as_posix()
     return renamed(content, names)
@@ -326,6 +331,13 @@ def with_absolute_paths(content: Mapping[str, Any], folder: Path) -> Any:
         for path in _paths(content)
         if path.startswith(HERE)
     }
+    sums = checksums(content)
+    for path in _paths(content):
+        own = str(_STUDIES / Path(path).name)
+        # earlier versions recorded the way to their installation
+        is_earlier = path in names and Path(path).parent.match("experiments/studies")
+        if path.startswith(_PACKAGED) or (is_earlier and has_checksum(own, sums.get(path, ""))):
+            names[path] = own
     return renamed(content, names)
 
 

@@ -9,7 +9,7 @@ import networkx as nx
 import pytest
 from accord.agents.errors import InputError
 from accord.experiments import Result, resume, sweep
-from accord.experiments.folders.manifest import read_manifest
+from accord.experiments.folders.manifest import difference, read_manifest
 
 
 @pytest.fixture
@@ -304,3 +304,12 @@ def test_a_folder_with_only_parts_says_how_to_combine_them(walk: Any, tmp_path: 
     sweep(walk, {}, out=tmp_path, part="1/1")
     with pytest.raises(InputError, match="contains parts of a sweep; combine them first: accord merge"):
         Result.open(tmp_path)
+
+
+def test_the_first_difference_of_many_levels_is_shown() -> None:
+    levels = [*range(10)]
+    assert difference(levels, [*range(9), 11], "n") == "level 10 of n was 9 and is now 11"
+    assert (
+        difference(levels, [0, 11, *range(1, 10)], "n") == "level 2 (of 10, now 11) of n was 1 and is now 11"
+    )
+    assert difference(levels, levels[:9], "n") == "n was 10 levels and is now 9 levels"

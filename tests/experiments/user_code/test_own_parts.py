@@ -209,3 +209,14 @@ def test_a_rule_of_reputation_works_in_workers_and_in_a_replay(place: Path) -> N
     assert sweep("market", {**market, "reputation": as_object}, seed=1).runs["honest_gain"][0] == twice
     forget()
     assert Result.open("out").replay(2).outcome()["honest_gain"] == twice
+
+
+def test_replay_names_the_imported_file_that_has_changed(place: Path) -> None:
+    (place / "mine.py").write_text(f"import steps_of_mine\n{RULE}")
+    (place / "steps_of_mine.py").write_text("STEP = 1\n")
+    sweep("averaging", {"rule": "mine.py:Midrange", "max_steps": 3}, out="out")
+    forget()
+    del sys.modules["steps_of_mine"]
+    (place / "steps_of_mine.py").write_text("STEP = 22\n")
+    with pytest.raises(InputError, match=r"file steps_of_mine\.py has changed; .* from .*steps_of_mine\.py$"):
+        Result.open("out").replay(0)

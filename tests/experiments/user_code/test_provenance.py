@@ -5,6 +5,7 @@ import platform
 import subprocess
 import sys
 from pathlib import Path
+from types import ModuleType
 from typing import Any
 
 import pytest
@@ -247,3 +248,14 @@ def test_the_commit_that_pip_has_installed_is_recorded(monkeypatch: Any, tmp_pat
     for text in ('{"url": "x", "dir_info": {}}', "[]", "{"):
         (info / "direct_url.json").write_text(text)
         assert git.__wrapped__() is None
+
+
+def test_a_compiled_module_counts_as_a_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    prints = set()
+    for content in (b"\x7fELF\0\1", b"\x7fELF\0\2"):
+        (tmp_path / "fast.so").write_bytes(content)
+        module = ModuleType("fast")
+        module.__file__ = str(tmp_path / "fast.so")
+        monkeypatch.setitem(sys.modules, "fast", module)
+        prints.add(user_code([module]))
+    assert len(prints) == 2

@@ -196,3 +196,15 @@ def test_folders_and_run_files_contain_no_absolute_paths(tmp_path: Path) -> None
     (moved / network.name).unlink()
     assert measures["contraction"].of(result)["rate"].tolist()[0] == pytest.approx(RATE)
     assert Result.open(moved / "results").replay(0).network.m == 8
+
+
+def test_a_file_of_a_study_is_the_same_in_all_installations(tmp_path: Path) -> None:
+    file = Path(module.__file__).parents[1] / "studies" / "_reputation_values.csv"
+    level = {"path": str(file), "sha256": sha256(file.read_bytes()).hexdigest()}
+    stored = module.with_relative_paths(level, tmp_path)
+    assert stored["path"] == f"$ACCORD/studies/{file.name}"
+    earlier = {**level, "path": f"$FOLDER/../accord/experiments/studies/{file.name}"}
+    assert (
+        module.with_absolute_paths(stored, tmp_path) == module.with_absolute_paths(earlier, tmp_path) == level
+    )
+    assert module.with_absolute_paths({**earlier, "sha256": "0"}, tmp_path)["path"] != str(file)

@@ -1,0 +1,119 @@
+"""Checksums of values that are equal in all processes.
+
+A pickle is no such checksum. It depends on the order of sets, on which objects are shared, and on caches.
+"""
+
+import copyreg
+import logging
+import random
+from collections.abc import Callable, Iterator
+from functools import cached_property
+from hashlib import sha256
+from pathlib import PurePath
+from types import FunctionType, MappingProxyType, MethodType, ModuleType
+from typing import Any
+
+import numpy as np
+
+from ...agents.parameters import Parameters, is_of_accord
+from .level_contents import checksum, enclosed
+
+__all__ = ["INCOMPLETE", "value_checksum"]
+
+INCOMPLETE = "?"
+"""The end of a checksum that lacks a part of its value, such as an open file or a generator."""
+
+_PLAIN = {bool, int, float, complex, bytes, type(None)}
+_SEEDED = {id(vars(random)["_inst"]), id(vars(np.random.mtrand)["_rand"])}  # each run seeds these generators
+
+
+def value_checksum(
+    value: Any,
+    found: Callable[[Any], object] = id,
+    home: str = "",
+    is_unread: Callable[[str], bool] = lambda _: False,
+) -> str:
+    """Return a checksum of a value. Classes, functions and modules in it count by their names, and `found` gets them.
+
+    Paths in the folder `home` count without this folder, so that it can move. `is_unread` selects the attributes
+    of objects that do not count if they are lists.
+
+    >>> value_checksum({"a", "b"}) == value_checksum({"b", "a"}), value_checksum([(k for k in "ab")])[-1]
+    (True, '?')
+    """
+    known: dict[int, tuple[str, Any]] = {}  # it keeps the objects, so that their ids are not used again
+    gaps = []
+
+    def text(part: Any) -> str:
+        if type(part) in _PLAIN:
+            return repr(part)
+        if type(part) is str or isinstance(part, PurePath):
+            return repr(str(part).removeprefix(home))
+        if id(part) not in known:
+            known[id(part)] = "cycle", part
+            try:
+                texts = [*map(text, _parts(part, found, is_unread))]
+            except Exception:  # objects can raise any error if they are pickled
+                texts = []
+                gaps.append(part)
+            texts = sorted(texts) if isinstance(part, set | frozenset) else texts
+            known[id(part)] = sha256(repr([type(part).__name__, texts]).encode()).hexdigest(), part
+        return known[id(part)][0]
+
+    return sha256(text(value).encode()).hexdigest()[:16] + (INCOMPLETE if gaps else "")
+
+
+def _parts(value: Any, found: Callable[[Any], object], is_unread: Callable[[str], bool]) -> Any:
+    """Return the values of which a value consists."""
+    kind = type(value)
+    if kind in (list, tuple) or isinstance(value, set | frozenset):
+        return value
+    if kind in (dict, MappingProxyType):
+        return [part for entry in value.items() for part in entry]
+    if id(value) in _SEEDED or isinstance(value, logging.Logger):
+        return ()
+    if isinstance(value, type | FunctionType | ModuleType):
+        found(value)
+        if isinstance(value, FunctionType) and "<" in value.__qualname__:  # several can have this name
+            # other files count as a whole, and bytecode depends on the version of Python
+            is_unnamed = (value.__module__, value.__name__) == ("__main__", "<lambda>")
+            return [
+                checksum(value.__code__) if is_unnamed else value.__name__,
+                value.__defaults__,
+                *enclosed(value).values(),
+            ]
+        return [value.__name__.rpartition(".")[2]]
+    if isinstance(value, Parameters) and is_of_accord(kind):  # a later version can have more parameters
+        return [kind, value.as_given()]
+    if kind is MethodType:
+        return [value.__func__, value.__self__]
+    if callable(value) and hasattr(value, "__wrapped__"):  # a cached or compiled function
+        return [value.__wrapped__]
+    if hasattr(kind, "__array__") and kind.__module__.partition(".")[0] in ("numpy", "pandas", "torch"):
+        array = np.asarray(value.detach().cpu() if hasattr(kind, "detach") else value)
+        is_raw = array.dtype.kind in "biufcmMSU"
+        labels = [
+            getattr(value, "axes", None) if hasattr(kind, "iloc") else None,
+            getattr(value, "_mask", None),
+        ]
+        return [
+            str(array.dtype),
+            array.shape,
+            sha256(array.tobytes()).digest() if is_raw else array.tolist(),
+            labels,
+        ]
+    if hasattr(kind, "tocoo"):  # a sparse matrix notes what it has found out about itself
+        return [value.shape, value.tocoo().coords, value.tocoo().data]
+    reduced = (
+        copyreg.dispatch_table[kind](value) if kind in copyreg.dispatch_table else value.__reduce_ex__(4)
+    )
+    if isinstance(reduced, str):
+        return [reduced]
+    parts = [[*part] if isinstance(part, Iterator) else part for part in reduced[1:]]
+    if len(parts) > 1 and type(state := parts[1]) is dict:
+        cached = {name for name in state if isinstance(getattr(kind, str(name), None), cached_property)}
+        cached |= {name for name in state if type(state[name]) is list and is_unread(name)}
+        parts[1] = {
+            name: state[name] for name in sorted(state.keys() - cached - {"__networkx_cache__"}, key=str)
+        } or None
+    return [kind, *parts]

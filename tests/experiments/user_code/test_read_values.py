@@ -1,0 +1,190 @@
+"""A folder notices a change of any value that the user's code reads, and no other change."""
+
+import json
+import sys
+from collections.abc import Callable
+from pathlib import Path
+from types import ModuleType
+from typing import Any
+
+import pytest
+from accord.agents import InputError, SettingWarning
+from accord.experiments import Result, VersionWarning, merge, sweep
+
+SCRIPT = """
+import argparse, functools, threading, types, accord, numpy as np
+{before}
+class Mover(accord.Negotiator):
+    settles = False
+    {inside}
+    def step(self):
+        {step}
+"""
+Script = Callable[..., Any]
+
+
+@pytest.fixture
+def script(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Script:
+    """Return a function that runs the cells of a new notebook."""
+    monkeypatch.chdir(tmp_path)
+
+    def run(before: str, step: str, inside: str = "", k: int = 1) -> ModuleType:
+        module = ModuleType("__main__")
+        vars(module)["K"] = k
+        monkeypatch.setitem(sys.modules, "__main__", module)
+        exec(SCRIPT.format(before=before, inside=inside, step=step), vars(module))
+        return module
+
+    return run
+
+
+def swept(module: Any, **more: Any) -> Result:
+    factors = {"rule": module.Mover, "network": "complete(n=3)", "max_steps": 2}
+    return sweep("averaging", factors, **{"out": "out", "replicates": 2, "record": (), **more})
+
+
+READ = {
+    "args.rate": ("args = argparse.Namespace(rate=K)", "self.opinion = args.rate"),
+    "args": ("args = argparse.Namespace(rate=K)", "self.opinion = vars(args)['rate']"),
+    "Mover.rate": ("", "self.opinion = self.rate", "rate = K"),
+    "Mover.mix": (
+        "def one(_): return 1\ndef two(_): return 2",
+        "self.opinion = self.mix()",
+        "mix = [one, two][K - 1]",
+    ),
+    "rate.k": ("def rate(k=K): return k", "self.opinion = rate()"),
+    "rate": ("rate = functools.partial(max, K)", "self.opinion = rate(0)"),
+    "made.<locals>.<lambda>.k": ("def made(k): return lambda: k\nf = made(K)", "self.opinion = f()"),
+    "net": (
+        "class Net:\n def __call__(self): return self.w[0]\nnet = Net(); net.w = np.ones(1) * K",
+        "net()",
+    ),
+    "Z": ("Z = K\nclass Net:\n @property\n def rate(self): return Z\nnet = Net()", "self.opinion = net.rate"),
+}
+
+
+@pytest.mark.parametrize("name", READ)
+def test_a_changed_value_is_named(script: Script, name: str) -> None:
+    swept(script(*READ[name]))
+    assert swept(script(*READ[name]), replicates=3).counts == {"ok": 3}
+    with pytest.raises(InputError, match=f"^({name}|f) has changed since the first runs in out"):
+        swept(script(*READ[name], k=2), replicates=4)
+    assert len(Result.open("out").runs) == 3
+
+
+@pytest.mark.parametrize(
+    "cells",
+    [
+        ("args = argparse.Namespace(rate=1, workers=K)", "self.opinion = args.rate"),
+        ("log = [K]", "log.append(self.opinion)"),
+        ("log = {0: [K]}", "log[len(self.heard) * 0].append(self.opinion)"),
+        ("", "self.log.append(self.opinion)", "log = [K]"),
+        ("", "Mover.calls += 1", "calls = 0"),
+        ("calls = 0", "global calls; calls += 1"),
+        ("cache = {}", "self.opinion = cache.setdefault(1, 0.5)"),
+        ("from random import random", "self.opinion = random()"),
+        ("class Log:\n def note(self): self.rows.append(1)\nlog = Log(); log.rows = [K]", "log.note()"),
+    ],
+)
+def test_logs_counts_and_unread_values_are_no_change(script: Script, cells: tuple[str, ...]) -> None:
+    module = script(*cells)
+    swept(module)
+    swept(module, replicates=3)
+    assert swept(script(*cells, k=2), replicates=4).counts == {"ok": 4}
+
+
+def test_a_value_without_a_checksum_warns_whenever_the_folder_continues(script: Script) -> None:
+    module = script("lock = threading.Lock()", "lock.locked()")
+    swept(module)
+    for _ in range(2):
+        with pytest.warns(SettingWarning, match="checksum of lock, which your code reads"):
+            swept(module)
+
+
+@pytest.mark.parametrize(
+    ("name", "cells", "workers"),
+    [
+        ("Mover.seen", ("", "self.opinion = len(self.seen); self.seen.add(self.opinion)", "seen = set()"), 1),
+        ("rng", ("rng = np.random.default_rng(1)", "self.opinion = rng.random()"), 1),
+        pytest.param(
+            "Mover.seen", ("", "self.seen[len(self.seen)] = 1", "seen = {}"), 2, marks=pytest.mark.slow
+        ),
+    ],
+)
+def test_a_state_that_carries_over_warns(script: Script, name: str, cells: Any, workers: int) -> None:
+    module = script(*cells)
+    with pytest.warns(SettingWarning, match=f"the runs have changed {name}, which later runs read"):
+        swept(module, workers=workers)
+    with pytest.warns(SettingWarning, match=f"checksum of {name}"):
+        swept(module)
+
+
+def test_replay_and_merge_name_a_changed_value(script: Script) -> None:
+    module = script(*READ["args.rate"])
+    result = swept(module, part="1/2")
+    module.args.rate = 2
+    with pytest.warns(VersionWarning, match=r"made with args\.rate \w+, replayed with"):
+        result.replay(0)
+    swept(module, part="2/2")
+    with pytest.raises(InputError, match=r"args\.rate differs"):
+        merge("out")
+
+
+def test_a_folder_without_checksums_of_values_continues_with_a_warning(script: Script) -> None:
+    module, path = script(*READ["args.rate"]), Path("out/manifest.json")
+    manifest = swept(module).manifest
+    for origin in (manifest["identity"], *manifest["sessions"]):
+        origin["code"] = {
+            key: text for key, text in origin["code"].items() if key[:4] not in ("code", "valu")
+        }
+    path.write_text(json.dumps(manifest))
+    for replicates in (3, 4):
+        with pytest.warns(
+            SettingWarning, match=r"args\.rate, which your code reads, because an earlier version"
+        ):
+            assert swept(module, replicates=replicates).counts == {"ok": replicates}
+
+
+PLAYER = """
+class Network:
+    def __init__(self, level): self.level, self.names = level, {"a", "b"}
+class Player(accord.agents.Policy):
+    network: object = None
+    weights: str = ""
+    def action(self, observation): return self.network.level if self.network else 5
+"""
+
+
+def played(tactic: Any, **more: Any) -> Result:
+    return sweep("negotiation", {"tactic": tactic, "deadline": 4, **more}, out="out", record=())
+
+
+def test_trained_objects_are_parameters(script: Script) -> None:
+    module = script(PLAYER, "pass")
+    first, same, other = (
+        [module.Player(network=module.Network(k)) for k in (2, last)] for last in (11, 11, 9)
+    )
+    assert played(first).runs["tactic"].nunique() == 2
+    assert played(same).counts == {"ok": 2}
+    with pytest.raises(InputError, match="another sweep"):
+        played(other)
+
+
+@pytest.mark.parametrize("is_factor", [False, True])
+def test_a_file_in_a_parameter_counts(script: Script, is_factor: bool) -> None:
+    player = script(PLAYER, "pass").Player
+    tactic, more = (player(), {"tactic.weights": "w.bin"}) if is_factor else (player(weights="w.bin"), {})
+    Path("w.bin").write_text("1")
+    played(tactic, **more)
+    Path("w.bin").write_text("22")
+    with pytest.raises(InputError, match=r"the file w\.bin has changed"):
+        played(tactic, **more)
+
+
+def test_a_changed_file_that_the_code_names_warns(script: Script) -> None:
+    module = script("", "self.opinion = np.loadtxt('w.txt').item()")
+    Path("w.txt").write_text("1")
+    swept(module)
+    Path("w.txt").write_text("22")
+    with pytest.warns(SettingWarning, match=r"the file w\.txt has changed"):
+        swept(module)
