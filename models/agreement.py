@@ -162,7 +162,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario]):
                 "pass a scenario or its parameters, not both; scenario.but(...) returns a changed copy"
             )
         # A `Seed` comes from a sweep, which warns once before its first run, or from a model that has warned already.
-        if parameters or not isinstance(rng, Seed):
+        self.issues_warnings = bool(parameters) or not isinstance(rng, Seed)
+        if self.issues_warnings:
             for warning in scenario.setting_warnings():
                 warn(warning, stacklevel=2)
         self.seed = Seed.of(rng, replicate)
@@ -209,6 +210,10 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario]):
 
         The verdict and the number of steps are added automatically.
         """
+
+    def cautions_of_run(self) -> tuple[str, ...]:
+        """Return the sentences about this run of which a sweep warns once; usually none."""
+        return ()
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return the columns of the frame `steps`, including `step`."""
@@ -345,6 +350,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario]):
         )
         if self._usage is not None:
             record = replace(record, run={**record.run, **self._usage.counts})
+        if cautions := self.cautions_of_run():
+            record = replace(record, cautions=cautions)
         frames = {frame: self.frame_columns(frame) for frame in self.frame_outcomes if frame in self.record}
         return replace(record, frames=frames) if frames else record
 

@@ -71,12 +71,15 @@ class Record:
         were not recorded.
     frames
         The columns of each other recorded frame, by frame and name. The model declares them in `frame_outcomes`.
+    cautions
+        The sentences of `cautions_of_run`. They are not stored.
     """
 
     run: Mapping[str, Any]
     steps: Mapping[str, NDArray[Any]] = field(default_factory=dict)
     parties: Mapping[str, NDArray[Any]] = field(default_factory=dict)
     frames: Mapping[str, Mapping[str, NDArray[Any]]] = field(default_factory=dict)
+    cautions: tuple[str, ...] = ()
 
     def __eq__(self, other: object) -> bool:
         """Return whether all values are exactly equal. NaN equals NaN."""

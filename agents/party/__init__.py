@@ -124,14 +124,14 @@ class Party(Acting):
         a warning.
         """
         if self._stage.turn is self:
-            own: float = self._opinion
+            own: float = self._opinion_of_accord
             return own
         return float(self._of_model("opinions", "opinions", "state")[self.node])
 
     @opinion.setter
     def opinion(self, value: float) -> None:
         if self._stage.turn is self:
-            self._opinion = value
+            self._opinion_of_accord = value
             return
         if (turn := getattr(getattr(self.model, "stage", None), "turn", None)) is not None:
             raise InputError(f"{type(turn).__name__} can change only its own opinion; set self.opinion")

@@ -5,6 +5,7 @@ A party acts if the user gives its class as `rule`, `protocol` or `conduct`. All
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 from random import Random
 from types import SimpleNamespace
 from typing import Any, ClassVar, NamedTuple
@@ -87,13 +88,20 @@ class Acting(mesa.Agent):  # type: ignore[misc]  # Mesa 3.3 ships no types
     f: int
     heard: dict[int, float]
     weights: dict[int, float]
-    inbox: tuple[Mail, ...]
     decision: Value | None
 
     _acts = False
     """Whether accord itself calls the agent's `step`."""
     _stage: Any = SimpleNamespace(turn=None)  # a party that does not act never has the turn
-    _opinion: float
+    _opinion_of_accord: float
+    _inbox_of_accord: tuple[Mail, ...]
+
+    @cached_property
+    def inbox(self) -> tuple[Mail, ...]:
+        """The messages that have arrived since the last step."""
+        inbox = self._inbox_of_accord  # the machine leaves only an inbox with a lie to this method
+        self._stage.lies.are_missing = False
+        return inbox
 
     @Shown
     def data(self) -> Mapping[str, Any]:
@@ -155,7 +163,7 @@ class Acting(mesa.Agent):  # type: ignore[misc]  # Mesa 3.3 ships no types
         """Decide a number. A later decision for another number violates the properties of the run."""
         self._check_messages("decide")
         if self.decision != value:
-            self.decision = self._opinion = _number(value)
+            self.decision = self._opinion_of_accord = _number(value)
             self._stage.effects.append(Decide(self.decision, self.model.clock))
 
     def _check_messages(self, method: str) -> None:

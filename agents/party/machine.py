@@ -12,16 +12,19 @@ from typing import Any
 from ..errors import InputError, UnknownNameError, quoted
 from ..messages.base import Protocol
 from ..messages.faulty_machine import Puppet
-from ..messages.machine import Effect, Machine, Message, Seat, Send, Step, Timer, Value, is_value
+from ..messages.machine import Decide, Effect, Machine, Message, Seat, Send, Step, Timer, Value, is_value
 from .acting import Mail, Said
 
 __all__ = ["Lying", "Stepping", "messages_for"]
+
+_SPENT = "_error_of_accord"  # marks attributes that have made their step without a copy
 
 
 @dataclass(frozen=True)
 class _State:
     inbox: tuple[Mail, ...]
     attributes: dict[str, Any] = field(compare=False, repr=False)
+    has_lie: bool = field(default=False, compare=False, repr=False)
 
 
 class Stepping(Machine):
@@ -35,10 +38,10 @@ class Stepping(Machine):
     def start(self) -> Step:
         """Call the ``__init__`` of the agent, also after a restart."""
         agent = self._agent
-        agent.__dict__ = self._stage.blank(agent._part, agent.node)
-        vars(agent).update(_opinion=self.seat.value, decision=None, inbox=())
-        step = self._acted(self._stage.initialise, agent)
-        if agent._opinion != self.seat.value and agent.decision is None:
+        agent.__dict__ = self._stage.blank(agent._part_of_accord, self.seat.node)
+        vars(agent).update(_opinion_of_accord=self.seat.value, decision=None, inbox=())
+        step = self._acted((), self._stage.initialise, agent)
+        if agent._opinion_of_accord != self.seat.value and agent.decision is None:
             raise InputError(
                 f"{type(agent).__name__}.__init__ cannot change the opinion, because the run is judged by the inputs; "
                 "set them with the parameter initial"
@@ -48,26 +51,52 @@ class Stepping(Machine):
     def receive(self, state: _State, sender: int, message: Message) -> Step:
         """Add a message to the inbox."""
         mail = Mail(sender, message.about, _topic(message), getattr(message, "data", None))
-        return _State((*state.inbox, mail), state.attributes), ()
+        model, lies, has_lie = self._stage.model, self._stage.lies, state.has_lie
+        if lies.are_missing and not has_lie and self.seat.node not in model.traitors:
+            has_lie = lies.is_lie(sender, model.inputs[sender], self.seat.node, message)
+        return _State((*state.inbox, mail), state.attributes, has_lie), ()
 
     def timeout(self, state: _State, name: Any) -> Step:
         """Call the `step` of the agent."""
         agent = self._agent
         attributes = state.attributes
         if self.seat.node in self._stage.model.traitors:
-            shared = {**self._stage.shared, id(agent): agent, id(agent._part): agent._part}
-            attributes = deepcopy(attributes, shared)
+            attributes = self._copied(attributes)
         agent.__dict__ = attributes
-        agent.inbox = state.inbox
-        return self._acted(self._stage.call, agent, type(agent).step)
+        attributes.pop("inbox", None)
+        attributes["_inbox_of_accord" if state.has_lie else "inbox"] = state.inbox
+        return self._acted(state.inbox, self._stage.call, agent, type(agent).step)
 
-    def _acted(self, call: Any, *values: Any) -> Step:
+    def _copied(self, attributes: dict[str, Any]) -> dict[str, Any]:
+        """Return a copy of the attributes. If one is a generator, for example, they can make their step only once."""
+        agent, part = self._agent, attributes["_part_of_accord"]
+        if _SPENT in attributes:
+            raise InputError(
+                f"conduct={self._stage.model.scenario.conduct} needs two copies of a running {type(agent).__name__}, "
+                f"which cannot be copied ({attributes[_SPENT]}); keep its state in plain values, or use another conduct"
+            )
+        try:
+            return deepcopy(attributes, {**self._stage.shared, id(agent): agent, id(part): part})
+        except Exception as error:
+            same = dict(attributes)
+            attributes[_SPENT] = str(error)
+            return same
+
+    def _acted(self, inbox: tuple[Mail, ...], call: Any, *values: Any) -> Step:
+        stage, agent, decision = self._stage, self._agent, vars(self._agent)["decision"]
         effects: list[Effect] = []
         self._stage.effects = effects
         try:
             call(*values)
         finally:
             self._stage.effects = None
+        for effect in effects:
+            if type(effect) is Decide:
+                decision = effect.value
+        stage.check_value(agent, "decision", decision)
+        stage.check_value(agent, "inbox", inbox)
+        if stage.lies.are_missing and agent is not stage.liars.get(self.seat.node):
+            stage.lies.note(self.seat, effects)
         return _State((), vars(self._agent)), (*effects, Timer("step", 1))
 
 

@@ -140,11 +140,15 @@ class _Protocol(Agents, Protocol):
 
     @property
     def problem(self) -> Problem:  # type: ignore[override]
-        return Problem(self.classes[0].problem)
+        return Problem(self._declared("problem"))
 
     @property
     def tolerance(self) -> float:
-        return float(self.classes[0].tolerance)
+        return float(self._declared("tolerance"))
+
+    def _declared(self, name: str) -> Any:
+        """Return a class attribute of the first class that sets it."""
+        return getattr(next((kind for kind in self.classes if kind.defines(name)), Party), name)
 
     def least(self, f: int) -> int:
         return 1

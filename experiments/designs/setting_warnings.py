@@ -1,15 +1,20 @@
 """The warnings of a sweep about settings that cannot change the runs, or that decide them unnoticed."""
 
 import re
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sized
+from warnings import warn
 
-from ...agents.errors import NoEffectWarning, SettingWarning
-from ...agents.parameters import Parameters
+from ...agents.errors import NoEffectWarning, SettingWarning, shortened
+from ...agents.parameters import Parameters, has_own_code
+from ...agents.party.lies import NO_LIE
+from ...models.parties.hooks import ignored_hooks
+from ...models.parties.scenario import PartyScenario
 from ...models.scenario import Scenario
 from .design import Design
 from .factors import part_of
 
-__all__ = ["SettingWarnings", "unmatched_texts"]
+__all__ = ["SettingWarnings", "unmatched_texts", "warn_of_runs"]
 
 _NUMBER = re.compile(r"-?\d+(\.\d+)?(e[-+]?\d+)?")
 _TEXT = re.compile(r"""'([^']*)'|"([^"]*)\"""")
@@ -32,11 +37,17 @@ class SettingWarnings:
         self._rules: dict[str, set[bool]] = {}  # whether each of `Scenario.switched_rules` applies
         self._used: set[str] = set()  # those of `Scenario.sometimes_idle` that some point uses
         self._needed: set[str] = set()  # the same for `Scenario.idle_in_baselines`
+        self._calls: dict[tuple[type, frozenset[str]], None] = {}  # a hook needs only one point that calls it
         self._most: dict[str, int] = {}  # the greatest number of traitors so far, by parameter
 
     def add(self, scenario: Scenario) -> None:
         """Add the scenario of a point."""
-        sentences = scenario.idle_settings()
+        called = (
+            scenario.called_hooks() if has_own_code(scenario) and isinstance(scenario, PartyScenario) else []
+        )
+        self._calls |= dict.fromkeys(called)
+        of_hooks = ignored_hooks(called)
+        sentences = [sentence for sentence in scenario.idle_settings() if sentence not in of_hooks]
         for sentence in sentences:
             self._sentences.setdefault(_NUMBER.sub("", sentence), sentence)
         for sentence in scenario.cautions():
@@ -66,6 +77,7 @@ class SettingWarnings:
         varied = {factor.partition(".")[0] for factor, each in levels.items() if len(each) > 1}
         silent = (self._used - varied) | self._needed
         return [
+            *ignored_hooks(self._calls),
             *(each for each in self._sentences.values() if _subject(each) not in silent),
             *(
                 f"{name} has no effect, because all runs have {count}=0; add {count}=1"
@@ -73,6 +85,22 @@ class SettingWarnings:
                 if name in named and self._most.get(count) == 0
             ),
         ]
+
+
+def warn_of_runs(cautions: Mapping[int, tuple[str, ...]], design: Design, replicates: int) -> None:
+    """Issue each caution of some runs once. A lack of lies counts only if all runs of a setting have it."""
+    for sentence in sorted(
+        {sentence for sentences in cautions.values() for sentence in sentences} - {NO_LIE}
+    ):
+        warn(sentence, SettingWarning, stacklevel=2)
+    counts = Counter(run // replicates for run, sentences in cautions.items() if NO_LIE in sentences)
+    idle = sorted(point for point, count in counts.items() if count == replicates)
+    if idle and design.control and "conduct" in design.control:
+        idle = [point for point, control in zip(idle, design.controls(idle), strict=True) if point != control]
+    if idle:
+        setting = ", ".join(f"{factor}={shortened(level)}" for factor, level in design.point(idle[0]).items())
+        others = f" (the first of {len(idle)} such settings)" if len(idle) > 1 else ""
+        warn(f"with {setting}{others}, {NO_LIE}", NoEffectWarning, stacklevel=2)
 
 
 def unmatched_texts(kind: type[Scenario], design: Design) -> Iterator[str]:

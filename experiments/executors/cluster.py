@@ -172,7 +172,7 @@ def on_cluster(
                 continue
             draft = folder / packet.file
             try:
-                yield Packet(packet.runs, packet.statuses, draft.read_bytes())
+                yield Packet(packet.runs, packet.statuses, draft.read_bytes(), packet.cautions)
             finally:
                 draft.unlink()
     finally:

@@ -74,6 +74,7 @@ class StoredPacket:
     runs: tuple[int, ...]
     statuses: tuple[str, ...]
     file: str
+    cautions: Mapping[int, tuple[str, ...]]
 
 
 def software() -> dict[str, str]:
@@ -157,7 +158,7 @@ def stored(packet: Packet, order: Order) -> Packet | StoredPacket:
         with suppress(OSError):
             file.unlink()
         return packet
-    return StoredPacket(packet.runs, packet.statuses, file.name)
+    return StoredPacket(packet.runs, packet.statuses, file.name, packet.cautions)
 
 
 def _within(patience: float, blocks: Sequence[Parcel]) -> Iterator[Parcel]:

@@ -8,7 +8,7 @@ of unknown origin.
 import json
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from itertools import chain
 from typing import Any
@@ -81,11 +81,17 @@ class Packet:
         The number and the status of each run.
     payload
         The complete content, for `unpack`.
+    cautions
+        The cautions of the records that have some, by run.
+    changed
+        The user's values that these runs have changed; see `Watch`.
     """
 
     runs: tuple[int, ...]
     statuses: tuple[str, ...]
     payload: bytes
+    cautions: Mapping[int, tuple[str, ...]] = field(default_factory=dict)
+    changed: tuple[str, ...] = ()
 
     @classmethod
     def of(cls, outcomes: Sequence[Outcome]) -> "Packet":
@@ -114,7 +120,8 @@ class Packet:
                 for frame in dict.fromkeys(frame for _, record in records for frame in record.frames)
             },
         }
-        return cls._packed(header, buffers)
+        cautions = {run: record.cautions for run, record in records if record.cautions}
+        return replace(cls._packed(header, buffers), cautions=cautions)
 
     @classmethod
     def of_columns(cls, runs: Sequence[int], seconds: float, columns: RunColumns) -> "Packet":

@@ -27,6 +27,7 @@ from ...models.networks.stored import contents, is_intact
 from ..designs.design import Design
 from ..designs.parts import Needed, Part
 from ..designs.plan import Plan
+from ..designs.setting_warnings import warn_of_runs
 from ..folders.file_names import MANIFEST
 from ..folders.links import check_links
 from ..folders.manifest import NETWORKS, read_manifest, recover
@@ -222,6 +223,7 @@ def _run_into(
 ) -> Result:
     meanings, job, threads = recorded_meanings(folder), plan.job, 1
     tested: dict[str, Answer] = {}
+    cautions: dict[int, tuple[str, ...]] = {}
     if plan.speaking:
         shared = _shared(folder, plan)
         job = replace(job, answers=AnswerFiles(folder, shared), meter=meter)
@@ -276,6 +278,7 @@ def _run_into(
             with closing(packets), shown(name_of(plan.model), found + missing, found) as show:
                 for packet in (each for each in packets if each.runs):
                     store.append(packet)
+                    cautions |= packet.cautions
                     show(store.counts)
             store.recognise()
         if meter and meter.halt and (left := int((wanted & ~store.done).sum())):
@@ -283,6 +286,7 @@ def _run_into(
                 f"{meter.halt}{_STOPPED}{wanted.sum() - left} of {wanted.sum()} runs, and keeps its answers; the same "
                 f"call continues it in {folder}"
             )
+        warn_of_runs(cautions, plan.design, plan.replicates)
         return Result._of(folder, plan)
     except KeyboardInterrupt:
         after = ""

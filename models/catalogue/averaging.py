@@ -116,6 +116,8 @@ class AveragingScenario(PartyScenario):
         "rule.stubbornness",
     )
 
+    conduct_hooks: ClassVar[tuple[str, ...]] = ("check", "under", "quote_by")
+
     @classmethod
     def accepts(cls, parameter: str, entry: str) -> bool:
         """Return whether a parameter accepts a catalogue entry.
@@ -296,7 +298,9 @@ class Averaging(AgreementModel[AveragingScenario]):
         self.network: Network = setting.network
         self.traitors = np.sort(setting.traitors)
         if acts:
-            self.stage = Stage(self, scenario.rule, scenario.traitors)
+            self.stage = Stage(
+                self, scenario.rule, scenario.traitors, given=("heard", "weights"), read=("settles",)
+            )
             setting = replace(setting, opinions=started(self.stage, setting.opinions))
         self._setting = setting
 
@@ -397,6 +401,9 @@ class Averaging(AgreementModel[AveragingScenario]):
         if account.end == "limit":  # run_many omits this, because it keeps no reasons
             account = replace(account, expected_steps=self._batch.expected_steps(0))
         return judge(account)
+
+    def cautions_of_run(self) -> tuple[str, ...]:
+        return () if self.stage is None else self.stage.cautions
 
     def outcome(self) -> dict[str, Any]:
         return self._batch.outcome(0)

@@ -215,15 +215,34 @@ class Generals(MessageModel):
         self.inputs = self.party_setup.inputs
         self._made, self._spread, self._decided = (0, len(self._traitors)), 0.0, 0
         if acting_parts(self.scenario, self.scenario.protocol):
-            self.stage = stage = Stage(self, self.scenario.protocol, self.party_setup.f)
+            names = {"given": ("inbox", "decision"), "read": ("topics", "problem", "tolerance")}
+            self.stage = stage = Stage(self, self.scenario.protocol, self.party_setup.f, **names)
             self.party_setup = replace(self.party_setup, stage=stage)
             for liar in stage.quoting:
-                liar._opinion = self.inputs[liar.node]
+                liar._opinion_of_accord = self.inputs[liar.node]
                 stage.initialise(liar)
             if self.schedule is None:
                 self.simulation.drain(
                     0, most=self.network.n
                 )  # the starts, which call `__init__` of the other agents
+
+    def advance(self) -> None:
+        """Handle the events of the next round. After the last one, check the names of the agents' attributes."""
+        super().advance()
+        if self.stage is not None and (not self.running or self.clock >= self.scenario.max_steps):
+            self.stage.check_names()
+
+    def cautions_of_run(self) -> tuple[str, ...]:
+        if (stage := self.stage) is None:
+            return ()
+        # a user's traitor can be silent on purpose, and the parties of a built-in protocol note only `quote`
+        singles = self.scenario.conduct.singles
+        is_mute = not stage.quoting and not any(self.simulation.sent[node] for node in self._traitors)
+        is_silent = is_mute and not all(is_of_accord(type(single)) for single in singles)
+        is_unseen = len(stage.followers) < self.network.n and (len(singles) > 1 or bool(stage.followers))
+        if is_silent or is_unseen:
+            stage.lies.are_missing = False
+        return stage.cautions
 
     def audience(self, node: int) -> list[int]:
         """Return the nodes to which a party can send, including its own."""

@@ -214,7 +214,9 @@ def _termination(account: Account) -> Judgement:
         return Judgement(Status.INCONCLUSIVE, reason=account.unguaranteed)
     if not account.over:
         return Judgement(Status.INCONCLUSIVE, reason="some honest parties have not decided yet")
-    return Judgement(Status.VIOLATED, witnesses=waiting, reason="no events are left for these parties")
+    return Judgement(
+        Status.VIOLATED, witnesses=waiting, reason="the run ended, and these parties had not decided"
+    )
 
 
 def _step(decision: Decision) -> int:

@@ -99,6 +99,10 @@ class Batch:
         self._rule, self._joined = rule, joined
         self._sent = np.zeros(runs, dtype=np.int64)
         self._calm = np.zeros(runs, dtype=np.int64)  # number of steps since the opinions came to rest
+        self._rest = (
+            0,
+            0,
+        )  # the first and the last step of the latest rest, in a run that waits for `earliest`
         self._rates: dict[int, float] = {}  # by the identity of the weight matrix
         # the unfinished runs, and their columns in the engine
         self._runs = self._columns = np.arange(runs)
@@ -287,7 +291,10 @@ class Batch:
             if self.opinions.memory:
                 rest &= self._for_long(doubtful, rest)
             if self.earliest:
-                rest &= self.clock - len(width) + 1 + steps >= self.earliest
+                clocks = self.clock - len(width) + 1 + steps
+                for clock in clocks[rest].tolist():
+                    self._rest = (self._rest[0] or clock) if clock == self._rest[1] + 1 else clock, clock
+                rest &= clocks >= self.earliest
             found[steps[rest], doubtful[rest]] = True
         else:
             self._calm[:] = 0
@@ -393,6 +400,7 @@ class Batch:
             outside=self._outside[run],
             conserves=self._is_balanced(run) if self._conserves is None else self._conserves,
             shifted=self._shifted[run],
+            rested=self._rest[0] if self._rest[1] == self.steps(run) else 0,
         )
 
     def _is_balanced(self, run: int) -> bool:

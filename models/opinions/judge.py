@@ -79,6 +79,8 @@ class Account:
         None if this never happened.
     expected_steps
         Number of steps after which theory expects agreement; infinite if theory does not say this.
+    rested
+        The step since which the opinions rest, if the run had to go on after it; otherwise 0.
     """
 
     steps: int
@@ -94,6 +96,7 @@ class Account:
     conserves: bool
     shifted: tuple[int, float] | None
     expected_steps: float = inf
+    rested: int = 0
 
     @property
     def idle(self) -> bool:
@@ -122,12 +125,13 @@ def judge(account: Account) -> list[Judgement]:
 
 
 def _agreement(account: Account) -> Judgement:
+    step = account.rested or account.steps
     if account.last_range <= account.tolerance:
-        return Judgement(Status.HELD, account.steps, vacuous=account.first_range <= account.tolerance)
+        return Judgement(Status.HELD, step, vacuous=account.first_range <= account.tolerance)
     text = f"the range is {account.last_range:.3g}"
     if account.unfinished:
         return Judgement(Status.INCONCLUSIVE, reason=f"{account.unfinished}; {text}")
-    return Judgement(Status.VIOLATED, account.steps, account.extremes, text)
+    return Judgement(Status.VIOLATED, step, account.extremes, text)
 
 
 def _validity(account: Account) -> Judgement:
@@ -139,7 +143,9 @@ def _validity(account: Account) -> Judgement:
 
 def _average(account: Account) -> Judgement:
     if not account.conserves:
-        return Judgement(Status.INCONCLUSIVE, reason="this rule or these weights do not conserve the mean")
+        seen = "kept its value" if account.shifted is None else "moved"
+        reason = f"this rule and these weights are not known to conserve the mean; it {seen} in this run"
+        return Judgement(Status.INCONCLUSIVE, reason=reason)
     if account.shifted is None:
         return Judgement(Status.HELD, vacuous=account.idle)
     step, distance = account.shifted
@@ -148,7 +154,7 @@ def _average(account: Account) -> Judgement:
 
 def _termination(account: Account) -> Judgement:
     if account.end == "settled":
-        return Judgement(Status.HELD, account.steps, vacuous=not account.moved)
+        return Judgement(Status.HELD, account.rested or account.steps, vacuous=not account.moved)
     if account.end == "diverged":
         return Judgement(Status.VIOLATED, account.steps, account.extremes, "opinions diverged")
     reason = account.unfinished

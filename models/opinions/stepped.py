@@ -18,6 +18,7 @@ from scipy.sparse import csr_array
 from ...agents.conducts import Conduct, View
 from ...agents.errors import InputError
 from ...agents.opinions.rules import Rule
+from ...agents.party.lies import Heard
 from ...agents.party.parts import Agents
 from ...agents.party.stage import Stage
 from ..records import Detail
@@ -36,9 +37,18 @@ def started(stage: Stage, opinions: Values) -> Values:
     """Call the ``__init__`` of all agents. Return the initial opinions, which the agents may have changed."""
     opinions = opinions.copy()
     for agent in (*stage.followers.values(), *stage.quoting):
-        vars(agent).update(_opinion=float(opinions[agent.node]), heard={}, weights={})
+        node, own = agent.node, vars(agent)
+        own.update(_opinion_of_accord=float(opinions[node]), heard={}, weights={})
+        empty = {name: own[name] for name in ("heard", "weights")}
         stage.initialise(agent)
-        opinions[agent.node] = agent._opinion
+        for name, given in empty.items():
+            if given or own.get(name) is not given:
+                stage.clash(type(agent), name)
+        if agent is stage.liars.get(node) and (
+            agent.defines("step") or agent._opinion_of_accord != opinions[node]
+        ):
+            stage.lies.are_opinions = True
+        opinions[node] = agent._opinion_of_accord
     if not np.isfinite(opinions).all():
         raise InputError("an agent has set an initial opinion that is not finite; correct its __init__")
     return opinions
@@ -50,6 +60,7 @@ class _Engine(Opinions):
     def __init__(self, stage: Stage, settings: Sequence[Setting], rule: Rule, conduct: Conduct) -> None:
         self._stage = stage
         self.ahead: list[list[float]] = []  # the states after the last one that has statistics
+        self._weights: list[tuple[Any, dict[int, float], dict[int, float]]] = []  # as given, and a copy
         # an agent with memory can move again after any time at rest
         self.settles = all(kind.settles for kind in stage.classes) or stage.has_fixed_steps
         super().__init__(settings, rule, conduct)
@@ -60,11 +71,19 @@ class _Engine(Opinions):
         matrix = matrix if isinstance(matrix, csr_array) else self._stage.model.matrix
         weights = matrix[network.rows, network.indices].tolist() if len(network.indices) else []
         heard, ends = network.indices.tolist(), network.indptr.tolist()
-        self._turns = []
+        self.check_weights()
+        self._turns, self._weights = [], []
         for node, agent in self._stage.followers.items():
             links = slice(ends[node], ends[node + 1])
-            agent.weights = dict(zip(heard[links], weights[links], strict=True))
+            agent.weights = own = dict(zip(heard[links], weights[links], strict=True))
+            self._weights.append((agent, own, own.copy() if self.is_changing else own))
             self._turns.append((node, agent, type(agent).step, heard[links]))
+
+    def check_weights(self) -> None:
+        """Warn if an agent has set its weights, or has changed entries that new links replace."""
+        for agent, given, copy in self._weights:
+            if vars(agent).get("weights") is not given or (copy is not given and given != copy):
+                self._stage.clash(type(agent), "weights")
 
     def _quotes(self, view: View) -> Values:
         if not self._stage.liars or not isinstance(self._conduct, Agents):
@@ -108,18 +127,28 @@ class _Engine(Opinions):
         stage, said, moved = self._stage, self._said, []
         try:
             for node, agent, step, neighbours in self._turns:
-                agent.heard = heard = {}
-                for each in neighbours:  # a comprehension would take longer, because it is a call
-                    heard[each] = now[each]
-                for speaker, quote in said[node]:
-                    if quote == quote:
-                        heard[speaker] = quote
-                    else:  # NaN is silence
-                        del heard[speaker]
-                agent._opinion = now[node]
+                heard = {}
+                for other in neighbours:  # a comprehension would take longer, because it is a call
+                    heard[other] = now[other]
+                if said[node]:
+                    for speaker, quote in said[node]:
+                        if quote == quote:
+                            heard[speaker] = quote
+                        else:  # NaN is silence
+                            del heard[speaker]
+                    if not stage.lies.were_heard:
+                        heard = Heard(heard)
+                        heard.lies = stage.lies
+                agent.heard = heard
+                agent._opinion_of_accord = now[node]
                 stage.turn = agent
                 step(agent)
-                moved.append(agent._opinion)
+                moved.append(agent._opinion_of_accord)
+                if agent.heard is not heard:
+                    stage.clash(type(agent), "heard")
+        except (AttributeError, TypeError) as error:
+            stage.explain(error)
+            raise
         finally:
             stage.turn = None
         try:
@@ -168,6 +197,13 @@ class SteppedRun(Batch):
                 self.catch_up()
         if self._is_reported:
             self._reports.append(self._stage.reported())
+        if not self.running:
+            engine.check_weights()
+            self._stage.check_names()
+            lies = self._stage.lies
+            is_read = lies.were_heard or not isinstance(self._rule, Agents)
+            if self._silences[0] or (is_read and (self._lied[0] or lies.are_opinions)):
+                lies.are_missing = False
 
     def _may_end(self, before: Sequence[float], after: Sequence[float]) -> bool:
         """Return False if the run surely goes on after a step that changed the honest opinions in this way."""

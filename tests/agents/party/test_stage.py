@@ -2,7 +2,7 @@ import copy
 
 import accord
 import pytest
-from accord.agents import InputError
+from accord.agents import InputError, Problem, SettingWarning
 from accord.models import Averaging, Generals
 
 
@@ -53,3 +53,108 @@ def test_a_missing_reporter_is_named():
 
     with pytest.raises(InputError, match="Forgetful reports wealth, but lacks it"):
         Averaging(rule=Forgetful).step()
+
+
+def setting(base, name, value, place):
+    """Return a class of agents that sets an attribute in the class, in `__init__`, or in its second step."""
+
+    class Own(base):
+        def __init__(self, model):
+            super().__init__(model)
+            if place == "init":
+                setattr(self, name, value)
+
+        def step(self):
+            if place == "step" and self.model.clock == 2:
+                setattr(self, name, value)
+
+    if place == "class":
+        setattr(Own, name, value)
+    return {"rule" if base is Counter else "protocol": Own, "max_steps": 3}
+
+
+@pytest.mark.parametrize("place", ["class", "init", "step"])
+@pytest.mark.parametrize(
+    ("model", "base", "name", "other", "other_base"),
+    [
+        (Averaging, Counter, "weights", Generals, Server),
+        (Averaging, Counter, "heard", Generals, Server),
+        (Generals, Server, "decision", Averaging, Counter),
+        (Generals, Server, "inbox", Averaging, Counter),
+    ],
+)
+def test_a_name_is_reserved_only_in_its_model(model, base, name, other, other_base, place):
+    with pytest.warns(SettingWarning, match=f"Own sets {name}") as seen:
+        model(**setting(base, name, 7, place)).run()
+    assert len(seen) == 1
+    other(**setting(other_base, name, 7, place)).run()
+
+
+@pytest.mark.parametrize(
+    ("name", "place"),
+    [("f", "class"), ("opinion", "class"), ("node", "init"), ("step", "step"), ("fixed_steps", "init")],
+)
+def test_other_reserved_names_warn_once_in_a_sweep(name, place):
+    with pytest.warns(SettingWarning, match=f"Own sets {name}") as seen:
+        accord.sweep("averaging", setting(Counter, name, 7, place), replicates=2)
+    assert len(seen) == 1
+
+
+def test_a_crash_names_the_reserved_attribute():
+    factors = setting(Server, "model", "a regression", "init")
+    factors["protocol"].step = lambda self: self.say(1)
+    assert "Own sets model" in accord.sweep("generals", factors).runs.error[0]
+
+
+def test_any_class_of_a_mapping_sets_the_problem():
+    class Sender(Server):
+        problem = "broadcast"
+
+    class Committer(Server):
+        problem = "commit"
+
+    assert Generals(protocol={0: Sender, "*": Server}).decided().problem is Problem.BROADCAST
+    with pytest.warns(SettingWarning, match=r"Sender sets problem.*problem=commit"):
+        Generals(protocol={0: Sender, "*": Committer})
+
+
+class Script(accord.General):
+    fixed_steps = True
+
+    def __init__(self, model):
+        super().__init__(model)
+        self.mails = []
+        self.rounds = self.play(self.mails)
+        self.say(self.opinion)
+
+    def play(self, mails):
+        yield
+        self.say(min(mail.value for mail in mails))
+        yield
+        self.decide(min(mail.value for mail in mails))
+        yield
+
+    def step(self):
+        self.mails += self.inbox
+        next(self.rounds)
+
+
+def test_a_traitor_keeps_a_generator_unless_it_must_be_copied():
+    given = {"protocol": Script, "traitors": 1, "max_steps": 3, "initial": [1, 1, 1, 1]}
+    for conduct in ("corrupting", "equivocating"):
+        assert Generals(conduct=conduct, **given).run().outcome()["value"] == 0
+
+    class Late(Script):
+        def say(self, value):
+            self.send(self.neighbours if self.mails else self, value)
+
+    with pytest.raises(InputError, match=r"two copies of a running Late.*generator"):
+        Generals(conduct="adaptive", **given | {"protocol": Late}).run()
+
+
+def test_a_reporter_that_cannot_be_copied_is_named():
+    class Reporting(Script):
+        reporters = ("rounds",)
+
+    with pytest.raises(InputError, match="the reporter rounds cannot be copied"):
+        Generals(protocol=Reporting).party_columns()

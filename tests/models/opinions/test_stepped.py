@@ -227,3 +227,42 @@ def test_each_agent_has_its_own_random_numbers_and_can_set_its_first_opinion():
     assert np.array_equal(first, again)
     assert len({*first, *other}) == 68
     assert first.max() > 1
+
+
+class Weighing(accord.Negotiator):
+    settles = True
+
+    def step(self):
+        self.opinion += sum(self.weights[node] * (quote - self.opinion) for node, quote in self.heard.items())
+
+
+class Lasting(Weighing):
+    fixed_steps = True
+
+
+@pytest.mark.parametrize("given", [{}, {"traitors": 1}, {"traitors": 2, "placement": "first"}])
+def test_fixed_steps_do_not_delay_the_steps_of_the_verdict(given):
+    free, fixed = (
+        Averaging(rule=rule, network="complete(n=5)", max_steps=200, rng=1, **given).run()
+        for rule in (Weighing, Lasting)
+    )
+    assert free.clock < fixed.clock == 200
+    assert [judged.step for judged in fixed.verdict.judgements] == [
+        judged.step for judged in free.verdict.judgements
+    ]
+
+
+def test_the_step_of_agreement_comes_after_the_last_shock():
+    class Shocked(Lasting):
+        def step(self):
+            super().step()
+            if self.model.clock == 50 and self.node == 0:
+                self.opinion += 1
+
+    row = Averaging(rule=Shocked, network="petersen", max_steps=200, rng=1).run().recorded().run
+    assert 50 < row["agreement_step"] == row["termination_step"] < 100
+
+
+def test_the_verdict_says_what_the_mean_did():
+    verdict = Averaging(rule=Weighing, network="petersen", rng=1).run().verdict
+    assert "not known to conserve the mean; it kept its value" in str(verdict)
