@@ -83,15 +83,15 @@ class Packet:
         The complete content, for `unpack`.
     cautions
         The cautions of the records that have some, by run.
-    changed
-        The user's values that these runs have changed; see `Watch`.
+    carried
+        The user's values that carry over from these runs; see `Watch`.
     """
 
     runs: tuple[int, ...]
     statuses: tuple[str, ...]
     payload: bytes
     cautions: Mapping[int, tuple[str, ...]] = field(default_factory=dict)
-    changed: tuple[str, ...] = ()
+    carried: tuple[str, ...] = ()
 
     @classmethod
     def of(cls, outcomes: Sequence[Outcome]) -> "Packet":

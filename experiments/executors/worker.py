@@ -30,7 +30,7 @@ def main() -> None:
         sys.path[:] = pickle.load(source)
         job = pickle.load(source)
         from ...models.seeds import many_runs
-        from ..user_code.read_values import Watch
+        from ..user_code.value_changes import Watch
         from .block import Block, perform
     except BaseException as error:
         _send(sink, f"{type(error).__name__}: {error}")

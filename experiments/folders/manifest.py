@@ -19,10 +19,9 @@ from logging import getLogger
 from operator import index
 from pathlib import Path
 from typing import Any
-from warnings import warn
 
 from ...agents.catalogue import is_changed
-from ...agents.errors import InputError, SettingWarning, shortened
+from ...agents.errors import InputError
 from ...agents.shell import command
 from ...models.networks.stored import search_in
 from ...models.records import Column
@@ -37,7 +36,7 @@ from ..user_code.model_source import ModelSource, copies
 from ..user_code.own_parts import origins
 from ..user_code.provenance import (
     CODE,
-    FILE,
+    INCOMPLETE,
     LEVEL,
     VALUE,
     changed,
@@ -47,7 +46,7 @@ from ..user_code.provenance import (
     model_sources,
 )
 from ..user_code.stored_files import NO_FILES, StoredFiles, with_absolute_paths, with_relative_paths
-from ..user_code.value_checksums import INCOMPLETE, value_checksum
+from ..user_code.value_changes import warn_of_unchecked
 from .file_names import MANIFEST, MANIFEST_COPY, shard_files
 from .layout import Layout
 from .locking import LOCK_FILES, Lock
@@ -312,7 +311,7 @@ def claimed(folder: Path, plan: Plan) -> dict[str, Any]:
                 f"(including comments){names and f' of {names}'}, or give another folder for the argument `out`"
             )
         if str(folder) not in plan.opened:
-            _warn_of_unchecked(folder, manifest["identity"], identity)
+            warn_of_unchecked(folder, manifest["identity"], identity)
         manifest["files"] = files
         recorded["model"] = description["model"]  # the file of the model can have moved
         add_code_of_levels(folder, manifest["identity"], identity)
@@ -337,35 +336,6 @@ def claimed(folder: Path, plan: Plan) -> dict[str, Any]:
         "sessions": [],
         "counts": {},
     }
-
-
-def _warn_of_unchecked(folder: Path, recorded: Mapping[str, Any], identity: Mapping[str, Any]) -> None:
-    """Warn if a folder continues although the values that the user's code reads may have changed."""
-    values = [key for key in identity["code"] if key.startswith(VALUE)]
-    if has_values(recorded):
-        values = [
-            key for key in values if INCOMPLETE in f"{identity['code'][key]}{recorded['code'].get(key)}"
-        ]
-    else:  # defaults such as rng=None are no reason to warn
-        values = [key for key in values if identity["code"][key] != value_checksum(None)]
-    if values:
-        names = shortened(", ".join(key.removeprefix(VALUE) for key in values))
-        reason = (
-            "no stable checksum exists"
-            if has_values(recorded)
-            else "an earlier version of accord recorded none"
-        )
-        warn(
-            f"{folder} continues, but accord cannot compare the checksum of {names}, which your code reads, because "
-            f"{reason}; after a change of such a value, use another folder",
-            SettingWarning,
-            stacklevel=2,
-        )
-    for name in changed([recorded, identity], FILE):
-        message = (
-            f"{name} has changed since the first runs in {folder}; if your code reads it, use another folder"
-        )
-        warn(message, SettingWarning, stacklevel=2)
 
 
 def add_code_of_levels(folder: Path, recorded: dict[str, Any], identity: Mapping[str, Any]) -> None:

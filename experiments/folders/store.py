@@ -13,11 +13,10 @@ from dataclasses import asdict, replace
 from itertools import count
 from pathlib import Path
 from typing import Any, Self
-from warnings import warn
 
 import numpy as np
 
-from ...agents.errors import InputError, SettingWarning
+from ...agents.errors import InputError
 from ...agents.language.records import Answer, Records, recorded_in
 from ...models.declarations import features
 from ..designs.parts import Needed, Part
@@ -31,9 +30,9 @@ from ..maintenance.rewriting import SHARD_RUNS, compact, complete, forget_runs
 from ..maintenance.verifying import mend
 from ..user_code.model_source import ModelSource
 from ..user_code.own_parts import origins, store_parts
-from ..user_code.provenance import VALUE, accord_code, command, git, versions
+from ..user_code.provenance import INCOMPLETE, accord_code, command, git, versions
 from ..user_code.stored_files import contents
-from ..user_code.value_checksums import INCOMPLETE
+from ..user_code.value_changes import warn_of_carried
 from .file_names import MANIFEST, journal_file, shard_file, shard_files
 from .journal import Journal
 from .locking import LOCK_FILES, Lock
@@ -161,7 +160,7 @@ class Store:
         with self._writing():
             self._journal.append(packet.payload)
             self._count(packet.runs, packet.statuses)
-            self._carried.update(packet.changed)
+            self._carried.update(packet.carried)
             self._waiting += len(packet.runs)
             if self._journal.size > _SHARD_BYTES or self._waiting >= _SHARD_RUNS:
                 self._roll()
@@ -215,24 +214,19 @@ class Store:
         if not isinstance(error, StorageError):
             self.close()
             if error is None and self._carried and self._layout.total > 1:
-                names = ", ".join(sorted(key.removeprefix(VALUE) for key in self._carried))
-                warn(
-                    f"the runs have changed {names}, which later runs read, so results can depend on the number of "
-                    "workers; create such a state in __init__, or use functools.cache for a cache",
-                    SettingWarning,
-                    stacklevel=2,
-                )
+                warn_of_carried(self._carried)
             return
         with suppress(StorageError):  # the first StorageError already describes the problem
             self.close()
 
     def _note_changed_values(self) -> None:
-        """Remove the checksums of values that the runs have changed. Mark those on which later runs can depend."""
-        changed = self._values.changed(self.plan.read_values()) if self._values.checksums else {}
-        self._carried.update(key for key in changed if changed[key])
-        marks = dict.fromkeys(changed) | dict.fromkeys(self._carried, INCOMPLETE)
+        """Note what the runs have done to the user's values and files."""
+        later = self.plan.read_values() if self._values.checksums else self._values
+        self._carried |= self._values.carried(later)
+        self._values.remember_changes(later)
         for origin in (self._manifest["identity"], *self._manifest["sessions"]):
-            origin["code"] |= {key: mark for key, mark in marks.items() if key in origin["code"]}
+            for key in self._values.written_files(later):  # a file that the runs have created is no input
+                origin["code"][key] = origin["code"].get(key) and INCOMPLETE
 
     def _pack_answers(self) -> None:
         self._manifest.pop("answers", None)

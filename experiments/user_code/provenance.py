@@ -25,12 +25,12 @@ import numpy as np
 from ... import __version__
 from ...agents.errors import InputError
 from .level_contents import checksum
-from .value_checksums import INCOMPLETE
 
 __all__ = [
     "CODE",
     "DECISIVE",
-    "FILE",
+    "INCOMPLETE",
+    "INPUT",
     "LEVEL",
     "OWN_PACKAGE",
     "VALUE",
@@ -59,8 +59,11 @@ DECISIVE = ("python", "accord", "mesa", "numpy", "scipy", "networkx")
 LEVEL = "level "
 """The beginning of the keys for the classes and functions in levels, among the fingerprints of a sweep's code."""
 
-CODE, VALUE, FILE = "code ", "value ", "input "
-"""The beginnings of the keys of `ReadValues`: for definitions, for values, and for files that the code may read."""
+CODE, VALUE, INPUT = "code ", "value ", "input "
+"""The beginnings of the keys of `ReadValues`: for definitions, for values, and for files and environment variables."""
+
+INCOMPLETE = "?"
+"""The end of a checksum that lacks a part of its value, such as an open file or a generator."""
 
 OWN_PACKAGE = "accord_model_"
 """The beginning of the names of packages for the user's files; see `accord.experiments.user_code.own_modules`."""

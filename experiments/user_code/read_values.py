@@ -1,47 +1,51 @@
 """Read values: everything that the user's code reads, each with a name and a checksum.
 
 The search begins with the model and the levels. It follows the globals, closures and defaults of functions, the
-attributes of classes, and the code inside these values. The bytecode shows how a function uses a name. Of
-``args.rate``, only this attribute counts. ``log.append(x)`` reads nothing.
+attributes of classes, and the code inside these values. Of ``args.rate``, only this attribute counts.
+``log.append(x)`` reads nothing.
 """
 
-import dis
+import os
 import re
 import sys
 from collections import defaultdict, deque
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
-from dataclasses import replace
-from functools import lru_cache, partial
+from enum import Enum
+from functools import cached_property
 from importlib.util import find_spec
 from inspect import getattr_static, getsource
 from io import IOBase
 from pathlib import Path
-from time import perf_counter
-from types import CodeType, FunctionType, MemberDescriptorType, ModuleType
+from random import Random
+from types import FunctionType, GetSetDescriptorType, MemberDescriptorType, ModuleType
 from typing import Any
+
+import numpy as np
 
 from ...agents.parameters import Parameters, has_own_code, is_of_accord
 from ...agents.permissions import has_file
 from ...models.agreement import AgreementModel
 from ...models.files import line_end_digests
 from .level_contents import checksum, enclosed
-from .provenance import CODE, FILE, VALUE, is_users, is_users_file, user_code
-from .value_checksums import INCOMPLETE, value_checksum
+from .name_uses import ATTRIBUTE, name_uses
+from .provenance import CODE, INCOMPLETE, INPUT, VALUE, is_users, is_users_file, user_code
+from .value_checksums import value_checksum
 
-__all__ = ["ReadValues", "Watch"]
+__all__ = ["ReadValues"]
 
-_ATTRIBUTE = ("LOAD_ATTR", "LOAD_METHOD")
-_ADDING = {"append", "appendleft", "extend", "add", "write", "flush", "clear"}
+_ADDING = {"append", "appendleft", "extend", "add", "update", "write", "flush", "clear", "+=", "[]="}
 _STARTS = ("__init__", "setup", "begin_session")
 _CACHE = re.compile(r"cache|memo(?!r)", re.IGNORECASE)
-_INTERNAL = re.compile(r"_.*_|_abc_impl|model_config")
+_INTERNAL = re.compile(r"__[a-z_]+__|_abc_impl|model_config")
 _GENERATED = re.compile("__create_fn__|.*__annotate__")  # by Python
-_WRAPPED = ("__func__", "fget", "func", "__wrapped__")
 _MISSING = object()
+_MOST_PATHS = 100  # of a value; a table can have millions of texts
 
-Use = tuple[str, str, tuple[str, ...]]
-"""An instruction, its name, and what happens to the value: attributes, "[]" for an item, and "+=" for a count."""
+_FIRST: dict[tuple[str, str], str] = {}
+"""The checksum that a value had before the runs of this process, by its key and its checksum after them."""
+_CHANGED: dict[int, Any] = {}
+"""The objects that these runs have changed, by id. After a further change, their first state is unknown."""
 
 
 class ReadValues:
@@ -52,32 +56,52 @@ class ReadValues:
     Attributes
     ----------
     checksums : dict
-        The checksum of each name. If several things have one name, blanks separate their checksums.
+        The checksum of each name, without the changes by earlier runs of this process. If several things have one
+        name, blanks separate their checksums.
     """
 
     def __init__(self, model: Any, levels: Collection[Any], parameters: Collection[Any] = ()) -> None:
         self._uses: dict[str, set[str]] = defaultdict(set)
         self._states: set[str] = set()
+        self._files: set[str] = set()
         self._modules: dict[str, str] = {}
         self._search(model, levels, parameters)
         if any(map(self._is_unread, [*self._uses])):  # only now is it known which attributes no code reads
             self._search(model, levels, parameters)
         self.checksums = {key: " ".join(sorted(found)) for key, found in sorted(self._found.items())}
 
-    def changed(self, later: "ReadValues") -> dict[str, bool]:
-        """Return the keys whose values have changed since, and whether later runs can depend on each change."""
-        found = {}
-        for key in self.checksums.keys() & later.checksums.keys():
-            if self.checksums[key] != later.checksums[key] and not key.startswith(CODE):
-                name = key.rpartition(".")[2].removeprefix(VALUE)
-                is_loaded = "." not in key and self.checksums[key] == value_checksum(None)
-                is_reset = self._uses[name] & {"clear", "reset"} or key in self._states
-                is_harmless = is_loaded or is_reset or self._is_unread(name) or _CACHE.search(name)
-                found[key] = key.startswith(VALUE) and not is_harmless
+    def carried(self, later: "ReadValues") -> set[str]:
+        """Return the names of the values that have changed since, if later runs can depend on the change."""
+        found = set()
+        for key, before, _, _ in self._changes(later):
+            name = key.rpartition(".")[2].removeprefix(VALUE)
+            is_loaded = "." not in key and before == value_checksum(None)
+            is_reset = "reset" in self._uses[name] or key in self._states
+            if not (is_loaded or is_reset or self._is_unread(name) or _CACHE.search(name)):
+                found.add(key.removeprefix(VALUE))
         return found
+
+    def remember_changes(self, later: "ReadValues") -> None:
+        """Let later searches report the values that runs have changed as they were at first."""
+        for key, before, after, value in self._changes(later):
+            _FIRST[key, after] = _FIRST.setdefault((key, before), before)
+            if any(value is earlier for earlier, _ in self._values[key]):
+                _CHANGED[id(value)] = value
+
+    def written_files(self, later: "ReadValues") -> set[str]:
+        """Return the keys of the files that have changed since."""
+        return {key for key in later._files if self.checksums.get(key) != later.checksums[key]}
+
+    def _changes(self, later: "ReadValues") -> Iterator[tuple[str, str, str, Any]]:
+        """Yield the key, the two checksums and the later state of each value that has changed since."""
+        for key, values in self._values.items():
+            for (_, before), (value, after) in zip(values, later._values.get(key, ()), strict=False):
+                if before != after:
+                    yield key, before, after, value
 
     def _search(self, model: Any, levels: Collection[Any], parameters: Collection[Any]) -> None:
         self._found: dict[str, set[str]] = defaultdict(set)
+        self._values: dict[str, list[tuple[Any, str]]] = defaultdict(list)
         self._waiting = [model.mesa_class] if hasattr(model, "mesa_class") else [model, model.Scenario]
         self._attributes: list[tuple[str, Any]] = []
         self._home = ""
@@ -95,7 +119,7 @@ class ReadValues:
 
     def _is_unread(self, name: str) -> bool:
         """Return whether the code only adds to the values with a name."""
-        return bool(self._uses[name]) and self._uses[name] <= {"+=", *_ADDING}
+        return bool(self._uses[name]) and self._uses[name] - {"reset"} <= _ADDING
 
     def _level(self, level: Any, *, is_own: bool) -> None:
         """Add the code in a level, and the files that parameters of the user's code name."""
@@ -114,13 +138,25 @@ class ReadValues:
                 self._states.add(f"{VALUE}{kind.__qualname__}.{name}")
                 self._value(f"{kind.__qualname__}.{name}", value)
         # the identity of the sweep has the checksum of the level
-        elif (is_own or callable(level)) and INCOMPLETE in value_checksum(level, self._waiting.append):
+        elif (is_own or callable(level)) and INCOMPLETE in self._checksum(level, VALUE):
             self._found[f"{VALUE}{type(level).__qualname__}"].add(INCOMPLETE)
 
     def _value(self, name: str, value: Any) -> None:
-        found = value_checksum(value, self._waiting.append, self._home, self._is_unread)
-        self._found[f"{VALUE}{name}"].add(found)
-        self._file(FILE, value)
+        key, now = f"{VALUE}{name}", self._checksum(value, INPUT)
+        self._values[key].append((value, now))
+        if isinstance(value, Random | np.random.Generator | np.random.RandomState):  # it may have no seed
+            self._found[key].add(INCOMPLETE)
+        else:
+            self._found[key].add(_FIRST.get((key, now), INCOMPLETE if id(value) in _CHANGED else now))
+
+    def _checksum(self, value: Any, prefix: str) -> str:
+        """Return the checksum of a value, and add the code and the files in it."""
+        parts: list[Any] = []
+        found = value_checksum(value, parts.append, self._home, self._is_unread)
+        self._waiting += _code_in(parts)
+        for path in [part for part in parts if isinstance(part, str | Path)][:_MOST_PATHS]:
+            self._file(prefix, path)
+        return found
 
     def _file(self, prefix: str, path: Any) -> None:
         if isinstance(path, str | Path):
@@ -128,14 +164,17 @@ class ReadValues:
                 if has_file(str(path)):
                     key = f"{prefix}the file {Path(path).name}"
                     self._found[key].add(line_end_digests(Path(path).expanduser())[0][:16])
-                    self._states.add(key)
+                    self._files.add(key)
 
     def _code(self, thing: Any) -> None:
         is_function = isinstance(thing, FunctionType)
         name = thing.__name__ if isinstance(thing, ModuleType) else thing.__module__
         name = str(thing.__globals__.get("__name__") if is_function else name)
         module = sys.modules.get(name)  # a worker can have a class without its module
-        self._waiting += _code_in([vars(thing).get("__wrapped__")])
+        if is_function:  # a decorator of a library can hold the user's code
+            self._waiting += _code_in(
+                [vars(thing).get("__wrapped__"), *vars(thing).get("registry", {}).values()]
+            )
         if (module and not is_users(module)) or (
             is_function and _GENERATED.match(thing.__code__.co_qualname)
         ):
@@ -155,18 +194,23 @@ class ReadValues:
         self._waiting += kind.__bases__
         members, declared = dict(vars(kind)), getattr(kind, "__annotations__", ())
         fields = members.get("__pydantic_fields__", {}).items()
-        members |= {
-            name: field.default_factory or field.default for name, field in fields if name in declared
-        }
-        for name, value in members.items():
-            if isinstance(value, type) or (
-                hasattr(type(value), "__get__") and not isinstance(value, partial)
+        for name, field in (*fields, *members.get("__dataclass_fields__", {}).items()):
+            if name in declared:
+                members[name] = field.default_factory if callable(field.default_factory) else field.default
+        if issubclass(kind, Enum):
+            members = {name: value for name, value in members.items() if name[0] != "_"}
+            members |= {name: member.value for name, member in kind.__members__.items()}
+        for name, member in members.items():
+            value = member.__func__ if isinstance(member, staticmethod | classmethod) else member
+            value = value.func if isinstance(value, cached_property) else value
+            parts = _code_in([value.fget, value.fset] if isinstance(value, property) else [value])
+            parts += _code_in([getattr_static(value, "__wrapped__", None)])
+            self._waiting += parts
+            if isinstance(value, MemberDescriptorType | GetSetDescriptorType) or (
+                parts and parts[0].__name__ == name
             ):
-                parts = _code_in([value, *(getattr(value, part, None) for part in _WRAPPED)])
-                self._waiting += parts
-                value = [part.__name__ for part in parts if part.__name__ != name]  # it is defined elsewhere
-                if not value:
-                    continue
+                continue
+            value = parts if isinstance(value, property) else value
             is_declaration = (issubclass(kind, AgreementModel) and hasattr(AgreementModel, name)) or (
                 "agent_class" in members and name in ("agent_class", "only")
             )
@@ -179,29 +223,42 @@ class ReadValues:
         arguments = reversed(code.co_varnames[: code.co_argcount])
         own = dict(zip(arguments, reversed(function.__defaults__ or ()), strict=False))
         own |= (function.__kwdefaults__ or {}) | enclosed(function)
-        uses = _uses(code)
+        self._attributes += [
+            (f"{function.__qualname__}.{name}", value)
+            for name, value in vars(function).items()
+            if name[0] != "_"
+        ]
+        uses = name_uses(code)
         loaded = {name for instruction, name, _ in uses if instruction.startswith("LOAD")}
+        is_start = code.co_name in _STARTS
         for instruction, name, steps in sorted(uses):
             if instruction == "LOAD_CONST":
-                self._file(FILE, name)
+                self._file(INPUT, name)
+                if loaded & {"environ", "getenv"} and name.isupper():
+                    self._found[f"{INPUT}the variable {name}"].add(value_checksum(os.getenv(name)))
             elif instruction == "IMPORT_NAME":
                 with suppress(ImportError, ValueError):
                     spec = find_spec(name.partition(".")[0])
                     if spec is not None and is_users_file(spec.name, spec.origin):
                         self._file(VALUE, spec.origin)
             elif instruction.startswith("STORE"):
-                self._uses[name] |= {"reset"} if code.co_name in _STARTS and name not in loaded else set()
+                self._uses[name] |= {"reset"} if is_start and name not in loaded else set()
             else:
                 self._uses[name].add(steps[-1] if steps else "")
-                if instruction == "LOAD_GLOBAL" and name in function.__globals__ and name[:2] != "__":
-                    self._read(name, function.__globals__[name], steps)
-                elif instruction not in (*_ATTRIBUTE, "LOAD_GLOBAL") and name in own:
+                self._uses[name] |= {"reset"} if is_start and "clear" in steps else set()
+                if instruction == "LOAD_GLOBAL" and name in ("globals", "eval"):
+                    self._found[f"{VALUE}the values of {name}()"].add(INCOMPLETE)
+                elif instruction == "LOAD_GLOBAL" and name in function.__globals__:
+                    if not _INTERNAL.fullmatch(name):
+                        self._read(name, function.__globals__[name], steps)
+                elif instruction not in (*ATTRIBUTE, "LOAD_GLOBAL") and name in own:
                     self._read(f"{function.__qualname__}.{name}", own[name], steps)
 
     def _read(self, name: str, value: Any, steps: tuple[str, ...]) -> None:
         """Add the part of a value that an expression reads."""
         for step in steps:
-            if isinstance(value, ModuleType) and not is_users(value):
+            if isinstance(value, ModuleType) and not is_users(value):  # the name can hold another package
+                self._found[f"{CODE}{name}"].add(value_checksum(value.__name__))
                 return
             self._waiting += _code_in([value])
             part = getattr_static(value, step, _MISSING)
@@ -220,32 +277,17 @@ class ReadValues:
             self._value(name, value)
 
 
-class Watch:
-    """Finds the values that the runs of a worker change. It skips blocks if it needs more than 2 % of the time."""
-
-    def __init__(self) -> None:
-        self._next = 0.0
-
-    def perform(self, perform: Callable[[Any, Any], Any], job: Any, block: Any) -> Any:
-        """Return the packet of a block, with the keys of the changed values that later runs read."""
-        start = perf_counter()
-        if start < self._next or not isinstance(block.values, Mapping):  # a scenario has no code of the user
-            return perform(job, block)
-        before = ReadValues(job.model, block.values.values())
-        seconds = perf_counter() - start
-        packet = perform(job, block)
-        changed = before.changed(ReadValues(job.model, block.values.values()))
-        self._next = max(self._next, start - 2) + 100 * seconds
-        return packet and replace(packet, changed=tuple(key for key in changed if changed[key]))
-
-
 def _code_in(values: Iterable[Any]) -> list[Any]:
     return [value for value in values if isinstance(value, type | FunctionType | ModuleType)]
 
 
 def _is_log(value: Any, uses: Collection[str]) -> bool:
     """Return whether code only adds to a value."""
-    return isinstance(value, list | set | dict | deque | IOBase) and bool(uses) and _ADDING.issuperset(uses)
+    return (
+        isinstance(value, list | set | dict | deque | IOBase)
+        and bool(uses)
+        and {*uses} <= {"reset", *_ADDING}
+    )
 
 
 def _definition(thing: type | FunctionType) -> str:
@@ -263,37 +305,3 @@ def _definition(thing: type | FunctionType) -> str:
     return value_checksum(
         [thing.__bases__, {*names} - {"__annotate_func__"}, [*getattr(thing, "__annotations__", ())]]
     )
-
-
-@lru_cache(maxsize=4096)
-def _uses(code: CodeType) -> frozenset[Use]:
-    """Return the uses of names and texts in a function, and in the functions inside it."""
-    found = {use for inner in code.co_consts if isinstance(inner, CodeType) for use in _uses(inner)}
-    instructions = [
-        instruction for instruction in dis.get_instructions(code) if instruction.opname != "EXTENDED_ARG"
-    ]
-    for place, first in enumerate(instructions):
-        if first.opname == "LOAD_CLOSURE" or not re.match(
-            "LOAD|STORE_(ATTR|GLOBAL)|IMPORT_NAME|STORE_FAST_LOAD", first.opname
-        ):
-            continue
-        steps, depth = [], 0  # the number of values above this one on the stack
-        for later in instructions[place + 1 : place + 30]:
-            if depth == 0 and later.opname in _ATTRIBUTE:
-                steps.append(later.argval)
-                if later.opname == "LOAD_METHOD" or dis.stack_effect(later.opcode, later.arg):
-                    break
-            elif depth == 1 and (later.opname == "BINARY_SUBSCR" or later.argrepr == "[]"):
-                steps.append("[]")
-                depth = 0
-            elif (depth := depth + dis.stack_effect(later.opcode, later.arg)) <= 0:
-                steps += ["+="] if depth == 0 and later.argrepr == "+=" else []
-                break
-        # since Python 3.13, one instruction can load two variables
-        *others, last = (
-            first.argval if "FAST" in first.opname and isinstance(first.argval, tuple) else [first.argval]
-        )
-        found |= {("LOAD_FAST", name, ()) for name in others}
-        if isinstance(last, str):
-            found.add((first.opname.replace("STORE_FAST_", ""), last, tuple(steps)))
-    return frozenset(found)

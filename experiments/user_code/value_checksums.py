@@ -6,6 +6,7 @@ A pickle is no such checksum. It depends on the order of sets, on which objects 
 import copyreg
 import logging
 import random
+import sys
 from collections.abc import Callable, Iterator
 from functools import cached_property
 from hashlib import sha256
@@ -17,11 +18,9 @@ import numpy as np
 
 from ...agents.parameters import Parameters, is_of_accord
 from .level_contents import checksum, enclosed
+from .provenance import INCOMPLETE, is_users
 
-__all__ = ["INCOMPLETE", "value_checksum"]
-
-INCOMPLETE = "?"
-"""The end of a checksum that lacks a part of its value, such as an open file or a generator."""
+__all__ = ["value_checksum"]
 
 _PLAIN = {bool, int, float, complex, bytes, type(None)}
 _SEEDED = {id(vars(random)["_inst"]), id(vars(np.random.mtrand)["_rand"])}  # each run seeds these generators
@@ -33,10 +32,10 @@ def value_checksum(
     home: str = "",
     is_unread: Callable[[str], bool] = lambda _: False,
 ) -> str:
-    """Return a checksum of a value. Classes, functions and modules in it count by their names, and `found` gets them.
+    """Return a checksum of a value. Classes, functions and modules in it count by their names.
 
-    Paths in the folder `home` count without this folder, so that it can move. `is_unread` selects the attributes
-    of objects that do not count if they are lists.
+    `found` gets this code, and all texts, which can be paths. Paths in the folder `home` count without this
+    folder, so that it can move. `is_unread` selects the attributes that do not count if they are lists.
 
     >>> value_checksum({"a", "b"}) == value_checksum({"b", "a"}), value_checksum([(k for k in "ab")])[-1]
     (True, '?')
@@ -48,6 +47,7 @@ def value_checksum(
         if type(part) in _PLAIN:
             return repr(part)
         if type(part) is str or isinstance(part, PurePath):
+            found(part)
             return repr(str(part).removeprefix(home))
         if id(part) not in known:
             known[id(part)] = "cycle", part
@@ -66,8 +66,10 @@ def value_checksum(
 def _parts(value: Any, found: Callable[[Any], object], is_unread: Callable[[str], bool]) -> Any:
     """Return the values of which a value consists."""
     kind = type(value)
-    if kind in (list, tuple) or isinstance(value, set | frozenset):
+    if kind in (list, tuple, set, frozenset):
         return value
+    if isinstance(value, set | frozenset):
+        return [*value, getattr(value, "__dict__", None)]
     if kind in (dict, MappingProxyType):
         return [part for entry in value.items() for part in entry]
     if id(value) in _SEEDED or isinstance(value, logging.Logger):
@@ -87,8 +89,10 @@ def _parts(value: Any, found: Callable[[Any], object], is_unread: Callable[[str]
         return [kind, value.as_given()]
     if kind is MethodType:
         return [value.__func__, value.__self__]
-    if callable(value) and hasattr(value, "__wrapped__"):  # a cached or compiled function
-        return [value.__wrapped__]
+    if callable(value) and hasattr(value, "__wrapped__") and not is_users(sys.modules[kind.__module__]):
+        return [value.__wrapped__]  # of a cached or compiled function
+    if hasattr(kind, "itertuples"):  # each column of a data frame has its own type
+        return [value.attrs, value.axes, *(column.to_numpy() for _, column in value.items())]
     if hasattr(kind, "__array__") and kind.__module__.partition(".")[0] in ("numpy", "pandas", "torch"):
         array = np.asarray(value.detach().cpu() if hasattr(kind, "detach") else value)
         is_raw = array.dtype.kind in "biufcmMSU"

@@ -12,7 +12,7 @@ from accord.agents import InputError, SettingWarning
 from accord.experiments import Result, VersionWarning, merge, sweep
 
 SCRIPT = """
-import argparse, functools, threading, types, accord, numpy as np
+import argparse, collections, dataclasses, enum, os, functools, threading, types, accord, numpy as np
 {before}
 class Mover(accord.Negotiator):
     settles = False
@@ -59,10 +59,30 @@ READ = {
         "class Net:\n def __call__(self): return self.w[0]\nnet = Net(); net.w = np.ones(1) * K",
         "net()",
     ),
+    "env": (
+        "class Env:\n def reset(self): self.time = 0\n def pay(self): return self.w\nenv = Env(); env.w = K",
+        "env.reset(); self.opinion = env.pay()",
+    ),
+    "settings": (
+        "settings = {'rate': K, 'calls': 0}",
+        "settings['calls'] += 1; self.opinion = settings['rate']",
+    ),
+    "memo": ("memo = collections.defaultdict(float, {0: K})", "self.opinion = memo[self.node]"),
+    "Settings.rate": (
+        "@dataclasses.dataclass(slots=True)\nclass Settings: rate: int = K",
+        "self.opinion = Settings().rate",
+    ),
+    "Level.HIGH": ("class Level(enum.Enum): HIGH = K", "self.opinion = Level.HIGH.value"),
+    "Mover.least": ("", "self.opinion = self.least(0)", "least = staticmethod(functools.partial(max, K))"),
+    "R": (
+        "R = K\n@functools.singledispatch\ndef g(x): pass\n@g.register(float)\ndef _(x): return R",
+        "self.opinion = g(1.0)",
+    ),
     "Z": ("Z = K\nclass Net:\n @property\n def rate(self): return Z\nnet = Net()", "self.opinion = net.rate"),
 }
 
 
+@pytest.mark.filterwarnings("ignore:the runs have changed settings")
 @pytest.mark.parametrize("name", READ)
 def test_a_changed_value_is_named(script: Script, name: str) -> None:
     swept(script(*READ[name]))
@@ -79,6 +99,8 @@ def test_a_changed_value_is_named(script: Script, name: str) -> None:
         ("log = [K]", "log.append(self.opinion)"),
         ("log = {0: [K]}", "log[len(self.heard) * 0].append(self.opinion)"),
         ("", "self.log.append(self.opinion)", "log = [K]"),
+        ("last = {0: K}", "last[self.node] = self.opinion"),
+        ("calls = collections.Counter()", "calls[self.node] += 1"),
         ("", "Mover.calls += 1", "calls = 0"),
         ("calls = 0", "global calls; calls += 1"),
         ("cache = {}", "self.opinion = cache.setdefault(1, 0.5)"),
@@ -115,7 +137,25 @@ def test_a_state_that_carries_over_warns(script: Script, name: str, cells: Any, 
     module = script(*cells)
     with pytest.warns(SettingWarning, match=f"the runs have changed {name}, which later runs read"):
         swept(module, workers=workers)
-    with pytest.warns(SettingWarning, match=f"checksum of {name}"):
+    with pytest.warns(SettingWarning) as warned:
+        swept(module, workers=workers, replicates=4)
+    assert f"the runs have changed {name}" in str(warned[-1].message)
+
+
+def test_an_edit_of_an_object_that_runs_have_changed_warns(script: Script) -> None:
+    module = script(*READ["env"])
+    swept(module)
+    swept(module, replicates=3)
+    module.env.w = 5
+    with pytest.warns(SettingWarning, match="checksum of env"):
+        swept(module, replicates=3)
+
+
+def test_a_changed_environment_variable_warns(script: Script, monkeypatch: pytest.MonkeyPatch) -> None:
+    module = script("", "self.opinion = float(os.environ.get('RATE', 1))")
+    swept(module)
+    monkeypatch.setenv("RATE", "2")
+    with pytest.warns(SettingWarning, match="the variable RATE has changed"):
         swept(module)
 
 
@@ -182,7 +222,7 @@ def test_a_file_in_a_parameter_counts(script: Script, is_factor: bool) -> None:
 
 
 def test_a_changed_file_that_the_code_names_warns(script: Script) -> None:
-    module = script("", "self.opinion = np.loadtxt('w.txt').item()")
+    module = script("FILES = {'w': 'w.txt'}", "self.opinion = np.loadtxt(FILES['w']).item()")
     Path("w.txt").write_text("1")
     swept(module)
     Path("w.txt").write_text("22")

@@ -16,7 +16,8 @@ import networkx as nx
 import numpy as np
 import pandas as pd
 import pytest
-from accord.experiments.user_code.value_checksums import INCOMPLETE, value_checksum
+from accord.experiments.user_code.provenance import INCOMPLETE
+from accord.experiments.user_code.value_checksums import value_checksum
 from pydantic import BaseModel
 from scipy import sparse, stats
 
