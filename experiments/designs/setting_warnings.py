@@ -37,7 +37,7 @@ class SettingWarnings:
         self._rules: dict[str, set[bool]] = {}  # whether each of `Scenario.switched_rules` applies
         self._used: set[str] = set()  # those of `Scenario.sometimes_idle` that some point uses
         self._needed: set[str] = set()  # the same for `Scenario.idle_in_baselines`
-        self._calls: dict[tuple[type, frozenset[str]], None] = {}  # a hook needs only one point that calls it
+        self._calls: dict[tuple[type, str], None] = {}  # a hook needs only one point that calls it
         self._most: dict[str, int] = {}  # the greatest number of traitors so far, by parameter
 
     def add(self, scenario: Scenario) -> None:

@@ -10,10 +10,11 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from ...agents.bargaining.solutions import solve
-from ...agents.by_party import parts_of
+from ...agents.by_party import ByParty, parts_of
 from ...agents.conducts.misreport import Misreport
 from ...agents.opinions.rules import Contact
-from ...agents.parameters import name_of
+from ...agents.parameters import has_own_code, is_of_accord, name_of
+from ...agents.party.parts import Agents
 from ...models.bargaining.domains.trade import Trade
 from ...models.bargaining.procedures.alternating_offers import AlternatingOffers
 from ...models.bargaining.procedures.sealed_offers import SealedOffers
@@ -26,10 +27,11 @@ from ...models.networks.laplacian import own_weights
 from ...models.networks.schemes.trust import Trust
 from ...models.opinions.setup import same_in_all_runs
 
-__all__ = ["ANY", "CORRECTIONS", "MESA"]
+__all__ = ["ANY", "CORRECTIONS", "MESA", "NESTED"]
 
 MESA = "any Mesa model"
 ANY = "any model of accord"
+NESTED = "any model that was observed twice"
 _DRAWS = 5  # of a random domain, to find ties
 
 
@@ -135,6 +137,24 @@ def _caught_otherwise(scenario: Any) -> bool:
         return True
     domain = scenario.domain
     return not isinstance(domain, Trade) and len(build(domain, np.random.default_rng(0)).profiles) > 2
+
+
+def _was_unseeded(scenario: Any) -> bool:
+    """Return whether all code of the user is in parts of single parties."""
+    own = [value for _, value in scenario if has_own_code(value)]
+    return bool(own) and all(isinstance(value, ByParty) for value in own)
+
+
+def _has_fixed_steps(scenario: Any) -> bool:
+    parts = [scenario.rule, scenario.conduct] if scenario.traitors else [scenario.rule]
+    return any(kind.fixed_steps for part in parts if isinstance(part, Agents) for kind in part.classes)
+
+
+def _has_another_problem(scenario: Any) -> bool:
+    """Return whether the problem or its tolerance differs from that of the class for all other parties."""
+    protocol: Any = scenario.protocol
+    usual = protocol.classes[0] if isinstance(protocol, Agents) else None
+    return usual is not None and (protocol.problem, protocol.tolerance) != (usual.problem, usual.tolerance)
 
 
 CORRECTIONS: Mapping[str, Correction] = {
@@ -284,6 +304,28 @@ CORRECTIONS: Mapping[str, Correction] = {
             or scenario.patience < scenario.default_of("patience")
         ),
         frame="deals",
+    ),
+    "own-bans": Correction(
+        "market",
+        "the refusals of your rule of reputation count as bans",
+        lambda scenario: not is_of_accord(type(scenario.reputation)),
+    ),
+    "seeded-traders": Correction(
+        "market", "your classes in traders get seeded random numbers", _was_unseeded
+    ),
+    "seeded-tactics": Correction(
+        "negotiation", "your classes in tactics get seeded random numbers", _was_unseeded
+    ),
+    "observed-twice": Correction(
+        NESTED, "the reporters and stop of the inner observed count", lambda scenario: True
+    ),
+    "resting-step": Correction(
+        "averaging",
+        "with fixed_steps, agreement_step is the step since which the opinions rest",
+        _has_fixed_steps,
+    ),
+    "any-problem": Correction(
+        "generals", "problem and tolerance count on each class of a mapping", _has_another_problem
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

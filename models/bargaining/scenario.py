@@ -21,7 +21,7 @@ from ..limits import UTILITIES, Sizes
 from ..networks.built import size_of
 from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
-from ..parties.hooks import Calls, calls, own_hooks
+from ..parties.hooks import Calls, calls
 from ..parties.tables import Parties, parties_field
 from .alternatives import RivalOffers
 from .checks import check, used_tactics
@@ -231,21 +231,27 @@ class NegotiationScenario(DealingScenario):
         called, procedure = super().called_hooks(), self.procedure
         if not is_of_accord(type(procedure)):
             return called
-        # in other procedures, nobody answers an offer
-        skipped = "" if isinstance(procedure, AlternatingOffers) else "least"
-        seated = self._seated_tactics()
-        shared = ["begin_session", "end_session", *(["plan"] if self._can_plan(seated) else [])]
+        seated, votes = self._seated_tactics(), isinstance(procedure, SingleText)
+        can_plan = self._has_plain_rounds() and not any(
+            is_overruled
+            or not tactic.keeps_to_plan
+            or tactic.follows_session
+            or type(tactic).plan is Tactic.plan
+            for tactic, is_overruled in seated
+        )
         for tactic, is_overruled in seated:
-            hooks = ["say" if tactic.speaks else "respond"]
-            if is_overruled and tactic.only_responds:
-                hooks = ["say"]
-            elif is_overruled and not tactic.speaks:
-                hooks = ["bid"] if skipped else ["bid", "least"]
-            if isinstance(procedure, SingleText):
-                hooks = ["approves", *(["bid"] if is_overruled else [])]
-            called += calls(
-                tactic, *shared, *hooks, *(["overruled"] if is_overruled else []), skipped=skipped
-            )
+            is_asked = not is_overruled or tactic.speaks or tactic.only_responds
+            hooks = {
+                "approves": votes,
+                "bid": is_overruled or not votes,
+                "respond": is_asked and not votes,
+                "answer": is_asked and not votes,
+                "say": is_asked and not votes and (tactic.speaks or is_overruled),
+                "least": isinstance(procedure, AlternatingOffers),
+                "overruled": is_overruled,
+                "plan": can_plan,
+            }
+            called += calls(tactic, "begin_session", "end_session", *filter(hooks.get, hooks))
         return called
 
     def _seated_tactics(self) -> list[tuple[Tactic, bool]]:
@@ -264,18 +270,12 @@ class NegotiationScenario(DealingScenario):
             for node, tactic in zip(nodes, chosen, strict=True)
         ]
 
-    def _can_plan(self, seated: list[tuple[Tactic, bool]]) -> bool:
-        """Return whether sessions can be computed from the plans of the tactics."""
-        has_plain_rounds = self.deadline and not self.break_off and self.discounting == "all"
-        return (
-            isinstance(self.procedure, AlternatingOffers)
-            and bool(has_plain_rounds and self.capacity is None and not self.inventions)
-            and not any(is_overruled or type(tactic).plan is Tactic.plan for tactic, is_overruled in seated)
-            and len(Seating(self).meetings[-1]) == 2
-            and all(
-                tactic.keeps_to_plan and not (tactic.follows_session or tactic.speaks) for tactic, _ in seated
-            )
-        )
+    def _has_plain_rounds(self) -> bool:
+        """Return whether the settings let the plans of two tactics replace the rounds of a session."""
+        if self.break_off or self.discounting != "all" or self.capacity is not None or self.inventions:
+            return False
+        is_pair = len(Seating(self).meetings[-1]) == 2
+        return isinstance(self.procedure, AlternatingOffers) and bool(self.deadline) and is_pair
 
     def idle_settings(self) -> list[str]:
         """Return a sentence for each conduct that cannot act, and for tactics that the procedure does not use."""
@@ -305,7 +305,6 @@ class NegotiationScenario(DealingScenario):
                 # `stubborn` is the usual name for a party that accepts no loss
                 if not isinstance(getattr(self, name), PerParty | Stubborn)
                 and type(getattr(self, name)).approves is Tactic.approves
-                and not own_hooks(type(getattr(self, name)))  # another sentence names them
             ]
         return sentences
 

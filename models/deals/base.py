@@ -18,12 +18,11 @@ from typing_extensions import TypeVar
 
 from ...agents.conducts import Conduct, conducts
 from ...agents.conducts.ring import Ring
-from ...agents.parameters import is_of_accord
+from ...agents.parameters import has_own_code, is_of_accord
 from ..agreement import AgreementModel
 from ..declarations import Feature
 from ..networks.built import check_traitors
 from ..networks.network import Network
-from ..parties.hooks import own_hooks
 from ..parties.scenario import PartyScenario
 from ..placements import Placement, placements
 from ..placements.given import Given
@@ -74,11 +73,10 @@ class DealingScenario(PartyScenario):
             changed |= methods
             if is_first and single.lies and is_of_accord(type(single)) and (reason := self.hinders(single)):
                 sentences.append(f"conduct={single} has no effect, because {reason}")
-            if not self.conduct.lies and (hooks := own_hooks(type(single))):
-                sentences.append(
-                    f"conduct={single} has no effect, because its property lies is False, so the model never calls "
-                    f"{', '.join(hooks)}; derive the class from accord.agents.Conduct"
-                )
+        if self.traitors and not self.conduct.lies and has_own_code(self.conduct):
+            sentences.append(
+                f"conduct={self.conduct} has no effect, because its property lies is False; derive it from Conduct"
+            )
         return sentences
 
     def hinders(self, conduct: Conduct) -> str:

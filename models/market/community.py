@@ -2,9 +2,6 @@
 
 Honest traders follow the rule of reputation. Traitors know each other, and never accuse each other unless their conduct
 does so. The conduct also chooses their partners, their breaches, their accusations and their names.
-
-A rule need not announce its bans. An honest trader also bans a partner if it refuses this partner for another reason
-than its own experience.
 """
 
 from collections import defaultdict
@@ -16,15 +13,14 @@ import numpy as np
 
 from ...agents.conducts import Conduct
 from ...agents.errors import InputError
+from ...agents.parameters import is_of_accord
 from ...agents.reputation.outlook import Outlook, Plan
 from ...agents.reputation.rules import Reputation
-from ...agents.reputation.rules.accusers import Accusers
-from ...agents.reputation.rules.none import NoMemory
-from ...agents.reputation.rules.own import Own
 from ...agents.reputation.tally import Accusation, Dealt
+from .bans import Ban, Refusals
 from .session import Session
 
-__all__ = ["Ban", "Community", "Complaint"]
+__all__ = ["Community", "Complaint"]
 
 
 class Complaint(NamedTuple):
@@ -37,14 +33,6 @@ class Complaint(NamedTuple):
     is_true: bool
     counted: bool
     bans: bool = False
-
-
-class Ban(NamedTuple):
-    """A ban of a node after a period, by a listener or by everybody (None)."""
-
-    period: int
-    listener: int | None
-    accused: int
 
 
 class Community:
@@ -85,10 +73,9 @@ class Community:
         self.rule.begin(n, secret)
         self.names, self.nodes = list(range(n)), list(range(n))
         self.accusations: list[Complaint] = []
-        self._found: list[Ban] = []  # the bans that the rule has not announced
-        self._announces_bans = type(rule) in (NoMemory, Own, Accusers)
-        self._shunned: set[int] = set()  # the names that the refusals of honest traders ban now
-        self._met: set[tuple[int, int]] = set()  # the names in each deal, in both orders
+        self._refusals = None if is_of_accord(type(rule)) else Refusals()  # accord's rules announce all bans
+        self._found: list[Ban] = []  # the bans that only refusals show
+        self._shunned: set[int] = set()  # the names to which such a ban applies now
         self._session, self._conduct, self._periods, self._rng = session, conduct, periods, rng
         self._liars, self._is_liar = tuple(liars), frozenset(liars)
         self._honest_partners = [] if session.public else [self._honest(each) for each in session.opposite]
@@ -99,8 +86,6 @@ class Community:
         self._returns: dict[int, int] = {}  # the period in which a traitor is back, by node
         self._outlooks: dict[int, Outlook] = {}
         self._first_deal = 0
-        self._first_accusation = 0  # of the latest period that has ended
-        self._accused: set[tuple[int, int]] = set()  # the names of each accused trader and of its accuser
         session.keeps = self._keeps
 
     def _honest(self, nodes: Sequence[int]) -> list[int]:
@@ -119,16 +104,12 @@ class Community:
     @property
     def banned(self) -> set[int]:
         """The nodes that are banned now: by the record, or by at least one honest listener."""
-        return self._current(self._tallied() | self._shunned)
+        return self._tallied() | {node for node, name in enumerate(self.names) if name in self._shunned}
 
     def _tallied(self) -> set[int]:
-        """Return the names that the record or the tally of an honest listener bans."""
-        tallies = (tally for listener, tally in self.rule.tallies.items() if listener not in self._is_liar)
-        return set[int]().union(*(tally.banned for tally in tallies))
-
-    def _current(self, names: Set[int]) -> set[int]:
-        """Return the nodes that have one of these names now."""
-        return {self.nodes[name] for name in names if self.names[self.nodes[name]] == name}
+        tallies = (each for listener, each in self.rule.tallies.items() if listener not in self._is_liar)
+        banned = set[int]().union(*(each.banned for each in tallies))
+        return {self.nodes[name] for name in banned if self.names[self.nodes[name]] == name}
 
     # Before a period ----------------------------------------------------------------------------
 
@@ -137,8 +118,8 @@ class Community:
         session = self._session
         self._first_deal = len(session.deals)
         absent, refused, plans = self._planned()
-        if not self._announces_bans:
-            self._find_bans(session.period - 1, refused)
+        if self._refusals is not None:
+            self._find_bans(self._refusals, refused)
         if leaving := {node: plan.away for node, plan in plans.items() if plan.away is not None}:
             for node, away in leaving.items():
                 self.names[node], self._returns[node] = len(self.nodes), session.period + away
@@ -154,6 +135,20 @@ class Community:
         for node, partners in chosen.items():
             refused[node] = {names[each] for each in set(session.opposite[node]).difference(partners)}
         session.restrict(self._reach(absent, refused))
+
+    def _find_bans(self, refusals: Refusals, refused: Sequence[Set[int]]) -> None:
+        """Add the unannounced bans of the previous period, given the names that each node now refuses."""
+        names, period = self.names, self._session.period - 1
+        listeners = {  # by banned node
+            partner: node
+            for node in self._honest(range(len(refused)))
+            for partner in self._session.opposite[node]
+            if names[partner] in refused[node] and refusals.is_ban(node, names[partner])
+        }
+        for node in sorted(listeners.keys() - {ban.accused for ban in self.bans}):
+            self._found.append(Ban(period, listeners[node], node))
+            self._mark(period, {(None, node), (listeners[node], node)})
+        self._shunned = {names[node] for node in listeners.keys() - self._tallied()}
 
     def _reach(self, absent: set[int], refused: Sequence[Set[int]]) -> list[list[int]]:
         """Return the possible partners of each node. Most nodes refuse no partner, and take no time."""
@@ -174,8 +169,11 @@ class Community:
         session, names, tallies = self._session, self.names, self.rule.tallies
         absent = {node for node, period in self._returns.items() if period > session.period}
         if None in tallies:
-            absent |= self._current(self._tallied())
-        refused = self._refused()
+            absent |= self._tallied()
+        refused = [
+            self.rule.refused(name, map(names.__getitem__, others))
+            for name, others in zip(names, () if session.public else session.opposite, strict=False)
+        ]
         plans = {}
         for node in self._liars:
             name, willing = names[node], None
@@ -199,14 +197,6 @@ class Community:
                 plans[node] = self._conduct.plan(outlook, Plan())
         return absent, refused, plans
 
-    def _refused(self) -> list[Set[int]]:
-        """Return the names that each node refuses by the rule."""
-        session, names = self._session, self.names
-        return [
-            self.rule.refused(name, map(names.__getitem__, others))
-            for name, others in zip(names, () if session.public else session.opposite, strict=False)
-        ]
-
     def _keeps(self, node: int, partner: int, price: float, luck: float) -> bool:
         return self._conduct.keeps(self._outlooks[node], partner, price, luck)
 
@@ -214,50 +204,24 @@ class Community:
 
     def close(self) -> None:
         """Tell the rule the deals and the accusations of the period that has ended."""
-        session, first = self._session, len(self.accusations)
+        session = self._session
         failed = self._hear_deals()
         if self.rule.takes_accusations:
             for node in sorted({*failed, *self._liars}):
                 if self._returns.get(node, 0) <= session.period:
                     self._accuse(node, failed[node])
         bans = {(listener, self.nodes[name]) for listener, name in self.rule.close(session.period) or ()}
-        if bans:
-            self._mark(first, bans)
-        self._first_accusation = first
-        if not self._announces_bans and session.period == self._periods:  # no further period asks the rule
-            self._find_bans(session.period, self._refused())
+        self._mark(session.period, bans)
 
-    def _mark(self, first: int, bans: set[tuple[int | None, int]]) -> None:
-        """Mark the last counted accusation of each pair of a listener and a banned node, from the index `first` on."""
-        for place in reversed(range(first, len(self.accusations))):
+    def _mark(self, period: int, bans: set[tuple[int | None, int]]) -> None:
+        """Mark the last counted accusation of the latest period for each pair of a listener and a banned node."""
+        for place in reversed(range(len(self.accusations)) if bans else ()):
             complaint = self.accusations[place]
+            if complaint.period < period:
+                break
             if complaint.counted and (complaint.listener, complaint.accused) in bans:
                 bans.remove((complaint.listener, complaint.accused))
                 self.accusations[place] = complaint._replace(bans=True)
-
-    def _find_bans(self, period: int, refused: Sequence[Set[int]]) -> None:
-        """Add the bans that the rule has not announced after a period, given the names that each node refuses.
-
-        A refusal is own experience if the partner has failed or accused the trader. So is one after a deal between the
-        two, if nobody has anything against the partner.
-        """
-        names, quarrels = self.names, self._failed | self._accused
-        suspects = self._broke | {accused for accused, _ in self._accused}
-        public = self.rule.tallies.get(None)
-        listeners: dict[int, int | None] = dict.fromkeys(public.banned if public else ())  # by banned name
-        for node in self._honest(range(len(refused))):
-            for partner in self._session.opposite[node] if refused[node] else ():
-                pair = node, names[partner]
-                is_own = pair in quarrels or (pair in self._met and pair[1] not in suspects)
-                if names[partner] in refused[node] and not is_own:
-                    listeners.setdefault(names[partner], node)
-        new = sorted(listeners.keys() - self._shunned)
-        announced = {ban.accused for ban in self.bans if ban.period == period} if new else ()
-        for name in new:
-            if (node := self.nodes[name]) not in announced:
-                self._found.append(Ban(period, listeners[name], node))
-                self._mark(self._first_accusation, {(None, node), (listeners[name], node)})
-        self._shunned = set(listeners)
 
     def _hear_deals(self) -> defaultdict[int, list[int]]:
         """Tell the rule the deals of the period. Return the partners that each node can truly accuse."""
@@ -268,8 +232,8 @@ class Community:
             broken_by = session.broken_by.get(place, ())
             deal = Dealt(session.period, names[buyer], names[seller], price)
             self.rule.hear(deal, [names[each] for each in broken_by])
-            if not self._announces_bans:
-                self._met |= {(deal.buyer, deal.seller), (deal.seller, deal.buyer)}
+            if self._refusals is not None:
+                self._refusals.hear(deal, [names[node] for node in broken_by])
             for node, partner in ((buyer, seller), (seller, buyer)) if broken_by or liars else ():
                 if partner in broken_by:
                     self._failed.add((names[node], names[partner]))
@@ -290,8 +254,8 @@ class Community:
                         f"conduct={self._conduct} accused {accused}; accuse nodes from 0 to {len(names) - 1}"
                     )
                 pair = names[node], names[accused]
-                if not self._announces_bans:
-                    self._accused.add((names[accused], names[node]))
+                if self._refusals is not None:
+                    self._refusals.accuse(*pair)
                 counted = bool(self.rule.take(Accusation(session.period, *pair, listener)))
                 self.accusations.append(
                     Complaint(session.period, node, int(accused), listener, pair in self._failed, counted)

@@ -14,6 +14,7 @@ from ...agents.conducts.stubborn import Stubborn
 from ...agents.market.traders.shaded import Shaded
 from ...agents.market.traders.truthful import Truthful
 from ...agents.market.traders.zero_intelligence import ZeroIntelligence
+from ...agents.parameters import is_of_accord
 from ..networks.built import build
 from .institutions import Auction
 from .institutions.call_auction import CallAuction
@@ -56,7 +57,8 @@ def idle_defences(scenario: Any) -> Iterator[str]:
         fix = "add traitors with conduct=breach, or accidents"
         if not scenario.escrow:
             yield f"escrow has no effect if nobody breaks a deal; {fix}"
-        if scenario.remembers and not any(each.defines("accuses") for each in active):
+        is_known = scenario.remembers and is_of_accord(type(rule))  # a user's rule can refuse for any reason
+        if is_known and not any(each.defines("accuses") for each in active):
             yield f"reputation has no effect if nobody breaks a deal; {fix}"
     if not rule.takes_accusations:
         if any(isinstance(each, Slander) for each in singles):

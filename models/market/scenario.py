@@ -280,14 +280,11 @@ class MarketScenario(DealingScenario):
         return True, self.sellers is None or schedules.sellers > 1
 
     def called_hooks(self) -> Calls:
-        """Return the methods of the conduct and of the strategies that the market can call."""
+        """Return the methods of the conduct, the rule of reputation and the strategies that the market can call."""
         conduct, strategies = self.conduct, self.used_strategies
-        trading = ["check", "facing", "mind", "prices"]
-        if any(trader.learns for trader in strategies):
-            trading.append("hear")
         is_briefed = conduct.needs_briefing or any(trader.needs_briefing for trader in strategies)
         claim, honours = ("claim_by", "honours_by") if is_briefed else ("claim", "honours")
-        lying = ["check_trading", "quote", claim]
+        lying = ["check_trading", "check_dealing", "quote", claim]
         if self.remembers or conduct.schemes:
             lying += ["plan", honours if conduct.needs_briefing else "keeps"]
         else:
@@ -295,7 +292,11 @@ class MarketScenario(DealingScenario):
         if self.reputation.takes_accusations:
             lying.append("accuses")
         called = conduct_calls(conduct, *lying) if self.traitors else []
-        return called + [pair for trader in strategies for pair in calls(trader, *trading)]
+        called += calls(self.reputation, "accepts")
+        hearing = ["hear"] if any(trader.learns for trader in strategies) else []
+        for trader in strategies:
+            called += calls(trader, "check", "facing", "mind", "prices", *hearing)
+        return called
 
     def idle_settings(self) -> list[str]:
         """Return one sentence for each setting that cannot change the runs of this market."""

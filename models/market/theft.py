@@ -11,7 +11,8 @@ from numpy.typing import NDArray
 
 from ..records import Column, by_column
 from ..verdict import Judgement, Kind, Property, Status
-from .community import Ban, Community, Complaint
+from .bans import Ban
+from .community import Community, Complaint
 from .session import Session
 
 __all__ = ["ACCUSATION_OUTCOMES", "NO_THEFT", "THEFT_OUTCOMES", "THEFT_PROPERTIES", "Thefts"]

@@ -3,6 +3,7 @@
 import re
 import warnings
 from inspect import isfunction
+from typing import ClassVar
 
 import accord
 import numpy as np
@@ -15,6 +16,7 @@ from accord.agents.conducts.corrupting import Corrupting
 from accord.agents.conducts.crash import Crash
 from accord.agents.conducts.honest import Honest
 from accord.agents.market.traders.truthful import Truthful
+from accord.agents.reputation.rules.own import Own
 from accord.models import Market, Negotiation
 from accord.models.catalogue import models
 
@@ -136,24 +138,20 @@ def honours(self, luck):
     return np.zeros(len(luck), dtype=bool)
 
 
-def inherited_keeps(self, outlook, partner, price, luck):
-    return Breach.keeps(self, outlook, partner, price, luck)
-
-
 def leave(self, view, offer):
     return Answer.LEAVE
 
 
-def best_offer(tactic, view):
-    return tactic.bid(view)
-
-
-def insist(self, view, offer):
-    return best_offer(self, view)
-
-
 def approves(self, view, text, standing):
     return True
+
+
+class Voter(Tactic):
+    def bid(self, view):
+        return bid(self, view)
+
+    def approves(self, view, text, standing):
+        return any(self.bid(view) == outcome for outcome in (text, standing))
 
 
 def own(base, **methods):
@@ -172,14 +170,12 @@ def test_one_sentence_names_all_ignored_hooks_and_those_that_the_model_calls():
 @pytest.mark.parametrize(
     ("name", "settings", "ignored"),
     [
-        ("market", {"conduct": own(Conduct, keeps=keeps, honours=honours)}, ["honours"]),
-        ("market", {"conduct": own(Breach, keeps=inherited_keeps, honours=honours)}, []),
+        ("market", {"conduct": own(Breach, honours=honours)}, []),
         ("market", {"conduct": own(Breach, keeps=keeps) + own(Conduct, quote=quote, of=Conduct.of)}, ["of"]),
         ("matching", {"conduct": own(Breach, keeps=keeps) + Breach()}, ["keeps"]),
         ("market", {"trader": own(Truthful, hear=leave)}, ["hear"]),
         ("market", {"trader": own(Truthful, hear=leave), "sellers": "zip"}, []),
-        ("negotiation", {"tactic": own(Tactic, bid=bid, respond=leave)}, ["bid"]),
-        ("negotiation", {"tactic": own(Tactic, bid=bid, respond=insist)}, []),
+        ("negotiation", {"tactic": Voter(), "procedure": "single-text", "conduct": "breach"}, []),
         ("negotiation", {"tactic": own(Tactic, respond=leave)}, []),
         ("negotiation", {"tactics": {"0": own(TimeDependent, approves=approves)}}, ["approves"]),
         ("negotiation", {"rivals": own(TimeDependent, plan=TimeDependent.plan), "tactic": "micro"}, ["plan"]),
@@ -188,12 +184,28 @@ def test_one_sentence_names_all_ignored_hooks_and_those_that_the_model_calls():
 )
 def test_a_hook_can_be_called_through_other_code(name, settings, ignored):
     sentences = models[name].Scenario(traitors=1, **settings).idle_settings()
-    assert re.findall(r"Mine\.(\w+)", " ".join(sentences)) == ignored
+    assert re.findall(r"(?:Mine|Voter)\.(\w+)", " ".join(sentences)) == ignored
 
 
 def test_a_conduct_that_does_not_lie_is_not_asked_about_deals():
     [sentence] = Market.Scenario(traitors=1, conduct=own(Honest, honours=honours)).idle_settings()
-    assert "lies is False, so the model never calls honours" in sentence
+    assert "has no effect, because its property lies is False" in sentence
+
+
+@pytest.mark.parametrize("annotation", [ClassVar[tuple[str, ...]], tuple[str, ...]])
+@pytest.mark.parametrize(
+    ("name", "field", "base"),
+    [
+        ("negotiation", "tactic", TimeDependent),
+        ("market", "trader", Truthful),
+        ("market", "reputation", Own),
+        ("generals", "conduct", Crash),
+    ],
+)
+def test_reporters_of_a_part_are_said_to_be_ignored(name, field, base, annotation):
+    kind = users_class(base, reporters=("mood",), __annotations__={"reporters": annotation})
+    settings = (THEFT if name == "market" else {"traitors": 1}) | {field: kind()}
+    assert "Mine.reporters is not recorded" in " ".join(models[name].Scenario(**settings).idle_settings())
 
 
 def test_a_conduct_for_markets_is_refused_with_the_hook_for_other_models():
@@ -202,7 +214,7 @@ def test_a_conduct_for_markets_is_refused_with_the_hook_for_other_models():
 
 
 def test_a_sweep_names_only_the_hooks_that_no_point_calls():
-    tactic = own(Tactic, bid=bid, approves=approves, overruled=Tactic.overruled)
+    tactic = users_class(Tactic, bid=bid, approves=approves, overruled=lambda self: self)()
     factors = {"tactic": tactic, "procedure": ["alternating-offers", "single-text"], "deadline": 3}
     with pytest.warns(NoEffectWarning) as seen:
         accord.sweep("negotiation", factors, progress=False)

@@ -7,11 +7,13 @@ the folder `tables`.
 A second archive has a folder for each of the three commits of version 0.1.0. It contains the sweep `ZIP` with two
 replicates, the first of its two parts (except for 4da5140, which had no parts), and a run file of `generals`.
 
-The commit c6e0ccd0 wrote the third archive, with three replicates and the deals of each sweep in `LATER`.
+The commit c6e0ccd0 wrote the third archive, with three replicates and the deals of each sweep in `LATER`. It also wrote
+the fourth, with two replicates of each sweep in `OWN`.
 """
 
 import json
 import re
+import runpy
 import shutil
 import tarfile
 from pathlib import Path
@@ -113,13 +115,108 @@ def later_sweep(name: str, replicates: int, out: Path | None = None, **changes: 
     return sweep(model, factors | changes, replicates=replicates, seed=1, record=record, out=out)
 
 
+MINE = """import random
+
+import accord
+from accord.agents.market.traders import Unlearning
+
+
+class Even(accord.agents.Reputation):
+    def accepts(self, party, partner):
+        return partner % 2 == 0
+
+
+class Guessing(Unlearning):
+    def prices(self, asked):
+        return asked.limits * 0 + random.randrange(200, 300)
+
+
+class Moody(accord.agents.Tactic):
+    def bid(self, view):
+        return int(view.profile.above(random.uniform(view.profile.reservation, view.profile.best)))
+
+
+class Patient(accord.Negotiator):
+    fixed_steps = True
+
+    def step(self):
+        self.opinion = min(self.opinion, *self.heard.values())
+
+
+class Hasty(Patient):
+    fixed_steps = False
+
+
+class Contrary(accord.Server):
+    def step(self):
+        for mail in self.inbox:
+            self.decide(1 - mail.value)
+
+
+class Sender(accord.Client):
+    def __init__(self, model):
+        super().__init__(model)
+        self.send(self.neighbours, self.opinion)
+        self.decide(1 - self.opinion)
+
+
+class Broadcaster(Sender):
+    problem = "broadcast"
+"""
+OBSERVED = """import mesa
+from accord.models import observed
+
+
+class Clock(mesa.Model):
+    def step(self):
+        pass
+
+
+def is_late(model):
+    return model.steps == 2
+
+
+ONCE = observed(Clock, stop=is_late)
+TWICE = observed(ONCE)
+"""
+FIVE = {"max_steps": 5}
+SENT = {**FIVE, "initial": [[1, 0, 0, 0]]}
+GUESSING = {**CALL, "traders": [{f"buyer {number}": "earlier.py:Guessing" for number in range(1, 9)}]}
+MOODY = {"tactics": [{"0": "earlier.py:Moody"}]}
+OWN: dict[str, tuple[str, dict[str, Any]]] = {
+    "own-bans": ("market", {"periods": 1, "network": "complete(n=22)", "reputation": "earlier.py:Even"}),
+    "seeded-traders": ("market", GUESSING),
+    "seeded-tactics": ("negotiation", {**MOODY, "domain": "trade(value=80, cost=20)"}),
+    "observed-twice": ("TWICE", FIVE),
+    "resting-step": ("averaging", {**FIVE, "rule": "earlier.py:Patient", "network": "complete(n=3)"}),
+    "any-problem": (
+        "generals",
+        {**SENT, "protocol": "earlier.py:Contrary + earlier.py:Broadcaster(only=[0])"},
+    ),
+    "seeded": ("negotiation", {**MOODY, "domain": "trade(value=80, cost=20)", "rivals": "earlier.py:Moody"}),
+    "observed-once": ("ONCE", FIVE),
+    "no-fixed-steps": ("averaging", {**FIVE, "rule": "earlier.py:Hasty", "network": "complete(n=3)"}),
+    "one-problem": ("generals", {**SENT, "protocol": "earlier.py:Contrary + earlier.py:Sender(only=[0])"}),
+}
+"""Sweeps with code of the user. No correction concerns the last four."""
+
+
+def own_sweep(name: str, replicates: int, out: Path | None = None) -> Result:
+    """Run a sweep of `OWN`, with its code in the current folder."""
+    Path("earlier.py").write_text(MINE)
+    Path("clock.py").write_text(OBSERVED)
+    model, factors = OWN[name]
+    chosen = runpy.run_path("clock.py", run_name="clock")[model] if model.isupper() else model
+    return sweep(chosen, factors, replicates=replicates, seed=1, record=(), workers=1, out=out)
+
+
 ZIP = {"trader": "zip", "periods": 1}
 COMMITS = ["4da5140", "457ae360", "714d4108"]
 
 
 def released(name: str, place: Path) -> Path:
     writer = "commits" if name in COMMITS else "c6e0ccd0" if name in LATER else "714d4108"
-    file = f"released_{writer}.tar.xz"
+    file = "released_own_code.tar.xz" if name in OWN else f"released_{writer}.tar.xz"
     with tarfile.open(Path(__file__).with_name(file)) as archive:
         for member in archive:
             if member.isfile() and member.name.startswith(f"{name}/"):
@@ -195,7 +292,7 @@ def test_the_page_of_upgrades_names_714d4108_for_the_corrections_that_it_lacks(t
     assert [name for name in CORRECTIONS if not re.search("all|714d4108|c6e0ccd0", commits[name])] == included
     included = Result.open(released("pairs", tmp_path)).manifest["corrections"]
     assert [name for name in CORRECTIONS if "c6e0ccd0" not in commits[name]] == included
-    assert set(CORRECTIONS) - set(included) <= set(LATER)
+    assert set(CORRECTIONS) - set(included) <= {*LATER, *OWN}
 
 
 @pytest.mark.slow
@@ -213,6 +310,30 @@ def test_runs_of_c6e0ccd0_from_before_a_correction_open_but_get_no_new_ones(tmp_
     with pytest.raises(InputError, match="repeat the sweep with another folder") as caught:
         later_sweep(name, 4, folder)
     assert CORRECTIONS[name].meaning in str(caught.value)
+
+
+@pytest.fixture(scope="module")
+def code_folder(tmp_path_factory):
+    """Return one folder for all sweeps of `OWN`, because a process loads only one file with the same name."""
+    return tmp_path_factory.mktemp("own")
+
+
+@pytest.mark.slow
+@pytest.mark.filterwarnings("ignore:.*an earlier version of accord", "ignore:.*only the input of party 0")
+@pytest.mark.parametrize("name", OWN)
+def test_runs_of_c6e0ccd0_with_own_code_grow_unless_their_results_have_changed(
+    code_folder, monkeypatch, name
+):
+    monkeypatch.chdir(code_folder)
+    folder, new = released(name, code_folder), own_sweep(name, 2)
+    old = Result.open(folder)
+    results = old.runs.columns.drop([*old.factors, "model", "seconds"], errors="ignore")
+    assert old.runs[results].equals(new.runs[results]) == (name not in CORRECTIONS)
+    if name in CORRECTIONS:
+        with pytest.raises(InputError, match=CORRECTIONS[name].meaning):
+            own_sweep(name, 3, folder)
+    else:
+        assert len(own_sweep(name, 3, folder).runs) == 3
 
 
 @pytest.mark.slow

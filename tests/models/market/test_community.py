@@ -276,10 +276,11 @@ class Blacklist(Complaints):
         self._accused.update(broken_by)
 
 
-@pytest.mark.parametrize("periods", [1, 3])
+@pytest.mark.parametrize("periods", [2, 3])
 def test_refusals_after_a_false_accusation_are_a_ban(periods):
     model = market(reputation=Complaints(), conduct="slander", periods=periods, escrow=True).run()
-    slandered = sorted({complaint.accused for complaint in model.community.accusations})
+    accusations = model.community.accusations
+    slandered = sorted({complaint.accused for complaint in accusations if complaint.period < periods})
     assert (model.outcome()["banned_honest"], model.outcome()["banned_traitors"]) == (len(slandered), 0)
     assert model.party_columns()["banned"].nonzero()[0].tolist() == slandered
     assert model.frame_columns("accusations")["bans"].sum() == len(slandered) > 0
@@ -291,9 +292,25 @@ def test_refusals_after_a_false_accusation_are_a_ban(periods):
 def test_a_rule_can_ban_without_accusations():
     row = market(reputation=Blacklist(), periods=3).run().outcome()
     assert (row["cheated"], row["banned_traitors"], row["banned_honest"]) == (1, 1, 0)
-    model = market(reputation=Blacklist(), traitors=0, accidents=0.2, periods=2).run()
-    assert model.outcome()["banned_honest"] == model.outcome()["mishaps"] > 0
+    settings = {"reputation": Blacklist(), "traitors": 0, "accidents": 0.2}
+    model = market(**settings, periods=2).run()
+    assert model.outcome()["banned_honest"] == market(**settings, periods=1).run().outcome()["mishaps"] > 0
     assert "the rule of reputation banned an honest trader" in str(model.verdict)
+
+
+def test_a_rule_is_asked_only_about_periods_that_take_place():
+    class Timetable(Reputation):
+        def begin(self, n, secret):
+            self._excluded = [3, 3]
+
+        def close(self, period):
+            del self._excluded[0]
+
+        def accepts(self, party, partner):
+            return partner != self._excluded[0]
+
+    model = market(reputation=Timetable(), traitors=0, escrow=True, periods=2).run()  # it does not warn
+    assert model.party_columns()["banned"].nonzero()[0].tolist() == [3]
 
 
 def test_a_refusal_after_a_deal_with_a_blameless_partner_is_no_ban():
