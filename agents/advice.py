@@ -9,22 +9,18 @@ import re
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from difflib import get_close_matches
-from importlib import import_module
-from typing import Any, NamedTuple, get_args
+from typing import Any, NamedTuple
 
 from pydantic import BeforeValidator
 
-from .catalogue import OWN
 from .errors import InputError, quoted
 from .fields import entries
-from .parameters import Parameters, is_of_accord, name_of, owner_of, spelled, written
+from .parameters import has_own_code, name_of, owner_of, spelled, written
 
-__all__ = ["BEHAVIOURS", "COUNTS", "advice"]
+__all__ = ["COUNTS", "advice"]
 
 COUNTS = ("voters", "robots", "nodes", "threads", "processes", "countries")
 """The parameters with which some models count their parties."""
-BEHAVIOURS = "tactic trader exchange matching controller algorithm behaviour lock recovery rule protocol"
-"""The parameters that define what honest parties do. If a model has several of them, the first one matters most."""
 
 _PARTIES = re.compile(
     "|".join(COUNTS) + "|n|size|agents|parties|players|traders|members|servers|generals|miners|network"
@@ -63,20 +59,6 @@ _LISTED = 20  # a message repeats only shorter lists
 _AFFIX = re.compile(r"\A(?:n|num|number_of|max)_(?=.)|_(?:count|share|fraction)\Z")
 
 
-class _Acting(NamedTuple):
-    """The base of the classes of agents that can stand for a part, and the models that call their step."""
-
-    base: str
-    models: str
-
-
-_ACTING = {
-    "rule": _Acting("Negotiator", "the model averaging"),
-    "protocol": _Acting("Server", "the model generals"),
-    "conduct": _Acting("Traitor", "the models averaging and generals"),
-}
-
-
 class _Fix(NamedTuple):
     """Settings in place of a mistake. The setting `target` has the user's value; it is empty if none has."""
 
@@ -105,9 +87,6 @@ def advice(kind: Any, given: Mapping[str, Any], several: Collection[str] = (), n
     """
     if kind.model_config.get("extra") != "forbid":
         return ""
-    for name, value in given.items():
-        if text := _for_own_class(kind, name, value):
-            return f"{owner_of(kind)}: {text}"
     given = {
         name: each.item() if getattr(each, "shape", None) == () else each for name, each in given.items()
     }
@@ -118,6 +97,7 @@ def advice(kind: Any, given: Mapping[str, Any], several: Collection[str] = (), n
     )
     settings = {name: value for name, value in given.items() if name not in wrong}
     fixes: dict[str, _Fix] = {}
+    unknown = f"unknown {noun or f'{owner_of(kind)} parameter'} "
     for name in wrong:
         possible = [*_fixes(kind, name, given[name], settings)]
         # another setting can be invalid too, and then the scenario accepts no fix together with it
@@ -125,9 +105,10 @@ def advice(kind: Any, given: Mapping[str, Any], several: Collection[str] = (), n
         # after these fixes, the scenario itself says what is wrong with the value
         certain = (fix for fix in possible if fix.reason or fix.target in kind.model_fields)
         if fix := next(tried, None) or next(certain, None):
+            if refusal := _refusal(kind, fix.target, given[name]):
+                return f"{unknown}{quoted(name)}; {fix.target} refuses this class too ({refusal})"
             fixes[name] = fix
             settings |= fix.settings
-    unknown = f"unknown {noun or f'{owner_of(kind)} parameter'} "
     for name in wrong:
         if name not in fixes and (text := _as_argument(name, given[name], name in several)):
             return f"{unknown}{quoted(name)}; {text}"
@@ -137,78 +118,6 @@ def advice(kind: Any, given: Mapping[str, Any], several: Collection[str] = (), n
     start = f"{owner_of(kind)}: " if first is None else f"{unknown}{quoted(first)}; "
     reasons = "".join(f"{fix.reason}; " for fix in fixes.values() if fix.reason)
     return f"{start}{reasons}{_replacement(kind, given, fixes, several)}"
-
-
-def _for_own_class(kind: Any, name: str, value: Any) -> str:
-    """Return how to use a user's class, or its object, that a parameter does not accept; empty for other settings."""
-    bases = _bases(kind)
-    own = _own_class(value)
-    if own is None or "." in name or name in kind.model_fields.keys() - bases.keys():
-        return ""
-    is_part, is_text, place = issubclass(own, Parameters), isinstance(value, str), ""
-    try:
-        place = own.as_part(own).stands_for if hasattr(own, "as_part") else ""
-    except InputError:
-        if name in kind.acting:  # this error says what the class lacks
-            return ""
-    homes = [field for field in bases if issubclass(own, bases[field]) or field == place in kind.acting]
-    fault = f"{own.__name__} is no {name}" if name in bases else f"unknown parameter {quoted(name)}"
-    if place and name in bases:
-        fault = f"{own.__name__} is a class of agents, " + (
-            "but this model would not call the step of such agents"
-            if place == name
-            else f"which can be a {place} but no {name}"
-        )
-    elif name in bases and not (is_part or hasattr(own, "as_part")):
-        fault = f"{own.__name__} is a plain agent of Mesa"
-    if is_part and value is own and homes:
-        home = name if name in homes else homes[0]
-        return f"{home} needs an object; write {home}={own.__name__}() in place of {name}={own.__name__}"
-    if homes:
-        return "" if name in homes else f"{fault}; give {own.__name__} as {homes[0]}"
-    fields = (name, *_synonyms(kind, name), *BEHAVIOURS.split(), "conduct")
-    if (field := next((field for field in fields if field in bases), None)) is None:
-        return f"{fault}; this model has no parameter for {own.__name__}"
-    base = _ACTING[field].base if field in kind.acting else bases[field].__name__
-    module = "accord.agents" if field in kind.acting else _home(bases[field])
-    example = "mine.py:Mine" if is_text else "Mine" if field in kind.acting else "Mine()"
-    elsewhere = f"; {own.__name__} acts only in {_ACTING[place].models}, as {place}" if place else ""
-    return f"{fault}; derive a class from {module}.{base}, and write {field}={example}{elsewhere}"
-
-
-def _bases(kind: Any) -> dict[str, type]:
-    """Return the base class of the parts that each parameter with a catalogue accepts."""
-    return {
-        field: base
-        for field, info in kind.model_fields.items()
-        for base in (info.annotation, *get_args(info.annotation))
-        if entries(info) and Parameters in getattr(base, "__mro__", ())
-    }
-
-
-def _home(base: type) -> str:
-    """Return the package from which users import a base class."""
-    public = (
-        name
-        for name in ("accord.agents", "accord.models")
-        if getattr(import_module(name), base.__name__, None) is base
-    )
-    return next(public, base.__module__)
-
-
-def _own_class(value: Any) -> Any:
-    """Return the user's class of agents or parts that a value is, names or contains; None if there is none."""
-    if isinstance(value, Mapping):
-        value = next((kind for kind in value.values() if isinstance(kind, type)), None)
-    elif isinstance(value, str):
-        value = OWN.get(value.partition("(")[0])
-    kind = value if isinstance(value, type) else type(value)
-    kind = getattr(kind, "agent_class", kind)
-    return (
-        kind
-        if (issubclass(kind, Parameters) or hasattr(kind, "create_agents")) and not is_of_accord(kind)
-        else None
-    )
 
 
 def _is_mistake(kind: Any, name: str, value: Any) -> bool:
@@ -246,6 +155,16 @@ def _made(kind: Any, settings: Mapping[str, Any]) -> Any:
     with suppress(InputError):
         return kind(**settings)
     return None
+
+
+def _refusal(kind: Any, field: str, value: Any) -> str:
+    """Return why a parameter refuses a user's class or its object; empty if it does not, and for other values."""
+    try:
+        if field in kind.model_fields and (isinstance(value, type) or has_own_code(value)):
+            kind(**{field: value})
+    except InputError as error:
+        return str(error)
+    return ""
 
 
 def _part(kind: Any, field: str, settings: Mapping[str, Any]) -> Any:

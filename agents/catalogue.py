@@ -54,6 +54,14 @@ A catalogue never imports such a file itself, because the name may come from a r
 GUESTS: dict[str, Callable[[], Any]] = {}
 """The negotiators of NegMAS that the user has allowed, by name. A worker gets the class by calling the function."""
 _CATALOGUES: list["Catalogue[Any]"] = []  # those that are imported
+_MODELS = {"rule": "averaging", "protocol": "generals", "conduct": "averaging or generals"}  # that run agents
+_OWN_CLASSES = {
+    "rule": "Rule, or in the model averaging from accord.agents.Negotiator",
+    "protocol": "Protocol, or in the model generals from accord.agents.Server",
+    "conduct": "Conduct, or in averaging and generals from accord.agents.Traitor",
+    "tactic": "Tactic",
+    "trader": "Trader",
+}
 _JOINED = 100  # largest number of parts that are joined with +
 _SHARED = 1_000  # limit of the cache, because a web server may receive any number of different choices
 _NAMES = re.compile(r"\*\*Names\.\*\*(.*?)(?=\*\*|\n\s*\n|\Z)", re.DOTALL)
@@ -216,9 +224,16 @@ class Catalogue(Mapping[str, T], Generic[T]):
         chosen = self._choose(choice)
         if (place := getattr(type(chosen), "stands_for", self.noun)) != self.noun:
             raise InputError(
-                f"{chosen} is a class of agents, which can be a {place} but no {self.noun}; choose another {self.noun}"
+                f"{chosen} is a class of agents, which can be a {place} but no {self.noun}; {self._instead}; "
+                f"this class works only as {place} of the model {_MODELS[place]}"
             )
         return chosen
+
+    @property
+    def _instead(self) -> str:
+        """The advice for a class that cannot stand for an entry."""
+        base = _OWN_CLASSES.get(self.noun)
+        return f"derive a class from accord.agents.{base}" if base else f"choose another {self.noun}"
 
     def _choose(self, choice: Any) -> Any:
         if isinstance(choice, Parameters):
@@ -227,9 +242,7 @@ class Catalogue(Mapping[str, T], Generic[T]):
             if isinstance(kind, type) and hasattr(kind, "as_part"):
                 return kind.as_part(choice)
             if isinstance(kind, type) and hasattr(kind, "create_agents"):
-                raise InputError(
-                    f"{kind.__name__} is a plain agent of Mesa, and no {self.noun}; choose another {self.noun}"
-                )
+                raise InputError(f"{kind.__name__} is a plain agent of Mesa; {self._instead}")
         made = _MADE.fullmatch(choice) if isinstance(choice, str) and self._given else None
         if made:
             _, _, named = parse(f"{made[1]}({made[3] or ''})")

@@ -21,9 +21,8 @@ def place_in(traceback: object) -> str:
 
 
 def _is_of_user(path: Path) -> bool:
-    if {"site-packages", "dist-packages"} & {*path.parts} or path.is_relative_to(
-        sysconfig.get_path("stdlib")
-    ):
+    is_installed = {"site-packages", "dist-packages"} & {*path.parts}
+    if is_installed or path.is_relative_to(sysconfig.get_path("stdlib")):
         return False
     if not path.is_relative_to(_PACKAGE):
         return True

@@ -126,7 +126,7 @@ def _is_column(result: "Result", kind: str, name: str) -> bool:
     from accord.analysis.reports.report import fitting
     from accord.analysis.runs.outcomes import numbers, properties
     from accord.analysis.runs.quantities import quantities
-    from accord.analysis.runs.reporters import reporters, with_advice_to_record
+    from accord.analysis.runs.reporters import reporters, with_reporter_advice
     from accord.analysis.statistics.of_result import summary_of
 
     try:
@@ -138,15 +138,10 @@ def _is_column(result: "Result", kind: str, name: str) -> bool:
         stored = {*result.runs.columns, *reporters(result)}
         combined = [each for each, quantity in quantities.items() if {*quantity.needs} <= stored]
         if name not in (*stored, *combined):
-            known = {
-                *fitting(result)[kind],
-                *properties(result),
-                *numbers(result),
-                *combined,
-                *reporters(result),
-            }
+            known = {*fitting(result)[kind], *properties(result), *numbers(result), *combined}
             meant = next(iter(get_close_matches(name, list(catalogue(kind)), n=1)), None)
-            raise with_advice_to_record(UnknownNameError(kind, name, known, meant=meant), result) from None
+            error = UnknownNameError(kind, name, {*known, *reporters(result)}, meant=meant)
+            raise with_reporter_advice(error, result, name) from None
     else:
         return False
     if name in result.factors:

@@ -21,7 +21,6 @@ import numpy as np
 from mesa.agent import Agent, AgentSet
 from numpy.typing import NDArray
 
-from ..agents.advice import BEHAVIOURS
 from ..agents.errors import InputError, NoEffectWarning, quoted
 from ..agents.parameters import Parameters, is_of_accord
 from ..agents.party import Negotiator, Party, Traitor
@@ -39,6 +38,8 @@ _HAS_EVENTS = hasattr(mesa.Model, "run_until")
 _DISCARDED = np.random.default_rng(0)
 """A generator for Mesa's constructor. accord replaces everything that the constructor makes with it."""
 _OF_MESA = Agent.__module__, mesa.Model.__module__
+_BEHAVIOURS = "tactic trader exchange matching controller algorithm behaviour lock recovery rule protocol"
+"""The parameters that define what honest parties do. If a model has several of them, the first one matters most."""
 
 
 class MesaBridge(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 has no types
@@ -455,7 +456,7 @@ class MesaBridge(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 has no types
             parameter = "conduct" if issubclass(kind, Traitor) else self.scenario.acting[0]
             return f"pass the class to the model as {parameter}={kind.__name__}"
         call = f"call self.agents.shuffle_do({name!r}) in the method advance of your own model"
-        for parameter in BEHAVIOURS.split() if self._has_engine() else ():
+        for parameter in _BEHAVIOURS.split() if self._has_engine() else ():
             kinds = type(getattr(self.scenario, parameter, None)).__mro__
             if Parameters in kinds:
                 base = kinds[kinds.index(Parameters) - 1]

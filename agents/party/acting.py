@@ -86,7 +86,6 @@ class Acting(mesa.Agent):  # type: ignore[misc]  # Mesa 3.3 ships no types
 
     node: int
     f: int
-    heard: dict[int, float]
     weights: dict[int, float]
     decision: Value | None
 
@@ -94,14 +93,23 @@ class Acting(mesa.Agent):  # type: ignore[misc]  # Mesa 3.3 ships no types
     """Whether accord itself calls the agent's `step`."""
     _stage: Any = SimpleNamespace(turn=None)  # a party that does not act never has the turn
     _opinion_of_accord: float
-    _inbox_of_accord: tuple[Mail, ...]
+
+    # `Lies.watch` hides these two attributes until an agent has read a lie. Other runs pay nothing for this.
+    @cached_property
+    def heard(self) -> dict[int, float]:
+        """The opinion that each neighbour has quoted in this step, by node."""
+        return self._hidden("heard")  # type: ignore[no-any-return]
 
     @cached_property
     def inbox(self) -> tuple[Mail, ...]:
         """The messages that have arrived since the last step."""
-        inbox = self._inbox_of_accord  # the machine leaves only an inbox with a lie to this method
-        self._stage.lies.are_missing = False
-        return inbox
+        return self._hidden("inbox")  # type: ignore[no-any-return]
+
+    def _hidden(self, name: str) -> Any:
+        if (value := vars(self).get(f"_{name}_of_accord")) is None:
+            raise AttributeError(f"{type(self).__name__!r} object has no attribute {name!r}")
+        self._stage.lies.were_read = True
+        return value
 
     @Shown
     def data(self) -> Mapping[str, Any]:

@@ -1,14 +1,16 @@
 """Whether a lie has reached an honest agent. Without one, a run says nothing about the tolerance of traitors."""
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
-from types import SimpleNamespace
+from collections.abc import Sequence
+from functools import lru_cache
+from inspect import isfunction
 from typing import Any
 
 from ..messages.base import Faults
 from ..messages.machine import Effect, Message, Seat, Send, Value
+from ..parameters import is_of_accord
 
-__all__ = ["NO_LIE", "Heard", "Lies"]
+__all__ = ["NO_LIE", "Lies"]
 
 NO_LIE = (
     "no lie reached an honest agent, so these runs say nothing about liars; let the agents read self.heard or "
@@ -22,18 +24,25 @@ class Lies:
     Attributes
     ----------
     are_missing : bool
-        True while the traitors should lie, but no lie has arrived. Silence and failures also end the search.
-    were_heard : bool
-        In `Averaging`: whether an honest agent has read the quotes of a step in which a traitor spoke to it.
+        True while the traitors should lie, but no lie has arrived. Silence and failures count as lies.
+    were_read : bool
+        Whether an honest agent has read a `heard` with the quote of a traitor, or an `inbox` with a lie.
     are_opinions : bool
-        In `Averaging`: whether a `Traitor` sets its own opinion, which is then a lie although it quotes it correctly.
+        Whether a `Traitor` sets its own opinion, which is then a lie although it quotes it correctly.
     """
 
     def __init__(self, scenario: Any) -> None:
         conducts = scenario.conduct.singles if scenario.traitors else ()
         self.are_missing = {conduct.faults for conduct in conducts} == {Faults.BYZANTINE}
-        self.were_heard = self.are_opinions = False
+        self.were_read = self.are_opinions = False
         self._truths: dict[int, dict[Value, Counter[tuple[int, Message]]]] = {}  # by sender and input
+
+    def watch(self, agent: Any, name: str) -> None:
+        """Hide `heard` or `inbox`, so that a property notes the first reading."""
+        if agent.defines(name) or _reads_vars(type(agent)):
+            self.were_read = True  # such a class would miss the attribute
+        else:
+            vars(agent)[f"_{name}_of_accord"] = vars(agent).pop(name)
 
     def note(self, seat: Seat, effects: Sequence[Effect]) -> None:
         """Note the messages of an honest class, before a conduct changes them."""
@@ -54,19 +63,7 @@ class Lies:
         return any(truth[recipient, message] < 0 for truth in truths)
 
 
-class Heard(dict[int, float]):
-    """The quotes that an agent hears. They tell `Lies` when the agent reads more than their keys."""
-
-    lies: Any = SimpleNamespace()  # for a dict of this type that the agent makes itself
-
-    def __getattribute__(self, name: str) -> Any:
-        if name in ("values", "items", "get", "pop", "popitem", "setdefault", "copy"):
-            self.lies.were_heard = True
-        return super().__getattribute__(name)
-
-    def __getitem__(self, node: int) -> float:
-        self.lies.were_heard = True
-        return super().__getitem__(node)
-
-    def __iter__(self) -> Iterator[int]:
-        return super().__iter__()  # with this method, `dict(heard)` calls `__getitem__`
+@lru_cache(maxsize=64)
+def _reads_vars(kind: type) -> bool:
+    own = [value for base in kind.__mro__ if not is_of_accord(base) for value in vars(base).values()]
+    return any({"vars", "__dict__"} & {*method.__code__.co_names} for method in filter(isfunction, own))

@@ -4,7 +4,7 @@ The machine collects the inbox, and a timer calls `step` in each round. Its stat
 For a traitor, these are copied before each step, so that a conduct can run two copies of the agent or restart it.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from copy import deepcopy
 from dataclasses import dataclass, field
 from typing import Any
@@ -40,7 +40,8 @@ class Stepping(Machine):
         agent = self._agent
         agent.__dict__ = self._stage.blank(agent._part_of_accord, self.seat.node)
         vars(agent).update(_opinion_of_accord=self.seat.value, decision=None, inbox=())
-        step = self._acted((), self._stage.initialise, agent)
+        step = self._acted(self._stage.initialise, agent)
+        self._stage.names.check(agent, inbox=())
         if agent._opinion_of_accord != self.seat.value and agent.decision is None:
             raise InputError(
                 f"{type(agent).__name__}.__init__ cannot change the opinion, because the run is judged by the inputs; "
@@ -63,9 +64,14 @@ class Stepping(Machine):
         if self.seat.node in self._stage.model.traitors:
             attributes = self._copied(attributes)
         agent.__dict__ = attributes
-        attributes.pop("inbox", None)
-        attributes["_inbox_of_accord" if state.has_lie else "inbox"] = state.inbox
-        return self._acted(state.inbox, self._stage.call, agent, type(agent).step)
+        attributes["inbox"] = state.inbox
+        if state.has_lie:
+            self._stage.lies.watch(agent, "inbox")
+        step = self._acted(self._stage.call, agent, type(agent).step)
+        if not isinstance(attributes.get("inbox", ()), Iterable):  # the agent may filter it
+            self._stage.names.clash(type(agent), "inbox")
+        self._stage.lies.are_missing &= not self._stage.lies.were_read
+        return step
 
     def _copied(self, attributes: dict[str, Any]) -> dict[str, Any]:
         """Return a copy of the attributes. If one is a generator, for example, they can make their step only once."""
@@ -82,7 +88,7 @@ class Stepping(Machine):
             attributes[_SPENT] = str(error)
             return same
 
-    def _acted(self, inbox: tuple[Mail, ...], call: Any, *values: Any) -> Step:
+    def _acted(self, call: Any, *values: Any) -> Step:
         stage, agent, decision = self._stage, self._agent, vars(self._agent)["decision"]
         effects: list[Effect] = []
         self._stage.effects = effects
@@ -93,8 +99,7 @@ class Stepping(Machine):
         for effect in effects:
             if type(effect) is Decide:
                 decision = effect.value
-        stage.check_value(agent, "decision", decision)
-        stage.check_value(agent, "inbox", inbox)
+        stage.names.check(agent, decision=decision)
         if stage.lies.are_missing and agent is not stage.liars.get(self.seat.node):
             stage.lies.note(self.seat, effects)
         return _State((), vars(self._agent)), (*effects, Timer("step", 1))

@@ -4,22 +4,20 @@ An honest agent must learn the opinions of others only from what they say. The m
 shows true opinions.
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable
 from copy import deepcopy
 from inspect import signature
 from numbers import Number
 from typing import Any, NoReturn
-from warnings import warn
 
-from ..errors import InputError, SettingWarning
+from ..errors import InputError
 from ..messages.machine import Effect
 from . import Traitor
 from .lies import NO_LIE, Lies
 from .parts import Agents
+from .reserved_names import ReservedNames
 
 __all__ = ["Stage", "acting_parts"]
-
-_INSTEAD = {"decision": "call self.decide(value)", "opinion": "set self.opinion in __init__"}
 
 
 def acting_parts(scenario: Any, honest: Any) -> list[Agents]:
@@ -40,10 +38,8 @@ class Stage:
         The rule or the protocol.
     f
         The number of traitors that the agents should tolerate.
-    given
-        The attributes that this model sets on agents, such as "inbox".
-    read
-        The class attributes that only this model reads, such as "topics".
+    names
+        The names that the model reserves.
 
     Attributes
     ----------
@@ -62,7 +58,7 @@ class Stage:
         Whether a lie has reached an honest party.
     """
 
-    def __init__(self, model: Any, honest: Any, f: int, *, given: Sequence[str], read: Sequence[str]) -> None:
+    def __init__(self, model: Any, honest: Any, f: int, names: ReservedNames) -> None:
         self.model = model
         self._f = f
         self.turn: Any = None
@@ -72,17 +68,9 @@ class Stage:
         self.classes = [kind for part in acting_parts(model.scenario, honest) for kind in part.classes]
         self.has_fixed_steps = any(kind.fixed_steps for kind in self.classes)
         self.lies = Lies(model.scenario)
-        if any(kind.defines("inbox") for kind in self.classes):  # it hides the method that notes a reading
-            self.lies.are_missing = False
-        self._read = ("reporters", "fixed_steps", *read)
-        self._clashes: list[str] = []
+        self.names = names
         for kind in self.classes:
-            for name in ("model", "unique_id", "pos", "node", "f", "opinion", "is_traitor", *given):
-                if kind.defines(name) and getattr(kind, name) is not None:
-                    self.clash(kind, name)
-            for name in {"problem", "tolerance"}.intersection(read):
-                if kind.defines(name) and getattr(kind, name) != (used := getattr(honest, name)):
-                    self.clash(kind, name, f"the run is judged with {name}={used}, so remove it")
+            names.check_class(kind, honest)
         labels = model.network.node_labels
         if isinstance(honest, Agents):
             for node, part in enumerate(honest.by_node(labels)):
@@ -104,7 +92,7 @@ class Stage:
         of_mesa = {"model": self.model, "unique_id": node + 1, "pos": None}
         # accord calls the step of the class, so this one answers only calls such as `agents.do("step")`
         own = {"node": node, "f": self._f, "step": _refuse_step, "_acts": True, "_stage": self}
-        return of_mesa | own | {"_node_of_accord": node, "_part_of_accord": part}
+        return of_mesa | own | {"_part_of_accord": part}
 
     @property
     def quoting(self) -> list[Any]:
@@ -130,11 +118,12 @@ class Stage:
 
     def initialise(self, agent: Any) -> None:
         """Call the ``__init__`` of an agent. Each agent gets its own copies of the parameters."""
-        init = type(agent).__init__
-        node = {"node": agent.node} if "node" in signature(init).parameters else {}
-        keywords = _copies(agent._part_of_accord.keywords, "parameter", {})
-        self.call(agent, init, self.model, **node, **keywords)
-        self.check_names(agent)
+        init, node = type(agent).__init__, agent.node
+        keywords = deepcopy(agent._part_of_accord.keywords)
+        if "node" in signature(init).parameters:
+            keywords["node"] = node
+        self.call(agent, init, self.model, **keywords)
+        self._check_agent(agent, node)
 
     def call(self, agent: Any, method: Callable[..., Any], /, *values: Any, **named: Any) -> Any:
         """Call a method of an agent in its turn."""
@@ -147,46 +136,27 @@ class Stage:
         finally:
             self.turn = None
 
-    def check_names(self, *agents: Any) -> None:
-        """Warn of attributes of accord that some agents have replaced; by default, all agents."""
-        given = {"model": self.model, "step": _refuse_step, "is_traitor": None, "_stage": self, "_acts": True}
-        for agent in agents or (*self.followers.values(), *self.quoting):
-            kind, own = type(agent), vars(agent)
-            for name, value in given.items():
-                if own.get(name) is not value:
-                    self.clash(kind, name)
-            self.check_value(agent, "node", own["_node_of_accord"])
-            if "quote" in own and isinstance(agent, Traitor):
-                self.clash(kind, "quote")
-            for name in own.keys() & self._read:
-                self.check_value(agent, name, getattr(kind, name))
+    def check_names(self) -> None:
+        """Warn of attributes of accord that agents have replaced."""
+        for node, agent in (*self.followers.items(), *self.liars.items()):
+            self._check_agent(agent, node)
 
-    def check_value(self, agent: Any, name: str, given: Any) -> None:
-        """Warn if an agent has changed the value of an attribute of accord."""
-        value = vars(agent).get(name, given)
-        if value is not given and not (isinstance(value, Number) and value == given):
-            self.clash(type(agent), name)
-
-    def clash(self, kind: type, name: str, fix: str = "") -> None:
-        """Warn once that a class uses a name of accord. A sweep finds the sentence in `cautions`."""
-        other = "set it in the class, and not on self" if name in self._read else _INSTEAD.get(name)
-        fix = fix or (f"{other}, or rename your attribute" if other else "rename your attribute")
-        sentence = f"{kind.__name__} sets {name}, but accord uses this name itself; {fix}"
-        if sentence not in self._clashes:
-            self._clashes.append(sentence)
-            if self.model.issues_warnings:
-                warn(sentence, SettingWarning, stacklevel=2)
+    def _check_agent(self, agent: Any, node: int) -> None:
+        of_class = {name: getattr(type(agent), name) for name in self.names.read}
+        of_class |= {"quote": None} if isinstance(agent, Traitor) else {}
+        given = {"model": self.model, "step": _refuse_step, "_stage": self, "_acts": True}
+        self.names.check(agent, node=node, is_traitor=None, **given, **of_class)
 
     def explain(self, error: Exception) -> None:
         """Raise InputError if an error of an agent may come from the use of a name of accord."""
         self.check_names()
-        if self._clashes:
-            raise InputError(f"{self._clashes[-1]} ({type(error).__name__}: {error})") from error
+        if self.names.clashes:
+            raise InputError(f"{self.names.clashes[-1]} ({type(error).__name__}: {error})") from error
 
     @property
     def cautions(self) -> tuple[str, ...]:
         """The sentences about this run for the warnings of a sweep."""
-        return (*self._clashes, NO_LIE) if self.lies.are_missing else (*self._clashes,)
+        return (*self.names.clashes, NO_LIE) if self.lies.are_missing else tuple(self.names.clashes)
 
     def quote(self, speaker: int, listener: int, opinion: Any) -> Any:
         """Return what a traitor tells a listener in place of an opinion; None for silence."""
@@ -215,19 +185,7 @@ class Stage:
         if not names:
             return {}
         agents = [self.agent(node) for node in range(self.model.network.n)]
-        values = {name: [_value(agent, name) for agent in agents] for name in names}
-        return _copies(values, "reporter", self.shared)
-
-
-def _copies(values: Mapping[str, Any], role: str, shared: dict[int, Any]) -> dict[str, Any]:
-    copies = {}
-    for name, value in values.items():
-        try:
-            copies[name] = deepcopy(value, shared)
-        except Exception as error:
-            fix = f"create this object in __init__, and keep it in an attribute that is no {role}"
-            raise InputError(f"the {role} {name} cannot be copied ({error}); {fix}") from error
-    return copies
+        return deepcopy({name: [_value(agent, name) for agent in agents] for name in names}, self.shared)
 
 
 def _value(agent: Any, reporter: str) -> Any:

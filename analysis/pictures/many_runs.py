@@ -21,7 +21,7 @@ from ..runs.frames import finished, group_numbers, require
 from ..runs.headlines import headlines
 from ..runs.outcomes import numbers, properties
 from ..runs.quantities import quantities
-from ..runs.reporters import reporters, with_advice_to_record, with_reporters
+from ..runs.reporters import reporters, with_reporter_advice, with_reporters
 from ..statistics.by_factor import is_sample
 from ..statistics.endings import outcome_of, title_of
 from ..statistics.of_result import Pairs, column_names, pairs_against, varied
@@ -70,9 +70,8 @@ def draw(
     y, *more = column_names([] if y is None else [y]) or [""]
     if more and ax is not None:
         raise InputError("ax is one panel, but each result needs its own; leave out ax, or name one result")
-    is_result = y in quantities or y in {*result.runs.columns, *_recorded(result), *reporters(result)} - {
-        *result.design.levels
-    }
+    stored = {*result.runs.columns, *_recorded(result), *reporters(result)}
+    is_result = y in quantities or y in stored - {*result.design.levels}
     if y and not (more or figure or x or is_result):  # the name of a figure, or of a factor
         is_factor = y in varied(result)
         if figures.get(y) and not (by or against or options):
@@ -194,7 +193,7 @@ def _is_over_time(result: Result, y: str, x: str, by: str, factors: Sequence[str
     if not is_final and y not in recorded:
         combined = [name for name, each in quantities.items() if set(each.needs) <= set(columns)]
         known = [*properties(result), *numbers(result), *combined, *recorded, *reporters(result)]
-        raise with_advice_to_record(UnknownNameError("column of this result", y, known), result)
+        raise with_reporter_advice(UnknownNameError("column of this result", y, known), result, y)
     if x == STEP and y not in recorded:
         raise InputError(
             f"{y} is one number for each run; draw it against a factor, or a column over time "

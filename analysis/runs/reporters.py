@@ -5,11 +5,12 @@ from copy import copy
 
 import pandas as pd
 
+from ...agents.errors import InputError
 from ...experiments.result import Result
 from ...models.records import free_names
 from .quantities import quantities
 
-__all__ = ["reporter_means", "reporters", "with_advice_to_record", "with_reporters"]
+__all__ = ["reporter_means", "reporters", "with_reporter_advice", "with_reporters"]
 
 
 def reporters(result: Result) -> dict[str, str]:
@@ -24,9 +25,13 @@ def reporters(result: Result) -> dict[str, str]:
     return {name: column for column, name in free_names(own, taken, "_reported").items()}
 
 
-def with_advice_to_record(error: Exception, result: Result) -> Exception:
-    """Return an error about an unknown result. It gets advice if the result can be a reporter that was not recorded."""
+def with_reporter_advice(error: Exception, result: Result, *names: str) -> Exception:
+    """Return an error about an unknown result, with advice if one of the names can be a reporter."""
+    parties, numeric = result.columns.get("parties", {}), reporters(result).values()
+    others = [name for name in names if name in parties and name not in numeric]
     has_own_code = ":" in result.model or result.manifest["identity"].get("code", {}).get("model")
+    if others and parties[others[0]].meaning == others[0]:
+        return InputError(f"the reporter {others[0]} is no number; give each number its own reporter")
     if has_own_code and not {"parties", "trajectories"} & {*result.manifest["plan"]["record"]}:
         error.args = (f'{error}; a reporter of agents needs record=["parties"], or --record parties',)
     return error
@@ -37,9 +42,8 @@ def reporter_means(result: Result) -> pd.DataFrame:
     parties, means = result.parties, {}
     is_honest = parties.get("role", pd.Series("", parties.index)) != "traitor"
     for name, column in reporters(result).items():
-        values = pd.to_numeric(parties.get(column, pd.Series(index=parties.index)), errors="coerce").astype(
-            float
-        )
+        stored = parties.get(column, pd.Series(index=parties.index))
+        values = pd.to_numeric(stored, errors="coerce").astype(float)
         counted = values.where(is_honest) if values[is_honest].notna().any() else values
         means[name] = counted.groupby([parties["run"], parties["step"]]).mean()
     return pd.DataFrame(means).reset_index()
@@ -51,8 +55,7 @@ def with_reporters(result: Result, names: Iterable[str]) -> Result:
     if not missing or not reporters(result):
         return result
     last = reporter_means(result).set_index(["run", "step"])
+    new = last[last.columns.difference(result.runs.columns)]
     extended = copy(result)
-    vars(extended).update(
-        runs=result.runs.join(last[last.columns.difference(result.runs.columns)], on=["run", "steps"])
-    )
+    vars(extended)["runs"] = result.runs.join(new, on=["run", "steps"])
     return extended

@@ -12,7 +12,7 @@ from ...experiments.result import Result
 from ..runs.frames import group_numbers, require
 from ..runs.headlines import headlines
 from ..runs.outcomes import one_replicate
-from ..runs.reporters import with_advice_to_record, with_reporters
+from ..runs.reporters import with_reporter_advice, with_reporters
 from .endings import Outcome, outcome_of
 from .summary import summarise
 
@@ -102,7 +102,7 @@ def summary_of(
     try:
         outcomes = {name: outcome_of(runs, name) for name in names}
     except UnknownNameError as error:
-        raise with_advice_to_record(error, result) from None
+        raise with_reporter_advice(error, result, *names) from None
     if against is None:
         table = summarise(runs, varied(result) or ["model"], outcomes=outcomes)
     else:

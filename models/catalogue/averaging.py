@@ -26,6 +26,7 @@ from ...agents.conducts import Conduct, conducts
 from ...agents.errors import InputError
 from ...agents.opinions.rules import Contact, Coordinates, Rule, rules
 from ...agents.party import Negotiator, Traitor
+from ...agents.party.reserved_names import ReservedNames
 from ...agents.party.stage import Stage, acting_parts
 from ..agreement import AgreementModel, AnyScenario, together
 from ..deals.quotes import mean_quoted
@@ -298,9 +299,8 @@ class Averaging(AgreementModel[AveragingScenario]):
         self.network: Network = setting.network
         self.traitors = np.sort(setting.traitors)
         if acts:
-            self.stage = Stage(
-                self, scenario.rule, scenario.traitors, given=("heard", "weights"), read=("settles",)
-            )
+            names = ReservedNames(("heard", "weights"), ("settles",), warns=self.issues_warnings)
+            self.stage = Stage(self, scenario.rule, scenario.traitors, names)
             setting = replace(setting, opinions=started(self.stage, setting.opinions))
         self._setting = setting
 

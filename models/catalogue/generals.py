@@ -25,6 +25,7 @@ from ...agents.messages.protocols import Problem
 from ...agents.parameters import is_of_accord
 from ...agents.party import General, Traitor
 from ...agents.party.machine import messages_for
+from ...agents.party.reserved_names import ReservedNames
 from ...agents.party.stage import Stage, acting_parts
 from ..agreement import AnyScenario, together
 from ..messages.base import MessageModel, MessageScenario
@@ -215,8 +216,9 @@ class Generals(MessageModel):
         self.inputs = self.party_setup.inputs
         self._made, self._spread, self._decided = (0, len(self._traitors)), 0.0, 0
         if acting_parts(self.scenario, self.scenario.protocol):
-            names = {"given": ("inbox", "decision"), "read": ("topics", "problem", "tolerance")}
-            self.stage = stage = Stage(self, self.scenario.protocol, self.party_setup.f, **names)
+            read = ("topics", "problem", "tolerance")
+            names = ReservedNames(("inbox", "decision"), read, warns=self.issues_warnings)
+            self.stage = stage = Stage(self, self.scenario.protocol, self.party_setup.f, names)
             self.party_setup = replace(self.party_setup, stage=stage)
             for liar in stage.quoting:
                 liar._opinion_of_accord = self.inputs[liar.node]

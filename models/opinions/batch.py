@@ -99,10 +99,7 @@ class Batch:
         self._rule, self._joined = rule, joined
         self._sent = np.zeros(runs, dtype=np.int64)
         self._calm = np.zeros(runs, dtype=np.int64)  # number of steps since the opinions came to rest
-        self._rest = (
-            0,
-            0,
-        )  # the first and the last step of the latest rest, in a run that waits for `earliest`
+        self._rest = 0, 0  # first and last step of the latest rest, in a run that waits for `earliest`
         self._rates: dict[int, float] = {}  # by the identity of the weight matrix
         # the unfinished runs, and their columns in the engine
         self._runs = self._columns = np.arange(runs)
@@ -293,7 +290,8 @@ class Batch:
             if self.earliest:
                 clocks = self.clock - len(width) + 1 + steps
                 for clock in clocks[rest].tolist():
-                    self._rest = (self._rest[0] or clock) if clock == self._rest[1] + 1 else clock, clock
+                    first, last = self._rest
+                    self._rest = (first if first and clock == last + 1 else clock), clock
                 rest &= clocks >= self.earliest
             found[steps[rest], doubtful[rest]] = True
         else:

@@ -7,7 +7,7 @@ therefore go ahead, and the batch judges many of their steps at once. It catches
 and before anybody reads its state, so the results are those of single steps.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from operator import itemgetter, sub
 from typing import Any
 
@@ -18,7 +18,6 @@ from scipy.sparse import csr_array
 from ...agents.conducts import Conduct, View
 from ...agents.errors import InputError
 from ...agents.opinions.rules import Rule
-from ...agents.party.lies import Heard
 from ...agents.party.parts import Agents
 from ...agents.party.stage import Stage
 from ..records import Detail
@@ -38,16 +37,14 @@ def started(stage: Stage, opinions: Values) -> Values:
     opinions = opinions.copy()
     for agent in (*stage.followers.values(), *stage.quoting):
         node, own = agent.node, vars(agent)
-        own.update(_opinion_of_accord=float(opinions[node]), heard={}, weights={})
-        empty = {name: own[name] for name in ("heard", "weights")}
+        empty: dict[str, Any] = {"heard": {}, "weights": {}}
+        own.update(empty, _opinion_of_accord=float(opinions[node]))
         stage.initialise(agent)
         for name, given in empty.items():
             if given or own.get(name) is not given:
-                stage.clash(type(agent), name)
-        if agent is stage.liars.get(node) and (
-            agent.defines("step") or agent._opinion_of_accord != opinions[node]
-        ):
-            stage.lies.are_opinions = True
+                stage.names.clash(type(agent), name)
+        is_own = agent.defines("step") or agent._opinion_of_accord != opinions[node]
+        stage.lies.are_opinions |= is_own and agent is stage.liars.get(node)
         opinions[node] = agent._opinion_of_accord
     if not np.isfinite(opinions).all():
         raise InputError("an agent has set an initial opinion that is not finite; correct its __init__")
@@ -60,7 +57,7 @@ class _Engine(Opinions):
     def __init__(self, stage: Stage, settings: Sequence[Setting], rule: Rule, conduct: Conduct) -> None:
         self._stage = stage
         self.ahead: list[list[float]] = []  # the states after the last one that has statistics
-        self._weights: list[tuple[Any, dict[int, float], dict[int, float]]] = []  # as given, and a copy
+        self._weights: dict[int, dict[int, float]] = {}  # by node
         # an agent with memory can move again after any time at rest
         self.settles = all(kind.settles for kind in stage.classes) or stage.has_fixed_steps
         super().__init__(settings, rule, conduct)
@@ -72,18 +69,17 @@ class _Engine(Opinions):
         weights = matrix[network.rows, network.indices].tolist() if len(network.indices) else []
         heard, ends = network.indices.tolist(), network.indptr.tolist()
         self.check_weights()
-        self._turns, self._weights = [], []
+        self._turns = []
         for node, agent in self._stage.followers.items():
             links = slice(ends[node], ends[node + 1])
             agent.weights = own = dict(zip(heard[links], weights[links], strict=True))
-            self._weights.append((agent, own, own.copy() if self.is_changing else own))
+            self._weights[node] = own.copy() if self.is_changing else own
             self._turns.append((node, agent, type(agent).step, heard[links]))
 
     def check_weights(self) -> None:
         """Warn if an agent has set its weights, or has changed entries that new links replace."""
-        for agent, given, copy in self._weights:
-            if vars(agent).get("weights") is not given or (copy is not given and given != copy):
-                self._stage.clash(type(agent), "weights")
+        for node, weights in self._weights.items():
+            self._stage.names.check(self._stage.followers[node], weights=weights)
 
     def _quotes(self, view: View) -> Values:
         if not self._stage.liars or not isinstance(self._conduct, Agents):
@@ -127,7 +123,8 @@ class _Engine(Opinions):
         stage, said, moved = self._stage, self._said, []
         try:
             for node, agent, step, neighbours in self._turns:
-                heard = {}
+                own = agent.__dict__
+                own["heard"] = heard = {}
                 for other in neighbours:  # a comprehension would take longer, because it is a call
                     heard[other] = now[other]
                 if said[node]:
@@ -136,16 +133,14 @@ class _Engine(Opinions):
                             heard[speaker] = quote
                         else:  # NaN is silence
                             del heard[speaker]
-                    if not stage.lies.were_heard:
-                        heard = Heard(heard)
-                        heard.lies = stage.lies
-                agent.heard = heard
+                    if stage.lies.are_missing and not stage.lies.were_read:
+                        stage.lies.watch(agent, "heard")
                 agent._opinion_of_accord = now[node]
                 stage.turn = agent
                 step(agent)
                 moved.append(agent._opinion_of_accord)
-                if agent.heard is not heard:
-                    stage.clash(type(agent), "heard")
+                if own.get("heard", heard) is not heard and not isinstance(own["heard"], Iterable):
+                    stage.names.clash(type(agent), "heard")  # a filter of the quotes is no clash
         except (AttributeError, TypeError) as error:
             stage.explain(error)
             raise
@@ -201,7 +196,7 @@ class SteppedRun(Batch):
             engine.check_weights()
             self._stage.check_names()
             lies = self._stage.lies
-            is_read = lies.were_heard or not isinstance(self._rule, Agents)
+            is_read = lies.were_read or not isinstance(self._rule, Agents)
             if self._silences[0] or (is_read and (self._lied[0] or lies.are_opinions)):
                 lies.are_missing = False
 

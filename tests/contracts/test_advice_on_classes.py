@@ -37,23 +37,19 @@ def test_the_advice_names_a_parameter_that_accepts_the_class(name: str) -> None:
                 continue
             except accord.InputError as error:
                 told = str(error)
-            if found := re.search(r"derive a class from (\S+), and write (\w+)=Mine(\(\))?", told):
-                base: Any = locate(found[1])
-                if found[3]:
-                    assert fields[found[2]].annotation in (base, base | None), told
-                else:
-                    scenario(**{found[2]: own(base)})
-            elif found := re.search(r"give Mine as (\w+)$", told):
+            if found := re.search(r"write (\w+)=", told):
                 scenario(**{found[1]: kind})
-            elif found := re.search(r"write (\w+)=Mine\(\) in place", told):
-                assert isinstance(kind(), fields[found[1]].annotation), told
-            else:
-                assert told.endswith("this model has no parameter for Mine"), told
+            if found := re.search(r"(\w+): \w+ is a [^;]*; derive a class from ([\w.]+)", told):
+                base: Any = locate(found[2])
+                assert fields[found[1]].annotation in (base, base | None), told
+            if found := re.search(r"works only as (\w+) of the model (\w+)", told):
+                models[found[2]].Scenario(**{found[1]: kind})
+            assert "give it as" not in told
 
 
 def test_a_sweep_gives_the_same_advice() -> None:
     for parameter in ("tactic", "rule"):
-        with pytest.raises(accord.InputError, match=r"accord\.agents\.Tactic, and write tactic=Mine\(\)"):
+        with pytest.raises(accord.InputError, match=r"derive a class from accord\.agents\.Tactic"):
             accord.sweep("negotiation", {parameter: CLASSES[0]})
 
 

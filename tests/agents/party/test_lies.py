@@ -1,6 +1,7 @@
 """The warning of a sweep in which no lie reaches an honest agent."""
 
 import warnings
+from ast import literal_eval
 
 import accord
 import pytest
@@ -18,8 +19,8 @@ class Listener(accord.Negotiator):
     def step(self):
         quotes = {
             "values": lambda: [*self.heard.values()],
-            "copy": lambda: [*dict(self.heard).values()],
-            "keys": lambda: [self.model.party(node).price for node in self.heard],
+            "text": lambda: [*literal_eval(f"{self.heard}").values()],
+            "nothing": list,
             "prices": lambda: [other.price for other in self.neighbours],
         }[self.read]()
         self.price = self.opinion = (self.opinion + sum(quotes)) / (1 + len(quotes))
@@ -71,8 +72,8 @@ def said(model, factors, **options):
 @pytest.mark.parametrize(
     ("model", "factors", "warns"),
     [
-        ("averaging", {"rule": Listener, "rule.read": ["values", "copy"], "conduct": "stubborn"}, False),
-        ("averaging", {"rule": Listener, "rule.read": "keys", "conduct": "extreme"}, True),
+        ("averaging", {"rule": Listener, "rule.read": ["values", "text"], "conduct": "stubborn"}, False),
+        ("averaging", {"rule": Listener, "rule.read": "prices", "conduct": "extreme"}, True),
         ("averaging", {"rule": Listener, "rule.read": "prices", "conduct": ["honest", "silent"]}, False),
         ("averaging", {"conduct": Quoter}, True),
         ("averaging", {"rule": ["linear", Listener], "conduct": Mover}, False),
@@ -96,7 +97,7 @@ def test_a_sweep_warns_if_no_lie_arrives(model, factors, warns):
 
 
 def test_two_workers_warn_once_and_name_the_first_setting():
-    factors = {"rule": Listener, "rule.read": ["values", "prices", "keys"], "conduct": "extreme"}
+    factors = {"rule": Listener, "rule.read": ["values", "prices", "nothing"], "conduct": "extreme"}
     (sentence,) = said("averaging", factors, workers=2)
     assert "rule.read=prices" in sentence
     assert "first of 2" in sentence

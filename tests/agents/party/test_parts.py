@@ -133,7 +133,11 @@ class Needy(Hard):
         (Averaging, {"rule": Lazy}, "Lazy does nothing; give it a method step"),
         (Averaging, {"rule": Double}, "Double.advance would not be called"),
         (Averaging, {"rule": Needy}, "wealth has no default"),
-        (Averaging, {"rule": mesa.Agent}, "plain agent of Mesa; derive a class from accord.agents.Negotiator"),
+        (
+            Averaging,
+            {"rule": mesa.Agent},
+            "plain agent of Mesa; derive a class .*accord.agents.Negotiator",
+        ),
         (Averaging, {"rule": Voter}, "can be a protocol but no rule.*accord.agents.Negotiator"),
         (Averaging, {"rule": {0: Hard}}, "exactly one class must be for all other parties"),
         (Averaging, {"rule": {"Ann": Hard, "*": Haggler}}, "unknown party.*'Ann'"),

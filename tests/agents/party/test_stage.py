@@ -152,9 +152,20 @@ def test_a_traitor_keeps_a_generator_unless_it_must_be_copied():
         Generals(conduct="adaptive", **given | {"protocol": Late}).run()
 
 
-def test_a_reporter_that_cannot_be_copied_is_named():
-    class Reporting(Script):
-        reporters = ("rounds",)
+@pytest.mark.parametrize("declared", [{}, {"heard": {}, "weights": {}, "inbox": (), "decision": None}])
+def test_an_agent_can_declare_and_filter_what_it_receives(declared):
+    def filter_heard(self):
+        assert type(vars(self)["heard"]) is dict
+        self.heard = {node: quote for node, quote in self.heard.items() if quote < 9}
 
-    with pytest.raises(InputError, match="the reporter rounds cannot be copied"):
-        Generals(protocol=Reporting).party_columns()
+    def filter_inbox(self):
+        assert type(vars(self)["inbox"]) is tuple
+        self.inbox = [mail for mail in self.inbox if mail.value in (0, 1)]
+
+    rule = type("Own", (accord.Negotiator,), {"step": filter_heard, "settles": False, **declared})
+    protocol = type("Own", (accord.Server,), {"step": filter_inbox, **declared})
+    for model, factors in (
+        ("averaging", {"rule": rule, "conduct": "extreme"}),
+        ("generals", {"protocol": protocol, "conduct": "forging"}),
+    ):
+        assert accord.sweep(model, factors | {"traitors": 1, "max_steps": 3}).counts == {"ok": 1}

@@ -66,6 +66,12 @@ def test_the_shell_reports_a_reporter(result: accord.Result, tmp_path: Path) -> 
     assert "Wealth" in (tmp_path / "report.md").read_text(encoding="utf-8")
 
 
+def test_a_reporter_without_numbers_gets_advice(result: accord.Result) -> None:
+    for show in (result.summary, result.plot):
+        with pytest.raises(accord.InputError, match="the reporter mood is no number"):
+            show("mood")
+
+
 def test_a_reporter_that_was_not_recorded_gets_advice() -> None:
     result = accord.sweep("averaging", FACTORS)
     for show in (result.summary, result.plot):

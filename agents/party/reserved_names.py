@@ -1,0 +1,50 @@
+"""The names that accord uses on acting agents. A class that uses them for something else gets a warning."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from typing import Any
+from warnings import warn
+
+from ..errors import SettingWarning
+
+__all__ = ["ReservedNames"]
+
+_INSTEAD = {"decision": "call self.decide(value), or ", "opinion": "set self.opinion in __init__, or "}
+
+
+class ReservedNames:
+    """The names that a model sets on agents (`given`) or reads from their classes, and its warnings (`clashes`)."""
+
+    def __init__(self, given: Sequence[str], read: Sequence[str], *, warns: bool) -> None:
+        self.given = given
+        self.read = ("reporters", "fixed_steps", *read)
+        self.clashes: list[str] = []
+        self._warns = warns
+
+    def check_class(self, kind: Any, honest: Any) -> None:
+        """Warn of class attributes that the model hides or ignores. An empty value only declares a type."""
+        for name in ("model", "unique_id", "pos", "node", "f", "opinion", "is_traitor", *self.given):
+            if kind.defines(name) and repr(getattr(kind, name)) not in ("None", "{}", "[]", "()"):
+                self.clash(kind, name)
+        for name in {"problem", "tolerance"}.intersection(self.read):
+            if kind.defines(name) and getattr(kind, name) != (used := getattr(honest, name)):
+                self.clash(kind, name, f"the run is judged with {name}={used}, so remove it")
+
+    def check(self, agent: Any, **expected: Any) -> None:
+        """Warn if attributes of an agent differ from the values that accord expects."""
+        for name, given in expected.items():
+            value = vars(agent).get(name, given)
+            with suppress(Exception):  # arrays have no single truth value
+                if value is given or value == given:
+                    continue
+            self.clash(type(agent), name)
+
+    def clash(self, kind: type, name: str, fix: str = "") -> None:
+        """Warn once that a class uses a name of accord. A sweep collects the sentences, and warns itself."""
+        other = "set it in the class, and not on self, or " if name in self.read else _INSTEAD.get(name, "")
+        fix = fix or f"{other}rename your attribute"
+        sentence = f"{kind.__name__} sets {name}, but accord uses this name itself; {fix}"
+        if sentence not in self.clashes:
+            self.clashes.append(sentence)
+            if self._warns:
+                warn(sentence, SettingWarning, stacklevel=2)
