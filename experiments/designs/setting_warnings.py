@@ -1,20 +1,17 @@
 """The warnings of a sweep about settings that cannot change the runs, or that decide them unnoticed."""
 
 import re
-from collections import Counter
 from collections.abc import Iterator, Mapping, Sized
-from warnings import warn
 
-from ...agents.errors import NoEffectWarning, SettingWarning, shortened
+from ...agents.errors import NoEffectWarning, SettingWarning
 from ...agents.parameters import Parameters, has_own_code
-from ...agents.party.lies import NO_LIE
 from ...models.parties.hooks import ignored_hooks
 from ...models.parties.scenario import PartyScenario
 from ...models.scenario import Scenario
 from .design import Design
 from .factors import part_of
 
-__all__ = ["SettingWarnings", "unmatched_texts", "warn_of_runs"]
+__all__ = ["SettingWarnings", "unmatched_texts"]
 
 _NUMBER = re.compile(r"-?\d+(\.\d+)?(e[-+]?\d+)?")
 _TEXT = re.compile(r"""'([^']*)'|"([^"]*)\"""")
@@ -85,22 +82,6 @@ class SettingWarnings:
                 if name in named and self._most.get(count) == 0
             ),
         ]
-
-
-def warn_of_runs(cautions: Mapping[int, tuple[str, ...]], design: Design, replicates: int) -> None:
-    """Issue each caution of some runs once. A lack of lies counts only if all runs of a setting have it."""
-    for sentence in sorted(
-        {sentence for sentences in cautions.values() for sentence in sentences} - {NO_LIE}
-    ):
-        warn(sentence, SettingWarning, stacklevel=2)
-    counts = Counter(run // replicates for run, sentences in cautions.items() if NO_LIE in sentences)
-    idle = sorted(point for point, count in counts.items() if count == replicates)
-    if idle and design.control and "conduct" in design.control:
-        idle = [point for point, control in zip(idle, design.controls(idle), strict=True) if point != control]
-    if idle:
-        setting = ", ".join(f"{factor}={shortened(level)}" for factor, level in design.point(idle[0]).items())
-        others = f" (the first of {len(idle)} such settings)" if len(idle) > 1 else ""
-        warn(f"with {setting}{others}, {NO_LIE}", NoEffectWarning, stacklevel=2)
 
 
 def unmatched_texts(kind: type[Scenario], design: Design) -> Iterator[str]:

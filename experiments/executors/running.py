@@ -27,7 +27,7 @@ from ...models.networks.stored import contents, is_intact
 from ..designs.design import Design
 from ..designs.parts import Needed, Part
 from ..designs.plan import Plan
-from ..designs.setting_warnings import warn_of_runs
+from ..designs.run_warnings import warn_of_runs
 from ..folders.file_names import MANIFEST
 from ..folders.links import check_links
 from ..folders.manifest import NETWORKS, read_manifest, recover

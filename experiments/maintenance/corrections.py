@@ -10,10 +10,10 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from ...agents.bargaining.solutions import solve
-from ...agents.by_party import ByParty, parts_of
+from ...agents.by_party import parts_of
 from ...agents.conducts.misreport import Misreport
 from ...agents.opinions.rules import Contact
-from ...agents.parameters import has_own_code, is_of_accord, name_of
+from ...agents.parameters import is_of_accord, name_of
 from ...agents.party.parts import Agents
 from ...models.bargaining.domains.trade import Trade
 from ...models.bargaining.procedures.alternating_offers import AlternatingOffers
@@ -137,12 +137,6 @@ def _caught_otherwise(scenario: Any) -> bool:
         return True
     domain = scenario.domain
     return not isinstance(domain, Trade) and len(build(domain, np.random.default_rng(0)).profiles) > 2
-
-
-def _was_unseeded(scenario: Any) -> bool:
-    """Return whether all code of the user is in parts of single parties."""
-    own = [value for _, value in scenario if has_own_code(value)]
-    return bool(own) and all(isinstance(value, ByParty) for value in own)
 
 
 def _has_fixed_steps(scenario: Any) -> bool:
@@ -309,12 +303,6 @@ CORRECTIONS: Mapping[str, Correction] = {
         "market",
         "the refusals of your rule of reputation count as bans",
         lambda scenario: not is_of_accord(type(scenario.reputation)),
-    ),
-    "seeded-traders": Correction(
-        "market", "your classes in traders get seeded random numbers", _was_unseeded
-    ),
-    "seeded-tactics": Correction(
-        "negotiation", "your classes in tactics get seeded random numbers", _was_unseeded
     ),
     "observed-twice": Correction(
         NESTED, "the reporters and stop of the inner observed count", lambda scenario: True

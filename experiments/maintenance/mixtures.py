@@ -21,7 +21,7 @@ from ..folders.file_names import shard_numbers
 from ..folders.layout import Layout
 from ..folders.manifest import read_manifest
 from ..folders.shards import read_shards, read_statuses
-from .corrections import ANY, CORRECTIONS, MESA, Correction
+from .corrections import ANY, CORRECTIONS, MESA, NESTED, Correction
 from .inputs import are_read_differently
 
 __all__ = ["check_mixture"]
@@ -44,7 +44,7 @@ def check_mixture(folder: Path, plan: Plan, retry: Collection[str] = ()) -> None
     kept = sum(status not in retry for status in statuses)
     if not 0 < kept < int(plan.layout.wanted.sum()):
         return
-    if is_mesa:
+    if is_mesa and all(correction.model == MESA for correction in missing):
         if columns := _collections(folder, layout):
             _LOG.warning(
                 "%s has runs from before a correction of accord, which stored %s as text; only in new runs, %s; to "
@@ -53,7 +53,7 @@ def check_mixture(folder: Path, plan: Plan, retry: Collection[str] = ()) -> None
             )
         return
     scenarios = list(_scenarios(plan))
-    for each in missing:
+    for each in (correction for correction in missing if correction.model != MESA):
         if (
             are_read_differently(folder, layout, plan)
             if each.model == ANY
@@ -73,7 +73,10 @@ def check_mixture(folder: Path, plan: Plan, retry: Collection[str] = ()) -> None
 
 def _missing(manifest: Mapping[str, Any], plan: Plan) -> list[Correction]:
     """Return the corrections of a plan's model and frames that the runs in a folder lack."""
-    models = (MESA,) if issubclass(plan.model, MesaModel) else (name_of(plan.model), ANY)
+    models = [MESA] if issubclass(plan.model, MesaModel) else [name_of(plan.model), ANY]
+    kind = getattr(plan.model, "mesa_class", plan.model)
+    if sum("stop_from_outside" in vars(base) for base in kind.__mro__) > 1:
+        models.append(NESTED)
     return [
         correction
         for name, correction in CORRECTIONS.items()

@@ -198,7 +198,7 @@ OWN: dict[str, tuple[str, dict[str, Any]]] = {
     "no-fixed-steps": ("averaging", {**FIVE, "rule": "earlier.py:Hasty", "network": "complete(n=3)"}),
     "one-problem": ("generals", {**SENT, "protocol": "earlier.py:Contrary + earlier.py:Sender(only=[0])"}),
 }
-"""Sweeps with code of the user. No correction concerns the last four."""
+"""Sweeps with code of the user. Only those with the name of a correction get no new runs."""
 
 
 def own_sweep(name: str, replicates: int, out: Path | None = None) -> Result:
@@ -328,7 +328,8 @@ def test_runs_of_c6e0ccd0_with_own_code_grow_unless_their_results_have_changed(
     folder, new = released(name, code_folder), own_sweep(name, 2)
     old = Result.open(folder)
     results = old.runs.columns.drop([*old.factors, "model", "seconds"], errors="ignore")
-    assert old.runs[results].equals(new.runs[results]) == (name not in CORRECTIONS)
+    is_unseeded = name.startswith("seeded-")  # such runs are valid, but cannot be repeated
+    assert old.runs[results].equals(new.runs[results]) == (name not in CORRECTIONS and not is_unseeded)
     if name in CORRECTIONS:
         with pytest.raises(InputError, match=CORRECTIONS[name].meaning):
             own_sweep(name, 3, folder)
