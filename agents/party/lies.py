@@ -39,7 +39,7 @@ class Lies:
 
     def watch(self, agent: Any, name: str) -> None:
         """Hide `heard` or `inbox`, so that a property notes the first reading."""
-        if agent.defines(name) or _reads_vars(type(agent)):
+        if agent.defines(name) or _reads_vars(agent.__class__):
             self.were_read = True  # such a class would miss the attribute
         else:
             vars(agent)[f"_{name}_of_accord"] = vars(agent).pop(name)

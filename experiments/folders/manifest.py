@@ -305,10 +305,10 @@ def claimed(folder: Path, plan: Plan) -> dict[str, Any]:
                 "that code (including comments), or give another folder for the argument `out`"
             )
         if not is_same_code:
-            names = ", ".join(changed([manifest["identity"], identity], CODE)[:3])
+            edited = ", ".join(changed([manifest["identity"], identity], CODE)[:3])
             raise InputError(
                 f"{folder} contains runs of another version of this model's source code; restore that code "
-                f"(including comments){names and f' of {names}'}, or give another folder for the argument `out`"
+                f"(including comments){edited and f' of {edited}'}, or give another folder for the argument `out`"
             )
         if str(folder) not in plan.opened:
             warn_of_unchecked(folder, manifest["identity"], identity)
