@@ -1,4 +1,4 @@
-"""The question for a negotiator in the second set of prompts, and in the sets of users.
+"""The question for a negotiator in the second and third set of prompts, and in the sets of users.
 
 Recorded answers are stored under the checksum of their question. A change of these words makes old records useless.
 """
@@ -93,10 +93,11 @@ class ShortQuestion(Question):
         """The form of the answer in words, because some servers do not show the schema to the model."""
         values = ", ".join(f"{json.dumps(name, ensure_ascii=False)}: VALUE" for name in self.view.space.names)
         text = ', "text": TEXT' * self.talk
+        limit = f" They read only its first {_LONGEST} characters." if self.prompts.edition > 2 else ""
         return (
             f'Answer with one JSON object: {{"move": MOVE{text}}}. To make an offer, MOVE is {{{values}}}. Otherwise, '
             'MOVE is the name of your move, such as "accept" or "leave".'
-            + " TEXT is a short message to the other parties."
+            + f" TEXT is a short message to the other parties.{limit}"
             * self.talk
         )
 

@@ -23,7 +23,7 @@ from uuid import uuid4
 from ..errors import InputError
 from ..shell import command
 
-__all__ = ["ANSWERS", "PACKED", "PROMPT_SET", "Answer", "AnswerFiles", "content_of", "is_answer"]
+__all__ = ["ANSWERS", "EDITION", "PACKED", "PROMPT_SET", "Answer", "AnswerFiles", "content_of", "is_answer"]
 
 Answer = dict[str, Any]
 """The record of one answer."""
@@ -32,6 +32,8 @@ ANSWERS: Final = "answers"
 PACKED: Final = "packed.txt"
 PROMPT_SET: Final = "prompt_set"
 """The key of an answer that names its set of prompts."""
+EDITION: Final = "edition"
+"""The key that all answers have in records whose default is the third set of prompts."""
 _DIGITS: Final = 64
 _SINGLE: Final = re.compile(r"[0-9a-f]{64}\.txt")
 _SET_ASIDE: Final = re.compile(r"set-aside-[0-9a-f]{16}\.txt")
@@ -66,14 +68,17 @@ class AnswerFiles:
         return str(self.path)
 
     @cached_property
-    def has_unnamed(self) -> bool:
-        """Whether an answer names no set of prompts. New answers do not change this."""
-        mark = f'"{PROMPT_SET}":'.encode()
+    def edition(self) -> int:
+        """The number of the default set of prompts. New answers do not change it."""
+        named, marked = f'"{PROMPT_SET}":'.encode(), f'"{EDITION}": 3'.encode()
+        edition = 3 if self._shared is None else self._shared.edition
         for name in [PACKED, *self._names(_SINGLE), PACKED]:  # another process can pack in the meantime
             with suppress(FileNotFoundError), self._file(name).open("rb") as file:
-                if any(mark not in line and _answer(line) is not None for line in file):
-                    return True
-        return self._shared is not None and self._shared.has_unnamed
+                for line in file:
+                    own = 1 if named not in line else 3 if marked in line else 2
+                    if own < edition and _answer(line) is not None:
+                        edition = own
+        return edition
 
     def find(self, key: str) -> Answer | None:
         """Return the answer to the request with this checksum, or None. Raise InputError if its record is damaged."""

@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from ..errors import InputError
-from .answer_files import PROMPT_SET
+from .answer_files import EDITION, PROMPT_SET
 from .meter import Meter, label, meter_of
 from .records import Answer, Records, current, key_of, usages
 from .server import PADDING, HaltError, Server, has_address, set_address
@@ -148,6 +148,8 @@ def _from_source(request: Request, source: Callable[[Request], str]) -> Answer:
 def _dated(request: Request, answer: Answer) -> Answer:
     date = datetime.now(UTC).isoformat(timespec="seconds")
     name = getattr(request, "prompt_set", "")
-    if name or not current().has_unnamed:  # later answers of the first set stay like the earlier ones
+    if name or current().edition > 1:  # later answers of the first set stay like the earlier ones
         answer = {**answer, PROMPT_SET: name}
+    if current().edition == 3:
+        answer = {**answer, EDITION: 3}
     return {**answer, "date": date, "request": json.loads(json.dumps(request))}

@@ -17,8 +17,9 @@ from ..permissions import permitted, remember
 
 __all__ = ["SETS", "Prompts", "prompts_of"]
 
-SETS = ("first", "second")
-"""The names of accord's own sets. The first one also has its own schemas, and reads answers more strictly."""
+SETS = ("first", "second", "third")
+"""The names of accord's own sets. The first one also has its own schemas, and reads answers more strictly. The third
+has the templates of the second, but tells negotiators how much of a text is read, and finds JSON between other text."""
 
 _LARGEST = 2**20  # bytes of a file
 
@@ -33,10 +34,13 @@ class Prompts(NamedTuple):
         set in records that name no set.
     templates
         The texts, by the kind of decision and then by "rules" and "question".
+    edition
+        The number of the set whose facts and whose reading of answers apply.
     """
 
     name: str
     templates: Mapping[str, Mapping[str, str]]
+    edition: int = 2
 
     @property
     def is_first(self) -> bool:
@@ -67,8 +71,8 @@ def prompts_of(choice: str) -> Prompts:
     try:
         if not file.is_file() or file.stat().st_size > _LARGEST:
             raise InputError(
-                f"prompts={quoted(choice)} is neither a set nor a file of at most 1 MiB; use first, second, or the "
-                "path of a TOML file"
+                f"prompts={quoted(choice)} is neither a set nor a file of at most 1 MiB; use first, second, third, "
+                "or the path of a TOML file"
             )
         found = _changed(file.read_bytes(), shortened(choice))
     except OSError as error:
@@ -79,7 +83,8 @@ def prompts_of(choice: str) -> Prompts:
 
 @lru_cache
 def _own(name: str) -> Prompts:
-    return Prompts(name, tomllib.loads(Path(__file__).with_name(f"{name}.toml").read_text(encoding="utf-8")))
+    file = Path(__file__).with_name("first.toml" if name == "first" else "second.toml")
+    return Prompts(name, tomllib.loads(file.read_text(encoding="utf-8")), SETS.index(name) + 1)
 
 
 @lru_cache(maxsize=64)

@@ -10,14 +10,17 @@ _THOUGHT = re.compile(
 )  # some chat templates write the opening tag themselves
 _UNFINISHED = re.compile(r"\s*(?:<think(?:ing)?>|\[THINK\])(.*)", re.DOTALL)
 _FENCE = re.compile(r"```(?:json)?(.*)```", re.DOTALL | re.IGNORECASE)
+_OPENING = re.compile(r'(?:\[\s*)?\{\s*"')  # a list of objects is one value, and no valid answer
+_LINE_END = re.compile(r"[ \t\r]*(?:\n|```|$)")
 # The special tokens of chat templates begin with one of these brackets. The other characters are line breaks.
 _SPECIAL = re.compile("[<\\[\\]\u25c1\x85\u2028\u2029]")
 
 
-def split_answer(text: str) -> tuple[str, str]:
+def split_answer(text: str, *, searches: bool = False) -> tuple[str, str]:
     """Return the reasoning in the text of an answer, and the part that should be JSON.
 
-    The reasoning is the text in ``<think>`` tags, and the text around a code block of Markdown.
+    The reasoning is the text in ``<think>`` tags, and the text around a code block of Markdown. If the function
+    `searches`, the JSON can also stand between sentences and other code blocks.
 
     >>> split_answer('<think>Too dear.</think> {"keep": false}')
     ('Too dear.', '{"keep": false}')
@@ -31,9 +34,30 @@ def split_answer(text: str) -> tuple[str, str]:
         elif found := _UNFINISHED.fullmatch(text):
             thought, rest = found[1], ""
     parts = [thought]
-    if not rest.lstrip().startswith("{") and (fence := _FENCE.search(rest)):
+    if searches and (place := _final_object(rest)):
+        before = re.sub(r"(?i)```(?:json)?$", "", rest[: place.start].rstrip())
+        after = rest[place.stop :].lstrip()
+        around = (before, after[3:]) if after.startswith("```") else (rest[: place.start], after)
+        parts, rest = [thought, *around], rest[place]
+    elif not rest.lstrip().startswith("{") and (fence := _FENCE.search(rest)):
         parts, rest = [thought, rest[: fence.start()], rest[fence.end() :]], fence[1]
     return "\n".join(filter(None, map(str.strip, parts))), rest.strip()
+
+
+def _final_object(text: str) -> slice | None:
+    """Return the place of the last JSON object that ends a line, or else of the only one. Earlier ones are drafts."""
+    places: list[slice] = []
+    end = 0
+    while opening := _OPENING.search(text, end):
+        try:
+            end = json.JSONDecoder().raw_decode(text, opening.start())[1]
+            places.append(slice(opening.start(), end))
+        except json.JSONDecodeError as error:  # a draft must not replace a broken answer
+            places, end = [], max(error.pos, opening.end())
+        except (ValueError, RecursionError):
+            return None
+    final = [place for place in places if len(places) == 1 or _LINE_END.match(text, place.stop)]
+    return final[-1] if final else None
 
 
 def as_quotation(text: str) -> str:

@@ -15,7 +15,7 @@ from contextvars import ContextVar
 from pathlib import Path
 from typing import Any, Protocol, Self
 
-from .answer_files import PROMPT_SET, Answer, AnswerFiles
+from .answer_files import EDITION, PROMPT_SET, Answer, AnswerFiles
 from .reading import split_answer
 
 __all__ = [
@@ -46,8 +46,8 @@ class Records(Protocol):
     """A place for answers. Its text form names the place."""
 
     @property
-    def has_unnamed(self) -> bool:
-        """Whether an answer names no set of prompts. Speakers then use the first set by default."""
+    def edition(self) -> int:
+        """The number of the default set of prompts: 1 if an answer names no set, 2 if one has no edition, else 3."""
 
     def find(self, key: str) -> Answer | None:
         """Return the answer to the request with this checksum, or None."""
@@ -61,7 +61,10 @@ class InMemory:
 
     def __init__(self, answers: dict[str, Answer]) -> None:
         self.answers = answers
-        self.has_unnamed = any(PROMPT_SET not in each for each in answers.values())
+        editions = (
+            1 if PROMPT_SET not in answer else 3 if EDITION in answer else 2 for answer in answers.values()
+        )
+        self.edition = min(editions, default=3)
 
     def find(self, key: str) -> Answer | None:
         """Return the answer to the request with this checksum, or None."""
@@ -123,6 +126,7 @@ class Usage:
     def _described(self, key: str) -> dict[str, Any]:
         answer = self.answers[key]
         messages, kind = answer["request"].get("messages") or [{"content": ""}], answer.get("outcome", "")
+        searches = EDITION in answer and key not in self.invalid
         wrong = "cut" if kind == "cut" else "invalid"
         return {
             "model": answer["request"].get("model", ""),
@@ -130,7 +134,7 @@ class Usage:
             "rules": messages[0]["content"],
             "question": messages[-1]["content"],
             "answer": answer["text"],
-            "reasoning": answer.get("reasoning") or split_answer(answer["text"])[0],
+            "reasoning": answer.get("reasoning") or split_answer(answer["text"], searches=searches)[0],
             "outcome": _OUTCOMES.get(kind, wrong if key in self.invalid else "valid"),
             "tokens": answer["tokens"],
         }

@@ -3,15 +3,19 @@
 import json
 import re
 from contextlib import suppress
+from datetime import UTC, datetime
+from email.utils import parsedate_to_datetime
+from math import inf
 from typing import Any, NamedTuple
 
-__all__ = ["Fault", "advice", "read"]
+__all__ = ["INTERRUPTED", "LATE", "UNREACHED", "Fault", "Meaning", "advice", "read"]
+
+UNREACHED, INTERRUPTED, LATE = -1, -2, -3  # statuses without a reply
 
 _MALFORMED = (ValueError, LookupError, TypeError, AttributeError, OverflowError, RecursionError)
 _OUTCOMES = {"length": "cut", "content_filter": "filtered", "refusal": "refusal"}
 _UNFINISHED = ("error", "abort", "insufficient_system_resource")
-_NO_CREDIT = re.compile(r"insufficient[_ ](quota|credit|balance)|credit balance|billing_hard_limit", re.I)
-_FILTERED = re.compile(r'"code": "content_(filter|policy_violation)"|"flagged_input"')
+_DELAY = re.compile(r"retryDelay\W+([\d.]+)s")  # Gemini names its pause in the body
 _ADVICE = {  # by words of the server; the first match counts
     r"context.(size|length|window)|prompt is too long": "give the server a larger context, or shorten the runs",
     r"max_completion_tokens": "give the language model extra={max_completion_tokens: N} instead of max_tokens",
@@ -23,30 +27,89 @@ _ADVICE = {  # by words of the server; the first match counts
 }
 
 
+class Meaning(NamedTuple):
+    """The consequence of an error: the `outcome` of a recorded answer, or a `message` that follows the server's name.
+
+    If it `waits`, the request is repeated first. If it `halts`, the sweep stops; otherwise, only the run fails.
+    """
+
+    message: str = ""
+    outcome: str = ""
+    waits: bool = False
+    halts: bool = False
+
+
+_FILTERED, _REFUSAL = Meaning(outcome="filtered"), Meaning(outcome="refusal")
+_SPENT = Meaning("says that a limit is used up ({said}); raise it, or wait until it is reset", halts=True)
+_EMPTY = Meaning("says that the account is empty ({said}); add credit", halts=True)
+_RESERVED = Meaning("has too little free credit ({said}); add credit, or {lower}", waits=True, halts=True)
+_BUSY = Meaning("is busy or has a fault ({cause}); try later, or {lower}", waits=True)
+_NO_ACCESS = Meaning("refuses access to {model} ({cause}); {key}")
+_ABSENT = "cannot be reached ({said}); start it, or correct {url}"
+_MEANINGS = (  # patterns of the status and of words in the error; the first row that fits counts
+    (LATE, "", Meaning("gave no answer in {seconds:g} s; raise ACCORD_LLM_TIMEOUT, or {lower}")),
+    (UNREACHED, "", Meaning(_ABSENT)),
+    (INTERRUPTED, "", Meaning(_ABSENT, waits=True)),
+    # OpenRouter has invalid_prompt as an error_type, which means a malformed message and no filter
+    ("200|40[03]", r"code\W+(invalid_prompt|content_filter)|content_policy_violation", _FILTERED),  # OpenAI
+    (
+        "200|40[03]",
+        r"flagged_input|request blocked: |content filtering policy",
+        _FILTERED,
+    ),  # OpenRouter, Anthropic
+    ("200|40[03]", r"error_type\W+refusal", _REFUSAL),  # OpenRouter
+    (
+        ".*",
+        r"(spend|usage|billing_hard)_limit|your specified (workspace )?API usage",
+        _SPENT,
+    ),  # OpenAI, Anthropic
+    (
+        "40[23]",
+        r"openrouter_(key_limit|guardrail|workspace)|(key|budget) limit exceeded",
+        _SPENT,
+    ),  # OpenRouter
+    ("429", r"quotaId\W+\w+PerDay|code\W+quota_exceeded", _SPENT),  # Gemini's daily quota, even with a pause
+    ("4..", r"type\W+budget_exceeded", _SPENT),  # LiteLLM
+    (402, r"^Retry-After|in_flight_budget", _RESERVED),  # OpenRouter reserves credit for open requests
+    (402, "", _EMPTY),
+    (".*", r"insufficient[_ ](quota|credit|balance)|credit[_ ]balance", _EMPTY),  # OpenAI, Anthropic
+    ("408|429|[5-9]..", "", _BUSY),
+    ("40[13]", "", _NO_ACCESS),
+    ("[12]..", "", Meaning("did not reply with a chat completion ({cause}); correct {url}, {ending}")),
+    (
+        "3..",
+        "",
+        Meaning("redirects the request (status {status}), and the key must not follow; correct {url}"),
+    ),
+    (".*", "", Meaning("refuses the request for {model} ({cause}); {fix}")),
+)
+
+
 class Fault(NamedTuple):
-    """A reply without an answer: its status, the server's words, and whether the account is empty."""
+    """A reply without an answer: its status, the server's words, their meaning, and the pause that it asks for."""
 
     status: int
     cause: str
-    no_credit: bool = False
+    meaning: Meaning
+    pause: float = 0.0
 
 
-def read(status: int, text: str) -> dict[str, Any] | Fault:
+def read(status: int, text: str, retry_after: str = "") -> dict[str, Any] | Fault:
     """Return the answer or the fault in a reply. An error inside a reply with status 200 has its own status.
 
-    >>> read(200, '{"error": {"code": 502, "message": "no provider"}}')
-    Fault(status=502, cause='no provider', no_credit=False)
+    >>> read(200, '{"error": {"code": 502, "message": "no provider"}}')[:2]
+    (502, 'no provider')
     """
     with suppress(*_MALFORMED):
         reply = json.loads(text)
         reply = reply[0] if isinstance(reply, list) else reply  # Gemini puts errors into a list
         choice = (reply.get("choices") or [{}])[0]
         if error := reply.get("error") or choice.get("error") or (status != 200 and reply):
-            return _failure(status, error if isinstance(error, dict) else {"message": error})
+            return _failure(status, error if isinstance(error, dict) else {"message": error}, retry_after)
         if choice.get("finish_reason") in _UNFINISHED:
-            return Fault(502, f"the answer ended with {choice['finish_reason']}")
+            return _failure(502, {"message": f"the answer ended with {choice['finish_reason']}"}, retry_after)
         return _answer(reply, choice)
-    return Fault(status, text, status == 402)
+    return Fault(status, text, _meaning(status, "", retry_after), _seconds(retry_after))
 
 
 def advice(cause: str, request: Any) -> str | None:
@@ -58,16 +121,39 @@ def advice(cause: str, request: Any) -> str | None:
     return next((fix for words, fix in _ADVICE.items() if re.search(words, cause, re.I)), None)
 
 
-def _failure(status: int, error: dict[str, Any]) -> dict[str, Any] | Fault:
+def _failure(status: int, error: dict[str, Any], retry_after: str) -> dict[str, Any] | Fault:
     whole, cause = json.dumps(error), str(error.get("message") or error.get("detail") or error)
     if status == 200:
         code = str(error.get("code"))
         status = int(code) if re.fullmatch(r"[45]\d\d", code) else status
-    if status in (400, 403) and _FILTERED.search(whole):
-        return {"text": cause, "model": "", "fingerprint": "", "tokens": 0, "outcome": "filtered"}
+    meaning = _meaning(status, whole, retry_after)
+    if meaning.outcome:
+        return {"text": cause, "model": "", "fingerprint": "", "tokens": 0, "outcome": meaning.outcome}
     with suppress(*_MALFORMED):
         cause += f": {error['metadata']['raw']}"  # OpenRouter passes on the words of its provider
-    return Fault(status, cause, status == 402 or bool(_NO_CREDIT.search(whole)))
+    return Fault(status, cause, meaning, max(map(_seconds, [retry_after, *_DELAY.findall(whole)])))
+
+
+def _meaning(status: int, error: str, retry_after: str) -> Meaning:
+    said = f"Retry-After {error}" if retry_after else error
+    return next(
+        meaning
+        for statuses, words, meaning in _MEANINGS
+        if re.fullmatch(str(statuses), str(status)) and re.search(words, said, re.I)
+    )
+
+
+def _seconds(retry_after: str) -> float:
+    """Return the pause that the header Retry-After asks for, which is a number or a date; 0 for any other text.
+
+    >>> _seconds("2"), _seconds("Sun, 06 Nov 1994 08:49:37 GMT"), _seconds("soon")
+    (2.0, 0.0, 0.0)
+    """
+    with suppress(ValueError):
+        return float(retry_after) if 0 < float(retry_after) < inf else 0.0
+    with suppress(ValueError, TypeError):
+        return max((parsedate_to_datetime(retry_after) - datetime.now(UTC)).total_seconds(), 0.0)
+    return 0.0
 
 
 def _answer(reply: dict[str, Any], choice: dict[str, Any]) -> dict[str, Any]:

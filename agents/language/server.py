@@ -18,14 +18,12 @@ import re
 import time
 from collections.abc import Mapping
 from contextlib import suppress
-from datetime import UTC, datetime
-from email.utils import parsedate_to_datetime
 from math import inf
 from typing import Any, NamedTuple
 from urllib.parse import parse_qsl, quote, urlsplit, urlunsplit
 
 from ..errors import InputError, quoted
-from .replies import Fault, advice, read
+from .replies import INTERRUPTED, LATE, UNREACHED, Fault, advice, read
 from .waiting import pause
 
 __all__ = [
@@ -102,9 +100,6 @@ class _Reply(NamedTuple):
     retry_after: str = ""
 
 
-_UNREACHED, _INTERRUPTED, _LATE = -1, -2, -3  # statuses without a reply
-
-
 class Server:
     """The server that the environment has under a name.
 
@@ -141,10 +136,10 @@ class Server:
         """Send a request, and return the answer in the form of a record.
 
         The entries `server`, `extra` and `omit` of the request are settings: the body gets the fields in `extra`, and
-        lacks those in `omit`.
+        lacks those in `omit`. An empty answer in the messages is sent as "(no answer)", because servers refuse it.
 
-        If the server is busy or has a fault (status 408, 429 or 5xx), or drops the connection, the request is repeated
-        up to six times. The pauses double, and are at least as long as the server asks.
+        If waiting can help, the request is repeated up to six times. The pauses double, and are at least as long as the
+        server asks.
 
         Raises
         ------
@@ -165,20 +160,19 @@ class Server:
         *earlier, last = request["messages"]
         messages = [*earlier, {**last, "content": last["content"] + PADDING}]
         reply = self._reply({**request, "messages": messages, "max_tokens": 1})
-        if isinstance(reply, Fault) and reply.status not in (400, 413, 422):
+        if isinstance(reply, Fault) and (reply.meaning.halts or reply.status not in (400, 413, 422)):
             raise self._error(reply, request)
         return {"text": "", "tokens": 0} if isinstance(reply, Fault) else reply
 
     def _reply(self, request: Mapping[str, Any]) -> dict[str, Any] | Fault:
         left_out = {"server", "extra", "omit", *request.get("omit", ())}
         fields = {name: each for name, each in request.items() if name not in left_out}
+        fields["messages"] = [*map(_with_content, request.get("messages", ()))]
         body = json.dumps({**fields, **request.get("extra", {})}).encode()
         for seconds in (*_PAUSES, inf):
-            status, text, retry_after = self._send(body)
-            reply, wait = read(status, text), max(seconds, _seconds(retry_after))
-            if not isinstance(reply, Fault) or reply.no_credit or wait > _LONGEST_PAUSE:
-                break
-            if reply.status not in (_INTERRUPTED, 408, 429) and reply.status < 500:
+            reply = read(*self._send(body))
+            wait = max(seconds, reply.pause) if isinstance(reply, Fault) and reply.meaning.waits else inf
+            if wait > _LONGEST_PAUSE:
                 break
             pause(wait)
         return reply
@@ -205,16 +199,16 @@ class Server:
                     if time.monotonic() > end:
                         raise TimeoutError
                 if reply.length and len(content) <= _LARGEST:
-                    return _Reply(_INTERRUPTED, "the reply is incomplete")
+                    return _Reply(INTERRUPTED, "the reply is incomplete")
                 return _Reply(
                     reply.status, content.decode(errors="replace"), reply.headers["Retry-After"] or ""
                 )
         except (OSError, ValueError, http.client.HTTPException) as error:
             reason = getattr(error, "reason", error)
             if isinstance(reason, TimeoutError):
-                return _Reply(_LATE, "")
+                return _Reply(LATE, "")
             dropped = isinstance(reason, ConnectionResetError | BrokenPipeError | http.client.IncompleteRead)
-            return _Reply(_INTERRUPTED if dropped else _UNREACHED, str(reason))
+            return _Reply(INTERRUPTED if dropped else UNREACHED, str(reason))
 
     def _hidden(self, text: str, shortest: int = 1) -> str:
         """Return a text without the secrets that have at least this length, also in the forms of JSON and URLs."""
@@ -230,46 +224,26 @@ class Server:
         words = self._hidden(fault.cause).split()[:100]
         words = ["[hidden]" if any(end in word for end in (*ends, "***")) else word for word in words]
         said = "".join(filter(str.isprintable, " ".join(words)))[:200]
-        if fault.no_credit:
-            return HaltError(f"{self._name} says that the account is empty ({said}); add credit")
-        return ServerError(f"{self._name} {self._trouble(fault, said, request)}")
-
-    def _trouble(self, fault: Fault, said: str, request: Mapping[str, Any]) -> str:
-        status, url, model = fault.status, self._url_name, request["model"]
-        cause = f"status {status}: {said}" if said else f"status {status}"
-        if status == _LATE:
-            return f"gave no answer in {self._seconds:g} s; raise ACCORD_LLM_TIMEOUT, or lower ACCORD_LLM_PARALLEL"
-        if status < 0:
-            return f"cannot be reached ({said}); start it, or correct {url}"
-        if status in (401, 403):
-            return (
-                f"refuses access to {model} ({cause}); {'correct' if self._key else 'set'} {self._key_name}"
-            )
-        if status < 300:
-            return f"did not reply with a chat completion ({cause}); correct {url}, which usually ends in /v1"
-        if status < 400:
-            return f"redirects the request (status {status}), and the key must not follow; correct {url}"
-        if status in (408, 429) or status >= 500:
-            return f"is busy or has a fault ({cause}); try later, or lower ACCORD_LLM_PARALLEL"
-        fix = (
-            advice(fault.cause, request)
-            or f"check the name of the model, and {url}, which usually ends in /v1"
+        url, ending = self._url_name, "which usually ends in /v1"
+        message = fault.meaning.message.format(
+            said=said,
+            status=fault.status,
+            cause=f"status {fault.status}: {said}" if said else f"status {fault.status}",
+            model=request["model"],
+            seconds=self._seconds,
+            url=url,
+            ending=ending,
+            key=f"{'correct' if self._key else 'set'} {self._key_name}",
+            lower="lower ACCORD_LLM_PARALLEL",
+            fix=advice(fault.cause, request) or f"check the name of the model, and {url}, {ending}",
         )
-        return f"refuses the request for {model} ({cause}); {fix}"
+        return (HaltError if fault.meaning.halts else ServerError)(f"{self._name} {message}")
+
+
+def _with_content(message: Mapping[str, Any]) -> Mapping[str, Any]:
+    is_empty = message.get("role") == "assistant" and not str(message.get("content")).strip()
+    return {**message, "content": "(no answer)"} if is_empty else message
 
 
 def _is_plain(text: str) -> bool:
     return text.isascii() and text.isprintable() and " " not in text
-
-
-def _seconds(retry_after: str) -> float:
-    """Return the pause that the header Retry-After asks for, which is a number or a date; 0 for any other text.
-
-    >>> _seconds("2"), _seconds("Sun, 06 Nov 1994 08:49:37 GMT"), _seconds("soon")
-    (2.0, 0.0, 0.0)
-    """
-    with suppress(ValueError):
-        return float(retry_after) if 0 < float(retry_after) < inf else 0.0
-    with suppress(ValueError, TypeError):
-        return max((parsedate_to_datetime(retry_after) - datetime.now(UTC)).total_seconds(), 0.0)
-    return 0.0

@@ -72,8 +72,8 @@ class Speaker(Parameters):
     )
     prompts: str | None = Field(
         None,
-        description="templates of the questions: first, second, or the path of a TOML file; none: second, or first if "
-        "recorded answers name no set",
+        description="templates of the questions: first, second, third, or the path of a TOML file; none: third, or "
+        "the set with which the recorded answers began",
     )
 
     @field_validator("prompts", mode="before", check_fields=False)
@@ -119,9 +119,15 @@ class Speaker(Parameters):
     @property
     def wording(self) -> Prompts:
         """The set of prompts. Without a choice, it depends on the records, so that those of earlier versions apply."""
-        if self.prompts is None and current().has_unnamed:
+        if self.prompts is None and current().edition == 1:
             return prompts_of("first")._replace(name="")
-        return prompts_of(self.prompts or "second")
+        return self._named_wording
+
+    @property
+    def _named_wording(self) -> Prompts:
+        edition = max(current().edition, 2)
+        prompts = prompts_of(self.prompts or SETS[edition - 1])
+        return prompts if prompts.name in SETS else prompts._replace(edition=edition)
 
     def _adapted(self, request: dict[str, Any]) -> dict[str, Any]:
         """Return a request with the settings for its server. `Server.answer` applies them.
@@ -211,8 +217,9 @@ class Speaker(Parameters):
             text, outcome = str(said), getattr(said, "outcome", "answer")
             if outcome in ("refusal", "filtered"):
                 raise Refused(self.model, outcome, text)
+            searches = wording.edition > 2 and outcome != "cut"  # JSON in an unfinished text can be a draft
             try:
-                return check(_parsed(text if wording.is_first else split_answer(text)[1]))
+                return check(_parsed(text if wording.is_first else split_answer(text, searches=searches)[1]))
             except ValueError as error:
                 reason = "the answer was cut off, so it must be shorter" if outcome == "cut" else str(error)
             for usage in usages():

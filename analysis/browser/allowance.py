@@ -33,7 +33,7 @@ class _OnlyRecorded(InMemory):
     def __init__(self, folder: Path | None) -> None:
         super().__init__({})
         self._files = None if folder is None else AnswerFiles(folder)
-        self.has_unnamed = self._files is not None and self._files.has_unnamed
+        self.edition = self.edition if self._files is None else self._files.edition
 
     def find(self, key: str) -> Answer:
         answer = self._files and self._files.find(key)

@@ -155,7 +155,7 @@ class _Rehearsal(InMemory):
     def __init__(self, records: Sequence[Records]) -> None:
         super().__init__({})
         self._records = records
-        self.has_unnamed = any(each.has_unnamed for each in records)
+        self.edition = min((place.edition for place in records), default=self.edition)
 
     def find(self, key: str) -> Answer | None:
         with suppress(InputError):

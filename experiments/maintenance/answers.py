@@ -10,6 +10,7 @@ from typing import Any
 
 from ...agents.errors import InputError
 from ...agents.language.answer_files import ANSWERS, PACKED, PROMPT_SET, AnswerFiles, content_of
+from ...agents.language.prompts import SETS
 from ...agents.shell import command
 
 __all__ = ["check_same_answers", "lost_answers", "packed"]
@@ -62,14 +63,15 @@ def check_same_answers(folders: Sequence[Path]) -> None:
 
 
 def _check_same_prompts(folders: Sequence[Path]) -> None:
-    """Raise InputError if one folder has the first set of prompts as its default, and another used a later set."""
-    earlier = [each for each in folders if AnswerFiles(each).has_unnamed]
-    for folder in (each for each in folders if earlier and each not in earlier):
+    """Raise InputError if one folder has an earlier set of prompts as its default, and another used a later set."""
+    earliest = min(folders, key=lambda folder: AnswerFiles(folder).edition)
+    known = SETS[: AnswerFiles(earliest).edition]
+    for folder in (folder for folder in folders if AnswerFiles(folder).edition > len(known)):
         answers = AnswerFiles(folder)
         sets = {(answers.find(key) or {}).get(PROMPT_SET) for key, _ in answers.intact()}
-        if sets - {"first", ""}:  # the speaker of a user names no set
+        if sets - {*known, ""}:  # the speaker of a user names no set
             raise InputError(
-                f"{earlier[0]} has answers to the first set of prompts, and {folder} to another set, so their runs are "
-                f"not comparable; merge without {folder}, and compute its runs with "
+                f"{earliest} has answers to the {known[-1]} set of prompts, and {folder} to another set, so their "
+                f"runs are not comparable; merge without {folder}, and compute its runs with "
                 f"{command('accord', 'resume', folders[0])}"
             )

@@ -14,7 +14,7 @@ from typing import Self
 from pydantic import Field, model_validator
 
 from ...errors import InputError
-from ...language.prompts import Prompts, prompts_of
+from ...language.prompts import Prompts
 from ...language.speaker import Speaker
 from ..question import Question
 from ..short_question import worded
@@ -40,7 +40,7 @@ class LanguageModel(Speaking, Speaker):
     @property
     def wording(self) -> Prompts:
         """The set of prompts. The first set always has talk."""
-        return super().wording if self.talk else prompts_of(self.prompts or "second")
+        return super().wording if self.talk else self._named_wording
 
     def reply(self, question: Question) -> tuple[Act, str]:
         """Return the model's move and its text. Raise InvalidAnswers if it gives no valid answer."""

@@ -82,7 +82,7 @@ def test_records_that_name_no_set_use_the_first_one(tmp_path: Path) -> None:
         new = Negotiation(**GAME, tactic=SPEAKER, rng=1).run().recorded_answers
     with recorded_in(tmp_path):
         assert Negotiation(**GAME, tactic=SPEAKER, rng=1).run().recorded_answers == new
-    assert {each["prompt_set"] for each in new.values()} == {"second"}
+    assert {each["prompt_set"] for each in new.values()} == {"third"}
 
 
 def asked(answer: Any, **settings: Any) -> list[str]:

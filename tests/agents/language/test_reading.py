@@ -19,7 +19,25 @@ MOVE = '{"text": "</think> ```a```"}'
     ],
 )
 def test_reasoning_is_split_from_the_json(text: str, parts: tuple[str, str]) -> None:
-    assert split_answer(text) == parts
+    assert split_answer(text) == split_answer(text, searches=True) == parts
+
+
+@pytest.mark.parametrize(
+    ("text", "found"),
+    [
+        ('I take {"text": "} ```a```"}. Fine?', '{"text": "} ```a```"}'),
+        (f"```python\nx = {{1}}\n```\nSo:\n```json\n{MOVE}\n```", MOVE),
+        (f'```json\n{{"draft": 1}}\n```\nBetter: {MOVE}', MOVE),
+        (f'{MOVE}\nOtherwise, I would say {{"n": 2}}.', MOVE),
+        ('Not {"n": X}, but {"n": {"m": 1}}', '{"n": {"m": 1}}'),
+        ('{"draft": 1}\nBetter: {"move": {"n": 2}, "text": "a', None),
+        ('[\n{"n": 1}\n]', None),
+        ('<think>Perhaps {"n": 1}', None),
+        pytest.param('{"n":' * 10**5, None, id="deep"),
+    ],
+)
+def test_a_search_finds_the_final_object_and_no_draft(text: str, found: str | None) -> None:
+    assert split_answer(text, searches=True)[1] == (found or split_answer(text)[1])
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ import pytest
 from accord.agents.bargaining.tactics.language_model import LanguageModel
 from accord.agents.errors import InputError
 from accord.agents.language.records import kept_in
-from accord.agents.language.replies import Fault, advice, read
+from accord.agents.language.replies import advice, read
 from accord.agents.language.scripted import scripted_server
 from accord.agents.language.server import Server
 
@@ -27,17 +27,19 @@ PARTS = [{"type": "thinking", "thinking": [{"text": "hm"}]}, {"text": "a"}, {"te
         (200, reply(content=None, refusal="No."), ("No.", "refusal", None)),
         (200, {"choices": [{"finish_reason": "content_filter"}]}, ("", "filtered", None)),
         (403, {"error": {"message": "x", "metadata": {"flagged_input": "y"}}}, ("x", "filtered", None)),
-        (200, reply("error", content="a"), Fault(502, "the answer ended with error")),
-        (200, {"choices": [{"error": {"code": 402, "message": "x"}}]}, Fault(402, "x", True)),
-        (429, {"error": {"code": "insufficient_quota", "message": "x"}}, Fault(429, "x", True)),
-        (429, [{"error": {"message": "quota exceeded"}}], Fault(429, "quota exceeded")),
-        (200, {}, Fault(200, "{}")),
+        (200, reply("error", content="a"), (502, "the answer ended with error", False)),
+        (200, {"choices": [{"error": {"code": 402, "message": "x"}}]}, (402, "x", True)),
+        (429, {"error": {"code": "insufficient_quota", "message": "x"}}, (429, "x", True)),
+        (429, [{"error": {"message": "quota exceeded"}}], (429, "quota exceeded", False)),
+        (200, {}, (200, "{}", False)),
     ],
 )
 def test_answers_and_faults_are_told_apart(status, body, expected):
     found = read(status, json.dumps(body))
     assert expected == (
-        tuple(map(found.get, ("text", "outcome", "reasoning"))) if isinstance(found, dict) else found
+        tuple(map(found.get, ("text", "outcome", "reasoning")))
+        if isinstance(found, dict)
+        else (found.status, found.cause, found.meaning.halts)
     )
 
 

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from accord.agents.errors import InputError
 from accord.agents.language import server as module
-from accord.agents.language.server import Server, ServerError, most_requests
+from accord.agents.language.server import HaltError, Server, ServerError, most_requests
 
 KEY = "sk-made/up-0123456789"
 REQUEST = {"model": "m", "messages": []}
@@ -89,6 +89,45 @@ def test_errors_have_a_fix_and_no_secret(
     assert KEY not in text
     assert token not in text
     assert len(site.seen) == requests
+
+
+def gemini(quota: str) -> dict[str, Any]:
+    return {"details": [{"violations": [{"quotaId": f"GenerateRequests{quota}"}]}, {"retryDelay": "6.5s"}]}
+
+
+@pytest.mark.parametrize(
+    ("status", "error", "retry_after", "expected"),
+    [
+        (400, {"code": "invalid_prompt"}, "", "filtered"),
+        (200, {"code": "invalid_prompt"}, "", "filtered"),
+        (400, {"metadata": {"raw": '{"error": {"code": "invalid_prompt"}}'}}, "", "filtered"),
+        (400, {"code": 400, "metadata": {"error_type": "invalid_prompt"}}, "", "fails"),
+        (400, {"message": "Output blocked by content filtering policy"}, "", "filtered"),
+        (403, {"metadata": {"flagged_input": "my key limit exceeded"}}, "", "filtered"),
+        (403, {"metadata": {"error_type": "refusal"}}, "", "refusal"),
+        (403, {"message": "no permission"}, "", "fails"),
+        (403, {"metadata": {"limit_source": "openrouter_key_limit"}}, "", "halts"),
+        (402, {"metadata": {"limit_source": "openrouter_key_limit"}}, "3", "halts"),
+        (402, {"message": "Insufficient credits"}, "", "halts"),
+        (402, {"message": "Insufficient credits"}, "3", [3]),
+        (402, {"message": "later"}, "3600", "halts"),
+        (429, {"code": "project_spend_limit_exceeded"}, "", "halts"),
+        (429, {"details": {"error_code": "enforced_spend_limit_reached"}}, "", "halts"),
+        (400, {"message": "You have reached your specified workspace API usage limits"}, "", "halts"),
+        (429, gemini("PerMinute"), "2", [6.5]),
+        (429, gemini("PerDay"), "", "halts"),
+        (529, {"type": "overloaded_error"}, "", [1]),
+    ],
+)
+def test_each_error_has_its_consequence(
+    site: Any, status: int, error: Any, retry_after: str, expected: Any
+) -> None:
+    site.replies = [(status, {"error": error}, {"Retry-After": retry_after}), (200, GOOD, {})]
+    try:
+        found = Server().answer(REQUEST).get("outcome", site.pauses)
+    except ServerError as raised:
+        found = "halts" if isinstance(raised, HaltError) else "fails"
+    assert found == expected
 
 
 def test_a_refused_key_has_its_cause_without_parts_of_the_key(site: Any) -> None:

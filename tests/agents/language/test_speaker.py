@@ -3,7 +3,7 @@
 from typing import Any
 
 import pytest
-from accord.agents.language.asking import answered_by
+from accord.agents.language.asking import Said, answered_by
 from accord.agents.language.records import Usage, kept_in
 from accord.agents.language.speaker import InvalidAnswers, Speaker, speakers
 from accord.models import Negotiation
@@ -33,7 +33,7 @@ def test_reasons_go_back_until_an_answer_is_valid() -> None:
 
 
 @pytest.mark.parametrize(
-    "text", ["", "[1]", '{"n": NaN}', 'I say {"n": 1}', pytest.param("[" * 10**5, id="deep")]
+    "text", ["", "[1]", '{"n": NaN}', 'I say {"n": 1} or {"n": 2}.', pytest.param("[" * 10**5, id="deep")]
 )
 def test_no_move_replaces_invalid_answers(text: str) -> None:
     with (
@@ -44,6 +44,23 @@ def test_no_move_replaces_invalid_answers(text: str) -> None:
     ):
         Speaker(model="m", tries=2).decide("", "", {}, positive, luck=0)
     assert usage.counts["invalid_answers"] == usage.counts["requests"] == 2
+
+
+@pytest.mark.parametrize(
+    ("prompts", "outcome"), [("first", "answer"), ("second", "answer"), ("third", "cut")]
+)
+def test_earlier_sets_and_cut_answers_are_not_searched(prompts: str, outcome: str) -> None:
+    said = Said('I say {"n": 1}')
+    said.outcome = outcome
+
+    class Fixed(Speaker):
+        def answer_to(self, request: Any) -> str:
+            return said
+
+    with pytest.raises(InvalidAnswers):
+        Fixed(model="m", prompts=prompts).decide("", "", {}, positive, luck=0)
+    said.outcome = "answer"
+    assert Fixed(model="m", prompts="third").decide("", "", {}, positive, luck=0) == 1
 
 
 def test_speakers_are_found_inside_other_parts() -> None:

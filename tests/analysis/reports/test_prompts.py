@@ -10,4 +10,4 @@ def test_results_without_answers_have_no_section_of_prompts() -> None:
 def test_the_answer_to_the_test_request_belongs_to_the_chosen_set() -> None:
     with scripted_server():
         result = accord.sweep("negotiation", {"tactic": "language-model(model=scripted)", "deadline": 4})
-    assert [line for line in prompts(result) if line.startswith("###")] == ["### Set `second`: negotiation"]
+    assert [line for line in prompts(result) if line.startswith("###")] == ["### Set `third`: negotiation"]
