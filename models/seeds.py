@@ -83,6 +83,7 @@ class Purpose(IntEnum):
     RULE = 10
     LINKS = 11
     TIES = 12
+    POOL = 13
 
 
 class _Sequence(ISpawnableSeedSequence):

@@ -1,17 +1,28 @@
-"""Environments: models whose seats are open to learners, with the interface of PettingZoo. Each file has one model."""
+"""Environments: models whose seats are open to learners, with the interface of PettingZoo or Gymnasium."""
 
+from abc import ABC, abstractmethod
 from collections.abc import Sequence
+from contextlib import suppress
 from importlib import import_module
+from itertools import product
 from pkgutil import iter_modules
 from typing import Any
+from warnings import warn
 
-from ...agents.errors import InputError, optional, quoted
+import numpy as np
 
-__all__ = ["checked_seats", "environment"]
+from ...agents.by_party import PerParty
+from ...agents.errors import InputError, NoEffectWarning, optional, quoted
+from ...models.placements.given import Given
+from ...models.seeds import Purpose, Seed
+
+__all__ = ["Episodes", "checked_seats", "environment"]
 
 
-def environment(model: str, seats: Sequence[int] = (0,), **parameters: Any) -> Any:
-    """Return a PettingZoo environment in which learners make the moves of some parties.
+def environment(
+    model: str, seats: Sequence[int] = (0,), *, gymnasium: bool = False, **parameters: Any
+) -> Any:
+    """Return a PettingZoo or Gymnasium environment in which learners make the moves of some parties.
 
     Parameters
     ----------
@@ -19,15 +30,17 @@ def environment(model: str, seats: Sequence[int] = (0,), **parameters: Any) -> A
         The name of the model, such as "negotiation".
     seats
         The nodes of the learners. All other parties keep their behaviour.
+    gymnasium
+        Whether to return a Gymnasium environment, which has one seat.
     **parameters
-        The parameters of the model.
+        The parameters of the model. A list as `rivals`, `tactic` or `domain` is a pool, from which each episode draws.
 
     Raises
     ------
     InputError
         If PettingZoo is not installed, or the model or its parameters do not allow an environment.
     """
-    known = sorted(each.name for each in iter_modules(__path__))
+    known = sorted(module.name for module in iter_modules(__path__) if not module.name.startswith("_"))
     if model not in known:
         raise InputError(f"model={quoted(model)} has no environment; use {' or '.join(known)}")
     if seeds := sorted(parameters.keys() & {"rng", "seed", "replicate"}):
@@ -36,7 +49,14 @@ def environment(model: str, seats: Sequence[int] = (0,), **parameters: Any) -> A
         import_module("pettingzoo")
     # the file `negotiation.py` defines `NegotiationEnvironment`
     kind = getattr(import_module(f"{__name__}.{model}"), f"{model.title()}Environment")
-    return kind(seats, **parameters)
+    env = kind(seats, **parameters)
+    if not gymnasium:
+        return env
+    if len(env.possible_agents) > 1:
+        raise InputError(f"seats={quoted(seats)} has several seats; use one, or omit gymnasium=True")
+    from ._single_seat import SingleSeat
+
+    return SingleSeat(env, {"model": model, "seats": seats, "gymnasium": True, **parameters})
 
 
 def checked_seats(seats: Any, parties: int) -> list[int]:
@@ -48,3 +68,86 @@ def checked_seats(seats: Any, parties: int) -> list[int]:
             f"seats={quoted(seats)} must list different nodes from 0 to {parties - 1}; use a list such as [0]"
         )
     return nodes
+
+
+def _pool(name: str, given: Any) -> list[tuple[str, Any]]:
+    """Return the name of a parameter with each value that an episode can draw."""
+    is_pool = name in ("rivals", "tactic", "domain") and isinstance(given, list | tuple) and given
+    with suppress(TypeError, ValueError, OverflowError):  # rows of numbers are one domain
+        is_pool = is_pool and np.asarray(given, dtype=float).ndim != 2
+    return [(name, value) for value in (given if is_pool else [given])]
+
+
+class Episodes(ABC):
+    """Base of the environments, with the arguments of `environment`. `model` is the run of the current episode.
+
+    ``reset(seed=s)`` starts replicate 0 of the seed s, and each ``reset()`` starts the next replicate. Unless
+    `placement` is given, the traitors take the last other seats.
+    """
+
+    render_mode = None
+    model: Any
+    observation_spaces: dict[str, Any]
+    action_spaces: dict[str, Any]
+
+    def __init__(self, seats: Sequence[int], render_mode: Any = None, **parameters: Any) -> None:
+        if render_mode is not None:
+            raise InputError(f"render_mode={quoted(render_mode)} does not exist; use env.model.plot()")
+        self._scenarios, warnings = list[Any](), list[Warning]()
+        for drawn in product(*(_pool(name, parameters[name]) for name in sorted(parameters))):
+            scenario, nodes, others = self._seated(seats, dict(drawn))
+            is_placed = "placement" in parameters or isinstance(scenario.conduct, PerParty)
+            if not is_placed and 0 < scenario.traitors <= len(others):
+                liars, network = others[-scenario.traitors :], self.model.network
+                is_label = any(str(node) in (network.labels or ()) for node in liars)
+                scenario = scenario.but(
+                    placement=Given.at(liars, network) if is_label else Given(nodes=liars)
+                )
+            self._scenarios.append(scenario)
+            warnings += [*scenario.setting_warnings(), *self._replaced(nodes, others, parameters)]
+        for warning in {str(warning): warning for warning in warnings}.values():
+            warn(warning, stacklevel=4)
+        self.scenario = scenario
+        self._seed: Seed | None = None  # the first `reset` draws it, so that copies play different episodes
+        self._nodes = {f"party_{node}": node for node in nodes}
+        self.possible_agents = list(self._nodes)
+        self.agents: list[str] = []
+
+    @abstractmethod
+    def _seated(self, seats: Sequence[int], parameters: dict[str, Any]) -> tuple[Any, list[int], list[int]]:
+        """Set `model` to an example of a run. Return the scenario, the learners' nodes and the other nodes."""
+
+    @abstractmethod
+    def _behaviour(self, node: int) -> dict[str, Any]:
+        """Return the settings that can give a node of `model` its behaviour."""
+
+    def _replaced(self, nodes: list[int], others: list[int], parameters: dict[str, Any]) -> list[Warning]:
+        """Return a warning for each given setting that applies only to the seats of learners."""
+        own = {name: value for node in nodes for name, value in self._behaviour(node).items()}
+        kept = sorted({name for node in others for name in self._behaviour(node)})
+        fix = f"omit it, and set {' or '.join(kept[:3])} for the other parties" if kept else "omit it"
+        return [
+            NoEffectWarning(f"{name}={value} has no effect, because seats={nodes} replaces it; {fix}")
+            for name, value in own.items()
+            if name not in kept and name.partition(".")[0] in parameters
+        ]
+
+    def _next_episode(self, seed: int | None) -> Seed:
+        """Choose the scenario of the next episode, and return its seed."""
+        first = Seed.of(self._seed if seed is None else seed)
+        self._seed = Seed.of(first.number, first.replicate + 1)
+        if len(self._scenarios) > 1:
+            self.scenario = self._scenarios[first.stream(Purpose.POOL).integers(len(self._scenarios))]
+        self.agents = list(self.possible_agents)
+        return first
+
+    def observation_space(self, agent: str) -> Any:
+        """Return the space of the observations."""
+        return self.observation_spaces[agent]
+
+    def action_space(self, agent: str) -> Any:
+        """Return the space of the actions."""
+        return self.action_spaces[agent]
+
+    def render(self) -> None:  # noqa: B027  # no environment draws
+        """Draw nothing. ``env.model.plot()`` draws the episode."""

@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from typing import Any, ClassVar
-from warnings import warn
 
 import numpy as np
 from gymnasium.spaces import Box, Discrete
@@ -10,39 +9,30 @@ from numpy.typing import NDArray
 from pettingzoo import AECEnv
 
 from ...agents.bargaining.policy import ACTIONS, act_of, observation_of
+from ...agents.by_party import PerParty
 from ...agents.errors import InputError
 from ...models.bargaining.session import OpenMove
 from ...models.catalogue.negotiation import Negotiation
+from ...models.deals.deal import UNANSWERED
 from ...models.seeds import Seed
-from . import checked_seats
+from . import Episodes, checked_seats
 
 __all__ = ["NegotiationEnvironment"]
 
 
-class NegotiationEnvironment(AECEnv):  # type: ignore[misc]  # the types of PettingZoo are not read
-    """One session of alternating offers. `accord.agents.bargaining.policy` defines the observations and actions.
-
-    The reward is the party's true gain, at the end. ``reset(seed=s)`` starts replicate 0 of the seed s, and each
-    ``reset()`` starts the next replicate. Unless `placement` is given, the traitors take the last other seats.
-
-    Parameters
-    ----------
-    seats
-        The nodes of the learners. Their agents have the names party_0, party_1, and so on.
-    **parameters
-        The parameters of `Negotiation`.
-
-    Attributes
-    ----------
-    model : Negotiation
-        The run of the current episode.
-    """
+class NegotiationEnvironment(Episodes, AECEnv):  # type: ignore[misc]  # the types of PettingZoo are not read
+    """One session of alternating offers. `accord.agents.bargaining.policy` defines the observations and actions."""
 
     metadata: ClassVar[dict[str, Any]] = {"name": "accord_negotiation_v0", "render_modes": []}
-    render_mode = None
 
     def __init__(self, seats: Sequence[int], **parameters: Any) -> None:
-        super().__init__()
+        super().__init__(seats, **parameters)
+        self._names = {node: name for name, node in self._nodes.items()}
+        low = np.array([0, -1, -1], dtype=np.float32)
+        self.observation_spaces = {name: Box(low, np.ones_like(low)) for name in self.possible_agents}
+        self.action_spaces = {name: Discrete(ACTIONS) for name in self.possible_agents}
+
+    def _seated(self, seats: Sequence[int], parameters: dict[str, Any]) -> tuple[Any, list[int], list[int]]:
         scenario = Negotiation.Scenario(**parameters)
         scenario.check_outside_moves()
         self.model = Negotiation(scenario, rng=Seed.of(0))
@@ -56,33 +46,23 @@ class NegotiationEnvironment(AECEnv):  # type: ignore[misc]  # the types of Pett
             raise InputError(
                 f"the party {idle[0]} has no session; use seats={list(self.model.tables[0].nodes[:1])}"
             )
-        others = [node for node in self.model.tables[0].nodes if node not in nodes]
-        if "placement" not in parameters and 0 < len(self.model.traitors) <= len(others):
-            scenario = scenario.but(placement=f"given(nodes={others[-len(self.model.traitors) :]})")
-        for warning in scenario.setting_warnings():
-            warn(warning, stacklevel=3)
-        self.scenario, self._seed = scenario, Seed.of(None)
-        self._names = {node: f"party_{node}" for node in nodes}
-        self.possible_agents = list(self._names.values())
-        self.agents: list[str] = []
-        low = np.array([0, -1, -1], dtype=np.float32)
-        self.observation_spaces = {name: Box(low, np.ones_like(low)) for name in self.possible_agents}
-        self.action_spaces = {name: Discrete(ACTIONS) for name in self.possible_agents}
+        return scenario, nodes, [node for node in self.model.tables[0].nodes if node not in nodes]
 
-    def observation_space(self, agent: str) -> Any:
-        """Return the space of the time, the offered share and the asked share."""
-        return self.observation_spaces[agent]
-
-    def action_space(self, agent: str) -> Any:
-        """Return the space of the actions."""
-        return self.action_spaces[agent]
+    def _behaviour(self, node: int) -> dict[str, Any]:
+        scenario, seating = self.model.scenario, self.model.seating
+        seat = self.model.tables[0].nodes.index(node)
+        role = seat if seating.roles is None else seating.roles[node]
+        for name in (self.model.network.node_labels[node], *seating.role_names[role : role + 1]):
+            if name in scenario.tactics.by_name:
+                return {f"tactics.{name}": scenario.tactics.by_name[name]}
+        is_for_all = isinstance(scenario.tactic, PerParty) or (scenario.capacity and seating.roles is None)
+        return {"rivals": scenario.rivals} if seat and not is_for_all else {"tactic": scenario.tactic}
 
     def reset(self, seed: int | None = None, options: Any = None) -> None:
         """Start an episode, and run it until a learner must move."""
-        first = self._seed if seed is None else Seed.of(seed)
-        self._seed = Seed.of(first.number, first.replicate + 1)
+        first = self._next_episode(seed)
         self.model = Negotiation(self.scenario, rng=first)
-        agents = self.agents = list(self.possible_agents)
+        agents = self.agents
         self.rewards, self._cumulative_rewards = dict.fromkeys(agents, 0.0), dict.fromkeys(agents, 0.0)
         self.terminations, self.truncations = dict.fromkeys(agents, False), dict.fromkeys(agents, False)
         self.infos: dict[str, dict[str, Any]] = {name: {} for name in agents}
@@ -108,9 +88,10 @@ class NegotiationEnvironment(AECEnv):  # type: ignore[misc]  # the types of Pett
             self._show(self.model.move(act_of(turn.view, turn.offer, action)))
         if self._turn is None:
             gains, ending = self.model.gains(), self.model.tables[0].ending
+            is_cut = ending is None or ending in UNANSWERED
             for node, name in self._names.items():
                 self.rewards[name] = self._cumulative_rewards[name] = float(gains[node])
-                self.terminations[name], self.truncations[name] = ending is not None, ending is None
+                self.terminations[name], self.truncations[name] = not is_cut, is_cut
                 self.infos[name] = {"ending": str(ending or "open")}
 
     def _show(self, turn: OpenMove | None) -> None:
@@ -119,9 +100,6 @@ class NegotiationEnvironment(AECEnv):  # type: ignore[misc]  # the types of Pett
         if turn is not None:
             self.agent_selection = self._names[turn.party]
             self._seen[self.agent_selection] = observation_of(turn.view, turn.offer)
-
-    def render(self) -> None:
-        """Draw nothing. ``env.model.plot()`` draws the episode."""
 
     def close(self) -> None:
         """Do nothing, because an episode holds no resources."""
