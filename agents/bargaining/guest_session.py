@@ -1,16 +1,21 @@
 """Guest session: the private session of NegMAS in which a guest plays. Only this file needs NegMAS at its import."""
 
+import os
 import random
-from collections.abc import Iterator
+import warnings
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from itertools import product
 from typing import Any
 
+import negmas
 import numpy as np
-from negmas import MappingUtilityFunction, make_issue, make_os
 from negmas.sao import ResponseType, SAOCallNegotiator, SAOMechanism, SAOResponse
 
-from ..errors import InputError
+from ..errors import InputError, SettingWarning
+from .outcomes import Issue, Space
+from .points import shown, value_points
+from .profile import Profile
 from .view import Act, Answer, SessionResult, View
 
 __all__ = ["GuestSession"]
@@ -35,6 +40,48 @@ class _Mechanism(SAOMechanism):  # type: ignore[misc]
         return float(self.current_step + 1) / 1000
 
 
+class _Additive(negmas.LinearAdditiveUtilityFunction):  # type: ignore[misc]
+    """A weighted sum without rounding errors, which would break ties and move deals below the reservation value."""
+
+    type = "linear_additive"
+    exact: Mapping[Any, float] = {}
+    rounding = 0.0
+
+    def eval(self, offer: Any) -> float:
+        """Return accord's utility, unless the guest has changed the weights or the values."""
+        try:
+            summed: float = super().eval(offer)
+        except KeyError:
+            return -np.inf  # as in a table
+        exact = self.exact.get(tuple(offer or ()), summed)
+        return exact if abs(summed - exact) <= self.rounding else summed
+
+
+def _issue(issue: Issue) -> Any:
+    """Return the issue with a list of its values. Some guests take the two ends of a range for all values."""
+    values = [shown(issue, level) for level in range(issue.size or 0)]
+    if issue.is_ordered and set(map(type, values)) == {int, float}:
+        values = list(map(float, values))  # the values of an ordered issue of NegMAS have one type
+    is_ordered = issue.is_ordered and len(set(map(type, values))) == 1
+    return (negmas.make_issue if is_ordered else negmas.CategoricalIssue)(values, issue.name)
+
+
+def _utility(space: Space, outcomes: Any, utilities: Any, reservation: float) -> Any:
+    """Return a weighted sum if the utilities are sums over the issues, and otherwise a table."""
+    values = [issue.values for issue in outcomes.issues]
+    exact = dict(zip(product(*values), utilities.tolist(), strict=True))
+    settings = {"outcome_space": outcomes, "reserved_value": float(reservation)}
+    if (parts := value_points(space, profile := Profile(utilities))) is None:
+        return negmas.MappingUtilityFunction(exact, **settings)
+    # NegMAS loses a constant term when it scales a function, so each issue goes from the worst utility to the best
+    scaled = (np.interp(part, (part.min(), part.max()), profile.ranked[[-1, 0]]).tolist() for part in parts)
+    tables = [dict(zip(keys, points, strict=True)) for keys, points in zip(values, scaled, strict=True)]
+    spans = np.array([np.ptp(part) if np.ptp(profile.ranked) > profile.rounding else 1 for part in parts])
+    utility = _Additive(tables, (spans / spans.sum()).tolist(), **settings)
+    utility.exact, utility.rounding = exact, 1000 * profile.rounding
+    return utility
+
+
 class GuestSession:
     """The session of a guest of the class `kind`, whose party has the given view at its first move."""
 
@@ -44,23 +91,28 @@ class GuestSession:
         self._opening, self._seat = (kind, view._replace(mine=(), heard=(), transcript=None)), view.seat
         self._moves: list[tuple[tuple[float, float, int | None], Act]] = []
         self._steps = (view.deadline + 1) // 2
-        outcomes = list(product(*map(range, view.space.shape)))
-
-        def table(utilities: Any, reservation: float) -> Any:
-            values = dict(zip(outcomes, utilities.tolist(), strict=True))
-            return MappingUtilityFunction(values, outcome_space=space, reserved_value=float(reservation))
-
         with _seeded(1 - view.luck):
-            space = make_os(list(map(make_issue, view.space.shape, view.space.names)))
-            self._own = table(view.profile.utilities, view.profile.reservation + view.outside)
+            space = negmas.make_os(list(map(_issue, view.space.issues)))
+            self._own = _utility(
+                view.space, space, view.profile.utilities, view.profile.reservation + view.outside
+            )
             # the league of 2024 shows the reservation value 0 in place of the true one
-            rivals = [table(each.utilities, each.reservation) for each in view.rivals]
-            rivals += [table(each, 0.0) for each in view.rival_utilities if not view.rivals]
+            rivals = [
+                _utility(view.space, space, rival.utilities, rival.reservation) for rival in view.rivals
+            ]
+            rivals = rivals or [_utility(view.space, space, known, 0.0) for known in view.rival_utilities]
             self._guest = kind(private_info={"opponent_ufun": rivals[0]}) if rivals else kind()
             self._rival, self._mechanism = _StandIn(), _Mechanism(outcome_space=space, n_steps=self._steps)
             for party, ufun in ((self._guest, self._own), (self._rival, None))[:: -1 if view.seat else 1]:
                 if not self._mechanism.add(party, ufun=ufun):
                     raise RuntimeError(f"the guest {self._name} refused to join the session")
+        drawing = (negmas.MiCRONegotiator, negmas.FastMiCRONegotiator, negmas.TopFractionNegotiator)
+        texts = [value for issue in space.issues for value in issue.values if isinstance(value, str)]
+        if texts and issubclass(kind, drawing) and not os.getenv("PYTHONHASHSEED", "").isdigit():
+            message = (
+                f"the guest {self._name} draws from a set of texts, such as {texts[0]!r}, so other processes"
+            )
+            warnings.warn(f"{message} cannot repeat its runs; set PYTHONHASHSEED=0", SettingWarning, 1)
 
     def respond(self, view: View, offer: int | None) -> Act:
         """Return the guest's move. After the last step of NegMAS, the guest is not asked, and rejects the offer."""
@@ -72,7 +124,7 @@ class GuestSession:
         self._luck, self._own.reserved_value = luck, reservation
         with _seeded(luck):
             if offer is not None:
-                self._rival.response = SAOResponse(ResponseType.REJECT_OFFER, self._space.levels(offer))
+                self._rival.response = SAOResponse(ResponseType.REJECT_OFFER, self._values(offer))
                 if not self._seat:
                     self._step()  # this only ends the step in which the stand-in waits
             act = self._act(self._step())
@@ -86,13 +138,16 @@ class GuestSession:
             return Answer.LEAVE
         if state.timedout or state.current_proposer != self._guest.id or state.current_offer is None:
             raise RuntimeError(f"the guest {self._name} timed out, or made no move")
-        return int(np.ravel_multi_index(state.current_offer, self._space.shape))
+        return self._space.index(state.current_offer)
+
+    def _values(self, outcome: int) -> tuple[Any, ...]:
+        return tuple(map(shown, self._space.issues, self._space.levels(outcome)))
 
     def end(self, result: SessionResult) -> None:
         """Close the session with the true result, unless the guest has closed it."""
         state = self._mechanism.state
         if state.running:
-            state.agreement = None if result.outcome is None else self._space.levels(result.outcome)
+            state.agreement = None if result.outcome is None else self._values(result.outcome)
             state.running, state.waiting, state.timedout = False, False, result.ending == "deadline"
             state.broken = state.agreement is None and not state.timedout
             with _seeded(1 - self._luck):

@@ -269,6 +269,11 @@ CORRECTIONS: Mapping[str, Correction] = {
     "ties": Correction(
         "negotiation", "lots decide between equally good outcomes, and not the order of the values", _has_ties
     ),
+    "guest-values": Correction(
+        "negotiation",
+        "guests of NegMAS get the real values of the issues, and additive utilities with weights",
+        lambda scenario: bool(_playing(scenario, "negmas")),
+    ),
     "tied-drafts": Correction(
         "treaty",
         "lots decide between equally good drafts, and not the order of the values",

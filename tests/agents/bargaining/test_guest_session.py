@@ -4,17 +4,19 @@ import pickle
 import random
 from copy import deepcopy
 from itertools import permutations, product
+from pathlib import Path
 from typing import Any
 
 import numpy as np
 import pytest
 from accord import sweep
-from accord.agents import InputError, catalogue
-from accord.agents.bargaining.outcomes import Integer, Space
+from accord.agents import InputError, SettingWarning, catalogue
+from accord.agents.bargaining.outcomes import Categorical, Continuous, Integer, Ordinal, Space
 from accord.agents.bargaining.profile import Profile
 from accord.agents.bargaining.tactics import negmas as tactic_module
 from accord.agents.bargaining.view import Answer, SessionResult, View
 from accord.models import Negotiation
+from accord.models.bargaining.bargain import Bargain
 
 DOMAIN = "random(issues=2, levels=4, opposition=0.4, reservation=0.2)"
 BRIEF = {"domain": DOMAIN, "deadline": 9, "rng": 1}
@@ -53,12 +55,12 @@ def seeded(kind: Any) -> type:
 def test_guests_reach_their_native_deals_in_56_of_56_sessions(sao: Any) -> None:
     from negmas import MappingUtilityFunction, make_issue, make_os
 
-    outcomes, deals = list(product(range(4), repeat=2)), []
+    outcomes, deals = list(product(range(1, 5), repeat=2)), []
     guests = [guest(seeded(guest(each).negotiator())) for each in AGENTS]
     for seed, (first, second) in enumerate(permutations(guests, 2)):
         model = Negotiation(domain=DOMAIN, tactic=first, rivals=second, deadline=15 + seed % 2, rng=seed)
         (table,) = model.run().tables
-        space = make_os([make_issue(4, name) for name in "ab"])
+        space = make_os([make_issue([1, 2, 3, 4], name) for name in "ab"])
         native = sao.SAOMechanism(outcome_space=space, n_steps=8)
         for each, profile in zip((first, second), table.profiles, strict=True):
             values = dict(zip(outcomes, profile.utilities.tolist(), strict=True))
@@ -76,7 +78,7 @@ def test_guests_reach_their_native_deals_in_56_of_56_sessions(sao: Any) -> None:
 def test_global_random_numbers_are_repeatable_and_those_of_the_caller_continue(sao: Any) -> None:
     class Dice(sao.SAOCallNegotiator):
         def __call__(self, state: Any, dest: Any = None) -> Any:
-            offer = (random.randrange(4), np.random.randint(4))  # noqa: S311, NPY002
+            offer = (random.randrange(1, 5), np.random.randint(1, 5))  # noqa: S311, NPY002
             return sao.SAOResponse(sao.ResponseType.REJECT_OFFER, offer)
 
     def offers(seed: int) -> list[Any]:
@@ -105,11 +107,11 @@ def test_a_copy_of_a_running_model_continues_alike(sao: Any, agent: str) -> None
 
 
 def test_a_guest_that_does_not_repeat_its_moves_cannot_be_copied(sao: Any) -> None:
-    levels = iter(range(4))
+    values = iter(range(1, 5))
 
     class Fickle(sao.SAOCallNegotiator):
         def __call__(self, state: Any, dest: Any = None) -> Any:
-            return sao.SAOResponse(sao.ResponseType.REJECT_OFFER, (next(levels), 0))
+            return sao.SAOResponse(sao.ResponseType.REJECT_OFFER, (next(values), 1))
 
     model = Negotiation(**BRIEF, tactic=guest(Fickle), rivals="stubborn")
     model.step()
@@ -149,7 +151,7 @@ def test_what_a_guest_learns(sao: Any, information: str, reservation: float | No
     class Spy(sao.ToughNegotiator):
         def on_negotiation_end(self, state: Any) -> None:
             rival = self.opponent_ufun
-            seen.append((state.agreement, rival and (rival.reserved_value, rival((1, 2)))))
+            seen.append((state.agreement, rival and (rival.reserved_value, rival((2, 3)))))
 
     model = Negotiation(
         **BRIEF,
@@ -160,7 +162,9 @@ def test_what_a_guest_learns(sao: Any, information: str, reservation: float | No
     )
     (table,) = model.run().tables
     known = None if reservation is None else (reservation, table.profiles[1].utilities[6])
-    assert seen == [(None if table.agreed is None else table.space.levels(table.agreed), known)]
+    assert seen == [
+        (None if table.agreed is None else tuple(table.space.outcome(table.agreed).values()), known)
+    ]
 
 
 def test_a_guest_learns_its_outside_option(sao: Any) -> None:
@@ -211,7 +215,7 @@ def test_a_guest_sees_the_offers_the_clock_and_the_end_of_its_session(
             seen.append(
                 (self.nmi.n_steps, state.step, state.time, state.current_offer, self.ufun.reserved_value)
             )
-            return sao.SAOResponse(sao.ResponseType.REJECT_OFFER, (1, state.step))
+            return sao.SAOResponse(sao.ResponseType.REJECT_OFFER, (2, state.step + 1))
 
         def on_negotiation_start(self, state: Any) -> None:
             ends.append(self.ufun.reserved_value)
@@ -225,15 +229,15 @@ def test_a_guest_sees_the_offers_the_clock_and_the_end_of_its_session(
     assert tactic.respond(view._replace(outside=2), 2) == 4
     tactic.end_session(SessionResult((), ending, outcome, 3, 0))
     steps = 4 if deadline == 7 else 3  # one step is two rounds
-    assert seen == [(steps, 0, 0, (0, 1) if seat else None, 1.75), (steps, 1, 0.002, (0, 2), 3.5)]
-    assert ends == [1.75, (outcome and (1, 2), ending == "deadline", ending == "left", False, False)]
+    assert seen == [(steps, 0, 0, (1, 2) if seat else None, 1.75), (steps, 1, 0.002, (1, 3), 3.5)]
+    assert ends == [1.75, (outcome and (2, 3), ending == "deadline", ending == "left", False, False)]
 
 
 def test_a_guest_can_accept_or_leave_until_its_last_step(sao: Any) -> None:
     class Moody(sao.SAOCallNegotiator):
         def __call__(self, state: Any, dest: Any = None) -> Any:
-            kinds = {(0,): sao.ResponseType.END_NEGOTIATION, (1,): sao.ResponseType.ACCEPT_OFFER}
-            return sao.SAOResponse(kinds.get(state.current_offer, sao.ResponseType.REJECT_OFFER), (1,))
+            kinds = {(1,): sao.ResponseType.END_NEGOTIATION, (2,): sao.ResponseType.ACCEPT_OFFER}
+            return sao.SAOResponse(kinds.get(state.current_offer, sao.ResponseType.REJECT_OFFER), (2,))
 
     view = View(Space([Integer("a", 1, 3)]), Profile(range(3)), 0, 2, mine=[0, 0, 2])
     assert [guest(Moody).respond(view._replace(seat=1), offer) for offer in (0, 1)] == [
@@ -242,3 +246,86 @@ def test_a_guest_can_accept_or_leave_until_its_last_step(sao: Any) -> None:
     ]
     tactic = guest(Moody)
     assert [tactic.respond(view, offer) for offer in (None, 1)] == [1, 2]  # then it repeats its last offer
+
+
+ODD = Space(
+    [
+        Ordinal("mixed", [0, 0.5, 2]),
+        Ordinal("size", ["small", 7]),
+        Categorical("code", [30, 10]),
+        Categorical("insured", [True, False]),
+        Continuous("share", 0.1, 0.4, levels=4),
+        Integer("fixed", 5, 5),
+    ]
+)
+FILES = Path(__file__).parents[2] / "models" / "bargaining" / "bargains"
+BOAT = [str(FILES / name) for name in ("boat_captain.xml", "boat_owner.xml")]
+ADDITIVE = [
+    *("flat", "job-offer", "job-points", "pie(powers=[1, 0.5], reservation=0.3)", DOMAIN),
+    *(
+        "trade(value=80, cost=20)",
+        str(FILES / "flat.toml"),
+        {"name": "file", "path": str(FILES / "boat_domain.xml"), "profiles": BOAT, "rounds": 3},
+    ),
+    [[1, 0], [0.7, 0.7], [0, 1]],
+    Bargain(ODD, [Profile(np.arange(96) / 10 - 3), Profile(np.full(96, 0.7))]),
+]
+TABLES = ["supply-contract", Bargain(ODD, [Profile(np.arange(96) ** 2), Profile(-(np.arange(96) ** 0.5))])]
+
+
+def seen_by_guest(sao: Any, domain: Any) -> tuple[Any, list[Any]]:
+    """Return the session, and the guest's own utility function and that of its rival."""
+    functions = []
+
+    class Spy(sao.ToughNegotiator):
+        def on_negotiation_start(self, state: Any) -> None:
+            functions.extend([self.ufun, self.opponent_ufun])
+
+    model = Negotiation(domain=domain, tactic=guest(Spy), deadline=3, information="complete", rng=1)
+    return model.run().tables[0], functions
+
+
+@pytest.mark.parametrize("domain", ADDITIVE + TABLES)
+def test_a_guest_has_exactly_the_utilities_of_accord(sao: Any, domain: Any) -> None:
+    table, functions = seen_by_guest(sao, domain)
+    assert table.profiles[0].utilities[table.offers[0].outcome] == pytest.approx(table.profiles[0].best)
+    for ufun, profile in zip(functions, table.profiles, strict=True):
+        outcomes = list(ufun.outcome_space.enumerate())
+        assert list(map(table.space.index, outcomes)) == list(range(table.space.size))
+        assert len(set(map(ufun, outcomes))) == len(set(profile.levelled))  # ties stay ties
+        assert list(map(ufun, outcomes)) in (profile.utilities.tolist(), profile.levelled.tolist())
+        assert ufun(None) == profile.reservation
+        assert hasattr(ufun, "weights") == (domain not in TABLES)
+        if domain not in TABLES:
+            assert sum(ufun.weights) == pytest.approx(1)
+            doubled = ufun.scale_by(2)  # NegMAS computes it only from the weights and the values
+            assert list(map(doubled, outcomes)) == pytest.approx(2 * profile.utilities, abs=1e-9)
+
+
+def test_a_guest_sees_the_real_values_and_weights_and_can_change_them(sao: Any) -> None:
+    _, (ufun, _) = seen_by_guest(sao, "flat")
+    values = [issue.values for issue in ufun.outcome_space.issues]
+    assert values == [list(range(800, 1201, 20)), [1, 2, 3], ["none", "cat", "dog"]]
+    assert ufun.weights == pytest.approx([400 / 560, 80 / 560, 80 / 560])
+    assert ufun((810, 2, "dog")) == -np.inf
+    changed = deepcopy(ufun)
+    changed.weights[:] = [0, 0, 1]
+    assert (ufun((1000, 2, "dog")), changed((1000, 2, "dog"))) == (160, pytest.approx(380))
+
+
+def test_an_offer_of_levels_fails_the_run(sao: Any) -> None:
+    class Counter(sao.SAOCallNegotiator):
+        def __call__(self, state: Any, dest: Any = None) -> Any:
+            return sao.SAOResponse(sao.ResponseType.REJECT_OFFER, (0, 1))
+
+    runs = sweep("negotiation", {"domain": DOMAIN, "tactic": guest(Counter)}, workers=1, progress=False).runs
+    assert "has no value 0; its values are whole numbers from 1 to 4" in runs["error"][0]
+
+
+def test_a_guest_that_draws_from_a_set_of_texts_warns(sao: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+    settings = {"domain": "flat", "tactic": guest("MiCRONegotiator"), "deadline": 3}
+    monkeypatch.delenv("PYTHONHASHSEED", raising=False)
+    with pytest.warns(SettingWarning, match="set PYTHONHASHSEED=0"):
+        Negotiation(**settings).run()
+    monkeypatch.setenv("PYTHONHASHSEED", "0")
+    Negotiation(**settings).run()

@@ -72,6 +72,7 @@ SEALED = {
     "rivals": "chatterjee-samuelson",
     "procedure": "sealed-offers(k=1)",
 }
+GUEST = {"tactic": "negmas(agent=TopFractionNegotiator)", "rivals": "time-dependent(beta=2)"}
 THREE = {"network": "complete(n=3)", "domain": "random(issues=1, levels=9, parties=3)", "deadline": 9}
 LATER: dict[str, tuple[str, dict[str, Any]]] = {
     "one-price": ("market", {**CALL, "institution": "uniform-price", "network": "complete(n=22)"}),
@@ -88,6 +89,7 @@ LATER: dict[str, tuple[str, dict[str, Any]]] = {
     "trade-range": ("negotiation", {"domain": "trade(value=8000, cost=3000)"}),
     "sealed-k": ("negotiation", {"domain": "trade(value=70, cost=10)", **SEALED}),
     "ties": ("negotiation", {"domain": "flat"}),
+    "guest-values": ("negotiation", {**GUEST, "domain": "random(issues=3, levels=4)", "deadline": 19}),
     "tied-drafts": ("treaty", {"domain": "ties.toml", "network": "complete(n=2)"}),
     "second-breach": ("negotiation", {**THREE, "traitors": 2, "conduct": "breach"}),
     "repeated-lies": (
@@ -216,6 +218,9 @@ COMMITS = ["4da5140", "457ae360", "714d4108"]
 
 def released(name: str, place: Path) -> Path:
     writer = "commits" if name in COMMITS else "c6e0ccd0" if name in LATER else "714d4108"
+    if name == "guest-values":
+        pytest.importorskip("negmas")
+        writer += "_guests"
     file = "released_own_code.tar.xz" if name in OWN else f"released_{writer}.tar.xz"
     with tarfile.open(Path(__file__).with_name(file)) as archive:
         for member in archive:
