@@ -2,6 +2,7 @@
 
 import json
 import re
+from typing import Any
 
 __all__ = ["as_quotation", "split_answer"]
 
@@ -46,18 +47,23 @@ def split_answer(text: str, *, searches: bool = False) -> tuple[str, str]:
 
 def _final_object(text: str) -> slice | None:
     """Return the place of the last JSON object that ends a line, or else of the only one. Earlier ones are drafts."""
-    places: list[slice] = []
+    found: list[tuple[slice, Any]] = []
     end = 0
     while opening := _OPENING.search(text, end):
         try:
-            end = json.JSONDecoder().raw_decode(text, opening.start())[1]
-            places.append(slice(opening.start(), end))
+            value, end = json.JSONDecoder().raw_decode(text, opening.start())
+            found.append((slice(opening.start(), end), value))
         except json.JSONDecodeError as error:  # a draft must not replace a broken answer
-            places, end = [], max(error.pos, opening.end())
+            found, end = [], max(error.pos, opening.end())
         except (ValueError, RecursionError):
             return None
-    final = [place for place in places if len(places) == 1 or _LINE_END.match(text, place.stop)]
-    return final[-1] if final else None
+    final, chosen = None, dict[str, Any]()
+    for place, value in found:
+        if len(found) == 1 or _LINE_END.match(text, place.stop):
+            final, chosen = place, value
+        elif value != chosen and any(str(key) in chosen for key in value):
+            final = None  # another answer in a later sentence can be a correction or a remark
+    return final
 
 
 def as_quotation(text: str) -> str:
