@@ -12,17 +12,15 @@ __all__ = ["SingleSeat"]
 class SingleSeat(Env):  # type: ignore[misc]  # the types of Gymnasium are not read
     """The episodes of a PettingZoo environment with one agent. `call` has the arguments of `environment`."""
 
+    model = property(lambda self: self._episodes.model, doc="The run of the current episode.")
+    scenario = property(lambda self: self._episodes.scenario, doc="The settings, with the traitors' seats.")
+
     def __init__(self, episodes: Any, call: dict[str, Any]) -> None:
         self._episodes = episodes
         [self._agent] = episodes.possible_agents
         self.observation_space = episodes.observation_space(self._agent)
         self.action_space = episodes.action_space(self._agent)
         self.spec = EnvSpec(episodes.metadata["name"], "accord:environment", kwargs=call)
-
-    @property
-    def model(self) -> Any:
-        """The run of the current episode."""
-        return self._episodes.model
 
     def reset(self, *, seed: int | None = None, options: Any = None) -> tuple[Any, dict[str, Any]]:
         """Start an episode. Return the first observation and the info."""

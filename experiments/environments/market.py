@@ -16,7 +16,7 @@ from ...models.market.judge import kept
 from ...models.market.sealed import require_sealed
 from ...models.seeds import Seed
 from ..executors.block import status_of
-from . import Episodes, checked_seats
+from ._episodes import Episodes, checked_seats
 
 __all__ = ["MarketEnvironment"]
 
@@ -115,7 +115,7 @@ class MarketEnvironment(Episodes, ParallelEnv):  # type: ignore[misc]  # the typ
         if numbers.dtype.kind not in "iu" or not space.contains(numbers.astype(np.int64)):
             raise InputError(f"{name} got the action {quoted(action)}; use an action of {space}")
         own = numbers.ravel().tolist()[: len(session.claims[self._nodes[name]])]
-        return [(self._prices[0] + each - 1) * session.tick if each else nan for each in own]
+        return [(self._prices[0] + number - 1) * session.tick if number else nan for number in own]
 
     def _look(self) -> None:
         """Store what each learner knows before the next period."""

@@ -15,7 +15,7 @@ from ...models.bargaining.session import OpenMove
 from ...models.catalogue.negotiation import Negotiation
 from ...models.deals.deal import UNANSWERED
 from ...models.seeds import Seed
-from . import Episodes, checked_seats
+from ._episodes import Episodes, checked_seats
 
 __all__ = ["NegotiationEnvironment"]
 

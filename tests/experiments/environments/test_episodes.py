@@ -116,6 +116,11 @@ def test_the_rival_lies_also_if_the_names_of_the_nodes_are_numbers() -> None:
     assert env.model.traitors.tolist() == [1]
 
 
+def test_the_form_for_gymnasium_has_the_placement_for_a_sweep() -> None:
+    env = negotiation(gymnasium=True, traitors=1, conduct="bluff")
+    assert list(env.scenario.placement.nodes) == [1]
+
+
 @pytest.mark.parametrize(
     "make",
     [
