@@ -109,10 +109,9 @@ class GuestSession:
         drawing = (negmas.MiCRONegotiator, negmas.FastMiCRONegotiator, negmas.TopFractionNegotiator)
         texts = [value for issue in space.issues for value in issue.values if isinstance(value, str)]
         if texts and issubclass(kind, drawing) and not os.getenv("PYTHONHASHSEED", "").isdigit():
-            message = (
-                f"the guest {self._name} draws from a set of texts, such as {texts[0]!r}, so other processes"
-            )
-            warnings.warn(f"{message} cannot repeat its runs; set PYTHONHASHSEED=0", SettingWarning, 1)
+            cause = f"the guest {self._name} draws from a set of texts, such as {texts[0]!r}"
+            fix = "set PYTHONHASHSEED=0"
+            warnings.warn(f"{cause}, so other processes cannot repeat its runs; {fix}", SettingWarning, 1)
 
     def respond(self, view: View, offer: int | None) -> Act:
         """Return the guest's move. After the last step of NegMAS, the guest is not asked, and rejects the offer."""

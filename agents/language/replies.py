@@ -45,29 +45,20 @@ _EMPTY = Meaning("says that the account is empty ({said}); add credit", halts=Tr
 _RESERVED = Meaning("has too little free credit ({said}); add credit, or {lower}", waits=True, halts=True)
 _BUSY = Meaning("is busy or has a fault ({cause}); try later, or {lower}", waits=True)
 _NO_ACCESS = Meaning("refuses access to {model} ({cause}); {key}")
+_MOVED = Meaning("redirects the request (status {status}), and the key must not follow; correct {url}")
 _ABSENT = "cannot be reached ({said}); start it, or correct {url}"
 _MEANINGS = (  # patterns of the status and of words in the error; the first row that fits counts
     (LATE, "", Meaning("gave no answer in {seconds:g} s; raise ACCORD_LLM_TIMEOUT, or {lower}")),
     (UNREACHED, "", Meaning(_ABSENT)),
     (INTERRUPTED, "", Meaning(_ABSENT, waits=True)),
-    # OpenRouter has invalid_prompt as an error_type, which means a malformed message and no filter
-    ("200|40[03]", r"code\W+(invalid_prompt|content_filter)|content_policy_violation", _FILTERED),  # OpenAI
-    (
-        "200|40[03]",
-        r"flagged_input|request blocked: |content filtering policy",
-        _FILTERED,
-    ),  # OpenRouter, Anthropic
+    # OpenAI. OpenRouter has invalid_prompt as an error_type, which means a malformed message and no filter
+    ("200|40[03]", r"code\W+(invalid_prompt|content_filter)|content_policy_violation", _FILTERED),
+    ("200|40[03]", r"flagged_input|request blocked: ", _FILTERED),  # OpenRouter
+    ("200|40[03]", r"content filtering policy", _FILTERED),  # Anthropic
     ("200|40[03]", r"error_type\W+refusal", _REFUSAL),  # OpenRouter
-    (
-        ".*",
-        r"(spend|usage|billing_hard)_limit|your specified (workspace )?API usage",
-        _SPENT,
-    ),  # OpenAI, Anthropic
-    (
-        "40[23]",
-        r"openrouter_(key_limit|guardrail|workspace)|(key|budget) limit exceeded",
-        _SPENT,
-    ),  # OpenRouter
+    (".*", r"(spend|usage|billing_hard)_limit", _SPENT),  # OpenAI, Anthropic
+    (".*", r"your specified (workspace )?API usage", _SPENT),  # Anthropic
+    ("40[23]", r"openrouter_(key_limit|guardrail|workspace)|(key|budget) limit exceeded", _SPENT),
     ("429", r"quotaId\W+\w+PerDay|code\W+quota_exceeded", _SPENT),  # Gemini's daily quota, even with a pause
     ("4..", r"type\W+budget_exceeded", _SPENT),  # LiteLLM
     (402, r"^Retry-After|in_flight_budget", _RESERVED),  # OpenRouter reserves credit for open requests
@@ -76,11 +67,7 @@ _MEANINGS = (  # patterns of the status and of words in the error; the first row
     ("408|429|[5-9]..", "", _BUSY),
     ("40[13]", "", _NO_ACCESS),
     ("[12]..", "", Meaning("did not reply with a chat completion ({cause}); correct {url}, {ending}")),
-    (
-        "3..",
-        "",
-        Meaning("redirects the request (status {status}), and the key must not follow; correct {url}"),
-    ),
+    ("3..", "", _MOVED),
     (".*", "", Meaning("refuses the request for {model} ({cause}); {fix}")),
 )
 
