@@ -42,7 +42,7 @@ _FOLDERS = {
         "deal_prices defences negotiation_traces nemeses opinion_clusters opinions tactic_payoffs treaties"
     ),
     ("experiments", "experiments.designs"): (
-        "conditions design levels nesting parts plan planning precision sampling tables"
+        "design levels nesting parts plan planning precision sampling tables"
     ),
     ("experiments", "experiments.executors"): "block packet progress running",
     ("experiments", "experiments.folders"): (
@@ -57,6 +57,8 @@ _FOLDERS = {
     ("experiments", "experiments.user_code"): (
         "loading model_source own_modules own_parts provenance stored_files"
     ),
+    ("experiments", "models.spreadsheets"): "conditions",
+    ("experiments.designs", "models.spreadsheets"): "conditions",
     ("models", "models.bargaining"): "bargain domains genius procedures",
     ("models", "models.deals"): "deal inequality quotes",
     ("models", "models.dispatch"): "cases economic_dispatch",

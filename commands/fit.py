@@ -57,6 +57,10 @@ def fit(
             metavar="NAME", help="The sheet with the data, by its name or number, if the file is a workbook."
         ),
     ] = None,
+    where: Annotated[
+        str | None,
+        typer.Option(metavar="CONDITION", help="Use only these rows of the data, such as 'wave == 2'."),
+    ] = None,
     runs: Annotated[int, typer.Option(metavar="N", help="Number of runs for each setting.")] = 500,
     error: Annotated[
         float | None,
@@ -93,6 +97,7 @@ def fit(
         error=error,
         ignore=items_of(ignore),
         sheet=sheet,
+        where=where,
         seed=seed or 0,
         workers=workers,
         out=out or Path("results") / file_name(f"fit-{model.rpartition(':')[2].lower()}-{data.stem}"),

@@ -121,7 +121,7 @@ def sweep(
     where
         An expression on the factors, such as "traitors <= `network.n` - 2". The sweep runs only the points at which the
         expression is true. It can contain comparisons, `and`, `or`, `not`, `in`, arithmetic and searches in texts, as
-        in `DataFrame.query`. Names with a dot need backquotes. `accord.experiments.designs.conditions` lists the
+        in `DataFrame.query`. Names with a dot need backquotes. `accord.models.spreadsheets.conditions` lists the
         syntax.
     control
         For one or several factors, the level of the control, such as ``{"conduct": "honest"}``. The sweep then also

@@ -14,7 +14,6 @@ import pandas as pd
 from numpy.typing import ArrayLike
 
 from ...agents.errors import InputError, UnknownNameError, quoted
-from ...experiments.designs.conditions import evaluated
 from ...experiments.frames.columns import schema
 from ...experiments.frames.outcomes import (
     NO_OUTCOMES,
@@ -25,6 +24,7 @@ from ...experiments.frames.outcomes import (
     outcome_values,
 )
 from ...models.mesa_model import MesaModel
+from ...models.spreadsheets.conditions import evaluated
 from ..runs.quantities import quantities
 from ..statistics.endings import Outcome, at_steps, held, outcome_of
 from ..statistics.intervals import mean_interval, share_interval
@@ -258,7 +258,7 @@ def success_of(runs: pd.DataFrame, response: str) -> Outcome:
     response
         A property, such as "agreement", which must have held; a quantity that is true or false, such as "solved"; a
         column of truth values; or a condition on columns, such as "steps < 100", in the syntax of
-        `accord.experiments.designs.conditions`. Values at a step, as in "disagreement@4 < 0.1", need the frame of
+        `accord.models.spreadsheets.conditions`. Values at a step, as in "disagreement@4 < 0.1", need the frame of
         `with_steps`.
 
     Raises

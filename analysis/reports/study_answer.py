@@ -9,9 +9,9 @@ import pandas as pd
 
 from ...agents.errors import InputError, quoted
 from ...experiments.answer import Answer, Cell
-from ...experiments.designs.conditions import evaluated
 from ...experiments.frames.summary_names import ENDS
 from ...experiments.result import Result
+from ...models.spreadsheets.conditions import evaluated
 from ..drawing.labels import number, span
 from ..runs.outcomes import numbers, properties
 from ..runs.quantities import quantities

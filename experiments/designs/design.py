@@ -43,7 +43,7 @@ class Design:
     where
         An expression on the factors. The design keeps only the points at which the expression is true. Numbers and
         booleans keep their types, None is a missing value, and all other levels are compared as text. Write names with
-        a dot or a dash in backquotes. `accord.experiments.designs.conditions` lists the syntax.
+        a dot or a dash in backquotes. `accord.models.spreadsheets.conditions` lists the syntax.
     control
         The factors whose last level is the control. Each point then has a control point, at which these factors have
         their last level and all other factors have the same levels. Points that share their control point share its
@@ -211,7 +211,7 @@ class Design:
         """Return whether an expression is true, for every point of the full design."""
         import pandas as pd
 
-        from .conditions import evaluated
+        from ...models.spreadsheets.conditions import evaluated
 
         if self._size * len(where) > _MOST_WORK:
             raise InputError(

@@ -15,12 +15,13 @@ from ...agents.parameters import parse, read
 from ...agents.permissions import has_file
 from ...models.spreadsheets import SUFFIXES, Spreadsheet, checked_table
 from ...models.spreadsheets.decimals import is_amount, is_missing, with_points
+from ...models.spreadsheets.workbook import with_other_sheets
 from .levels import MOST_LEVELS, same_level
 
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["Points", "is_table", "path_and_sheet", "tabulated"]
+__all__ = ["Points", "is_table", "parts_of_table", "tabulated"]
 
 _MOST_BYTES: Final = 100_000_000
 _ERROR: Final = re.compile(r"#[A-Z/0]+[!?]?", re.IGNORECASE)  # such as #DIV/0! in a spreadsheet
@@ -49,23 +50,24 @@ def is_table(design: Any) -> bool:
     return text.lower().endswith(SUFFIXES) or text.startswith("file(") or has_file(text)
 
 
-def path_and_sheet(given: Any) -> tuple[str, str | None]:
-    """Return the path and the sheet of a table, which is a path, a text form or a mapping.
+def parts_of_table(given: Any) -> tuple[str, str | None, str | None]:
+    """Return the path, the sheet and the condition of a table, which is a path, a text form or a mapping.
 
-    >>> path_and_sheet("points.csv"), path_and_sheet("file(path=points.xlsx, sheet=2)")
-    (('points.csv', None), ('points.xlsx', '2'))
+    >>> parts_of_table("points.csv"), parts_of_table("file(path=points.xlsx, sheet=2, where='f > 1')")
+    (('points.csv', None, None), ('points.xlsx', '2', 'f > 1'))
     """
     if not isinstance(given, Mapping):
         text = fspath(given)
         if not (text.startswith("file(") and text.endswith(")")):
-            return text, None
+            return text, None, None
         _, values, named = parse(text)
         given = dict(zip(("path", "sheet", "further"), values, strict=False)) | named
-    for key in given.keys() - {"name", "path", "sheet"}:
-        raise UnknownNameError("parameter of a table", key, ("path", "sheet"))
+    for key in given.keys() - {"name", "path", "sheet", "where"}:
+        raise UnknownNameError("parameter of a table", key, ("path", "sheet", "where"))
     if "path" not in given:
         raise InputError("the table has no path; write file(path=FILE, sheet=SHEET)")
-    return str(given["path"]), None if given.get("sheet") is None else str(given["sheet"])
+    sheet, where = (None if given.get(key) is None else str(given[key]) for key in ("sheet", "where"))
+    return str(given["path"]), sheet, where
 
 
 def tabulated(
@@ -87,21 +89,26 @@ def tabulated(
         If a column is unknown and no index, a value is missing, two rows are equal, or there are more than a million
         rows. The message names the column and the row.
     """
-    known, objects = list(factors), None
-    if isinstance(table, str | PathLike | Mapping):
-        name, chosen = path_and_sheet(table)
-        file = checked_table(name, _MOST_BYTES, "a file with fewer points")
-        sheet, title = Spreadsheet.of(file, known, sheet=chosen, most=_MOST_BYTES), file.name
-    else:
-        name = title = "the table"
-        sheet, objects = _of_frame(table, known, name)
+    known = list(factors)
+    if not isinstance(table, str | PathLike | Mapping):
+        return _points(*_of_frame(table, known, "the table"), known, "the table")
+    name, chosen, where = parts_of_table(table)
+    file = checked_table(name, _MOST_BYTES, "a file with fewer points")
+    with with_other_sheets(file, chosen):
+        return _points(
+            Spreadsheet.of(file, known, sheet=chosen, most=_MOST_BYTES).chosen(where), None, known, name
+        )
+
+
+def _points(sheet: Spreadsheet, objects: dict[str, list[Any]] | None, known: list[str], name: str) -> Points:
+    """Return the points of a table. `objects` has the columns of a data frame."""
     if len(sheet.rows) > MOST_LEVELS:
         raise InputError(
             f"{name} has {len(sheet.rows)} points and can have at most {MOST_LEVELS}; split the sweep"
         )
     unused = [each for each in sheet.columns if each.partition(".")[0] not in known]
     for column in unused:
-        if not sheet.is_index(column):
+        if not sheet.is_index(column) and column not in sheet.tested:
             close = get_close_matches(column.lower(), known, 1)
             raise InputError(
                 f"{name}: the column {quoted(column)} is not a parameter of the model; "
@@ -130,7 +137,7 @@ def tabulated(
             )
     texts = [column for column, levels in points.items() if any(isinstance(each, str) for each in levels)]
     if notes := (*sheet.notes_with(unused), *sheet.notes_on_names(*texts)):
-        points.notes = (f"notes on {title}: {'; '.join(notes)}",)
+        points.notes = (f"notes on {sheet.file.name}: {'; '.join(notes)}",)
         getLogger(__name__).warning("%s", *points.notes)
     return points
 

@@ -17,4 +17,7 @@ def reason_against(weight: float) -> str:
     """Return the reason why a negative weight is rejected; empty for other weights."""
     if not weight < 0:
         return ""
-    return " (a weight is the strength of a link; for negative influence, use a trust matrix as `weights`)"
+    return (
+        " (a weight is the strength of a link; for negative influence, use a trust matrix as `weights`; in a table, "
+        "where='weight > 0' keeps only the positive links)"
+    )

@@ -21,9 +21,12 @@ from ...agents.errors import InputError
 from ...agents.fields import index_names
 from .. import files
 from ..spreadsheets import SUFFIXES as TABLES
+from ..spreadsheets import Spreadsheet
 from ..spreadsheets.decimals import is_amount, with_points
 from ..spreadsheets.sheet import Sheet
 from ..spreadsheets.sources import refuse_sheet
+from ..spreadsheets.workbook import with_other_sheets
+from .formats.columns import Asked
 from .formats.data_frames import matrix_in_frame
 from .formats.matrix import array_in, matrix_in
 from .formats.recognition import suffix_by_content
@@ -207,20 +210,22 @@ def digest(path: str) -> str:
     return files.digest(files.checked_path(path, _LIMITS, ""))
 
 
-def read(path: str, sheet: str | None = None) -> TrustMatrix:
+def read(path: str, sheet: str | None = None, where: str | None = None) -> TrustMatrix:
     """Read a trust matrix from a file.
 
     A table, which can be a `sheet` of a workbook, can have the names of the parties above and on the left. Other
     formats are Matrix Market (.mtx), and matrices saved with numpy.save or scipy.sparse.save_npz.
+    `where` chooses the rows of one of several matrices. The columns that it names do not belong to the matrix.
     """
-    return _read(path, sheet, digest(path))
+    return _read(path, sheet, where, digest(path))
 
 
 @lru_cache(maxsize=4)
-def _read(path: str, sheet: str | None, _content: str) -> TrustMatrix:
+def _read(path: str, sheet: str | None, where: str | None, _content: str) -> TrustMatrix:
     file = files.checked_path(path, _LIMITS, "")
     try:
-        return TrustMatrix(*_entries(file, path, sheet))
+        with with_other_sheets(file, sheet, "weights."):
+            return TrustMatrix(*_entries(file, path, sheet, where))
     except InputError:
         raise
     except Exception as error:  # the libraries raise many types of errors for malformed files
@@ -229,7 +234,7 @@ def _read(path: str, sheet: str | None, _content: str) -> TrustMatrix:
         ) from None
 
 
-def of_frame(frame: Any) -> tuple[Any, Sequence[str] | None]:
+def of_frame(frame: Any, where: str | None = None) -> tuple[Any, Sequence[str] | None]:
     """Return the entries of a data frame and the names of the parties, which are None if the frame has no names.
 
     Raises
@@ -237,6 +242,11 @@ def of_frame(frame: Any) -> tuple[Any, Sequence[str] | None]:
     InputError
         If the rows and the columns have different names.
     """
+    if where is not None:
+        chosen = Spreadsheet.of_frame(frame).chosen(where)
+        frame = frame.iloc[chosen.lines].drop(columns=[*chosen.tested], errors="ignore")
+        if frame.index.nlevels > 1:
+            frame = frame.droplevel([name for name in frame.index.names[:-1] if name in chosen.tested])
     rows, columns = index_names(frame), index_names(frame.T)
     is_plain = frame.shape[0] == frame.shape[1] and all(kind.kind in "biuf" for kind in frame.dtypes)
     if not is_plain and (found := matrix_in_frame(frame)) is not None and not issparse(found[0]):
@@ -253,17 +263,21 @@ def of_frame(frame: Any) -> tuple[Any, Sequence[str] | None]:
     return frame.to_numpy()[:, [columns.index(row) for row in rows]], rows
 
 
-def _entries(file: Path, name: str, sheet: str | None) -> tuple[Any, ...]:
+def _entries(file: Path, name: str, sheet: str | None, where: str | None) -> tuple[Any, ...]:
     """Return the arguments of `TrustMatrix` for the matrix in a file."""
     suffix = suffix_by_content(file) or file.suffix.lower()
     if suffix in (".npy", ".npz", ".mtx"):
         from scipy.io import mmread
 
         refuse_sheet(file, sheet)
+        Asked(where=where).refuse(file, "no table")
         if suffix == ".mtx":
             return mmread(BytesIO(files.text(file).encode()), spmatrix=False), name
         return matrix_in(file) if is_zipfile(file) else array_in(file), name
     table, plain = rows_of(file, sheet), None
+    if where is not None:
+        header = None if all(map(is_amount, table.rows[0])) else table.rows[0]
+        table = table.chosen(where, header, drop=True)
     for reading in _readings(table):
         if (numbers := _numbers(reading)) is not None:
             if numbers.shape[0] == numbers.shape[1]:

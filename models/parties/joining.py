@@ -19,6 +19,7 @@ from ..networks.names import plain_id, spelled_like
 from ..networks.network import SELF_WEIGHT, Network
 from ..networks.roster import Roster
 from ..networks.topologies import Topology, held_connected
+from ..spreadsheets.decimals import is_error
 from ..spreadsheets.spelling import notes_on_spelling
 from .gaps import listed, without_gaps
 from .keys import best_column, is_id, is_matrix, name_columns
@@ -74,7 +75,8 @@ class Join:
         # the ids in a user's list of edges are names, but those of a generated network are not
         own: Any = source if source is not None and name_of(type(source)) in ("file", "given") else None
         spelled = {name: roster.column(name) for name in read if name not in (network.attributes or {})}
-        seats = _Seats.of(network, table, own, {*read, *filter(None, spelled.values())})
+        with table.reading("parties"):
+            seats = _Seats.of(network, table, own, {*read, *filter(None, spelled.values())})
         network = seats.network
         sources = {each: each for each in roster.columns if each not in (seats.names, "index")}
         respelled = {name: column for name, column in spelled.items() if column in sources}
@@ -83,6 +85,8 @@ class Join:
         attributes = dict(network.attributes or {})
         for attribute, column in sources.items():
             values = roster.values(str(column))
+            if attribute in read:
+                _refuse_errors(roster, str(column), seats.rows)
             attributes[attribute] = tuple(values[row] for row in seats.rows)
         name = f"{network.name} with {roster.name}"  # errors about attributes then lead to both inputs
         joined: Network = (
@@ -206,9 +210,19 @@ def innermost(topology: Topology) -> Topology:
     return innermost(inner) if isinstance(inner, Topology) else topology
 
 
+def _refuse_errors(roster: Roster, column: str, rows: Sequence[int]) -> None:
+    entries = roster.columns[column]
+    for row in (row for row in rows if is_error(entries[row])):
+        raise InputError(
+            f"{roster.name}: party {row + 1} has {entries[row]} in the column {quoted(column)}; correct the formula, "
+            "or open and save the workbook if it has no saved value"
+        )
+
+
 def _names(roster: Roster, column: str) -> list[str]:
     """Return the names in a column, or raise InputError if one is missing or occurs twice."""
     entries = roster.columns[column]
+    _refuse_errors(roster, column, range(roster.n))
     if None in entries:
         raise InputError(
             f"{roster.name}: party {entries.index(None) + 1} has no name in the column {quoted(column)}; add the name, "

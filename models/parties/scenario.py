@@ -26,6 +26,7 @@ from ..placements import Placement
 from ..placements.attribute import Attribute
 from ..placements.given import Given
 from ..scenario import Scenario
+from ..spreadsheets.choice import names_in
 from .gaps import listed
 from .hooks import Calls, conduct_calls, ignored_hooks
 from .joining import Join, WithParties, innermost
@@ -261,7 +262,9 @@ class PartyScenario(Scenario):
 
     def reading_notes(self, others: Sequence[Scenario] = ()) -> list[str]:
         """Return how tables were read, who gets the values of lists, and which rows and columns are not used."""
-        notes = [note for part in table_parts(self) for note in notes_on(part)]
+        notes = super().reading_notes(others) + [
+            note for part in table_parts(self) for note in notes_on(part)
+        ]
         lists, placement = dict(self._lists()), self.__dict__.get("placement")
         ids = placement.nodes[: self.__dict__.get("traitors", 1)] if isinstance(placement, Given) else ()
         network = self.__dict__.get("network")
@@ -285,6 +288,7 @@ class PartyScenario(Scenario):
             joined = self._joined()
             scenarios = [each for each in (self, *others) if isinstance(each, PartyScenario)]
             read = {name for each in scenarios for _, name in each._read_attributes()}
+            read |= {*names_in(self.table.where or "")}
             read |= {self.table.roster.column(name) or name for name in read}
             notes += joined.notes
             if unused := [column for column in joined.columns if column not in read]:

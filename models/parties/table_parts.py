@@ -5,6 +5,7 @@ The table is a file or a data frame. A data frame becomes a `Roster`, so that a 
 
 from abc import ABC, abstractmethod
 from collections.abc import Collection, Iterator
+from contextlib import AbstractContextManager, nullcontext
 from functools import lru_cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, ClassVar
@@ -18,6 +19,7 @@ from .. import files
 from ..networks.roster import Roster
 from ..networks.stored import find, keep
 from ..spreadsheets import Spreadsheet, checked_table
+from ..spreadsheets.workbook import with_other_sheets
 
 __all__ = [
     "Frame",
@@ -27,14 +29,16 @@ __all__ = [
     "notes_on",
     "roster_of",
     "table_parts",
-    "with_sheet_advice",
 ]
 
 
 class FromTable(Parameters, ABC):
     """Base of the parts that read a table."""
 
-    optional: ClassVar[tuple[str, ...]] = ("sheet", "missing")
+    if TYPE_CHECKING:
+        where: str | None = None
+
+    optional: ClassVar[tuple[str, ...]] = ("sheet", "missing", "where")
     """The parameters that are in the canonical form only if they are given. Recorded runs thus keep their identity."""
 
     @property
@@ -51,6 +55,14 @@ class FromTable(Parameters, ABC):
     @abstractmethod
     def summary(self) -> str:
         """One line with the name of the table, its size and the notes."""
+
+    def reading(self, part: str) -> AbstractContextManager[None]:
+        """Return a block in which a refusal names the other sheets of a workbook. `part` is the model's parameter."""
+        return (
+            with_other_sheets(self.file, self.sheet, f"{part}.")
+            if isinstance(self, FromFile)
+            else nullcontext()
+        )
 
     def canonical(self) -> dict[str, Any]:
         whole = super().canonical()
@@ -79,7 +91,8 @@ class FromFile(FromTable):
 
     def spreadsheet(self, known: Collection[str], *, respell: bool = True) -> Spreadsheet:
         """Return the table. `Spreadsheet.of` explains the parameters."""
-        return Spreadsheet.of(self.file, known, sheet=self.sheet, most=self.most_bytes, respell=respell)
+        table = Spreadsheet.of(self.file, known, sheet=self.sheet, most=self.most_bytes, respell=respell)
+        return table.chosen(self.where)
 
     def canonical(self) -> dict[str, Any]:
         return {**super().canonical(), "sha256": files.digest(self.file)}
@@ -126,7 +139,7 @@ class FromFrame(FromTable):
 
     def spreadsheet(self, known: Collection[str]) -> Spreadsheet:
         """Return the table, with the usual names of columns in the spelling of `known`."""
-        return self.frame.spreadsheet().named(known)
+        return self.frame.spreadsheet().named(known).chosen(self.where)
 
     def canonical(self) -> dict[str, Any]:
         """Return the digest of the table instead of its entries."""
@@ -149,12 +162,6 @@ class FromFrame(FromTable):
 
     def __hash__(self) -> int:
         return hash(self.frame.digest)
-
-
-def with_sheet_advice(message: str, table: Spreadsheet, part: str) -> InputError:
-    """Return an error about the columns of a table. It says if a workbook has other sheets."""
-    notes = (note.replace("sheet=", f"{part}.sheet=") for note in table.notes if "sheet=NAME" in note)
-    return InputError("; ".join([message, *notes]))
 
 
 def table_parts(part: Parameters) -> Iterator[FromTable]:

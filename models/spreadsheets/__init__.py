@@ -4,7 +4,8 @@
 reads the numbers. Each kind of table decides only what its columns mean. `docs/tables.md` has the rules for users.
 """
 
+from .choice import Where
 from .sources import SUFFIXES, SheetName, checked_table
 from .spreadsheet import Spreadsheet
 
-__all__ = ["SUFFIXES", "SheetName", "Spreadsheet", "checked_table"]
+__all__ = ["SUFFIXES", "SheetName", "Spreadsheet", "Where", "checked_table"]

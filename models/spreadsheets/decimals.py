@@ -17,6 +17,7 @@ __all__ = [
     "decimal_signs",
     "has_two_readings",
     "is_amount",
+    "is_error",
     "is_missing",
     "is_number",
     "number_in",
@@ -102,6 +103,13 @@ def decimal_signs(text: str) -> str:
     (',', '.,', '.')
     """
     return _parts(text)[1]
+
+
+def is_error(entry: object) -> bool:
+    """Return whether an entry is the error of a formula, such as #REF!. #N/A stands for a missing entry."""
+    return (
+        isinstance(entry, str) and entry[:1] == "#" and re.fullmatch(r"#[A-Z/0]+!|#NAME\?", entry) is not None
+    )
 
 
 def is_missing(text: str) -> bool:

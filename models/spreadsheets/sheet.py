@@ -11,7 +11,7 @@ from collections.abc import Callable, Collection, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property
-from io import BytesIO
+from io import BytesIO, StringIO
 from itertools import islice
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final, NoReturn
@@ -20,8 +20,10 @@ import numpy as np
 
 from ...agents.errors import InputError
 from .. import files
-from .decimals import currency_of, has_two_readings, is_amount, with_points
+from .choice import choose
+from .decimals import currency_of, has_two_readings, is_amount, is_error, with_points
 from .decimals import is_number as is_number
+from .footnotes import LAST_ROWS, footnotes
 from .header import Known, further_headers, is_data, place_of_header, shown
 from .separators import blanks_agree, separator_of, split, stray_separator
 from .sources import refuse_other_formats, refuse_sheet, text_of
@@ -58,6 +60,8 @@ class Sheet:
         Whether the header stood behind a #.
     is_typed
         Whether the numbers are as a person or a program wrote them in a text file, and not those of a workbook.
+    left
+        Number of empty columns of a workbook before the text. They count in the numbers of the columns.
     """
 
     file: Path
@@ -67,6 +71,7 @@ class Sheet:
     notes: tuple[str, ...] = ()
     had_comment_sign: bool = False
     is_typed: bool = False
+    left: int = 0
 
     @classmethod
     def of(
@@ -96,9 +101,10 @@ class Sheet:
             A function that changes the text after the comments, before it is split.
         """
         notes: tuple[str, ...] = ()
-        is_typed = not is_workbook(file)
+        is_typed, left = not is_workbook(file), 0
         if not is_typed:
-            (text, notes), separator = workbook_text(file, sheet, most or files.MOST_UNPACKED), "\t"
+            (text, notes, left), separator = workbook_text(file, sheet, most or files.MOST_UNPACKED), "\t"
+            notes = tuple(note for note in notes if sheet is None or "sheet=NAME" not in note)
         else:
             refuse_sheet(file, sheet)
             refuse_other_formats(file)
@@ -111,6 +117,8 @@ class Sheet:
                 named := re.fullmatch(r'(?i)"?sep=([^\w"])"?[,;]*', match.group().strip(" "))
             ):
                 separator = named[1]  # Excel reads this line
+            elif is_error(line.partition("\t")[0]):
+                break
             elif line[0] in "#%" and not re.match(r"#[^#,;\t]*[,;\t]\s*#", line):  # two hashtags are an edge
                 comments.append(line)
             else:
@@ -130,7 +138,21 @@ class Sheet:
             text = re.sub(r"(?<!['\"])#(?!N/A\b).*" if not has_header else r"(?m)^[ \t]*#.*", "", text)
         if chosen is None and "%" in text:
             text = re.sub(r"^[ \t]*+%.*", "", text, flags=re.MULTILINE)
-        return cls(file, text, tuple(comments), None if chosen == " " else chosen, notes, is_typed=is_typed)
+        chosen = None if chosen == " " else chosen
+        return cls(
+            file, text, tuple(comments), chosen, notes, is_typed=is_typed, left=left
+        )._without_footnotes()
+
+    def _without_footnotes(self) -> "Sheet":
+        """Return the sheet without the footnotes below its table."""
+        lines = self.text[-_BLOCK:].rstrip().split("\n")[-LAST_ROWS:]
+        count, notes = footnotes([split(line, self.separator) for line in lines])
+        cut = "\n".join(lines[len(lines) - count :])
+        if not notes or cut.count('"') % 2:  # the lines can be the end of a long entry
+            return self
+        return replace(
+            self, text=self.text.rstrip().removesuffix(cut) if cut else self.text, notes=(*self.notes, *notes)
+        )
 
     @cached_property
     def rows(self) -> list[list[str]]:
@@ -258,6 +280,27 @@ class Sheet:
         lines = self.text.split("\n", last)
         lines[first - 1 : last] = [""] * (last - first + 1)
         return replace(self, text="\n".join(lines), notes=(*self.notes, note))
+
+    def chosen(self, where: str, header: list[str] | None, *, drop: bool = False) -> "Sheet":
+        """Return the sheet with the rows for which a condition is true. With `drop`, it lacks the condition's columns.
+
+        `header` has the names of the columns, if the first row is no data. The rows keep their lines.
+        """
+        numbered, skipped = [*self.numbered_rows()], int(header is not None)
+        rows = [row for _, row in numbered]
+        choice = choose(self.file, header or [""] * len(rows[0]), rows[skipped:], where, self.left)
+        old = self.text.split("\n")
+        lines = [""] * len(old)
+        for place, row in (choice.rows | ({-1: rows[0]} if skipped else {})).items():
+            end, before = numbered[place + skipped]
+            start = end - 1 - "".join(before).count("\n")
+            lines[start:end] = old[start:end]
+            if drop or row != before:
+                entries = [entry for at, entry in enumerate(row) if not drop or at not in choice.columns]
+                csv.writer(text := StringIO(), delimiter=self.separator or " ").writerow(entries)
+                lines[start] = text.getvalue().removesuffix("\r\n")
+                lines[start + 1 : end] = [""] * (end - start - 1)
+        return replace(self, text="\n".join(lines), notes=(*self.notes, choice.note))
 
     def trimmed(self) -> "Sheet":
         """Return the sheet without empty rows, and without empty columns on the right."""

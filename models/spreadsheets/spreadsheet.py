@@ -3,13 +3,15 @@
 import re
 from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final, Self
 
 from ...agents.errors import InputError, quoted, shortened
 from ...agents.fields import index_names
+from .choice import choose
 from .decimals import currency_of, has_two_readings, is_amount, reason_against_comma, with_points
+from .footnotes import LAST_ROWS, footnotes
 from .header import further_headers, has_words_above_numbers, is_data, shown
 from .sheet import Sheet
 from .sources import SUFFIXES
@@ -50,6 +52,10 @@ class Spreadsheet:
         What the user must know about the reading, such as the rows that were left out.
     labels
         The index of a data frame; None for a file.
+    left
+        Number of empty columns of a workbook before the table.
+    tested
+        The columns that the condition on the rows names.
     """
 
     file: Path
@@ -59,6 +65,8 @@ class Spreadsheet:
     rows: list[list[str]]
     notes: tuple[str, ...] = ()
     labels: Sequence[Any] | None = None
+    left: int = 0
+    tested: tuple[str, ...] = ()
 
     @classmethod
     def of(
@@ -132,7 +140,7 @@ class Spreadsheet:
                     "each column",
                 )
             row.extend([""] * (len(names) - len(row)))
-        return cls(file, first, names, [line for line, _ in found], rows, notes).named(
+        return cls(file, first, names, [line for line, _ in found], rows, notes, left=text.left).named(
             known if respell else ()
         )
 
@@ -153,9 +161,11 @@ class Spreadsheet:
         elif index_names(frame) is not None and ROW_NAMES not in names:
             names, columns = [ROW_NAMES, *names], [_texts(frame.index), *columns]
         rows = [list(row) for row in zip(*columns, strict=True)]
+        below, told = footnotes([names, *rows][-LAST_ROWS:])
+        rows = rows[: len(rows) - below]
         start = further_headers(rows[:_SAMPLE])
         count, note = totals(rows[start:])
-        notes = (f"{start} further header row{'s' * (start > 1)} left out" if start else "", note)
+        notes = (f"{start} further header row{'s' * (start > 1)} left out" if start else "", note, *told)
         places = range(start, len(rows) - count)
         table = cls(
             Path(name),
@@ -179,7 +189,7 @@ class Spreadsheet:
                 names[place] = name if name in known else _spelled(name, forms)
             elif any(entries) and not (is_unique and all(map(str.isdecimal, entries))):
                 is_first = place == 0 and is_unique and ROW_NAMES not in self.columns
-                names[place] = ROW_NAMES if is_first else f"column {place + 1}"
+                names[place] = ROW_NAMES if is_first else f"column {self.left + place + 1}"
         counts, seen = Counter(names.values()), Counter[str]()
         for place, name in names.items():
             if counts[name] > 1:
@@ -198,7 +208,15 @@ class Spreadsheet:
         rows = (
             self.rows if len(names) == len(self.columns) else [[row[at] for at in names] for row in self.rows]
         )
-        return type(self)(self.file, self.first, [*names.values()], self.lines, rows, notes, self.labels)
+        return replace(self, columns=[*names.values()], rows=rows, notes=notes)
+
+    def chosen(self, where: str | None) -> Self:
+        """Return the table with the rows for which a condition is true; all rows if there is none."""
+        if where is None:
+            return self
+        rows, tested, note = choose(self.file, self.columns, self.rows, where, self.left)
+        lines, names = [self.lines[row] for row in rows], tuple(self.columns[place] for place in tested)
+        return replace(self, lines=lines, rows=[*rows.values()], notes=(*self.notes, note), tested=names)
 
     def entries(self, column: str) -> list[str]:
         """Return the entries of a column."""
@@ -229,7 +247,7 @@ class Spreadsheet:
 
     def notes_with(self, unused: Iterable[str]) -> tuple[str, ...]:
         """Return the notes, and one more that names the columns that the reader does not use."""
-        names = [f"{name:.40}" for name in unused]
+        names = [f"{name:.40}" for name in unused if name not in self.tested]
         more = f" and {len(names) - _SHOWN} more" if len(names) > _SHOWN else ""
         return (*self.notes, f"columns not used: {', '.join(names[:_SHOWN])}{more}") if names else self.notes
 

@@ -9,7 +9,8 @@ import json
 import subprocess
 import sys
 import unicodedata
-from contextlib import suppress
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from functools import lru_cache
 from io import StringIO
 from pathlib import Path
@@ -20,7 +21,7 @@ from ...agents.errors import InputError, UnknownNameError, quoted, shortened
 from ..files.unpacking import ZIP
 from .decimals import has_two_readings
 
-__all__ = ["MOST_BYTES", "MOST_CELLS", "SUFFIXES", "is_workbook", "workbook_text"]
+__all__ = ["MOST_BYTES", "MOST_CELLS", "SUFFIXES", "is_workbook", "with_other_sheets", "workbook_text"]
 
 SUFFIXES: Final = (".xlsx", ".xlsm", ".xlsb", ".xls", ".ods")
 MOST_BYTES: Final = 256 * 2**20
@@ -42,8 +43,10 @@ def is_workbook(file: Path) -> bool:
     return start == _OLD or (start == ZIP and not _PARTS.isdisjoint(_sizes(file)))
 
 
-def workbook_text(file: Path, sheet: str | None, most: int) -> tuple[str, tuple[str, ...]]:
-    """Return a sheet as text with tabs between its columns, and notes. Each row of the sheet is a line.
+def workbook_text(file: Path, sheet: str | None, most: int) -> tuple[str, tuple[str, ...], int]:
+    """Return a sheet as text with tabs between its columns, notes, and the number of empty columns on its left.
+
+    Each row of the sheet is a line. The last note names the other sheets, if there are any.
 
     Parameters
     ----------
@@ -64,30 +67,45 @@ def workbook_text(file: Path, sheet: str | None, most: int) -> tuple[str, tuple[
         raise InputError(
             f"{file}: the unpacked workbook has {size:.2g} bytes, and the limit is {MOST_BYTES:.2g}; {_ADVICE}"
         )
-    text, notes = _read(file.absolute(), sheet, state.st_mtime_ns, state.st_size)
+    text, notes, left = _read(file.absolute(), sheet, state.st_mtime_ns, state.st_size)
     if len(text) > most:
         raise InputError(f"{file}: the sheet has more than {most:.2g} characters; use a part of it")
-    return text, notes
+    return text, notes, left
+
+
+@contextmanager
+def with_other_sheets(file: Path, sheet: str | None, prefix: str = "") -> Iterator[None]:
+    """Add the notes on a workbook to each refusal inside the block. `prefix` precedes the parameter `sheet`."""
+    notes: tuple[str, ...] = ()
+    try:
+        notes = workbook_text(file, sheet, sys.maxsize)[1] if is_workbook(file) else ()
+        yield
+    except InputError as error:
+        message = "; ".join([str(error), *(note for note in notes if note[-30:] not in str(error))])
+        if not notes and "sheet=NAME" not in message:
+            raise
+        raise InputError(message.replace(" sheet=NAME", f" {prefix}sheet=NAME")) from None
 
 
 @lru_cache(maxsize=4)
-def _read(file: Path, sheet: str | None, _changed: int, _size: int) -> tuple[str, tuple[str, ...]]:
+def _read(file: Path, sheet: str | None, _changed: int, _size: int) -> tuple[str, tuple[str, ...], int]:
     found = _answer(file, sheet)
     if "name" not in found:
         if sheet is None:
             raise InputError(f"{file}: the workbook is empty; choose a file with content")
         raise InputError(f"{file}: {UnknownNameError('sheet', sheet, found['names'], most=200)}")
+    others = shortened(", ".join(name for name in found["names"] if name != found["name"]))
+    advice = [f"sheet {quoted(found['name'])} read; sheet=NAME chooses another: {others}"] if others else []
     if found["rows"] is None:
-        raise InputError(
-            f"{file}: the sheet {quoted(found['name'])} has more than {MOST_CELLS:,} cells; delete distant cells, or "
-            f"{_ADVICE}"
+        reason = (
+            f"{file}: the sheet {quoted(found['name'])} is damaged, or has more than {MOST_CELLS:,} cells; delete "
+            f"distant cells, or {_ADVICE}"
         )
+        raise InputError("; ".join([reason, *advice]))
     text = StringIO()
-    text.write("\n" * found["above"])
+    text.write("\n" * found["start"][0])
     csv.writer(text, delimiter="\t", lineterminator="\n").writerows(map(_entry, row) for row in found["rows"])
-    others = [name for name in found["names"] if name != found["name"]] if sheet is None else []
-    note = f"sheet {quoted(found['name'])} read; sheet=NAME chooses another: {shortened(', '.join(others))}"
-    return unicodedata.normalize("NFC", text.getvalue()), (note,) if others else ()
+    return unicodedata.normalize("NFC", text.getvalue()), (*found["notes"], *advice), found["start"][1]
 
 
 def _answer(file: Path, sheet: str | None) -> dict[str, Any]:
@@ -96,10 +114,9 @@ def _answer(file: Path, sheet: str | None) -> dict[str, Any]:
     words = [sys.executable, "-P", str(program), str(file), sheet or "", str(MOST_CELLS), str(_MEMORY)]
     found: dict[str, Any] = {"error": "it is damaged, or a sheet has very distant cells"}
     with suppress(subprocess.SubprocessError, ValueError):
-        done = subprocess.run(
-            words, stdin=subprocess.DEVNULL, capture_output=True, timeout=_SECONDS, check=True
-        )
-        found = json.loads(done.stdout)
+        done = subprocess.run(words, stdin=subprocess.DEVNULL, capture_output=True, timeout=_SECONDS)
+        answers = [*map(json.loads, done.stdout.splitlines())]
+        found = next((answer for answer in answers[::-1] if "name" in answer), [found, *answers][-1])
     if "missing" in found:
         raise InputError(
             f"{file}: workbooks need a further package; install it with: pip install python-calamine"

@@ -1,14 +1,20 @@
 """A program that prints the cells of one sheet of a workbook as JSON. `workbook.py` starts it.
 
 Its arguments are the path, the name or the number of the sheet, and the limits of cells and memory. It imports nothing
-of accord, so that it starts quickly.
+of accord, so that it starts quickly. Each line of its output replaces the one before, so that the names of the sheets
+survive a crash.
 """
 
 import json
+import re
 import sys
+from collections.abc import Iterator
 from contextlib import suppress
+from functools import reduce
 from pathlib import Path
 from typing import Any
+from xml.etree.ElementTree import fromstring, iterparse
+from zipfile import BadZipFile, ZipFile
 
 __all__: list[str] = []
 
@@ -22,18 +28,109 @@ def _cells(path: str, wanted: str, most: int) -> dict[str, Any]:
     sheets = [each for each in book.sheets_metadata if each.typ == SheetTypeEnum.WorkSheet]
     names = [each.name for each in sheets]
     shown = [each.name for each in sheets if each.visible == SheetVisibleEnum.Visible]
+    parts = _parts(path)
     if wanted:
         chosen = [name for name in names if name == wanted]
         chosen += [name for name in names if name.casefold() == wanted.casefold()]
         chosen += [name for number, name in enumerate(names, 1) if str(number) == wanted]
+    elif parts:
+        chosen = names = [name for name in shown if _has(path, parts[name], rb"[<:](?:v|is|f)[ >]")]
     else:
         chosen = names = [name for name in shown if book.get_sheet_by_name(name).start is not None]
     if not chosen:
         return {"names": names}
-    sheet = book.get_sheet_by_name(chosen[0])
-    size = sheet.height * sheet.width
-    rows = sheet.to_python() if size <= most else None
-    return {"names": names, "name": chosen[0], "above": (sheet.start or (0, 0))[0], "rows": rows}
+    for name in chosen:
+        found: dict[str, Any] = {"names": names, "name": name, "rows": None}
+        print(json.dumps(found), flush=True)  # noqa: T201
+        sheet = book.get_sheet_by_name(name)
+        if sheet.height * sheet.width > most:
+            return found
+        errors = [*_errors(path, parts[name])] if parts else []
+        if wanted or errors or sheet.start is not None:
+            break
+    rows, start, merged = sheet.to_python(), sheet.start or (0, 0), sheet.merged_cell_ranges or []
+    notes = _add_errors(rows, *start, errors) + _fill_merged(rows, *start, merged)
+    return found | {"start": start, "rows": rows, "notes": notes}
+
+
+def _add_errors(
+    rows: list[list[Any]], above: int, left: int, errors: list[tuple[int, int, str]]
+) -> list[str]:
+    """Write errors into their cells, and return a note. Formulas that were dragged below the table add no rows."""
+    if not errors:
+        return []
+    height = max((place for place, row in enumerate(rows, 1) if {*row} != {""}), default=0)
+    for row, column, error in errors:
+        if 0 <= row - above < height and 0 <= column - left < len(rows[0]):
+            rows[row - above][column - left] = error
+    row, column, error = errors[0]
+    fix = "open and save the workbook in Excel or LibreOffice" if error == "#UNSAVED!" else "correct it"
+    more = f", one of {len(errors):,} such cells" if len(errors) > 1 else ""
+    return [f"row {row + 1}, column {column + 1} has {error} instead of the value of a formula{more}; {fix}"]
+
+
+def _fill_merged(rows: list[list[Any]], above: int, left: int, merged: list[Any]) -> list[str]:
+    """Repeat each merged cell in its rows, and return a note. Titles and headers of two rows stay as they are."""
+    notes = []
+    first = min((top for (top, _), (bottom, _) in merged if bottom > top), default=0)
+    is_header = any(top == first and end > start for (top, start), (_, end) in merged)
+    for (top, column), (bottom, _) in merged:
+        if (
+            0 <= top - above < len(rows)
+            and 0 <= column - left < len(rows[0])
+            and not (is_header and top == first)
+        ):
+            for row in rows[top - above + 1 : bottom - above + 1]:
+                if {*row} != {""}:
+                    row[column - left] = rows[top - above][column - left]
+                    notes = ["merged cells count for all their rows"]
+    return notes
+
+
+def _parts(path: str) -> dict[str, str]:
+    """Return the file of each sheet in the archive; none unless the format is .xlsx or .xlsm."""
+    with suppress(BadZipFile, KeyError), ZipFile(path) as archive:
+        files = {name.lower(): name for name in archive.namelist()}
+        links = fromstring(archive.read("xl/_rels/workbook.xml.rels"))
+        targets = {
+            link.get("Id"): re.sub("^/?(xl/)?", "xl/", link.attrib["Target"].lower()) for link in links
+        }
+        return {
+            sheet.attrib["name"]: files.get(targets[value], "")
+            for sheet in fromstring(archive.read("xl/workbook.xml")).iterfind("{*}sheets/*")
+            for key, value in sheet.items()
+            if key.endswith("}id")
+        }
+    return {}
+
+
+def _has(path: str, part: str, pattern: bytes) -> bool:
+    """Return whether the XML of a sheet has a pattern. This is much faster than to parse it."""
+    with ZipFile(path) as archive, archive.open(part) as stream:
+        block = b""
+        while more := stream.read(2**16):
+            if re.search(pattern, block := block[-16:] + more):
+                return True
+    return False
+
+
+def _errors(path: str, part: str) -> Iterator[tuple[int, int, str]]:
+    """Yield the row, the column and the error of each cell that has one. calamine reports such cells as empty."""
+    if not _has(path, part, rb"""t=["']e["']|[<:]f[ >/]"""):
+        return
+    line = 0
+    with ZipFile(path) as archive, archive.open(part) as stream:
+        for row in (element for _, element in iterparse(stream) if element.tag.endswith("}row")):
+            line, column = int(row.get("r", line + 1)), 0
+            for cell in row:
+                letters = cell.get("r", "").rstrip("0123456789").upper().encode()
+                column = reduce(lambda number, code: 26 * number + code - 64, letters, 0) or column + 1
+                space, kind = cell.tag[:-1], cell.get("t")
+                value = cell.findtext(f"{space}v")
+                is_saved = value or kind == "inlineStr" or (kind, value) == ("str", "")
+                if kind == "e" or (not is_saved and cell.find(f"{space}f") is not None):
+                    yield line - 1, column - 1, value or "#UNSAVED!"
+            row.clear()
 
 
 def _main(path: str, wanted: str, cells: str, memory: str) -> None:

@@ -35,7 +35,7 @@ from ..response import needed_record, statistic_outcome, statistic_values
 from ..tally import marks_of, tally_of
 from .diagnosis import FITS, check_of, p_value, table_of, warnings_of
 from .fit_answer import Fit
-from .observed import Observed, read_observed
+from .observed import Observed, read_observed, reading
 from .own_statistics import OwnStatistics
 from .panel import panel_values, read_panel
 from .panel_waves import PanelWaves
@@ -60,6 +60,7 @@ def fit(
     error: float | None = None,
     ignore: Iterable[str] = (),
     sheet: str | int | None = None,
+    where: str | None = None,
     statistics: Callable[[Result], pd.DataFrame] | None = None,
     seed: int = 0,
     workers: int = 1,
@@ -94,6 +95,8 @@ def fit(
         Columns of the data that are neither statistics nor conditions.
     sheet
         The name or the number of the sheet with the data, if the file is a workbook.
+    where
+        A condition that chooses rows of the data, such as "lab == 'Bonn'".
     statistics
         A function that computes your own statistics. It gets the `Result` of a sweep, and returns a DataFrame with a
         column for each statistic, and the numbers of the runs as its index.
@@ -127,8 +130,14 @@ def fit(
         )
     own = None if statistics is None else OwnStatistics.of(kind, parameters, statistics)
     ignore = [ignore] if isinstance(ignore, str) else list(ignore)
-    reading: dict[str, Any] = {"ignore": ignore, "own": own.names if own else (), "sheet": sheet}
-    observed = read_panel(data, kind, parameters, **reading) or read_observed(data, kind, **reading)
+    asked: dict[str, Any] = {
+        "ignore": ignore,
+        "own": own.names if own else (),
+        "sheet": sheet,
+        "where": where,
+    }
+    with reading(data, sheet):
+        observed = read_panel(data, kind, parameters, **asked) or read_observed(data, kind, **asked)
     conditions = _conditions(observed)
     if (
         observed.panel is None

@@ -21,7 +21,7 @@ import math
 import os
 import re
 from collections.abc import Collection, Iterable
-from contextlib import suppress
+from contextlib import AbstractContextManager, nullcontext, suppress
 from dataclasses import dataclass, replace
 from difflib import get_close_matches
 from logging import getLogger
@@ -32,12 +32,13 @@ import pandas as pd
 from ....agents.errors import InputError, UnknownNameError, quoted
 from ....agents.parameters import name_of
 from ....experiments.designs.levels import label
-from ....experiments.designs.tables import path_and_sheet
+from ....experiments.designs.tables import parts_of_table
 from ....models import files
 from ....models.mesa_model import MesaModel
 from ....models.spreadsheets import Spreadsheet, checked_table
 from ....models.spreadsheets.decimals import is_missing
 from ....models.spreadsheets.sources import refuse_sheet
+from ....models.spreadsheets.workbook import with_other_sheets
 from ..response import check_statistic, outcomes_of, step_outcomes_of
 
 __all__ = [
@@ -48,6 +49,7 @@ __all__ = [
     "how_to_ignore",
     "number_in",
     "read_observed",
+    "reading",
     "step_in",
     "table_of",
 ]
@@ -104,6 +106,7 @@ def read_observed(
     ignore: Iterable[str] = (),
     own: Iterable[str] = (),
     sheet: str | int | None = None,
+    where: str | None = None,
 ) -> Observed:
     """Read observed data, and check them against the columns of a model.
 
@@ -119,6 +122,8 @@ def read_observed(
         Names of statistics that a function of the user computes.
     sheet
         The name or the number of a sheet, if the file is a workbook.
+    where
+        A condition that chooses rows.
 
     Raises
     ------
@@ -139,7 +144,7 @@ def read_observed(
     parameters = list(model.Scenario.model_fields)
     of_runs, of_steps = [*outcomes_of(model), *own], step_outcomes_of(model)
     known = ["group", "step", *of_runs, *of_steps, *parameters]
-    table = table_of(data, known, None if sheet is None else str(sheet))
+    table = table_of(data, known, None if sheet is None else str(sheet), where)
     source = table.file.name
     cells, notes = cells_of(table, known, ignore, parameters, is_open=issubclass(model, MesaModel))
     subject = next((name for name in table.columns if name not in known and _SUBJECT.fullmatch(name)), None)
@@ -196,7 +201,16 @@ def read_observed(
     )
 
 
-def table_of(data: Any, known: list[str], sheet: str | None) -> Spreadsheet:
+def reading(data: Any, sheet: str | int | None) -> AbstractContextManager[None]:
+    """Return a block in which a refusal names the other sheets, if the data are a workbook."""
+    if not isinstance(data, str | os.PathLike):
+        return nullcontext()
+    path, named, _ = parts_of_table(data)
+    file = checked_table(path, _MOST_BYTES, "one row for each group")
+    return with_other_sheets(file, named if sheet is None else str(sheet))
+
+
+def table_of(data: Any, known: list[str], sheet: str | None, where: str | None = None) -> Spreadsheet:
     """Return the table of a file or of a data frame. The index of a data frame can have the names of the groups."""
     if isinstance(data, pd.DataFrame):
         refuse_sheet("DataFrame", sheet)
@@ -209,14 +223,15 @@ def table_of(data: Any, known: list[str], sheet: str | None) -> Spreadsheet:
         if not is_arranged and frame.index.is_unique:
             frame = frame.assign(group=list(map(str, frame.index)))
         frame = frame.reset_index(drop=True).map(lambda each: label(each) if isinstance(each, dict) else each)
-        return replace(Spreadsheet.of_frame(frame, known), labels=[*data.index])
+        return replace(Spreadsheet.of_frame(frame, known), labels=[*data.index]).chosen(where)
     if not isinstance(data, str | os.PathLike):
         raise InputError(f"data={quoted(data)} must be a DataFrame or the path of a file")
-    path, named = path_and_sheet(data)
-    if None not in (sheet, named) and sheet != named:
-        raise InputError("the sheet is given twice; give it once")
+    path, named, condition = parts_of_table(data)
+    for what, given in (("sheet", {sheet, named}), ("condition", {where, condition})):
+        if len(given - {None}) > 1:
+            raise InputError(f"the {what} is given twice; give it once")
     file = checked_table(path, _MOST_BYTES, "one row for each group")
-    return Spreadsheet.of(file, known, sheet=sheet or named, most=_MOST_BYTES)
+    return Spreadsheet.of(file, known, sheet=sheet or named, most=_MOST_BYTES).chosen(where or condition)
 
 
 def cells_of(
@@ -224,6 +239,10 @@ def cells_of(
 ) -> tuple[dict[str, list[str]], tuple[str, ...]]:
     """Return the texts in each column that is used, and notes. With `is_open`, any name can be that of a statistic."""
     kept = _kept(table.columns, ignore)
+    for name in {*kept} & {*table.tested} - {*known}:  # a column such as lab or wave only chooses the rows
+        is_measured = is_open or "@" in name or _PERIOD.fullmatch(name)
+        if not is_measured or (len({*table.entries(name)}) == 1 and "@" not in name):
+            kept.remove(name)
     unknown = [name for name in kept if name not in known]
     unused = [
         name

@@ -49,6 +49,7 @@ def read_panel(
     ignore: Iterable[str] = (),
     own: Iterable[str] = (),
     sheet: str | int | None = None,
+    where: str | None = None,
 ) -> Observed | None:
     """Read a panel, and join it to the network. Return None if the table has no opinions of single persons.
 
@@ -64,7 +65,7 @@ def read_panel(
         return None
     fields = list(model.Scenario.model_fields)
     known = ["group", *_COLUMNS, *fields]
-    table = table_of(data, known, None if sheet is None else str(sheet))
+    table = table_of(data, known, None if sheet is None else str(sheet), where)
     ignore = [ignore] if isinstance(ignore, str) else list(ignore)
     if "opinion" not in table.columns or "opinion" in map(str.lower, ignore):
         return None

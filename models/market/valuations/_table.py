@@ -11,15 +11,17 @@ from pydantic import Field, model_validator
 from ....agents.errors import InputError, quoted, shortened
 from ....agents.parameters import is_complete
 from ...networks.names import plain_id
-from ...parties.table_parts import FromTable, notes_on, with_sheet_advice
+from ...parties.table_parts import FromTable, notes_on
 from ...spreadsheets import Spreadsheet
+from ...spreadsheets.decimals import is_error, is_missing, number_in
 from ..supply_demand import Schedules
 from . import Valuation
 
 __all__ = ["High", "Low", "Tabulated"]
 
 _COLUMNS: Final = ("trader", "side", "value")
-_KNOWN: Final = (*_COLUMNS, "period")
+_KNOWN: Final = (*_COLUMNS, "period", "quantity", "cost")
+_MOST_UNITS: Final = 2_000_000  # a file of the largest size has fewer lines
 _SIDES: Final = ("buyer", "seller")
 
 Low = Annotated[float, Field(ge=0, description="lowest permitted price")]
@@ -41,7 +43,8 @@ class Tabulated(FromTable, Valuation):
     @model_validator(mode="after")
     def _can_be_read(self) -> Self:
         if is_complete():
-            self.build()
+            with self.reading("valuation"):
+                self.build()
             for note in notes_on(self):  # a scenario repeats them as warnings
                 getLogger(__name__).info("%s", note)
         return self
@@ -60,14 +63,14 @@ class Tabulated(FromTable, Valuation):
         table = self.spreadsheet(_KNOWN)
         sides: dict[str, str] = {}
         periods: dict[int, dict[str, list[float]]] = {}
-        for row, (period, (trader, side, amount)) in enumerate(
-            zip(_periods(table), _units(table), strict=True)
+        for row, (period, (trader, side, amount), quantity) in enumerate(
+            zip(_periods(table), _units(table), _quantities(table), strict=True)
         ):
             if sides.setdefault(trader, side) != side:
                 raise table.fault(
                     row, f"{quoted(trader)} is both buyer and seller; use a different name for each side"
                 )
-            periods.setdefault(period, {}).setdefault(trader, []).append(amount)
+            periods.setdefault(period, {}).setdefault(trader, []).extend([amount] * quantity)
         buyers, sellers = ([trader for trader in sides if sides[trader] == side] for side in _SIDES)
         for side, traders in zip(_SIDES, (buyers, sellers), strict=True):
             if not traders:
@@ -98,11 +101,7 @@ def _periods(table: Spreadsheet) -> Iterator[int]:
             if table.labels is None
             else "the data frame has"
         )
-        raise with_sheet_advice(
-            f"{where} {found}; it must name the columns {','.join(_COLUMNS)}; add {lacking[0]}",
-            table,
-            "valuation",
-        )
+        raise InputError(f"{where} {found}; it must name the columns {','.join(_COLUMNS)}; add {lacking[0]}")
     if "period" not in table.columns:
         yield from (1 for _ in table.entries("trader"))
         return
@@ -113,12 +112,33 @@ def _periods(table: Spreadsheet) -> Iterator[int]:
         yield int(whole)
 
 
+def _quantities(table: Spreadsheet) -> Iterator[int]:
+    """Yield the number of units in each row."""
+    total = 0
+    for row, entry in enumerate(
+        table.numbers("quantity") if "quantity" in table.columns else ["1"] * len(table.rows)
+    ):
+        number = number_in(entry) or 0.0
+        if number < 1 or not number.is_integer() or (total := total + int(number)) > _MOST_UNITS:
+            raise table.fault(
+                row,
+                f"the quantity is {quoted(entry)}; write whole numbers >= 1 with a sum of at most {_MOST_UNITS:,}",
+            )
+        yield int(number)
+
+
 def _units(table: Spreadsheet) -> Iterator[tuple[str, str, float]]:
     """Yield the trader, the side and the value or cost of each unit."""
     columns = table.entries("trader"), table.entries("side"), table.numbers("value")
-    for row, (trader, side, amount) in enumerate(zip(*columns, strict=True)):
+    costs = table.numbers("cost") if "cost" in table.columns else [""] * len(table.rows)
+    for row, (trader, side, value, cost) in enumerate(zip(*columns, costs, strict=True)):
+        amount, other = (cost, value) if side.lower() == "seller" and not is_missing(cost) else (value, cost)
+        if amount and not is_missing(other) and number_in(other) not in (0, number_in(amount)):
+            raise table.fault(
+                row, f"the value is {quoted(value)} and the cost is {quoted(cost)}; leave one of them empty"
+            )
         for column, entry in zip(_COLUMNS, (trader, side, amount), strict=True):
-            if not entry:
+            if not entry or is_error(entry):
                 raise table.fault(row, f"the {column} is missing; add it, or delete the line")
         if side.lower() not in _SIDES:
             raise table.fault(row, f"unknown side {quoted(side)}; write {' or '.join(_SIDES)}")

@@ -5,6 +5,7 @@ order. Each further line describes one unit: the trader's name, the word "buyer"
 or the cost to the seller. A trader with several units has several lines, all on the same side. Buyers come first in the
 market; apart from that, traders keep the order of the file. If the nodes of the network have names, they must be the
 names of the traders. Each trader then gets the node with its name.
+A column `quantity` has the number of such units. A column `cost` can have the costs of the sellers.
 
 **Prices.** Prices are from `low` to `high`, by default from 0 to twice the greatest amount so far, in steps of the
 market's `tick`. Results depend on this range and this step.
@@ -28,7 +29,7 @@ from typing import ClassVar
 from pydantic import Field
 
 from ...parties.table_parts import FromFile
-from ...spreadsheets import SheetName
+from ...spreadsheets import SheetName, Where
 from ._table import High, Low, Tabulated
 
 __all__ = ["File"]
@@ -41,5 +42,6 @@ class File(FromFile, Tabulated):
     low: Low = 0.0
     high: High = None
     sheet: SheetName = None
+    where: Where = None
 
     most_bytes: ClassVar[int] = 16 * 2**20

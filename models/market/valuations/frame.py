@@ -1,6 +1,7 @@
 """Values and costs from a data frame of pandas, with the same columns as a file."""
 
 from ...parties import table_parts
+from ...spreadsheets import Where
 from ._table import High, Low, Tabulated
 
 __all__ = ["Frame"]
@@ -12,3 +13,4 @@ class Frame(table_parts.FromFrame, Tabulated):
     frame: table_parts.Frame
     low: Low = 0.0
     high: High = None
+    where: Where = None

@@ -74,6 +74,7 @@ class Asked:
     source: str | None = None
     target: tuple[str, ...] | None = None
     nobody: tuple[str, ...] | None = None
+    where: str | None = None
 
     @property
     def ends(self) -> tuple[str, ...]:
@@ -104,6 +105,8 @@ class Columns:
         The comments at the beginning of the file.
     is_in_comment
         Whether the header stood behind a #.
+    first
+        The number that the user sees for the first column. A workbook can have empty columns on its left.
     """
 
     file: Path
@@ -113,6 +116,7 @@ class Columns:
     asked: Asked
     comments: tuple[str, ...] = ()
     is_in_comment: bool = False
+    first: int = 1
 
     @property
     def width(self) -> int:
@@ -125,7 +129,7 @@ class Columns:
 
     def called(self, columns: Sequence[int]) -> str:
         """Return the names of columns for a note."""
-        return shortened(", ".join(self.name(each) or f"column {each + 1}" for each in columns))
+        return shortened(", ".join(self.name(each) or f"column {each + self.first}" for each in columns))
 
     def find(self, name: str) -> int:
         """Return the place of the column that a user means by a name, or by a number from 1."""
@@ -134,12 +138,13 @@ class Columns:
             if form(name) in (forms := [*map(form, names)]):
                 return forms.index(form(name))
         number = re.fullmatch(r"(?:column )?([0-9]{1,9})", name)
-        if number and 1 <= int(number[1]) <= self.width:
-            return int(number[1]) - 1
+        if number and 0 <= int(number[1]) - self.first < self.width:
+            return int(number[1]) - self.first
         if names and not number:
             raise InputError(f"{self.file}: {UnknownNameError('column', name, [*filter(None, names)])}")
         raise InputError(
-            f"{self.file}: there is no column {name!r:.80}; use a number from 1 to {self.width}. {self._rows()}"
+            f"{self.file}: there is no column {name!r:.80}; use a number from {self.first} to "
+            f"{self.first + self.width - 1}. {self._rows()}"
         )
 
     def doubt(self, reason: str, *readings: tuple[int, Sequence[int]]) -> InputError:
@@ -156,7 +161,7 @@ class Columns:
         """Return the name of a column if it is easy to type, and otherwise its number."""
         name = self.name(column)
         is_easy = re.fullmatch(r"[A-Za-z_][\w .-]{0,30}", name) and self.find(name) == column
-        return name if is_easy or name.isdecimal() else column + 1
+        return name if is_easy or name.isdecimal() else column + self.first
 
     def _rows(self) -> str:
         rows = self.table.iloc[:_SHOWN, :12].astype(object).to_numpy().tolist()
@@ -174,7 +179,13 @@ def advice(file: Path, asked: Asked, source: str | int, targets: Sequence[str | 
     ends = {"source": source, "target": targets[0] if len(targets) == 1 else [*targets]}
     if file is FRAME:
         return ", ".join(f"{key}={value!r}" for key, value in ends.items())
-    given = {"path": file.as_posix(), "sheet": asked.sheet, **ends, "nobody": asked.nobody}
+    given = {
+        "path": file.as_posix(),
+        "sheet": asked.sheet,
+        **ends,
+        "nobody": asked.nobody,
+        "where": asked.where,
+    }
     words = ", ".join(f"{key}={written(value)}" for key, value in given.items() if value is not None)
     return f'network="file({words})"'
 

@@ -2,12 +2,14 @@
 
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final
 
 import numpy as np
 
 from ....agents.errors import InputError
 from ....agents.fields import index_names
+from ...spreadsheets.choice import choose
 from ...spreadsheets.header import further_headers
 from ...spreadsheets.sheet import Sheet
 from ...spreadsheets.totals import MOST_TOTALS, could_be_total, totals
@@ -16,6 +18,7 @@ from .columns import FRAME, Asked, Columns, texts
 from .edges import of_matrix
 from .header import first_guess, known_ends, usual_names
 from .links import network_of
+from .matrix_names import as_in_rows
 from .rows import is_link
 from .table import of_sheet
 from .text_matrix import matrix_in_text
@@ -40,8 +43,10 @@ def of_frame(
     if (sheet := _below_title(frame)) is not None:
         return of_sheet(sheet, weight, directed, asked)
     if not asked.ends and (found := matrix_in_frame(frame)) is not None:
-        asked.refuse(FRAME, "a matrix")
-        return of_matrix(FRAME, found[0], weight, directed, labels=found[1], notes=found[2])
+        replace(asked, where=None).refuse(FRAME, "a matrix")
+        return of_matrix(
+            FRAME, found[0], weight, directed, labels=found[1], notes=found[2], where=asked.where
+        )
     names = [str(name).strip() for name in frame.columns]
     table = frame.set_axis(range(len(names)), axis=1).reset_index(drop=True)
     for level, name in enumerate(frame.index.names):
@@ -57,9 +62,21 @@ def of_frame(
     start = further_headers(_rows(table.iloc[:_SAMPLE]))
     end, note = _totals(table.iloc[start:])
     table = table.iloc[start : len(table) - end].reset_index(drop=True)
-    notes = (f"{start} further header row{'s' * (start > 1)} left out" if start else "", note)
+    notes = [f"{start} further header row{'s' * (start > 1)} left out" if start else "", note]
+    places: Sequence[int] = range(len(table))
+    if asked.where is not None:
+        kept, tested, note = choose(FRAME, names, _rows(table), asked.where)
+        places, notes = [*kept], [*notes, note]
+        table = table.iloc[places].reset_index(drop=True)
+        narrow = table.set_axis(names, axis=1).drop(columns=[names[place] for place in tested])
+        if (
+            not asked.ends
+            and len(narrow) < narrow.shape[1]
+            and (found := matrix_in_frame(narrow)) is not None
+        ):
+            return of_matrix(FRAME, found[0], weight, directed, labels=found[1], notes=(note, *found[2]))
     columns = Columns(
-        file=FRAME, table=table, header=names, place=lambda row: f"row {start + row}", asked=asked
+        file=FRAME, table=table, header=names, place=lambda row: f"row {start + places[row]}", asked=asked
     )
     guess = known_ends(names) or first_guess(names, _rows(table.iloc[:_SAMPLE]))
     return network_of(columns, guess, (*filter(None, notes),), weight, directed)
@@ -68,15 +85,15 @@ def of_frame(
 def matrix_in_frame(frame: "pd.DataFrame") -> tuple[Any, Sequence[str] | None, tuple[str, ...]] | None:
     """Return the matrix in a data frame, the names of the nodes, and notes; None if the frame is no matrix."""
     names, rows = [str(name) for name in frame.columns], len(frame)
-    if rows == len(names) == len({*names}) and {*(left := [*map(str, frame.index)])} == {*names}:
-        places = {name: place for place, name in enumerate(names)}
+    left = [*map(str, frame.index)] if rows == len(names) else []
+    above = as_in_rows(names, left, by_ending=rows > 2) if left and index_names(frame) else names
+    if len(left) == len({*above}) and {*left} == {*above}:
+        places = {name: place for place, name in enumerate(above)}
         entries = frame.iloc[:, [places[name] for name in left]]
         if all(kind.kind in "biuf" for kind in entries.dtypes):
             return entries.fillna(0).to_numpy(dtype=np.float64), left, ()
-    if (
-        not 0 < frame.size <= _MOST_CELLS
-        or known_ends(names)
-        or (rows > len(names) + MOST_TOTALS and not _is_binary(frame))
+    if not 0 < frame.size <= _MOST_CELLS or (
+        rows > len(names) + MOST_TOTALS and (known_ends(names) or not _is_binary(frame))
     ):
         return None
     has_names = index_names(frame) is not None and frame.index.dtype.kind not in "iu"

@@ -16,9 +16,10 @@ from typing import Any, Final
 
 import numpy as np
 from numpy.typing import NDArray
-from scipy.sparse import csr_array
+from scipy.sparse import coo_array, csr_array
 
 from ....agents.errors import InputError, quoted
+from ...spreadsheets.choice import choose
 from ...spreadsheets.decimals import currency_of, is_amount, reason_against_comma, with_points
 from ...spreadsheets.spelling import notes_on_spelling
 from ..network import Network
@@ -183,17 +184,28 @@ def of_matrix(
     *,
     labels: Sequence[str] | None = None,
     notes: tuple[str, ...] = (),
+    where: str | None = None,
 ) -> Network:
     """Return the network of an adjacency matrix, dense or sparse.
 
     Entry (i, j) is the weight of the arc i→j. With ``directed=None``, a symmetric matrix gives an undirected network.
-    With ``weight=None``, all edges have the weight 1.
+    With ``weight=None``, all edges have the weight 1. `where` chooses entries by source, target and weight.
     """
     if weight not in (None, "weight"):
         raise InputError(
             f"{file}: a matrix has no column {quoted(weight)}; omit `weight` to use the entries of the matrix, or use "
             "weight=none"
         )
+    if where is not None:
+        links, names = coo_array(matrix), labels or range(max(matrix.shape))
+        rows = [
+            [str(names[u]), str(names[v]), f"{w:.16e}"]
+            for u, v, w in zip(*links.coords, links.data, strict=True)
+        ]
+        kept, _, note = choose(file, ("source", "target", "weight"), rows, where)
+        links.data = np.where(np.isin(np.arange(len(rows)), [*kept]), links.data, 0)
+        matrix, notes = links.tocsr(), (*notes, note.replace(" rows ", " entries ", 1))
+        matrix.eliminate_zeros()
     if directed is None:
         directed = not _is_symmetric(matrix)
     network = Network.from_adjacency(matrix, name=str(file), directed=directed)
@@ -270,7 +282,9 @@ def _fault(column: str, text: str, number: float) -> str:
             reason_against_comma(text)
             or f"the weight {text!r:.80} is not a number; write a number such as 0.5, or use weight=none"
         )
+    name = column if column.isidentifier() else f"`{column}`"
+    other = "" if number < 0 else ", and weight=none ignores all weights"  # distrust must not become a link
     return (
-        f"the weight is {text:.80}; use positive numbers, and omit edges of weight 0, or use weight=none to ignore all "
-        "weights"
+        f"the weight is {text:.80}; use positive numbers, and omit edges of weight 0; in a table, where='{name} > 0' "
+        f"keeps only the positive ones{other}"
     )

@@ -42,8 +42,9 @@ def further(columns: Columns, ends: Collection[int]) -> dict[str, Any]:
         is_index = place == 0 and columns.header and column.dtype == np.int64
         if place in ends or (not name and is_index) or (name.lower() not in WEIGHTS and _is_empty(column)):
             continue
-        name = name or f"column {place + 1}"
-        numbers[str(place + 1)] = name = f"{name} (column {place + 1})" if name in found else name
+        number = str(place + columns.first)
+        name = name or f"column {number}"
+        numbers[number] = name = f"{name} (column {number})" if name in found else name
         found[name] = column
     data: dict[str, Any] = {"columns": found, "numbers": numbers}
     for name in [name for name in found if plain(name) == "type"]:
@@ -75,7 +76,7 @@ def only_ties(edges: Edges, weight: str | None) -> tuple[Edges, str | None]:
     Raises
     ------
     InputError
-        If several columns could say this.
+        If several columns could say this, or if an unused column seems to say it.
     """
     chosen = edges.weight_column(weight or "weight")
     candidates = edges.columns if chosen is None else {chosen: edges.columns[chosen]}
@@ -90,19 +91,14 @@ def only_ties(edges: Edges, weight: str | None) -> tuple[Edges, str | None]:
         if not (chosen or friends) and any(
             has_numbers(edges.columns[name]) and not is_time(name) for name in others
         ):
-            # all pairs can be linked with the strengths in another column
-            notes = [
-                f"all pairs are linked; weight={_key(name, edges.numbers)} links only those with 1"
-                for name in binary[:1]
-            ]
-            return replace(edges, notes=(*edges.notes, *notes)), weight
+            return _with_all_pairs(edges, values), weight
     if len(ties) > 1 and weight:
         raise InputError(
             f"{edges.file}: the columns {', '.join(ties):.80} have 0 or 1 for each pair; choose the column that says "
             f"which pairs are linked, such as weight={_key(ties[0], edges.numbers)}, or use weight=none to link all "
             "pairs"
         )
-    if len(ties) != 1:
+    if len(ties) != 1 or values[ties[0]].min() < 0:
         return edges, weight
     (name,) = ties
     kept = np.flatnonzero(values[name])
@@ -123,13 +119,29 @@ def only_ties(edges: Edges, weight: str | None) -> tuple[Edges, str | None]:
     return linked, None if name in binary else weight
 
 
+def _with_all_pairs(edges: Edges, values: Mapping[str, NDArray[np.float64]]) -> Edges:
+    """Return edges that link all pairs, with a note if a column has zeros. Raise an InputError if it has many."""
+    is_pair = edges.sources != edges.targets
+    zeros = {name: int((numbers[is_pair] == 0).sum()) for name, numbers in values.items()}
+    name = max(zeros, key=zeros.__getitem__)
+    fix = (
+        f"weight={_key(name, edges.numbers)} links only those with {1 if values[name].max() == 1 else '> 0'}"
+    )
+    if 5 * zeros[name] >= is_pair.sum() and (zeros[name] > 2 or len(edges.columns) == 1):
+        raise InputError(
+            f"{edges.file}: read as {count(edges.n, 'node')} with links in all {is_pair.sum()} rows, but the unused "
+            f"column {quoted(name)} has 0 in {zeros[name]} of them; {fix}, and weight=none links all pairs"
+        )
+    return replace(edges, notes=(*edges.notes, f"all pairs are linked; {fix}")) if zeros[name] else edges
+
+
 def _key(name: str, numbers: Mapping[str, str]) -> str:
     """Return the name of a column if it is easy to type, and otherwise its number."""
     return name if name.isidentifier() else next(key for key, each in numbers.items() if each == name)
 
 
 def _ties(column: "pd.Series[Any]") -> NDArray[np.float64] | None:
-    """Return the numbers of a column if some are 0 and the others positive. A missing answer is 0."""
+    """Return the numbers of a column if some are 0, but not all. A missing answer is 0."""
     if column.dtype.kind in "biuf":
         numbers = column.to_numpy(dtype=np.float64, na_value=np.nan)
         has_zeros, numbers = (numbers == 0).any(), np.nan_to_num(numbers, nan=0, posinf=np.inf)
@@ -138,7 +150,7 @@ def _ties(column: "pd.Series[Any]") -> NDArray[np.float64] | None:
     else:
         words = column.astype(str).fillna("").str.lower().replace(_TRUTHS)
         has_zeros, numbers = True, as_numbers(words.mask(words.map(is_missing), "0"))
-    return numbers if has_zeros and numbers.min() >= 0 and numbers.any() else None
+    return numbers if has_zeros and not np.isnan(numbers).any() and numbers.any() else None
 
 
 def _has_all_pairs(edges: Edges) -> bool:

@@ -18,11 +18,13 @@ __all__ = [
     "asks_for_names",
     "first_guess",
     "friend_columns",
+    "has_form_of_data",
     "is_measure",
     "is_time",
     "known_ends",
     "names_friends",
     "names_of_columns",
+    "names_two_ends",
     "numbered_columns",
     "plain",
     "usual_names",
@@ -40,6 +42,7 @@ _ENDS: Final = (
     ("src", "dst"),
     ("source", "destination"),
     ("node1", "node2"),
+    ("vertex1", "vertex2"),
     ("nodea", "nodeb"),
     ("id1", "id2"),
     ("sender", "receiver"),
@@ -66,6 +69,12 @@ def known_ends(names: Sequence[str]) -> tuple[int, int] | None:
     found = [plain(name) for name in names]
     pair = next((pair for pair in _ENDS if {*pair} <= {*found}), None)
     return None if pair is None else (found.index(pair[0]), found.index(pair[1]))
+
+
+def names_two_ends(names: Sequence[str]) -> bool:
+    """Return whether a header has usual names of ends. Beside node3, node1 and node2 can be columns of a matrix."""
+    ends = known_ends(names)
+    return ends is not None and not any(ends[0] in group[:-2] for group in numbered_columns(names))
 
 
 def usual_names(row: Sequence[str]) -> int:
@@ -153,7 +162,7 @@ def names_of_columns(sheet: Sheet, asked: Asked | None = None) -> tuple[list[str
     )
     header = ["", *first] if others and (is_numbered or (is_quoted and is_longer)) else first
     ends = known_ends(header)
-    if ends is not None:
+    if ends is not None and not (any(map(is_amount, first)) and has_form_of_data(first, others)):
         return header, ends
     if sheet.had_comment_sign:
         return header, first_guess(header, others) if plain(header[0]) in _INDEX else (0, 1)
@@ -178,14 +187,14 @@ def names_of_columns(sheet: Sheet, asked: Asked | None = None) -> tuple[list[str
         or (len(first) > 2 and has_words_above_numbers(first, others))
         or usual_names(first) > 1
     )
-    if any(map(is_amount, first)) or not is_header or _has_form_of_data(first, others):
+    if any(map(is_amount, first)) or not is_header or has_form_of_data(first, others):
         has_times = len(first) > 2 and all(map(_is_time, (row[0] for row in sheet.rows)))
         return None, (1, 2) if has_times else (0, 1)
     ends = first_guess(header, others)
     if asked.ends:
         return header, ends
     if {"id", "label"} <= {name.lower() for name in header} and not usual_names(header) > 1:
-        fix = advice(sheet.file, asked, ends[0] + 1, [ends[1] + 1])
+        fix = advice(sheet.file, asked, sheet.left + ends[0] + 1, [sheet.left + ends[1] + 1])
         raise InputError(f"{sheet.file}: {LIST_OF_NODES}; name the columns source and target, or use {fix}")
     if len(header) > 1 and not header[ends[1]] and any(any(row[ends[1] : ends[1] + 1]) for row in others):
         raise sheet.error(
@@ -202,7 +211,7 @@ def first_guess(header: Sequence[str], rows: Sequence[Sequence[str]]) -> tuple[i
     return (places[0], places[1]) if len(places) > 1 else (0, 1)
 
 
-def _has_form_of_data(first: Sequence[str], others: Sequence[Sequence[str]]) -> bool:
+def has_form_of_data(first: Sequence[str], others: Sequence[Sequence[str]]) -> bool:
     """Return whether a row has the same special form as the rows below it, such as u17, a date, or a country's code."""
 
     def form(entry: str) -> str:
@@ -217,7 +226,7 @@ def _has_form_of_data(first: Sequence[str], others: Sequence[Sequence[str]]) -> 
 
 def _are_names(row: Sequence[str], others: Sequence[Sequence[str]]) -> bool:
     """Return whether a row below the first one seems to name the columns of the rows after it."""
-    return known_ends(row) is not None or any(
+    return (known_ends(row) is not None and not has_form_of_data(row, others)) or any(
         entry.lower() in ("weight", "weights", "value")
         and others
         and all(is_number("".join(other[place : place + 1])) for other in others)

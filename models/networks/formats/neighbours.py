@@ -67,6 +67,8 @@ def read(file: Path, weight: str | None, directed: bool | None, asked: Asked | N
             f"{file}: this is a multiline adjacency list of networkx, whose edges have data; write the graph with "
             "networkx.write_graphml, or with networkx.write_adjlist without the data"
         )
+    if asked.where is not None:
+        sheet = sheet.chosen(asked.where, sheet.rows[0] if sheet.had_comment_sign else None)
     lines, rows = _lines_and_rows(sheet)
     if is_from_networkx(sheet) and asked.nobody is None:
         asked = replace(asked, nobody=())  # all entries are nodes

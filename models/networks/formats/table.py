@@ -11,10 +11,11 @@ from pathlib import Path
 from typing import Final
 
 from ....agents.errors import InputError
-from ...spreadsheets.decimals import is_number
+from ...spreadsheets.decimals import is_error, is_number
 from ...spreadsheets.sheet import Sheet
 from ..network import Network
 from . import neighbours
+from .checks import doubled_names
 from .columns import Asked, Columns
 from .dictionaries import with_dictionaries
 from .edges import Edges, of_matrix
@@ -40,7 +41,11 @@ def read(file: Path, weight: str | None, directed: bool | None, asked: Asked | N
     """
     asked = asked or Asked()
     sheet = rows_of(file, asked.sheet, (*asked.ends, weight or ""))
-    return of_sheet(sheet, weight, directed, asked)
+    network = of_sheet(sheet, weight, directed, asked)
+    if any("of a formula" in note for note in sheet.notes):
+        for name in (name for name in network.node_labels if is_error(name) or name == "#N/A"):
+            raise InputError(f"{file}: {name} is no name of a node")
+    return network
 
 
 def of_sheet(sheet: Sheet, weight: str | None, directed: bool | None, asked: Asked) -> Network:
@@ -53,9 +58,24 @@ def of_sheet(sheet: Sheet, weight: str | None, directed: bool | None, asked: Ask
         if neighbours.is_from_networkx(sheet):
             return neighbours.read(file, weight, directed, asked)
         if (found := matrix_in_text(sheet, asked)) is not None:
-            replace(asked, sheet=None).refuse(file, "a matrix")
+            replace(asked, sheet=None, where=None).refuse(file, "a matrix")
             entries, labels, notes = found
-            return of_matrix(file, entries, weight, directed, labels=labels, notes=(*sheet.notes, *notes))
+            return of_matrix(
+                file,
+                entries,
+                weight,
+                directed,
+                labels=labels,
+                notes=(*sheet.notes, *notes),
+                where=asked.where,
+            )
+    if asked.where is not None:
+        names = names_of_columns(sheet, asked)[0]
+        whole, sheet = sheet, sheet.chosen(asked.where, names)
+        if not asked.ends and sheet.height < len(sheet.rows[0]):  # the table can have a matrix for each wave
+            narrow = whole.chosen(asked.where, names, drop=True)
+            if matrix_in_text(narrow, asked) is not None:
+                return of_sheet(narrow, weight, directed, replace(asked, where=None))
     width = len(sheet.rows[0])
     if width > _MOST_COLUMNS:
         raise sheet.error(
@@ -69,7 +89,7 @@ def of_sheet(sheet: Sheet, weight: str | None, directed: bool | None, asked: Ask
     header, guess = names_of_columns(sheet, asked)
     _require_edges(sheet, header)
     is_bare = header is None or (sheet.had_comment_sign and guess == (0, 1))
-    if is_bare and width == 2 and asked == Asked() and (edges := _words(sheet)):
+    if is_bare and width == 2 and asked == Asked() and (edges := _words(sheet)) and not doubled_names(edges):
         return edges.network(weight, directed)
     columns = _columns(sheet, header, guess, asked)
     if header and not sheet.had_comment_sign and _is_edge(columns, guess):
@@ -109,6 +129,7 @@ def _columns(sheet: Sheet, header: list[str] | None, guess: tuple[int, int], ask
         asked=asked,
         comments=sheet.comments,
         is_in_comment=sheet.had_comment_sign,
+        first=sheet.left + 1,
     )
 
 

@@ -36,8 +36,9 @@ from pydantic import BeforeValidator, Field, PlainSerializer, WithJsonSchema, mo
 
 from ....agents.errors import InputError
 from ...files import has_checksum
-from ...spreadsheets import SheetName
+from ...spreadsheets import SheetName, Where
 from ...spreadsheets.sources import refuse_sheet
+from ..formats.columns import Asked
 from ..laplacian import own_weights, strengths
 from ..network import Network
 from ..trust_matrix import TrustMatrix, digest, of_frame, read
@@ -70,6 +71,7 @@ class Trust(Scheme):
         None, description="SHA-256 checksum that the file must have; none: the content is not checked"
     )
     sheet: SheetName = None
+    where: Where = None
 
     @model_validator(mode="before")
     @classmethod
@@ -78,8 +80,8 @@ class Trust(Scheme):
         values = given.get("values") if isinstance(given, dict) else None
         if not hasattr(values, "columns"):
             return given
-        entries, names = of_frame(values)
-        return {"nodes": names, **given, "values": entries}
+        entries, names = of_frame(values, given.get("where"))
+        return {"nodes": names, **given, "values": entries, "where": None}
 
     @model_validator(mode="after")
     def _is_there(self) -> Self:
@@ -87,6 +89,7 @@ class Trust(Scheme):
             raise InputError(f"values and path={self.path} both give a trust matrix; use only one of them")
         if self.path is None:
             refuse_sheet("trust", self.sheet)
+            Asked(where=self.where).refuse("trust", "no table")
         is_other = self.path is not None and self.sha256 not in (None, digest(self.path))
         if is_other and not has_checksum(str(self.path), str(self.sha256)):  # line ends do not count
             raise InputError(
@@ -99,7 +102,7 @@ class Trust(Scheme):
     def given(self) -> TrustMatrix | None:
         """The user's matrix, from Python or from a file; None if the weights come from the network."""
         if self.path is not None:
-            return read(self.path, self.sheet)
+            return read(self.path, self.sheet, self.where)
         if self.values is None or self.nodes is None:
             return self.values
         return TrustMatrix(self.values.entries, labels=self.nodes)
@@ -120,8 +123,7 @@ class Trust(Scheme):
         return weights
 
     def canonical(self) -> dict[str, Any]:
-        """Return all parameters. Folders of earlier versions do not have `sheet`, so it counts only if it is used."""
-        used = {
-            name: value for name, value in super().canonical().items() if name != "sheet" or value is not None
-        }
+        """Return all parameters. `sheet` and `where` count only if they are used, because old folders lack them."""
+        unused = {name for name in ("sheet", "where") if getattr(self, name) is None}
+        used = {name: value for name, value in super().canonical().items() if name not in unused}
         return {**used, "sha256": None if self.path is None else digest(self.path)}

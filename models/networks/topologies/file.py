@@ -5,7 +5,7 @@
 * GraphML (.graphml), GEXF (.gexf), GML (.gml), Pajek (.net, .paj, .pajek), UCINET (.dl) and JSON (.json, .cyjs).
 * A table or a list of edges, as a text with any common separator or as a workbook. Each row has the two ends of an
   edge, and possibly a weight. The first row can name the columns, such as source, target and weight. The parameters
-  `source` and `target` choose other columns.
+  `source` and `target` choose other columns, and `where` chooses rows.
 * A list of neighbours (.adjlist, or a table). Each line has a node and all its neighbours.
 * An adjacency matrix (.npy, .npz, .mtx, or a table).
 
@@ -34,7 +34,8 @@ from pydantic import Field, model_validator
 
 from ....agents.errors import InputError
 from ...files import has_checksum
-from ...spreadsheets import SheetName
+from ...spreadsheets import SheetName, Where
+from ...spreadsheets.workbook import with_other_sheets
 from ..files import checked_path, digest, read
 from ..formats.columns import Asked, Nobody, Source, Target, Weight
 from ..network import Network
@@ -63,6 +64,7 @@ class File(Topology):
     target: Target = None
     nobody: Nobody = None
     sheet: SheetName = None
+    where: Where = None
 
     @model_validator(mode="after")
     def _is_there(self) -> Self:
@@ -75,12 +77,17 @@ class File(Topology):
         return self
 
     def build(self, rng: np.random.Generator | None = None) -> Network:
-        asked = Asked(sheet=self.sheet, source=self.source, target=self.target, nobody=self.nobody)
-        network = read(self.path, weight=self.weight, directed=self.directed, asked=asked)
-        return held_connected(network, self.connected, reverse=self.reverse, undirected=self.undirected)
+        asked = Asked(
+            sheet=self.sheet, source=self.source, target=self.target, nobody=self.nobody, where=self.where
+        )
+        with with_other_sheets(checked_path(self.path), self.sheet):
+            network = read(self.path, weight=self.weight, directed=self.directed, asked=asked)
+            return held_connected(network, self.connected, reverse=self.reverse, undirected=self.undirected)
 
     def canonical(self) -> dict[str, Any]:
         """Return all parameters, except the unused ones that folders of earlier versions do not have."""
-        unused = {name for name in ("source", "target", "nobody", "sheet") if getattr(self, name) is None}
+        unused = {
+            name for name in ("source", "target", "nobody", "sheet", "where") if getattr(self, name) is None
+        }
         used = {name: value for name, value in super().canonical().items() if name not in unused}
         return {**used, "sha256": digest(self.path)}

@@ -30,6 +30,7 @@ from scipy.sparse import issparse
 
 from ....agents.errors import InputError
 from ....agents.parameters import Parameters
+from ...spreadsheets import Where
 from ..formats.columns import Asked, Nobody, Source, Target, Weight
 from ..formats.data_frames import of_frame
 from ..formats.numbering import numbered
@@ -47,11 +48,12 @@ class _Reading(Parameters):
     source: Source = None
     target: Target = None
     nobody: Nobody = None
+    where: Where = None
 
 
 def _read(given: Any, directed: bool | None, reading: _Reading) -> Network:
     """Return the given network, with the columns and the weights that the user chose."""
-    asked = Asked(source=reading.source, target=reading.target, nobody=reading.nobody)
+    asked = Asked(source=reading.source, target=reading.target, nobody=reading.nobody, where=reading.where)
     if hasattr(given, "columns") and hasattr(given, "index"):  # without importing pandas
         return of_frame(given, reading.weight, directed, asked)
     asked.refuse("given", "no data frame")
@@ -145,6 +147,7 @@ class Given(Topology):
     source: Source = None
     target: Target = None
     nobody: Nobody = None
+    where: Where = None
 
     @model_validator(mode="before")
     @classmethod

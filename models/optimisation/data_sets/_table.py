@@ -13,8 +13,9 @@ from ....agents.parameters import is_complete
 from ...networks.names import spelled_like
 from ...networks.network import Network
 from ...networks.phrases import count
-from ...parties.table_parts import FromTable, with_sheet_advice
+from ...parties.table_parts import FromTable
 from ...spreadsheets import Spreadsheet
+from ...spreadsheets.decimals import is_amount
 from . import DataSet, Samples, require_finite
 
 __all__ = ["PARTY", "Party", "Standardise", "Tabulated", "Target"]
@@ -56,7 +57,8 @@ class Tabulated(FromTable, DataSet):
     @model_validator(mode="after")
     def _can_be_read(self) -> Self:
         if is_complete():
-            self._content()
+            with self.reading("data"):
+                self._content()
         return self
 
     def samples(self, network: Network, rng: np.random.Generator) -> Samples:
@@ -111,12 +113,13 @@ def _read(part: Tabulated, _checksum: str) -> _Content:
     for column, field in ((target, "target"), *([(party, "party")] if party != PARTY else [])):
         if column not in table.columns:
             unknown = UnknownNameError("column", column, table.columns, most=80)
-            raise with_sheet_advice(
-                f"{table.file}: {unknown}; choose the column with data.{field}=COLUMN", table, "data"
-            )
+            raise InputError(f"{table.file}: {unknown}; choose the column with data.{field}=COLUMN")
     if not table.rows:
         raise InputError(f"{table.file}: the table has no samples; add a line for each sample")
     others = [each for each in table.columns if each not in (target, party)]
+    for column in {*others} & {*table.tested}:  # a column such as wave or split only chooses the rows
+        if len(entries := {*table.entries(column)}) == 1 or not any(map(is_amount, entries)):
+            others.remove(column)
     indices = [each for each in others if each.lower() != "x" and table.is_index(each)]
     unused = [each for each in indices if each in ("index", "#", "...1") or each.startswith("Unnamed: ")]
     features = [_numbers(table, each) for each in others if each not in unused]

@@ -25,7 +25,7 @@ from typing import ClassVar
 from pydantic import Field
 
 from ...parties.table_parts import FromFile
-from ...spreadsheets import SheetName
+from ...spreadsheets import SheetName, Where
 from ._table import PARTY, Party, Standardise, Tabulated, Target
 
 __all__ = ["File"]
@@ -39,6 +39,7 @@ class File(FromFile, Tabulated):
     party: Party = PARTY
     standardise: Standardise = False
     sheet: SheetName = None
+    where: Where = None
 
     most_bytes: ClassVar[int] = 256 * 2**20
     instead: ClassVar[str] = "a part of the file"

@@ -1,6 +1,7 @@
 """Samples from a data frame of pandas, with the same columns as a file."""
 
 from ...parties import table_parts
+from ...spreadsheets import Where
 from ._table import PARTY, Party, Standardise, Tabulated, Target
 
 __all__ = ["Frame"]
@@ -13,3 +14,4 @@ class Frame(table_parts.FromFrame, Tabulated):
     target: Target = "target"
     party: Party = PARTY
     standardise: Standardise = False
+    where: Where = None

@@ -49,6 +49,5 @@ class Given(DataSet):
         return self
 
     def samples(self, network: Network, rng: np.random.Generator) -> Samples:
-        """Return the samples."""
         features = np.array(self.features, dtype=float).reshape(len(self.targets), -1)
         return Samples.of(features, np.array(self.targets, dtype=float), network)

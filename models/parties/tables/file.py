@@ -8,7 +8,7 @@ from pydantic import Field, model_validator
 from ....agents.errors import InputError
 from ... import files
 from ...networks.roster import Roster
-from ...spreadsheets import SheetName
+from ...spreadsheets import SheetName, Where
 from ..gaps import Missing
 from ..table_parts import FromFile
 from . import NAMES, Names, Table
@@ -26,6 +26,7 @@ class File(FromFile, Table):
     )
     sheet: SheetName = None
     missing: Missing = None
+    where: Where = None
 
     most_bytes: ClassVar[int] = 256 * 2**20
     instead: ClassVar[str] = "a table without the columns that the model does not need"
@@ -41,9 +42,10 @@ class File(FromFile, Table):
         return self
 
     def build(self, rng: np.random.Generator | None = None) -> Roster:
-        table = self.spreadsheet((*NAMES, *filter(None, [self.names])), respell=False)
-        if not table.rows:
-            raise InputError(
-                f"{self.path} has no parties; add one row for each party below the names of the columns"
-            )
+        with self.reading("parties"):
+            table = self.spreadsheet((*NAMES, *filter(None, [self.names])), respell=False)
+            if not table.rows:
+                raise InputError(
+                    f"{self.path} has no parties; add one row for each party below the names of the columns"
+                )
         return Roster.of_table(self.title, table)

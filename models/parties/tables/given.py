@@ -7,6 +7,7 @@ from pydantic import BeforeValidator
 
 from ....agents.fields import index_names
 from ...networks.roster import Roster
+from ...spreadsheets import Where
 from ..gaps import Missing
 from ..table_parts import Frame, FromFrame
 from . import Names, Table
@@ -31,13 +32,14 @@ class Given(FromFrame, Table):
     frame: Annotated[Frame, BeforeValidator(_with_index_first)]
     names: Names = None
     missing: Missing = None
+    where: Where = None
 
     def build(self, rng: np.random.Generator | None = None) -> Roster:
-        return self.frame
+        return self.frame if self.where is None else Roster.of_table(self.frame.name, self.spreadsheet(()))
 
     @property
     def notes(self) -> tuple[str, ...]:
-        return self.frame.notes
+        return self.build().notes
 
     def __str__(self) -> str:
         """Return a label that identifies the table."""

@@ -1,8 +1,11 @@
 from datetime import date
 from zipfile import ZIP_DEFLATED, ZipFile
 
+import pandas as pd
 import pytest
 from accord.agents.errors import InputError
+from accord.models import Averaging
+from accord.models.networks import network
 from accord.models.spreadsheets import Spreadsheet, workbook
 from openpyxl import Workbook
 
@@ -71,3 +74,60 @@ def test_a_damaged_workbook_is_refused(tmp_path):
     (tmp_path / "a.xls").write_bytes(b"\xd0\xcf\x11\xe0" + bytes(600))
     with pytest.raises(InputError, match="this workbook cannot be read"):
         Spreadsheet.of(tmp_path / "a.xls")
+
+
+def grid(rows, left=0):
+    return {
+        f"{'ABCDEFGH'[left + column]}{line}": value
+        for line, row in enumerate(rows, 1)
+        for column, value in enumerate(row)
+    }
+
+
+@pytest.mark.parametrize(("cell", "error"), [("#REF!", "#REF!"), ("=2*2", "#UNSAVED!")])
+def test_an_error_is_no_missing_link(tmp_path, cell, error):
+    rows = [[None, "a", "b", "c"], ["a", 0, 1, cell], ["b", 1, 0, 2], ["c", 3, 2, 0]]
+    with pytest.raises(InputError, match=f"row 2, column 5 has {error} instead of the value of a formula"):
+        network(str(write(tmp_path / "a.xlsx", A=grid(rows, 1))))
+
+
+def test_an_error_is_no_node_and_no_answer(tmp_path):
+    file = write(tmp_path / "a.xlsx", A=grid([["#REF!", "b"], ["a", "b"], ["b", "c"]]))
+    with pytest.raises(InputError, match="#REF! is no name of a node; row 1, column 1"):
+        network(str(file))
+    file = write(tmp_path / "b.xlsx", A=grid([["name", "liar"], ["a", 1], ["b", "#VALUE!"], ["c", 0]]))
+    with pytest.raises(InputError, match="party 2 has #VALUE! in the column 'liar'"):
+        Averaging(parties=str(file), placement="attribute(name=liar)")
+
+
+def test_an_error_that_nothing_reads_has_only_a_note(tmp_path):
+    rows = [["x", "y"], [1, 2], [3, "#DIV/0!"], [None, "#DIV/0!"]]
+    table = Spreadsheet.of(write(tmp_path / "a.xlsx", A=grid(rows)))
+    assert table.rows == [["1", "2"], ["3", "#DIV/0!"]]
+    assert "one of 2 such cells" in table.notes[0]
+
+
+def test_a_merged_cell_counts_for_all_its_rows(tmp_path):
+    frame = pd.DataFrame({"side": [*"bbbs"], "name": [*"xxyz"], "unit": [1, 2, 1, 1], "value": [9, 6, 5, 3]})
+    frame.set_index(["side", "name", "unit"]).to_excel(tmp_path / "a.xlsx", startrow=2, startcol=1)
+    assert Spreadsheet.of(tmp_path / "a.xlsx").rows == frame.astype(str).to_numpy().tolist()
+
+
+def test_columns_have_the_numbers_of_the_sheet(tmp_path):
+    rows = [["year", "p", "q", "m", "n"], [2020, "a", "b", 3, 5], [2020, "b", "c", 1, 7]]
+    file = write(tmp_path / "a.xlsx", A=grid(rows, 1))
+    found = network(f"file(path={file}, source=3, target=4, weight=6, where='`column 5` > 2')")
+    assert (found.labels, {*found.edge_weights}) == (("a", "b"), {5})
+
+
+def test_the_two_header_rows_of_nodexl(tmp_path):
+    rows = [[None, None, "Look"], ["Vertex 1", "Vertex 2", "Color"], ["a", "b"], ["b", "c"]]
+    assert network(str(write(tmp_path / "a.xlsx", A=grid(rows)))).labels == ("a", "b", "c")
+
+
+def test_other_sheets_are_named_but_not_loaded(tmp_path):
+    file = write(tmp_path / "a.xlsx", A=grid([["x"], [1]]), Far={"A1": 1, "XFD1048576": 1}, Empty={})
+    with pytest.raises(InputError, match=r"one entry.*sheet=NAME chooses another: Far$"):
+        network(str(file))
+    with pytest.raises(InputError, match=r"'Far'.*distant cells.*chooses another: A"):
+        Spreadsheet.of(file, sheet="Far")

@@ -9,5 +9,11 @@ def test_a_hidden_sheet_is_read_only_on_request(tmp_path):
     book.active = 1
     book["Hidden"].sheet_state = "hidden"
     book.save(file := str(tmp_path / "a.xlsx"))
-    assert _cells(file, "", 9) == {"names": ["Shown"], "name": "Shown", "above": 1, "rows": [[2]]}
+    assert _cells(file, "", 9) == {
+        "names": ["Shown"],
+        "name": "Shown",
+        "start": (1, 1),
+        "rows": [[2]],
+        "notes": [],
+    }
     assert _cells(file, "Hidden", 9)["rows"] == [[1]]

@@ -135,3 +135,23 @@ def test_a_column_period_has_the_shocks(written) -> None:  # type: ignore[no-unt
     ]:
         with pytest.raises(InputError, match=told):
             File(written(text.replace(old, new)))
+
+
+def test_quantities_and_costs(written) -> None:  # type: ignore[no-untyped-def]
+    text = "trader,side,value,Cost,Quantity\nann,buyer,9,,2\nbob,seller,,3,1\nbob,seller,0,4,3\n"
+    schedules = File(written(text)).build()
+    assert (schedules.values, schedules.costs) == (((9, 9),), ((3, 4, 4, 4),))
+
+
+@pytest.mark.parametrize(
+    ("row", "message"),
+    [
+        ("5,3,1", "the value is '5' and the cost is '3'"),
+        ("5,,1.5", "the quantity is '1.5'"),
+        ("5,,", "the quantity is ''"),
+        ("5,,1e12", "at most 2,000,000"),
+    ],
+)
+def test_doubtful_quantities_and_costs_are_refused(written, row: str, message: str) -> None:  # type: ignore[no-untyped-def]
+    with pytest.raises(InputError, match=f"line 3: .*{message}"):
+        File(written(f"trader,side,value,cost,quantity\nann,buyer,9,,2\nbob,seller,{row}\n"))

@@ -5,7 +5,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 import pytest
-from accord.experiments.designs.conditions import evaluated
+from accord.models.spreadsheets.conditions import evaluated
 
 POINTS = pd.DataFrame(
     {

@@ -1,4 +1,4 @@
-"""Conditions: the expressions that select points of a design, such as "traitors <= `network.n` - 2".
+"""Conditions, such as "traitors <= `network.n` - 2": they select points of a design, or rows of a table.
 
 An expression can come from a results folder of unknown origin. It can therefore use only this syntax, and no other
 code. The time and the memory that it needs are limited by its length and by the number of points.

@@ -1,0 +1,97 @@
+"""The parameter `where` of all tables: a condition that chooses rows. `conditions.py` has its syntax."""
+
+import re
+from collections.abc import Sequence
+from typing import Annotated, Any, Final, NamedTuple
+
+import numpy as np
+from pydantic import Field
+
+from ...agents.errors import InputError, quoted, shortened
+from .decimals import has_two_readings, is_amount, is_error, is_missing, reason_against_comma, with_points
+from .header import Rows
+
+__all__ = ["Choice", "Where", "choose", "names_in"]
+
+Where = Annotated[
+    str | None, Field(description="condition on the rows of a table, such as 'wave == 2'; none: all rows")
+]
+
+_NAME: Final = re.compile(r"""'[^']*'|"[^"]*"|`([^`]*)`|(?<![.\w])([^\W\d]\w*)(?![\w(])""")
+_TRUTHS: Final = {"true": True, "false": False}
+
+
+class Choice(NamedTuple):
+    """The chosen rows by their places, the places of the columns that the condition names, and a note."""
+
+    rows: dict[int, list[str]]
+    columns: set[int]
+    note: str
+
+
+def choose(source: object, header: Sequence[str], rows: Rows, where: str, left: int = 0) -> Choice:
+    """Return the rows for which a condition is true. The sheet has `left` empty columns before the first one.
+
+    >>> choose("a.csv", ["name", "Wave"], [["Ann", "1"], ["Bob", "2"]], "wave == 2").rows
+    {1: ['Bob', '2']}
+    """
+    import pandas as pd
+
+    from .conditions import evaluated
+
+    columns = [[row[at].strip() if at < len(row) else "" for row in rows] for at in range(len(header))]
+    numbered = [f"column {left + place + 1}" for place in range(len(header))]
+    levels, places, named = {}, {}, set()
+    try:
+        for name in names_in(where):
+            found = [at for at, column in enumerate(header) if name in (column, numbered[at])]
+            found = found or [at for at, column in enumerate(header) if name.lower() == column.lower()]
+            if len(found) > 1:
+                raise ValueError(f"{quoted(name)} occurs twice, so write `{numbered[found[0]]}`")
+            for place in found:
+                places[name], entries = pd.factorize(np.array(columns[place], dtype=object))
+                levels[name] = pd.Series(_values(name, entries.tolist()))
+                named.add(place)
+        is_kept = evaluated(where, levels, places)
+        if not (isinstance(is_kept, pd.Series) and pd.api.types.is_bool_dtype(is_kept)):
+            raise TypeError("it must be true or false in each row")
+    except Exception as error:  # pandas raises exceptions of many types
+        names = ", ".join(name or number for name, number in zip(header, numbered, strict=True))
+        raise InputError(
+            f"{source}: where={quoted(where)} cannot be evaluated ({' '.join(str(error).split())}); write a comparison "
+            f"of columns, with names that have blanks in backquotes; the columns are {shortened(names)}"
+        ) from None
+    kept = {place: [*rows[place]] for place in np.flatnonzero(is_kept).tolist()}
+    if not kept:
+        raise InputError(
+            f"{source}: where={quoted(where)} excludes all {len(rows)} rows; change the condition"
+        )
+    for at, column in enumerate(columns):  # only an excluded row may show that 1.250 is 1250
+        if re.search(r",|\.\d{3}\.", " ".join(column)):
+            for place, number in enumerate(with_points(column)):
+                if place in kept and number != column[place] and has_two_readings(column[place]):
+                    kept[place][at] = f"{number}0" if has_two_readings(number) else number
+    return Choice(kept, named, f"{len(kept):,} of {len(rows):,} rows chosen by {shortened(where)}")
+
+
+def names_in(where: str) -> list[str]:
+    """Return the words of a condition that can name columns."""
+    return [*dict.fromkeys(filter(None, map("".join, _NAME.findall(where))))]
+
+
+def _values(name: str, entries: list[str]) -> list[Any]:
+    """Return the different entries of a column as numbers, truth values and texts. Among words, NA is a word."""
+    has_numbers = any(map(is_amount, entries))
+    values: list[Any] = []
+    for entry, number in zip(entries, with_points(entries), strict=True):
+        if reason := reason_against_comma(number):
+            raise ValueError(reason)
+        if is_error(entry):
+            raise ValueError(f"{name} has the error {entry}")
+        if not entry or (has_numbers and is_missing(entry)):
+            values.append(np.nan)
+        elif is_amount(entry):
+            values.append(int(number) if number.isdecimal() else float(number))
+        else:
+            values.append(_TRUTHS.get(entry.lower(), entry))
+    return values
