@@ -21,12 +21,8 @@ __all__ = ["Recovery", "Response", "recoveries"]
 class Response(NamedTuple):
     """What the processes do in one round of a deadlock.
 
-    Parameters
-    ----------
-    backs_off : (n,) array
-        Whether each process backs off.
-    alone
-        A process that carries out a common plan although the other process does not; None if there is none.
+    `backs_off` has one entry for each process. The process `alone`, if there is one, carries out a common plan although
+    the other process does not.
     """
 
     backs_off: NDArray[np.bool_]

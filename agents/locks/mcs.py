@@ -58,7 +58,6 @@ class MCS(Lock):
         return Operation(Kind.WRITE if state.phase is Phase.ENTER else Kind.READ, ("next", me))
 
     def after(self, thread: Thread, state: State, found: Any) -> State:
-        """Return the next action."""
         phase = state.phase
         match state.detail:
             case "append", _:

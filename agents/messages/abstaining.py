@@ -24,13 +24,6 @@ class Ballot(NamedTuple):
 class Abstaining(Machine):
     """A machine that wraps the protocol's machine and removes votes for values that the party does not approve.
 
-    Parameters
-    ----------
-    inner
-        The wrapped machine, which runs the protocol.
-    approved
-        The values that the party votes for.
-
     Examples
     --------
     >>> from accord.agents.messages.protocols.bracha import Bracha
@@ -49,19 +42,15 @@ class Abstaining(Machine):
         return self.inner.seat
 
     def start(self) -> Step:
-        """Start the wrapped machine."""
         return self._voted((), self.inner.start())
 
     def receive(self, state: Ballot, sender: int, message: Message) -> Step:
-        """Pass a message to the wrapped machine."""
         return self._voted(state.votes, self.inner.receive(state.inner, sender, message))
 
     def timeout(self, state: Ballot, name: Any) -> Step:
-        """Pass an expired timer to the wrapped machine."""
         return self._voted(state.votes, self.inner.timeout(state.inner, name))
 
     def flip(self, state: Ballot, key: Any, value: Any) -> Step:
-        """Pass the result of a coin flip to the wrapped machine."""
         return self._voted(state.votes, self.inner.flip(state.inner, key, value))
 
     def recover(self, kept: Any) -> Step:

@@ -177,16 +177,8 @@ class Batch:
     def decide(self, values: Values, parties: slice | None = None, *, at: int | None = None) -> None:
         """Record the decisions of parties.
 
-        Only the first copy of each party counts.
-
-        Parameters
-        ----------
-        values : (runs, copies)
-            The decision of each copy.
-        parties
-            The parties that decide; by default all.
-        at
-            Time of the decision in rounds, which is also the round of the protocol; by default the current time.
+        Only the first copy of each party counts. `values` has the shape (runs, copies). By default all parties decide,
+        at the current time. The time `at` is also the round of the protocol.
         """
         rows = slice(None) if parties is None else parties
         self.decisions[:, rows] = values[:, : self.n][:, rows]

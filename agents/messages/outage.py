@@ -91,15 +91,8 @@ class _Again(NamedTuple):
 class Falling(Puppet):
     """A machine that crashes when `struck` is called.
 
-    Parameters
-    ----------
-    role
-        The information and the keys of the traitor.
-    outage
-        The times of the crash and the restart, and the data that the party loses.
-    reach
-        If `reach` is 0, the party crashes at once. Otherwise it crashes while it sends its next messages, and the share
-        `reach` of these messages is still sent.
+    If `reach` is 0, the party crashes at once. Otherwise it crashes while it sends its next messages, and the share
+    `reach` of these messages is still sent.
     """
 
     truthful: ClassVar[bool] = True

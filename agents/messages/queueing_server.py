@@ -29,15 +29,7 @@ class _Handled(NamedTuple):
 
 @dataclass(frozen=True)
 class QueueingServer(Machine):
-    """A machine that handles one message at a time.
-
-    Parameters
-    ----------
-    machine
-        The wrapped machine, which runs the protocol.
-    service
-        The service time: rounds that the party needs for each message from others.
-    """
+    """A machine that handles one message at a time. It needs `service` rounds for each message from others."""
 
     machine: Machine
     service: float
@@ -68,7 +60,6 @@ class QueueingServer(Machine):
         return _continued(state, step, *([self._end(state)] if queue else []))
 
     def flip(self, state: QueueingState, key: Any, value: Any) -> Step:
-        """Pass the result of a coin flip to the wrapped machine."""
         return _continued(state, self.machine.flip(state.inner, key, value))
 
     def recover(self, kept: Any) -> Step:
@@ -76,7 +67,6 @@ class QueueingServer(Machine):
         return _continued(QueueingState(None), self.machine.recover(kept))
 
     def resume(self, state: QueueingState) -> Step:
-        """Resume the wrapped machine."""
         return _continued(state, self.machine.resume(state.inner))
 
     def _end(self, state: QueueingState) -> Timer:

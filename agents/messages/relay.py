@@ -126,18 +126,9 @@ class _Kept(NamedTuple):
 class Relay(Machine):
     """A machine that reaches all parties of a network in which some links are missing.
 
-    Parameters
-    ----------
-    machine
-        The wrapped machine, which runs the protocol. It does not know which links are missing.
-    routes
-        The links and routes of the network, which are the same for all parties.
-    liars
-        If True, the parties on a route may lie, so more than half of the routes must deliver a message. If False, one
-        route is enough.
-    signed
-        Whether the wrapped machine recognises false messages by their signatures. It then receives the copy of each
-        route, and one honest route is enough.
+    The wrapped `machine` does not know which links are missing. With `liars`, the parties on a route may lie, so more
+    than half of the routes must deliver a message. Otherwise, one route is enough. If the machine recognises false
+    messages by their signatures (`signed`), it receives the copy of each route, and one honest route is enough.
 
     Examples
     --------
@@ -176,7 +167,6 @@ class Relay(Machine):
         return self.routes.neighbours[self.seat.node] | {self.seat.node}
 
     def start(self) -> Step:
-        """Start the wrapped machine."""
         return self._carried(self._fresh(), self.machine.start())
 
     def receive(self, state: _State, sender: int, message: Message) -> Step:
@@ -191,11 +181,9 @@ class Relay(Machine):
         return self._arrived(state, message)
 
     def timeout(self, state: _State, name: Any) -> Step:
-        """Pass an expired timer to the wrapped machine."""
         return self._carried(state, self.machine.timeout(state.inner, name))
 
     def flip(self, state: _State, key: Any, value: Any) -> Step:
-        """Pass the result of a coin flip to the wrapped machine."""
         return self._carried(state, self.machine.flip(state.inner, key, value))
 
     def recover(self, kept: _Kept | None) -> Step:
@@ -207,7 +195,6 @@ class Relay(Machine):
         )
 
     def resume(self, state: _State) -> Step:
-        """Resume the wrapped machine."""
         return self._carried(state, self.machine.resume(state.inner))
 
     def address(self, to: int, message: Message) -> Sequence[Effect]:

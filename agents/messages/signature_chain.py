@@ -107,13 +107,6 @@ class Gatherer(Machine):
     equal length, it takes the first in the order of their signers' ids. The order in which messages arrive therefore
     does not matter.
 
-    Parameters
-    ----------
-    seat
-        The party's seat.
-    rounds
-        Number of rounds.
-
     Attributes
     ----------
     most : int or None

@@ -74,11 +74,6 @@ class Caller(Machine):
     Its state is a named tuple. The field `turn` is the number of the current command. The field `attempt` counts the
     requests for this command from 0, and is `NOT_ASKED` before the first one. The name of each timer contains both
     numbers. The field `due` is the number of commands that are due; it is used only by open-loop clients.
-
-    Attributes
-    ----------
-    seat : Seat
-        The client's seat, with its commands.
     """
 
     seat: Seat
@@ -132,14 +127,7 @@ class Caller(Machine):
     def answered(self, left: Any, result: Any, *before: Effect) -> Step:
         """Return state and effects after the answer to a command.
 
-        Parameters
-        ----------
-        left
-            The client's state, without the data that only this command needed.
-        result
-            The answer.
-        before
-            Earlier effects, which come before the new ones.
+        `left` is the client's state without the data that only this command needed. The effects `before` come first.
         """
         returned = Return(self.seat.commands[left.turn], result)
         after = left._replace(turn=left.turn + 1, attempt=NOT_ASKED)

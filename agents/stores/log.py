@@ -15,11 +15,6 @@ T = TypeVar("T")
 class Log(Sequence[T], Generic[T]):
     """An immutable sequence of entries.
 
-    Parameters
-    ----------
-    entries
-        The entries of the log.
-
     Examples
     --------
     >>> log = Log("ab")

@@ -38,10 +38,7 @@ class _State(NamedTuple):
 class OpenLoop(Machine):
     """A client whose commands do not wait for each other.
 
-    Parameters
-    ----------
-    caller
-        The machine of a client that sends one command at a time. Its seat has the commands, and the times between them.
+    The `caller` sends one command at a time. Its seat has the commands, and the times between them.
     """
 
     caller: Caller

@@ -146,16 +146,8 @@ class _State(NamedTuple):
 class Owner(Caller):
     """The machine of an owner.
 
-    Parameters
-    ----------
-    seat
-        The owner's seat, with its commands and the number of blocks of its disk.
-    hashing
-        The hash function of the tree.
-    compared
-        The hash function whose `cut` truncates a root hash before the owner stores or compares it.
-    patience
-        Rounds that the owner waits for an answer before it repeats a request.
+    The seat has the owner's commands and the number of blocks of its disk. `hashing` builds the tree, and `compared`
+    truncates a root hash before the owner stores or compares it. `MerkleDisk` describes `patience`.
     """
 
     seat: Seat

@@ -70,7 +70,6 @@ class Approximate(Protocol):
 
     @property
     def tolerance(self) -> float:
-        """The parameter `epsilon`."""
         return self.epsilon
 
     def unsuited(self, inputs: Sequence[Value]) -> str:
@@ -86,7 +85,6 @@ class Approximate(Protocol):
         return {"trim": exactly(f), "rounds": at_least(self.but(rounds=None)._rounds(Seat(0, n, f)))}
 
     def least(self, f: int) -> int:
-        """Return 3f + 1."""
         return 3 * f + 1
 
     def machine(self, seat: Seat) -> Machine:

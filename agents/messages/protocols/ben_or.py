@@ -103,7 +103,6 @@ class BenOr(Protocol):
         return dict(zip(("propose", "adopt", "decide"), map(exactly, self.thresholds(n, f)), strict=True))
 
     def least(self, f: int) -> int:
-        """Return 2f + 1."""
         return 2 * f + 1
 
     def thresholds(self, n: int, f: int) -> tuple[int, int, int]:
@@ -119,7 +118,6 @@ class BenOr(Protocol):
         return _stage(message)
 
     def renumbered(self, part: Any, rounds: int) -> Any:
-        """Return a state or a message with smaller round numbers."""
         if not isinstance(part, _State):
             return replace(part, round=part.round - rounds)
         early = tuple((stage - 2 * rounds, heard) for stage, heard in part.early)

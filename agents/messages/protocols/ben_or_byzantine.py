@@ -65,7 +65,6 @@ class BenOrByzantine(BenOr):
     )
 
     def least(self, f: int) -> int:
-        """Return 5f + 1."""
         return 5 * f + 1
 
     def thresholds(self, n: int, f: int) -> tuple[int, int, int]:

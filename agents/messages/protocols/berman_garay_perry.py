@@ -80,7 +80,6 @@ class BermanGarayPerry(Protocol):
         }
 
     def least(self, f: int) -> int:
-        """Return 3f + 1."""
         return 3 * f + 1
 
     def machine(self, seat: Seat) -> Machine:

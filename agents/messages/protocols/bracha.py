@@ -82,7 +82,6 @@ class Bracha(Protocol):
         return {"echo": exactly((n + f) // 2 + 1), "amplify": exactly(f + 1), "deliver": exactly(2 * f + 1)}
 
     def least(self, f: int) -> int:
-        """Return 3f + 1."""
         return 3 * f + 1
 
     def needed(self, n: int, f: int) -> int:

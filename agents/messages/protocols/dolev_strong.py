@@ -59,7 +59,6 @@ class DolevStrong(Protocol):
         return {"rounds": at_least(f + 1)}
 
     def least(self, f: int) -> int:
-        """Return f + 2."""
         return f + 2
 
     def machine(self, seat: Seat) -> Machine:

@@ -49,11 +49,9 @@ class FloodSet(Protocol):
     rounds: int | None = Field(None, ge=1, description="number of rounds; by default f + 1")
 
     def proven(self, n: int, f: int) -> Mapping[str, range]:
-        """Return the numbers of rounds for which the guarantee is proven."""
         return {"rounds": at_least(f + 1)}
 
     def least(self, f: int) -> int:
-        """Return f + 1."""
         return f + 1
 
     def machine(self, seat: Seat) -> Machine:

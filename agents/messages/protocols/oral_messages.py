@@ -79,7 +79,6 @@ class OralMessages(Protocol):
         return {"m": at_least(f)}
 
     def least(self, f: int) -> int:
-        """Return 3f + 1."""
         return 3 * f + 1
 
     def machine(self, seat: Seat) -> Machine:

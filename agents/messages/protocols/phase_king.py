@@ -64,7 +64,6 @@ class PhaseKing(Protocol):
         return {"keep": exactly(n // 2 + f + 1), "phases": at_least(f + 1)}
 
     def least(self, f: int) -> int:
-        """Return 4f + 1."""
         return 4 * f + 1
 
     def machine(self, seat: Seat) -> Machine:

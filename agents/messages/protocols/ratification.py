@@ -101,7 +101,6 @@ class Ratification(Protocol):
         return {"quorum": at_least((n + f) // 2 + 1)}
 
     def unproven(self, n: int, f: int) -> str:
-        """Return the reason why the guarantee is not proven for this quorum; empty if it is proven."""
         counted = self if self.quorum is None else self.but(quorum=self.needed(n, f))
         return Protocol.unproven(counted, n, f)
 
@@ -111,11 +110,9 @@ class Ratification(Protocol):
             raise InputError(f"quorum={self.quorum}: there are only {n} parties; use quorum <= {n}")
 
     def least(self, f: int) -> int:
-        """Return 3f + 1."""
         return 3 * f + 1
 
     def needed(self, n: int, f: int) -> int:
-        """Return the number of votes needed to ratify."""
         return (n + f) // 2 + 1 if self.quorum is None else votes_of(self.quorum, n)
 
     def machine(self, seat: Seat) -> Machine:

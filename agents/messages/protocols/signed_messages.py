@@ -60,7 +60,6 @@ class SignedMessages(Protocol):
         return {"m": at_least(f)}
 
     def least(self, f: int) -> int:
-        """Return f + 2."""
         return f + 2
 
     def machine(self, seat: Seat) -> Machine:

@@ -36,6 +36,5 @@ class GradientDescent(Algorithm):
         return (1 + smallest) / curvature
 
     def advance(self, state: State, parties: Parties, step: float, time: int) -> State:
-        """Return the next estimates."""
         (estimates,) = state
         return (parties.mean(estimates) - step / time**self.decay * parties.gradient(estimates),)

@@ -36,7 +36,6 @@ class Integral(Controller):
     )
 
     def tuned(self, smallest: float, largest: float) -> Self:
-        """Return the controller with its default gains."""
         tuned = super().tuned(smallest, largest)
         return tuned.filled(integral=tuned.gain("proportional") / 4)
 

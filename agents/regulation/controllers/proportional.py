@@ -25,7 +25,6 @@ class Proportional(Controller):
     """Averaging without an integrator."""
 
     def advance(self, state: State, laplacian: csr_array, initial: Values, error: Values) -> State:
-        """Return the next opinions."""
         (opinions,) = state
         return (opinions - self.gain("proportional") * (laplacian @ (opinions + error)),)
 

@@ -49,28 +49,7 @@ _DOUBLINGS = 30  # greatest number of times that the timeout is doubled
 
 @dataclass(frozen=True)
 class Validator(Machine):
-    """The machine of an honest server.
-
-    Parameters
-    ----------
-    seat
-        The server's seat.
-    servers
-        Number of servers.
-    quorum
-        Number of votes in a certificate.
-    chain
-        Number of certified blocks from consecutive views that are needed to commit the first of them.
-    locking
-        Whether the server's locked block restricts its votes.
-    tenure
-        Number of consecutive views with the same leader.
-    batch
-        Greatest number of requests in a block.
-    patience
-        Rounds without progress before the server moves to the next leader. This timeout is doubled after each such
-        move, until a block is committed.
-    """
+    """The machine of an honest server. The protocol `HotStuff` describes its parameters."""
 
     seat: Seat
     servers: int
@@ -97,7 +76,6 @@ class Validator(Machine):
         return view // self.tenure % self.servers
 
     def receive(self, state: State, sender: int, message: Message) -> Step:
-        """Handle a message."""
         if isinstance(message, Request):
             return self._requested(state, message)
         if sender >= self.servers:

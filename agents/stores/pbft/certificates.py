@@ -145,20 +145,8 @@ class Transfer(Message):
 class Notary:
     """Signs for a server, and checks the signed data of other parties.
 
-    Parameters
-    ----------
-    seat
-        The server's seat.
-    servers
-        Number of servers.
-    prepare, commit, change
-        Sizes of three quorums: to prepare a batch, to commit a batch or make a checkpoint stable, and to start a view.
-    window
-        Greatest difference between an accepted sequence number and that of the last stable checkpoint.
-    batch
-        Greatest number of commands in a batch.
-    keep
-        Whether a new view starts with the batches that were prepared in earlier views.
+    The protocol `PBFT` describes the parameters. The quorum `commit` also makes a checkpoint stable. `window` is the
+    greatest difference between an accepted sequence number and that of the last stable checkpoint.
     """
 
     seat: Seat

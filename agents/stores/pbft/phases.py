@@ -26,21 +26,7 @@ __all__ = ["Phases"]
 class Phases(Machine):
     """The part of a server's machine that handles the normal case.
 
-    Parameters
-    ----------
-    seat
-        The server's seat.
-    servers
-        Number of servers.
-    patience
-        Rounds that a request can wait before the server leaves the view. This timeout is doubled after each successive
-        view without progress, except the first.
-    pipeline
-        Greatest number of batches that are in progress at the same time.
-    interval
-        Number of batches between two checkpoints.
-    notary
-        Signs for the server, and checks the signed data of other parties.
+    The protocol `PBFT` describes the parameters; `interval` is its `checkpoint`.
     """
 
     seat: Seat

@@ -99,7 +99,6 @@ class MerkleDisk(Protocol):
         return "" if self.bits is None else f"proven with complete hashes, not with bits={self.bits}"
 
     def least(self, f: int) -> int:
-        """Return f + 1."""
         return f + 1
 
     def machine(self, seat: Seat) -> Machine:

@@ -63,14 +63,12 @@ class ReadOne(RegisterProtocol):
         return Consistency.ATOMIC if self.repair else Consistency.REGULAR
 
     def least(self, f: int) -> int:
-        """Return f + 1."""
         return f + 1
 
     def proven(self, n: int, f: int) -> Mapping[str, range]:
         return {"quorum": at_least(n)}
 
     def client(self, seat: Seat, servers: int) -> Machine:
-        """Return the machine of an honest client."""
         if self.quorum is not None and self.quorum > servers:
             raise InputError(
                 f"quorum={self.quorum}, n={servers}: there are only {servers} servers; use quorum <= {servers}"

@@ -41,20 +41,8 @@ class Progress(NamedTuple):
 class RegisterClient(Caller):
     """The machine of a client.
 
-    Parameters
-    ----------
-    seat
-        The client's seat, with its commands.
-    reads, writes
-        The quorums of the first and of the second phase.
-    patience
-        Rounds that the client waits for answers before it repeats a request.
-    repair
-        Whether reads have a second phase, in which a quorum stores the result.
-    vouchers
-        Number of servers that must confirm a report before the client accepts it.
-    signed
-        Whether versions are signed.
+    `reads` and `writes` are the quorums of the first and of the second phase. The client accepts a report if `vouchers`
+    servers confirm it. `QuorumProtocol` describes `patience` and `repair`.
     """
 
     seat: Seat

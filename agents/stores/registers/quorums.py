@@ -120,7 +120,6 @@ class Threshold(Quorums):
             )
 
     def within(self, heard: int) -> bool:
-        """Return whether the parties in a bit mask include a quorum."""
         return heard.bit_count() >= self.size
 
     @cached_property
@@ -180,7 +179,6 @@ class Listed(Quorums):
         return tuple(masks)
 
     def within(self, heard: int) -> bool:
-        """Return whether the parties in a bit mask include a quorum."""
         return any(mask & heard == mask for mask in self.masks)
 
     @cached_property

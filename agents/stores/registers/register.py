@@ -149,17 +149,7 @@ class Shelf(Fold[Version, _Contents]):
 
 @dataclass(frozen=True)
 class Keeper(Machine):
-    """The machine of a server.
-
-    Parameters
-    ----------
-    seat
-        The server's seat.
-    servers
-        Number of servers. All other parties are clients.
-    signed
-        Whether the server stores only versions that a client has signed.
-    """
+    """The machine of a server. If `signed` is set, it stores only versions that a client has signed."""
 
     seat: Seat
     servers: int

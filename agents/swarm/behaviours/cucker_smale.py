@@ -43,5 +43,4 @@ class CuckerSmale(Behaviour):
         return scene.velocities + self.strength / len(scene.positions) * scene.total(change)
 
     def common(self, scene: Scene) -> Values:
-        """Return the velocities."""
         return scene.velocities

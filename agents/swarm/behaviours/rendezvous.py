@@ -34,7 +34,6 @@ class Rendezvous(Behaviour):
         return way * _safe_share(scene, way)[:, None] if self.keep_links else way
 
     def common(self, scene: Scene) -> Values:
-        """Return the positions."""
         return scene.positions
 
 

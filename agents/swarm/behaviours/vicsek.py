@@ -42,7 +42,6 @@ class Vicsek(Behaviour):
         return scene.speed * np.where(has_mean[:, None], _directions(around), own)
 
     def common(self, scene: Scene) -> Values:
-        """Return the velocities."""
         return scene.velocities
 
 
