@@ -64,21 +64,8 @@ def expected_rounds(units: Units, weights: Values, feedback: float, rest: float)
     the sum of all estimates and powers is constant. The next largest one determines how fast prices converge. Units at
     a limit of their power in the least-cost dispatch do not react to prices.
 
-    Parameters
-    ----------
-    units
-        The generating units.
-    weights : (n, n)
-        Matrix whose rows sum to one.
-    feedback
-        Change of a unit's price for each missing megawatt, in money per MWh.
-    rest
-        Prices rest if they change by less than this number in a round, in money per MWh.
-
-    Returns
-    -------
-    float
-        The number; infinite if prices do not converge.
+    The units of measure are those of `feedback_limit`. Prices rest if they change by less than `rest` in a round. The
+    result is infinite if prices do not converge.
     """
     rate = growth(units, weights, feedback)
     return log(rest) / log(rate) if 0 < rate < 1 - 1e-12 and rest < 1 else inf
@@ -89,16 +76,8 @@ def growth(
 ) -> float:
     """Return the factor by which a small distance from the least-cost dispatch changes in each round.
 
-    If the factor is greater than 1, linear averaging cannot converge to this dispatch.
-
-    Parameters
-    ----------
-    units, weights, feedback
-        As in `expected_rounds`.
-    leader
-        The unit that measures the mismatch; None if all units estimate it.
-    slopes : (n,)
-        `Supply.slopes` of the run; by default those of these units.
+    If the factor is greater than 1, linear averaging cannot converge to this dispatch. Without a `leader`, all units
+    estimate the mismatch. `slopes` are the `Supply.slopes` of the run, by default those of these units.
 
     Examples
     --------

@@ -126,10 +126,6 @@ def payments(units: Units, powers: Values, price: float, payment: Payment) -> Va
     ----------
     units
         Units with the costs that they claim.
-    powers : (n,)
-        Power of each unit, in MW.
-    price
-        The uniform price.
     payment
         ``uniform``: a unit receives the uniform price for every megawatt. ``vcg``: it receives the cost that the other
         units would have without it, minus their cost in this dispatch (Vickrey, Clarke and Groves, with Clarke's pivot

@@ -43,7 +43,6 @@ class Event(Parameters, ABC):
         """Return the situation after the event; None if the event changes nothing."""
 
     def __str__(self) -> str:
-        """Return the text form."""
         name = next(name for name, kind in _KINDS.items() if kind is type(self))
         return f"{name}({', '.join(f'{key}={written(value)}' for key, value in self)})"
 

@@ -33,20 +33,8 @@ _BLIND = Drift, Random
 class FewUnits:
     """The rounds of units with quadratic costs that average their prices linearly, after the last event.
 
-    Parameters
-    ----------
-    units
-        The units with their claimed costs.
-    quotes
-        The quotes of the run. From now on, only this object may ask the traitors for quotes.
-    matrix : (n, n)
-        The weights of the units.
-    feedback
-        The change of a price for each MW of missing power.
-    opening : (n,)
-        The first prices.
-    step
-        Number of the step of the next quotes.
+    The units have their claimed costs. `opening` has the first prices, and `step` is the step of the next quotes. From
+    now on, only this object may ask the traitors for `quotes`.
     """
 
     def __init__(

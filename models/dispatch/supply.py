@@ -27,12 +27,7 @@ _STEEPNESS = (
 
 
 class Supply:
-    """The reaction of units to prices in one run.
-
-    Parameters
-    ----------
-    units
-        The units at the start, with their true costs.
+    """The reaction of units to prices in one run. It is created from the units at the start, with their true costs.
 
     Attributes
     ----------

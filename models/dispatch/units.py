@@ -218,13 +218,7 @@ class Units:
         return replace(self, b=b, c=c, low=low, high=high, curves=curves)
 
     def without(self, unit: int) -> Self:
-        """Return the other units, which must meet the demand without this one.
-
-        Raises
-        ------
-        InputError
-            If the other units cannot meet the demand.
-        """
+        """Return the other units. Raise an InputError if they cannot meet the demand without this one."""
         a, b, c, low, high = np.delete([self.a, self.b, self.c, self.low, self.high], unit, axis=1)
         names = (*self.names[:unit], *self.names[unit + 1 :])
         curves = {key - (key > unit): curve for key, curve in self.curves.items() if key != unit}

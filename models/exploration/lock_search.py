@@ -46,13 +46,6 @@ class LockState(NamedTuple):
 class LockSearch:
     """All states that a few threads can reach, breadth first.
 
-    Parameters
-    ----------
-    lock, threads
-        The lock, and the number of threads.
-    budget
-        The limits of the search.
-
     Attributes
     ----------
     numbers : dict

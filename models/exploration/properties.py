@@ -17,15 +17,6 @@ __all__ = ["StateJudge", "violations"]
 class StateJudge:
     """The judge of all states of one system. Termination is judged only in states in which no event must happen.
 
-    Parameters
-    ----------
-    system
-        The system.
-    setup
-        The protocol, the inputs and the traitors of its parties.
-    properties
-        The names of the properties to judge.
-
     Attributes
     ----------
     decisions : set of int or float
@@ -59,16 +50,8 @@ def violations(
 ) -> frozenset[str]:
     """Return the names of the violated properties.
 
-    Parameters
-    ----------
-    setup
-        The protocol, the inputs and the traitors.
-    decisions
-        The decisions of each party so far.
-    faulty
-        The parties that lie or have crashed.
-    over
-        Whether no event is left that must happen. Only then can termination be violated.
+    The `faulty` parties lie or have crashed. Termination can be violated only if no event must happen any more
+    (`over`).
     """
     protocol, everybody = setup.scenario.protocol, range(setup.parties)
     honest = [node for node in everybody if node not in faulty]

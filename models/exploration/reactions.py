@@ -15,16 +15,7 @@ _COINS, _EFFECTS = 100, 10_000  # more of them in one reaction are a sign of an 
 class Reaction(NamedTuple):
     """What a machine did after an event.
 
-    Parameters
-    ----------
-    state
-        Its new state.
-    effects
-        Its effects in order, without coin flips.
-    coins
-        The results of its coin flips.
-    chance
-        The probability of these results.
+    `effects` has no coin flips. `coins` has their results, and `chance` is the probability of these results.
     """
 
     state: State
@@ -38,14 +29,8 @@ def reactions(
 ) -> Iterator[Reaction]:
     """Return the possible reactions of a machine to one event, in the order of its coin flips.
 
-    Parameters
-    ----------
-    machine, state
-        The machine and its state.
-    sender, what
-        The event, as in `Choice`: a message, a timer or the start.
-    prompt
-        Whether the machine immediately receives the messages that it sends to itself. They are then no effects.
+    `sender` and `what` are the event, as in `Choice`. With `prompt`, the machine immediately receives the messages that
+    it sends to itself. They are then no effects.
     """
     if sender == START:
         state, effects = machine.start()

@@ -69,16 +69,8 @@ def search(
 ) -> Search:
     """Visit all states of a system, breadth first.
 
-    Parameters
-    ----------
-    system
-        The system.
-    is_bad
-        Whether a state breaks a safety property. It is called for states in which a party has just decided.
-    is_stuck
-        Whether a state breaks a liveness property. It is called for states in which no event must happen.
-    budget
-        The limits of the search.
+    `is_bad` tests safety, in states in which a party has just decided. `is_stuck` tests liveness, in states in which no
+    event must happen.
     """
     numbers, parents = {system.initial: 0}, array("L", [0])
     done, level = Search(numbers, parents), [system.initial]

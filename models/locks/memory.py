@@ -23,14 +23,7 @@ __all__ = ["Memory"]
 class Memory:
     """A shared memory in which all words are 0 at the beginning.
 
-    Attributes
-    ----------
-    transfers : int
-        Number of words that were copied to a cache.
-    invalidations : int
-        Number of copies that became invalid because another thread needed the only copy.
-    messages : int
-        Number of messages that threads sent.
+    It counts the `transfers`, `invalidations` and `messages` that the columns of the model `Locks` describe.
 
     Examples
     --------

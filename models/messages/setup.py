@@ -25,12 +25,6 @@ class MessageSetup:
 
     Parameters
     ----------
-    scenario
-        A scenario of a model whose parties send messages.
-    seed
-        The source of the run's random numbers.
-    network
-        The network: who can send to whom.
     inputs
         The input of each party, by node. In a broadcast, only the sender has an input, and the other entries are 0.
     placements
@@ -49,13 +43,7 @@ class MessageSetup:
 
     @classmethod
     def of(cls, scenario: Any, seed: Seed) -> Self:
-        """Return the setup of a run.
-
-        Raises
-        ------
-        InputError
-            If the scenario does not fit the network or the inputs.
-        """
+        """Return the setup of a run. Raise an InputError if the scenario does not fit the network or the inputs."""
         network = cls.draw_network(scenario, seed)
         inputs = cls.draw_inputs(scenario, network, seed)
         check(scenario, network, inputs)

@@ -94,13 +94,8 @@ def shrink(
 def minimised(items: Sequence[T], attempt: Callable[[list[T]], list[T] | None]) -> list[T]:
     """Return a minimal part of a list that still passes a test. The part fails the test if any item is left out.
 
-    Parameters
-    ----------
-    items
-        A list that passes the test.
-    attempt
-        A function that tests a part of the list. It returns None if the part fails the test, and otherwise the items
-        that the test needed.
+    `items` must pass the test. `attempt` tests a part: it returns None if the part fails, and otherwise the items that
+    the test needed.
 
     Examples
     --------

@@ -75,15 +75,7 @@ class Decision(NamedTuple):
 
 @dataclass(frozen=True)
 class Luck:
-    """The sources of a run's random numbers.
-
-    Parameters
-    ----------
-    channel, schedule
-        The generators for the channel and for the scheduler.
-    coin
-        A function that flips a coin: it maps a node, the coin's key and the possible values to one of these values.
-    """
+    """The sources of a run's random numbers. `coin` maps a node, a coin's key and its possible values to one value."""
 
     channel: np.random.Generator
     schedule: np.random.Generator

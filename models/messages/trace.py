@@ -136,23 +136,11 @@ class Happening(NamedTuple):
 class Script:
     """The replacement for the channel, scheduler, queue and coins in a run that follows a schedule.
 
-    Parameters
-    ----------
-    schedule
-        The schedule to follow.
-    promise
-        The promises of the network.
-    traitors
-        A function that returns the current traitors.
-    violated
-        A function that returns whether the run so far violates the schedule's property.
-    lasting
-        True if the schedule's property is a liveness property. The run then continues after the choices.
+    `traitors` returns the current traitors, and `violated` whether the run so far violates the schedule's property. If
+    this is a liveness property (`lasting`), the run continues after the choices.
 
     Attributes
     ----------
-    lasting : bool
-    promise : Promise
     made : list of Choice or Coin
         The choices of the schedule that were possible.
     skipped : int

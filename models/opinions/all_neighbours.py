@@ -27,16 +27,8 @@ _PADDING = (
 class AllNeighbours:
     """Parties that update their opinions at the same time, in several runs.
 
-    Parameters
-    ----------
-    rule
-        The rule by which the parties update their opinions.
-    layout, matrices, replaced
-        See `Averages`.
-    complete
-        The runs in which all parties are honest and hear each other. The rule has a fast form for them.
-    joined
-        Whether the runs are the coordinates of vectors.
+    In the runs `complete`, all parties are honest and hear each other. The rule has a fast form for them. `Averages`
+    and `Opinions` describe the other parameters.
     """
 
     def __init__(
@@ -75,16 +67,8 @@ class AllNeighbours:
     ) -> Values:
         """Return the next state.
 
-        Parameters
-        ----------
-        before
-            The state.
-        said
-            The opinions that replace others.
-        extras
-            Other arrays that the rule needs, arranged like the state.
-        is_compiled
-            Whether to use a compiled loop, if there is one for this rule.
+        `said` has the opinions that replace others. The rule's `extras` are arranged like the state. With
+        `is_compiled`, a compiled loop is used if there is one for this rule.
         """
         if is_compiled and self.has_loop:
             states = np.empty((2, *before.shape))

@@ -17,17 +17,7 @@ Values = NDArray[np.float64]
 
 
 class Averages:
-    """The weighted averages of all neighbours' opinions in several runs.
-
-    Parameters
-    ----------
-    layout
-        The arrangement of the runs.
-    matrices
-        The weights in each run, (n, n) each.
-    replaced
-        The links on which listeners hear something else than the current opinion.
-    """
+    """The weighted averages of all neighbours' opinions in several runs, each with its own (n, n) matrix."""
 
     def __init__(self, layout: Layout, matrices: Sequence[Weights], replaced: Replacements) -> None:
         self._matrix = matrix = layout.joined(matrices)

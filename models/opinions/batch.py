@@ -66,8 +66,6 @@ class Batch:
     conserves
         Whether the rule and the weights conserve the mean opinion in a run without traitors. With None, the weight
         matrix of each run decides.
-    record
-        The data to record in addition to the results of the runs.
     joined
         Whether all runs end together. The runs are then the coordinates of vectors.
     engine

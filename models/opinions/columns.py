@@ -71,16 +71,7 @@ def outcome(
 ) -> dict[str, Any]:
     """Return the values of `OUTCOMES` for a run.
 
-    Parameters
-    ----------
-    setting
-        The network, the traitors and the initial opinions.
-    first, last : (4,)
-        The statistics of the initial and the final honest opinions.
-    messages, mean_error
-        The columns with these names.
-    agreed
-        Whether the final honest opinions agree.
+    `first` and `last` are the four statistics of the initial and the final honest opinions.
     """
     honest = setting.network.n - len(setting.traitors)
     return {

@@ -40,18 +40,7 @@ _CALLS = 300  # microseconds for numpy's calls in a step, in addition to about o
 
 
 class Opinions:
-    """Opinions of R runs on networks of n nodes each.
-
-    Parameters
-    ----------
-    settings
-        The initial state of each run. All networks have the same number of nodes.
-    rule
-        The rule by which honest parties update their opinions.
-    conduct
-        The behaviour of the traitors.
-    joined
-        Whether the runs are the coordinates of vectors.
+    """Opinions of R runs on networks of n nodes each. If the runs are `joined`, they are the coordinates of vectors.
 
     Attributes
     ----------

@@ -48,11 +48,6 @@ class Layout:
     Each row of the state belongs to a node of the common network, or of the stacked networks. All parties are numbered
     row by row, so the number of a party is also its index in the flattened state.
 
-    Parameters
-    ----------
-    networks
-        The network of each run. All networks have the same number of nodes.
-
     Attributes
     ----------
     n, runs : int

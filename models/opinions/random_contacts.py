@@ -24,10 +24,6 @@ class RandomContacts:
 
     Parameters
     ----------
-    rule
-        The rule by which the parties update their opinions.
-    layout
-        The arrangement of the runs, which numbers the parties.
     honest : (p,)
         Whether each party is honest.
     said_by, said_to : (q,)
@@ -76,18 +72,8 @@ class RandomContacts:
     ) -> Values:
         """Return the opinions of all parties after one step, (p,).
 
-        Parameters
-        ----------
-        before : (p,)
-            The opinions of all parties.
-        chances
-            The generator of random numbers for each run.
-        quotes : (q,)
-            The opinions that the traitors quote.
-        extras
-            Other arrays that the rule needs, with one entry for each party.
-        is_compiled
-            Whether to use a compiled loop over the meetings, if there is one for this rule and these parties.
+        Each run has one generator in `chances`. The rule's `extras` have one entry for each party. With `is_compiled`,
+        a compiled loop over the meetings is used if there is one for this rule and these parties.
         """
         if is_compiled and self._has_loop:
             return self._looped(before, chances)

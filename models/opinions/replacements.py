@@ -20,16 +20,7 @@ class Replacements:
     """The links on which listeners do not hear the speaker's current opinion.
 
     The q links from traitors to honest neighbours come first, ordered by run. The links with a delay follow. Quotes of
-    traitors have no delay.
-
-    Parameters
-    ----------
-    layout
-        The arrangement of the runs.
-    traitors
-        The node ids of the traitors in each run.
-    honest : (n, R)
-        Whether each party is honest.
+    traitors have no delay. `traitors` has the node ids in each run, and `honest` has the shape (n, R).
 
     Attributes
     ----------
@@ -66,12 +57,7 @@ class Replacements:
     def opinions(self, quotes: Values, past: Sequence[Values]) -> Values:
         """Return the opinion that is heard on each link, (k,).
 
-        Parameters
-        ----------
-        quotes : (q,)
-            The quotes of the traitors.
-        past
-            The opinions before the current ones, each (n, R), with the oldest ones first.
+        `quotes` has the shape (q,). `past` has the earlier opinions, each (n, R), with the oldest ones first.
         """
         run, speaker, _, delay = self._late
         if not len(delay):

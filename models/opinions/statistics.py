@@ -13,15 +13,7 @@ Indices = NDArray[np.intp]
 
 
 class Statistics:
-    """Statistics of the honest opinions.
-
-    Parameters
-    ----------
-    layout
-        The arrangement of the runs.
-    honest : (n, R)
-        Whether each party is honest.
-    """
+    """Statistics of the honest opinions. `honest` has the shape (n, R)."""
 
     def __init__(self, layout: Layout, honest: NDArray[np.bool_]) -> None:
         self._layout, self._honest = layout, honest
@@ -64,12 +56,7 @@ class Statistics:
     def greatest(self, changes: Values, runs: Indices) -> Values:
         """Return the greatest absolute change of an honest opinion in each column, (k,).
 
-        Parameters
-        ----------
-        changes : (n, k)
-            The changes of all opinions.
-        runs : (k,)
-            The run of each column.
+        `changes` has the shape (n, k), and `runs` has the run of each column.
         """
         if not self._all_honest:
             changes = np.where(self._honest[:, runs], changes, 0.0)

@@ -178,7 +178,6 @@ class SteppedRun(Batch):
         self._reports = [stage.reported()]
 
     def advance(self, steps: int = 1) -> None:
-        """Make one step."""
         engine = self.opinions
         if self.clock == 0 or not self._goes_ahead:
             super().advance()

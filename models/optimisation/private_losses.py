@@ -36,18 +36,7 @@ class Optimum:
 
 @dataclass(frozen=True, eq=False)
 class PrivateLosses:
-    """The loss functions of all parties.
-
-    Parameters
-    ----------
-    samples
-        The samples of all parties.
-    n
-        Number of parties.
-    loss
-        The loss of a prediction.
-    ridge
-        Each party's loss contains this number times half of the sum of the squared coefficients.
+    """The loss functions of n parties. Each contains `ridge` times half of the sum of the squared coefficients.
 
     Examples
     --------

@@ -28,16 +28,8 @@ _NAME = 6  # bytes of a block's hash on which servers vote; messages and frames 
 class Entry(NamedTuple):
     """A block that servers can add to the ledger, with the results of its transfers.
 
-    Parameters
-    ----------
-    draft
-        The proposed transfers.
-    results : (k,)
-        The `Result` of each proposed transfer.
-    block
-        The block, which contains only the settled transfers.
-    accounts
-        The accounts after the block.
+    `results` has the `Result` of each transfer of the draft. The block contains only the settled transfers, and
+    `accounts` are those after the block.
     """
 
     draft: Draft
@@ -54,14 +46,7 @@ class Entry(NamedTuple):
 class Book:
     """The accounts of traders and the blocks that changed them.
 
-    Parameters
-    ----------
-    endowments
-        What each trader owns at the start of a period.
-    secret
-        The secret of the run, from which all signatures are derived.
-    servers
-        Number of servers.
+    All signatures are derived from the `secret` of the run.
 
     Attributes
     ----------
@@ -69,10 +54,6 @@ class Book:
         Keys that check the signatures of all traders and servers, and sign for nobody.
     servers : range
         The ids with which servers sign. They follow the ids of the traders.
-    accounts : Accounts
-        The accounts of all traders.
-    blocks : list of Block
-        The chain of blocks.
     rejected : list of tuple
         The transfers that the ledger rejected. Each entry has the height of the block, the transfer and its `Result`.
     hashes : int
@@ -101,14 +82,8 @@ class Book:
         """Return whether each trader can prove that it owns the number of units that it claims, (n,).
 
         The leaves of a Merkle tree are the balances. All verifiers know its root. If neither the root nor the claims
-        have changed since the last call, the earlier checks are still valid.
-
-        Parameters
-        ----------
-        claimed : (n,)
-            The claimed numbers of units.
-        verifiers : (n,)
-            Number of parties that check the claim of each trader.
+        have changed since the last call, the earlier checks are still valid. `verifiers` has the number of parties that
+        check the claim of each trader.
         """
         given = self.accounts.balances.tobytes(), claimed.tobytes()
         if self._checked is None or self._checked[0] != given:
@@ -223,12 +198,7 @@ class Book:
     def proves(self, index: int, behind: int = 0) -> bool:
         """Return whether a server can prove that the latest block contains a transfer.
 
-        Parameters
-        ----------
-        index
-            Index of the transfer in the block.
-        behind
-            0 for a server that shows the latest block, and 1 for a server that shows the block before.
+        `behind` is 0 for a server that shows the latest block, and 1 for a server that shows the block before.
         """
         shown = self.blocks[-1 - behind] if behind < len(self.blocks) else None
         if shown is None or index >= len(shown.transfers):

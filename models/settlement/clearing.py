@@ -27,20 +27,7 @@ _FAULTS = (Result.REPLAYED, Result.OVERDRAFT)  # results of a payer that promise
 class Clearing:
     """The settlement of deals, period by period.
 
-    Parameters
-    ----------
-    book
-        The accounts and the chain of blocks.
-    committee
-        The servers that commit blocks.
-    lies
-        The record of all lies.
-    proofs
-        Whether parties check signatures and receipts.
-    traitors
-        The traders that lie.
-    catch
-        A function that records how a traitor was caught.
+    With `proofs`, parties check signatures and receipts. The function `catch` records how a traitor was caught.
 
     Attributes
     ----------
@@ -86,14 +73,7 @@ class Clearing:
     def settle(self, period: int, deals: Sequence[Agreed], broken: Sequence[Broken] = ()) -> list[bool]:
         """Settle the deals of a period, and return whether each of `deals` was settled completely.
 
-        Parameters
-        ----------
-        period
-            The number of the period.
-        deals
-            The deals that both parties keep.
-        broken
-            The deals that one or both parties break, each with these parties.
+        `Book.draft` describes `deals` and `broken`.
         """
         book = self._book
         proposed = book.execute(book.draft(deals, broken), self._proofs)

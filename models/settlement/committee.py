@@ -18,16 +18,8 @@ __all__ = ["Committee"]
 class Committee:
     """The servers that commit blocks.
 
-    Parameters
-    ----------
-    servers
-        A model `Servers` with one client, which sends one command for each period.
-    quorum
-        Whether the servers vote. If not, one server commits each block alone. It is drawn anew for each block.
-    patience
-        Greatest number of network rounds that a vote can take.
-    luck
-        Source of the random numbers with which servers are chosen.
+    `servers` is a model `Servers` with one client, which sends one command for each period. A vote can take at most
+    `patience` network rounds. Without `quorum`, one server commits each block alone. It is drawn anew for each block.
 
     Attributes
     ----------
@@ -75,14 +67,8 @@ class Committee:
     def commit(self, proposed: int, lies: Sequence[int] = ()) -> int | None:
         """Let the servers commit a block, and return the hash that the honest servers entered.
 
-        The result is None if the vote took too long.
-
-        Parameters
-        ----------
-        proposed
-            The hash of the block that the traders proposed.
-        lies
-            The hashes that lying servers try to enter instead, the preferred one first.
+        The result is None if the vote took too long. Lying servers try to enter the hashes `lies` instead, the
+        preferred one first.
         """
         entered = self._vote(proposed, lies) if self.votes else self._decree(proposed, lies)
         self.proposals.append((proposed, None if entered is None else self.alone))

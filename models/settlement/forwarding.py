@@ -28,20 +28,9 @@ Nodes = NDArray[np.intp]
 class Forwarding:
     """The messages of traders on a network, each of which reaches all traders that it can reach.
 
-    Parameters
-    ----------
-    network
-        The network of the traders.
-    traitors : (k,)
-        Nodes of the traitors.
-    conduct
-        Behaviour of the traitors. If it does not change quotes, they send and forward the truth.
-    believed
-        The lowest and the highest credible number. A number outside this range counts as the nearer end.
-    luck
-        Random generator of the traitors.
-    signed
-        Whether traders check signatures.
+    If the conduct does not change quotes, traitors send and forward the truth. `believed` has the lowest and the
+    highest credible number. A number outside this range counts as the nearer end. With `signed`, traders check
+    signatures.
 
     Attributes
     ----------
@@ -50,7 +39,6 @@ class Forwarding:
     camp : (n,)
         Number of the group of traders to which each trader belongs. Honest traders in the same group can compare what
         they heard. There is only one group if the honest traders are connected. Liars belong to the group -1.
-    signed : bool
     direct : bool
         Whether all traders are neighbours, so that they need not forward messages.
     copies : int
@@ -108,12 +96,8 @@ class Forwarding:
     def heard(self, step: int, said: Values, opening: Values) -> Values:
         """Return what each trader hears, (speaker, listener); NaN is silence.
 
-        Parameters
-        ----------
-        step
-            Number of the current step, from 1.
-        said, opening : (n,)
-            The numbers that all traders would say if they were honest, now and at the start.
+        Steps count from 1. `said` and `opening` have the number that each trader would say if it were honest, now and
+        at the start.
         """
         n, shape = len(said), (len(self.liars), len(said))
         told = np.repeat(said[:, None], n, axis=1)

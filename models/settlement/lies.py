@@ -22,14 +22,8 @@ class Check(StrEnum):
 class Lies:
     """The lies of a run.
 
-    Attributes
-    ----------
-    told : int
-        Number of lies.
-    caught : Counter of Check
-        Number of lies that each check caught.
-    believed : list of Violation
-        The false claims that were believed, in order of time.
+    `told` counts all lies, and `caught` those that each check caught. `believed` has the false claims that were
+    believed, in order of time.
     """
 
     def __init__(self) -> None:

@@ -51,18 +51,8 @@ def ignored(rule: Rule) -> int:
 class PriceSearch:
     """Traders that search for the price at which supply meets demand.
 
-    Parameters
-    ----------
-    buys : (n,) of bool
-        True for buyers.
-    ends
-        The lowest and the highest permitted price.
-    rule
-        The rule by which traders average prices. All prices have the same weight.
-    forwarding
-        The messages of the traders, some of whom may lie.
-    opening : (n,)
-        The price that each trader expects before it hears any bid.
+    `ends` has the lowest and the highest permitted price. `opening` has the price that each trader expects before it
+    hears any bid. All prices have the same weight in the rule.
 
     Attributes
     ----------

@@ -143,13 +143,7 @@ class Operation:
 
 @dataclass(frozen=True)
 class Finding(Judgement):
-    """A judgement on a history, with the operations that prove a violation.
-
-    Parameters
-    ----------
-    operations
-        Operations that are sufficient to prove the violation, in order of invocation.
-    """
+    """A judgement on a history, with operations that are sufficient to prove a violation, in order of invocation."""
 
     operations: tuple[Operation, ...] = ()
 

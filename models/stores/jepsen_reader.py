@@ -2,20 +2,7 @@
 
 A history is a list of events in the order in which they happened, as JSON or as EDN. The file can also have one event
 in each line. The lines of Jepsen's log are a history as well. Each operation has two events: it is invoked, and later
-it completes. An event has these keys:
-
-| Key | Meaning |
-|---|---|
-| `process` | The client, as a number or a name. A client has at most one operation at a time |
-| `type` | `invoke`; or `ok` (it took effect), `fail` (it had no effect) or `info` (unknown) |
-| `f` | `read`, `write` or `cas` (compare and set); or `txn`, a transaction with one read or write |
-| `value` | The value that was written or read; for `cas` a list of the expected and the new value; for `txn` a list \
-with ``["r", key, value]`` or ``["w", key, value]`` |
-| `key` | Optional: the key that the operation reads or writes. Without keys, the system has one register |
-| `index` | Optional: the number of the event. It must increase |
-
-Other keys, such as `time`, have no effect. Events of the process `nemesis`, which injects faults, are no operations. If
-the test used ``jepsen.independent``, each value is a list of the key and the value. Set `keyed` for such a history.
+it completes. The keys of an event are described in docs/exploration.md.
 
 References
 ----------
@@ -111,12 +98,7 @@ def _logged(line: str) -> dict[str, Any]:
 def operations(events: Sequence[Any], *, keyed: bool = False) -> list[Operation]:
     """Return the operations of a history. The numbers of the events, from 1, are the times.
 
-    Parameters
-    ----------
-    events
-        The events in the order in which they happened.
-    keyed
-        Whether each value is a list of a key and a value, as ``jepsen.independent`` writes it.
+    With `keyed`, each value is a list of a key and a value, as ``jepsen.independent`` writes it.
 
     Raises
     ------

@@ -79,16 +79,8 @@ def in_rounds(finding: Finding, account: Account) -> Finding:
 def same_order(ledgers: Mapping[int, Sequence[Hashable]]) -> Judgement:
     """Judge whether, for any two ledgers, one is a prefix of the other.
 
-    Parameters
-    ----------
-    ledgers
-        The entries of each server, by node.
-
-    Returns
-    -------
-    Judgement
-        If the property is violated, the witnesses are two servers that have different entries at the first position
-        where ledgers differ. The judgement is vacuous if fewer than two ledgers have entries.
+    The ledgers are given by node. The witnesses of a violation are two servers that have different entries at the first
+    position where ledgers differ. The judgement is vacuous if fewer than two ledgers have entries.
 
     Examples
     --------

@@ -48,14 +48,8 @@ __all__ = ["linearizable"]
 def linearizable(history: Iterable[Operation], initial: Hashable = None, budget: int = 100_000) -> Finding:
     """Judge whether a history is linearizable.
 
-    Parameters
-    ----------
-    history
-        Operations, in any order.
-    initial
-        The initial value of every key.
-    budget
-        Maximal number of partial linearizations that are tried for each key.
+    The operations can be in any order. Every key starts with the value `initial`. At most `budget` partial
+    linearizations are tried for each key.
 
     Returns
     -------

@@ -39,13 +39,7 @@ class StoreSetup(MessageSetup):
 
     @classmethod
     def of(cls, scenario: Any, seed: Seed) -> Self:
-        """Return the setup of a run.
-
-        Raises
-        ------
-        InputError
-            If the scenario does not fit the network.
-        """
+        """Return the setup of a run. Raise an InputError if the scenario does not fit the network."""
         setup = super().of(scenario, seed)
         if scenario.liars:
             scenario.client_conduct.check(opinions=False, n=scenario.senders(setup.network.n))
@@ -64,7 +58,6 @@ class StoreSetup(MessageSetup):
 
     @property
     def values(self) -> tuple[Value, ...]:
-        """The values that a lie can contain, ascending."""
         return tuple(sorted(self.lies)) or super().values
 
     @property

@@ -21,16 +21,7 @@ _SAMPLE = 100  # robots whose neighbours are counted to estimate the number of p
 
 
 class Plane:
-    """A square, which can be a torus.
-
-    Parameters
-    ----------
-    side
-        Side length of the square.
-    wraps
-        Whether the square is a torus: a robot that leaves it enters it again on the opposite side. Otherwise, robots
-        can leave the square.
-    """
+    """A square. If it `wraps`, it is a torus. Otherwise, robots can leave it."""
 
     def __init__(self, side: float, *, wraps: bool) -> None:
         self.side, self.wraps = side, wraps
@@ -93,15 +84,8 @@ def keep_apart(moves: Values, pairs: Pairs, gaps: Values, clearance: float) -> V
 
     Each robot of a pair may use half of the distance between them, minus half of the clearance. This is a guarantee if
     both robots keep to it, and if each robot sees all robots within the clearance plus twice the greatest speed.
-
-    Parameters
-    ----------
-    moves : (n, 2)
-        The way that each robot wants to move.
-    pairs, gaps : (p, 2)
-        The pairs of robots that see each other, and the way from the first to the second one.
-    clearance
-        The smallest distance between two robots.
+    `moves` has the shape (n, 2). `pairs` are the robots that see each other, and `gaps` the ways from the first to the
+    second one, both (p, 2).
 
     Examples
     --------

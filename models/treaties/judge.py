@@ -63,16 +63,8 @@ PROPERTIES = (
 class Account:
     """The data of a run that the judge needs. The run may be unfinished.
 
-    Parameters
-    ----------
-    broadcast
-        The data of the broadcast. Its decisions are the drafts that parties ratified.
-    setup
-        The parties' preferences, and the number of votes that a deal needs.
-    votes
-        The drafts that each honest party voted for, by node.
-    clock
-        Number of steps so far.
+    The decisions in `broadcast` are the drafts that parties ratified. `votes` has the drafts that each honest party
+    voted for, by node.
     """
 
     broadcast: messages.Account

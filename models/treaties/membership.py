@@ -55,12 +55,7 @@ def judge(
 ) -> list[Judgement]:
     """Return the judgements on `PROPERTIES`, in their order.
 
-    Parameters
-    ----------
-    game, members, movers, step
-        The game, the present members, the countries that want to join or leave, and the present step.
-    moved
-        Whether any country has joined or left.
+    The `movers` want to join or leave. `moved` says whether any country has joined or left.
     """
 
     def unless(witnesses: Sequence[int], reason: str, *, vacuous: bool) -> Judgement:

@@ -36,5 +36,4 @@ class Given(Case):
         return self
 
     def build(self, rng: np.random.Generator | None = None) -> Units:
-        """Return the units."""
         return Units.of(self.units, self.demand, "given")

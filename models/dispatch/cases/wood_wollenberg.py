@@ -29,5 +29,4 @@ class WoodWollenberg(Case):
     """The three-unit system."""
 
     def build(self, rng: np.random.Generator | None = None) -> Units:
-        """Return the three units."""
         return Units.of(_ROWS, 850, str(self))

@@ -138,7 +138,6 @@ class Row(Channel):
         return arrivals
 
     def worst(self, before: float = 0.0) -> float:
-        """Return the greatest delay of the row."""
         if self.needs_pace:
             before += 1.0
         for stage in self.stages:
@@ -146,13 +145,11 @@ class Row(Channel):
         return before
 
     def reliable(self, before: bool = True) -> bool:
-        """Return whether every message eventually arrives."""
         for stage in self.stages:
             before = stage.reliable(before)
         return before
 
     def stable_from(self, before: float = 0.0) -> float:
-        """Return the time from which `worst` holds."""
         for stage in self.stages:
             before = stage.stable_from(before)
         return before
@@ -163,16 +160,13 @@ class Row(Channel):
         return any(stage.repeats for stage in self.stages)
 
     def check(self, n: int) -> None:
-        """Check all channels."""
         for stage in self.stages:
             stage.check(n)
 
     def among(self, servers: int, parties: int) -> "Row":
-        """Return the row for a given number of parties."""
         return Row(stages=tuple(stage.among(servers, parties) for stage in self.stages))
 
     def following(self, led: Sequence[tuple[float, int, int]]) -> "Row":
-        """Return the row for one run."""
         return Row(stages=tuple(stage.following(led) for stage in self.stages))
 
     @property

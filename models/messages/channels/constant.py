@@ -36,7 +36,6 @@ class Constant(Channel):
         message: Message,
         arrivals: Arrivals,
     ) -> Arrivals:
-        """Add the delay."""
         return tuple([arrival + self.delay for arrival in arrivals])
 
     def worst(self, before: float) -> float:

@@ -43,12 +43,7 @@ __all__ = ["CHECKS", "durable", "monotonic_reads", "read_your_writes", "regular"
 def safe(history: Iterable[Operation], initial: Hashable = None) -> Finding:
     """Judge whether every read that overlapped no write returned the last written value.
 
-    Parameters
-    ----------
-    history
-        Reads and writes, in any order.
-    initial
-        The initial value of every key.
+    The reads and writes can be in any order. Every key starts with the value `initial`.
 
     Returns
     -------

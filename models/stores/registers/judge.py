@@ -48,14 +48,7 @@ PROPERTIES = (
 class Account:
     """The data of a run that the judge needs. The run may be unfinished.
 
-    Parameters
-    ----------
-    answers
-        The answers to the clients.
-    history
-        The operations of the clients. Times are event numbers.
-    promise
-        The consistency that the protocol promises for reads.
+    Times in `history` are event numbers. `promise` is the consistency that the protocol promises for reads.
     """
 
     answers: stores.Account
