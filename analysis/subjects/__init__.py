@@ -33,15 +33,8 @@ T = TypeVar("T")
 class Prediction(Generic[T]):
     """A prediction for the runs of all models that declare its theory.
 
-    Parameters
-    ----------
-    compute
-        Function that returns the prediction for one run.
-    theory
-        Theory to which the prediction belongs. Models must declare it.
-    otherwise
-        Result for runs of models that do not declare the theory. It is also the result for runs with objects that
-        accord does not know, such as a tactic that was defined in a notebook.
+    Runs of other models get the result `otherwise`. So do runs with objects that accord does not know, such as a tactic
+    that was defined in a notebook.
     """
 
     def __init__(self, compute: Callable[..., T], theory: Theory, otherwise: Any) -> None:
@@ -59,11 +52,6 @@ class Prediction(Generic[T]):
 
     def of(self, runs: DataFrame) -> "Series[Any]":
         """Return the prediction for each run. It is computed once for all runs with the same settings.
-
-        Parameters
-        ----------
-        runs
-            A frame of runs, such as the attribute `runs` of a result.
 
         Raises
         ------

@@ -101,17 +101,8 @@ def expected_share(model: Any, response: str) -> float:
     - Averaging with W-MSR: the same for "agreement" and "tolerated" (agreement and validity).
     - Proof of work: the exact probability of "double_spent".
 
-    Parameters
-    ----------
-    model
-        A model that has not made a step yet.
-    response
-        The name of a property, of a quantity or of a column.
-
-    Returns
-    -------
-    float
-        NaN if accord knows no theory for this response.
+    The model must not have made a step yet. The response is the name of a property, of a quantity or of a column. The
+    result is NaN if accord knows no theory for it.
 
     Examples
     --------

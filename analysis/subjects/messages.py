@@ -37,12 +37,7 @@ def proven_bound(protocol: Protocol, faulty: int) -> float:
     """Return the smallest number of parties with which a protocol provably tolerates `faulty` faulty parties.
 
     This number comes from the literature. For protocols that are not in `accord.analysis.theory.bounds`, it is the
-    number that the protocol itself declares.
-
-    Returns
-    -------
-    float
-        NaN if no proof covers the parameters of the protocol.
+    number that the protocol itself declares. It is NaN if no proof covers the parameters of the protocol.
 
     Examples
     --------
@@ -141,16 +136,8 @@ class Rounds(NamedTuple):
 def rounds(protocol: Protocol, nodes: int, f: int | None, initial: Opening, traitors: int = 0) -> Rounds:
     """Return the mean numbers of rounds of Ben-Or's consensus with random bits as inputs; NaN in other cases.
 
-    With more than 50 parties, the worst cases are NaN, because they cannot be computed precisely.
-
-    Parameters
-    ----------
-    protocol, initial
-        Protocol and inputs.
-    nodes, f
-        Number of parties, and number of crashes that the protocol is configured to tolerate; None: `traitors`.
-    traitors
-        Number of faulty parties.
+    With more than 50 parties, the worst cases are NaN, because they cannot be computed precisely. If `f` is None, the
+    protocol is configured to tolerate as many crashes as there are traitors.
 
     Examples
     --------

@@ -96,17 +96,12 @@ def decay(model: Any) -> Decay | None:
 
 
 def agreement_time(model: Any) -> float:
-    """Return the predicted number of steps until all parties agree. The model must not have made a step yet.
+    """Return the predicted number of steps until all parties agree, or NaN. The model must not have made a step yet.
 
     With linear averaging, this is the number of steps in which the spectral rate reduces the initial disagreement to
     the tolerance. With symmetric weights, no run takes longer, except for one step in which the parties notice that
     they agree. With the voter model, it is the expected value, for two opinions on a complete network. A step counts as
     one meeting for each party.
-
-    Returns
-    -------
-    float
-        NaN if theory makes no prediction.
     """
     if len(model.traitors):
         return np.nan
@@ -126,12 +121,7 @@ def agreement_time(model: Any) -> float:
 def rate(matrix: csr_array, captors: NDArray[np.intp] | None = None) -> float:
     """Return the factor by which the disagreement shrinks in each step in the long run. Results are cached.
 
-    Parameters
-    ----------
-    matrix : (n, n)
-        Weight matrix.
-    captors
-        Nodes whose opinions never change, if any.
+    The opinions of the nodes `captors` never change.
     """
     return _solved(matrix, () if captors is None else tuple(captors.tolist()))
 

@@ -189,16 +189,8 @@ def _mean(step: Floats, ends: Floats, cost: Floats) -> Floats:
     """Return the expected total cost of a Markov chain from each of its states until it ends.
 
     States are eliminated one after the other, without subtractions [4]_. If the chain rarely ends, a difference such as
-    1 - p would have no correct digits.
-
-    Parameters
-    ----------
-    step : (m, m) array
-        Transition probabilities between states.
-    ends : (m,) array
-        Probability that the chain ends, for each state.
-    cost : (m,) array
-        Cost of a step from each state.
+    1 - p would have no correct digits. `step` has the (m, m) transition probabilities. For each state, `ends` has the
+    probability that the chain ends, and `cost` the cost of a step.
     """
     step, ends, cost, leaves = step.copy(), ends.copy(), cost.copy(), ends.copy()
     for last in range(len(ends) - 1, -1, -1):
