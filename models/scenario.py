@@ -132,11 +132,12 @@ class Scenario(Parameters):
         return found
 
     def reading_notes(self, others: Sequence["Scenario"] = ()) -> list[str]:
-        """Return what the user should know about the way in which the parameters are read; usually nothing.
+        """Return what the user should know about the way in which the parameters are read.
 
-        `others` are the other scenarios of the same sweep.
+        By default, these are the notes on the user's network. `others` are the other scenarios of the same sweep.
         """
-        return []
+        network: Any = self.__dict__.get("network")
+        return network.reading_notes() if hasattr(type(network), "reading_notes") else []
 
     def idle_settings(self) -> list[str]:
         """Return one sentence for each setting that cannot change the runs, with a fix; usually none.

@@ -93,9 +93,11 @@ def run_plan(
         plan, out = replace(plan, part=chosen), Path(out) / chosen.folder
     if out is not None:
         plan = _with_the_seeds_of(Path(out), _with_the_points_of(Path(out), plan))
+    notes = (*plan.design.notes, *plan.notes())
     for line in plan.networks():
-        _LOG.info(line)
-    for line in (*plan.design.notes, *plan.notes()):
+        if f"notes on {line}" not in notes:
+            _LOG.info(line)
+    for line in notes:
         _LOG.warning(line)
     plan.warn_of_settings()
     if note := plan.model.note_on(plan.record):

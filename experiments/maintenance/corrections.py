@@ -320,5 +320,11 @@ CORRECTIONS: Mapping[str, Correction] = {
     "any-problem": Correction(
         "generals", "problem and tolerance count on each class of a mapping", _has_another_problem
     ),
+    "checked-tables": Correction(
+        ANY,
+        "a table of these runs is now read in another way, such as the names of a matrix, footnotes, merged cells or "
+        "quantities",
+        lambda scenario: False,  # only a repeated run shows whether it concerns a table
+    ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

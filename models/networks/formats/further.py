@@ -124,9 +124,7 @@ def _with_all_pairs(edges: Edges, values: Mapping[str, NDArray[np.float64]]) -> 
     is_pair = edges.sources != edges.targets
     zeros = {name: int((numbers[is_pair] == 0).sum()) for name, numbers in values.items()}
     name = max(zeros, key=zeros.__getitem__)
-    fix = (
-        f"weight={_key(name, edges.numbers)} links only those with {1 if values[name].max() == 1 else '> 0'}"
-    )
+    fix = f"weight={_key(name, edges.numbers)} links only those {'with 1' if values[name].max() == 1 else 'without 0'}"
     if 5 * zeros[name] >= is_pair.sum() and (zeros[name] > 2 or len(edges.columns) == 1):
         raise InputError(
             f"{edges.file}: read as {count(edges.n, 'node')} with links in all {is_pair.sum()} rows, but the unused "
@@ -156,7 +154,7 @@ def _ties(column: "pd.Series[Any]") -> NDArray[np.float64] | None:
 def _has_all_pairs(edges: Edges) -> bool:
     """Return whether a table lists nearly all pairs of nodes, or of nodes from two modes."""
     one, other = edges.sources, edges.targets
-    sources, targets = np.unique(one), np.unique(other)
+    sources, targets = np.flatnonzero(np.bincount(one)), np.flatnonzero(np.bincount(other))
     has_two_modes = min(len(sources), len(targets)) > 1 and not np.isin(sources, targets).any()
     possible = len(sources) * len(targets) if has_two_modes else edges.n * (edges.n - 1) / 2
     if edges.n < 3 or len(one) < _ALL * possible:

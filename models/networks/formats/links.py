@@ -11,12 +11,14 @@ from numpy.typing import NDArray
 from ....agents.errors import InputError
 from ...spreadsheets.decimals import is_number, number_in
 from ..network import Network
+from ..phrases import count
 from . import neighbours
+from .checks import doubled_names, unexplained
 from .columns import FRAME, Columns, texts
 from .edges import WEIGHTS, Edges
 from .ends import ends_of
 from .further import further, only_ties
-from .header import LIST_OF_NODES, asks_for_names, known_ends, names_friends
+from .header import LIST_OF_NODES, asks_for_names, known_ends, names_friends, names_two_ends
 from .nominations import CODES, nominations, seems_plain
 from .numbering import LazyNames, numbered, renumbered
 
@@ -56,6 +58,8 @@ def network_of(
         if header and columns.file is not FRAME and not columns.is_in_comment:
             ends = ", ".join(header[end] or "no name" for end in (source, *targets))
             notes = (*notes, f"first line read as column names ({ends:.80})")
+    elif header and (name := header[targets[0]]) in columns.table[source].iloc[:1000].tolist():
+        notes = (*notes, f"first line read as column names, although {name:.40} is also a node")
     data = further(columns, (source, *targets))
     if has_arcs(columns.comments):
         data["arcs"] = True
@@ -78,6 +82,11 @@ def network_of(
         edges = replace(
             neighbours.edges_to(columns.file, texts(columns.table[source]), named, columns.place), **data
         )
+    if not columns.asked.ends:
+        is_guess = columns.width > 2 and not names_two_ends(header or ())
+        if reason := (is_guess and unexplained(columns, source, targets[0])) or doubled_names(edges):
+            found = f"read as {count(edges.n, 'node')} from ({columns.called((source, *targets))})"
+            raise columns.doubt(f"{found}, but {reason}", (source, targets))
     # in the columns friend1 and friend2, neither person is the respondent
     is_survey = any(asks_for_names(columns.name(each)) for each in targets) and not names_friends(
         columns.name(source)

@@ -4,13 +4,17 @@ import re
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 from pathlib import Path
+from typing import Final
 
 from ....agents.errors import InputError
 from ...spreadsheets.decimals import is_amount
+from ...spreadsheets.separators import split
 from ...spreadsheets.sheet import Sheet
-from .header import usual_names
+from .header import has_form_of_data, usual_names
 
 __all__ = ["is_link", "rows_of"]
+
+_BEGINNING: Final = 2**17  # characters in which the header ends
 
 
 def rows_of(file: Path, sheet: str | None = None, names: Collection[str] = ()) -> Sheet:
@@ -21,10 +25,14 @@ def rows_of(file: Path, sheet: str | None = None, names: Collection[str] = ()) -
     asked = {name.lower() for name in names if name and name != "weight" and not is_amount(name)}
 
     def known(row: Sequence[str]) -> int:
-        return usual_names(row) + len(asked & {name.lower() for name in row})
+        is_edge = row[0][-1:].isdigit() and has_form_of_data(
+            row, whole.rows[1:]
+        )  # id1 and id2 among id3 and id4
+        return (0 if is_edge else usual_names(row)) + len(asked & {name.lower() for name in row})
 
     whole = found = Sheet.of(file, sheet, prepare=_from_networkx)
     if not (whole.rows and whole.rows[0][-1].endswith("}")):
+        whole = _with_full_header(whole)
         found = _with_last_links(whole.tidied(known), whole)
     if not found.rows:
         raise InputError(f"{file}: the file has no edges; add at least one")
@@ -39,6 +47,20 @@ def is_link(row: Sequence[str], above: Sequence[Sequence[str]]) -> bool:
     """
     words = {entry for entry in row if entry and not is_amount(entry)}
     return len(words) > 1 and any(not words.isdisjoint(other[:3]) for other in above)
+
+
+def _with_full_header(sheet: Sheet) -> Sheet:
+    """Return a sheet whose header ends with as many separators as the rows below it."""
+    rows, lines = sheet.rows, sheet.text[:_BEGINNING].split("\n")[:-1]
+    used = [max((place + 1 for place, entry in enumerate(row) if entry), default=0) for row in rows]
+    if not rows or not sheet.separator or re.search(r'\n"1",.*\n"2",', sheet.text[:_BEGINNING]):
+        return sheet  # R writes no name above the numbers of the rows
+    header, width = rows[used.index(max(used))], max(map(len, rows))
+    place = next((at for at, line in enumerate(lines) if split(line, sheet.separator) == header), None)
+    if len(header) == width or place is None:
+        return sheet
+    end = len("\n".join(lines[: place + 1]))
+    return replace(sheet, text=sheet.text[:end] + sheet.separator * (width - len(header)) + sheet.text[end:])
 
 
 def _with_last_links(tidy: Sheet, whole: Sheet) -> Sheet:

@@ -22,7 +22,8 @@ from ...spreadsheets.sheet import Sheet
 from ...spreadsheets.totals import could_be_total, totals
 from .columns import FRAME, Asked, advice
 from .edges import as_numbers
-from .header import friend_columns, known_ends, usual_names
+from .header import friend_columns, known_ends, names_two_ends, usual_names
+from .matrix_names import as_in_rows, is_in_order, numbers_places
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -43,26 +44,50 @@ def matrix_in_text(sheet: Sheet, asked: Asked | None = None, *, is_square: bool 
 
     With `is_square`, the table is known to be neither a list of edges nor a matrix of two modes.
     """
-    if len(sheet.rows) < 2 or known_ends(sheet.rows[0]):
+    if len(sheet.rows) < 2 or (_is_list(sheet.rows) and (known_ends(sheet.rows[0]) or not is_square)):
         return None
-    if (
-        friend_columns(sheet.rows[0])
-        and usual_names(sheet.rows[0])
-        and sheet.rows[1][0] not in sheet.rows[0]
-        and not is_square
-    ):
-        return None  # a small survey can be square by chance
     notes: tuple[str, ...] = ()
+    first = sheet.rows[0]
     if not sheet.has_lines(10_001 + 10 * len(sheet.rows[1])):
         sheet, notes = _without_total_column(sheet.trimmed())
-    if len(sheet.rows) < 2:
-        return None
+        if len(sheet.rows) < 2:
+            return None
+        first = _first_row(sheet)
+        if changed := [
+            f"{old} is {new}" for old, new in zip(sheet.rows[0], first, strict=True) if old != new
+        ]:
+            notes = (*notes, f"columns matched to rows by name ({changed[0]:.80})")
     found = (
-        _square(sheet, is_sure=True)
+        _square(sheet, first, is_sure=True)
         if is_square
-        else _two_modes(sheet) or _square(sheet) or _counts(sheet, asked or Asked())
+        else _two_modes(sheet, first) or _square(sheet, first) or _counts(sheet, asked or Asked())
     )
     return None if found is None else (found[0], found[1], (*notes, *found[2]))
+
+
+def _is_list(rows: Sequence[Sequence[str]]) -> bool:
+    """Return whether the header names ends or friends, and these words are not the names of the nodes of a matrix."""
+    first, *others = rows
+    if sum(row[0] in first for row in others) > max(len(others) / 2, 1):
+        return False
+    if known_ends(first):
+        return names_two_ends(first)
+    # a small survey can be square by chance, but its answers are not only 0 and 1
+    is_binary = len(first) > 3 and all({*row[1:]} <= {"", *_BINARY} for row in others)
+    return bool(friend_columns(first) and usual_names(first) and others[0][0] not in first and not is_binary)
+
+
+def _first_row(sheet: Sheet) -> list[str]:
+    """Return the first row, in which the names of columns have the spelling of their rows."""
+    first, second, *_ = sheet.rows
+    size = len(second) - 1
+    if not 1 < size <= len(first) or sheet.height > 2 * size or all(map(is_amount, first[-size:])):
+        return first
+    left = [row[0].strip() for _, row in sheet.numbered_rows()][1:]
+    if len({*left}) < len(left) or sum(map(is_amount, second[1:])) < sum(map(bool, second[1:])) - 1:
+        return first
+    above = as_in_rows(first[-size:], left, by_ending=True)
+    return [*first[:-size], *above] if 2 * len({*above} & {*left}) >= len(left) else first
 
 
 def _without_total_column(sheet: Sheet) -> tuple[Sheet, tuple[str, ...]]:
@@ -88,12 +113,12 @@ def _without_total_column(sheet: Sheet) -> tuple[Sheet, tuple[str, ...]]:
     return replace(sheet, text=text.getvalue(), separator="\t"), (f"column of totals left out: {names:.80}",)
 
 
-def _two_modes(sheet: Sheet) -> Found | None:
+def _two_modes(sheet: Sheet, first: list[str]) -> Found | None:
     """Return the matrix of a table of 0 and 1 whose rows and columns are different nodes.
 
     Other numbers could describe nodes, such as their age.
     """
-    first, *others = sheet.rows
+    others = sheet.rows[1:]
     width = len(others[0])
     if width < 3 or len(first) not in (width, width - 1) or any({*row[1:]} - _BINARY for row in others):
         return None
@@ -101,8 +126,10 @@ def _two_modes(sheet: Sheet) -> Found | None:
     has_above = not {*first[has_left:]} <= _BINARY
     left, above = [row[0] for row in sheet.rows[has_above:]], first[has_left - width :]
     has_words = has_left and has_above and not any(map(is_number, [*first, *left]))
-    if {*left} <= {*above} and has_left and has_above:
+    if has_left and has_above and ({*left} <= {*above} or first != sheet.rows[0]):
         return None
+    if has_words:
+        _require_same_names(sheet, first)
     if not has_words:
         entries = [entry for row in others for entry in row[2:]]
         is_star = width == 3 and has_left  # all links lead to the nodes 0 and 1
@@ -124,7 +151,10 @@ def _two_modes(sheet: Sheet) -> Found | None:
     links = _as_matrix(table.iloc[:, int(has_left) :])
     if not np.isin(links, (0, 1)).all() or not links.any():
         return None
-    return _joined(links, [*table[0].astype(str)] if has_left else None, above if has_above else None)
+    left = [*table[0].astype(str)]
+    if has_words and len(left) == len(above) > 3 and is_in_order(links, above, left):
+        return None  # each person has two names
+    return _joined(links, left if has_left else None, above if has_above else None)
 
 
 def _counts(sheet: Sheet, asked: Asked) -> Found | None:
@@ -176,13 +206,12 @@ def _joined(links: NDArray[np.float64], left: Sequence[str] | None, above: Seque
     )
 
 
-def _square(sheet: Sheet, *, is_sure: bool = False) -> Found | None:
+def _square(sheet: Sheet, first: list[str], *, is_sure: bool = False) -> Found | None:
     """Return the matrix of a table that has as many rows as columns, apart from the names of the nodes."""
-    first, *others = sheet.rows
-    width = len(others[0])
+    width = len(sheet.rows[1])
     if sheet.has_lines(10_001 + 10 * width):
         return None
-    _require_same_names(sheet)
+    _require_same_names(sheet, first)
     if abs(sheet.height - width) > 1:
         return None
     has_names_above = sheet.height > width or (sheet.height == width and not all(map(is_amount, first)))
@@ -213,7 +242,8 @@ def _square(sheet: Sheet, *, is_sure: bool = False) -> Found | None:
         and matrix.shape[1] > 3
     ):
         return None  # these numbers are entries
-    if above and left and {*above}.isdisjoint(left) and usual_names(first):
+    has_weights = "weight" in first or (usual_names(first) and left and matrix[:, 0].all())
+    if above and {*above}.isdisjoint(left or ()) and has_weights:
         return None  # a short list with a column of weights
     if above and left and {*above} == {*left} and np.isnan(matrix).mean() < 0.5:
         if np.isnan(matrix).any():
@@ -224,12 +254,24 @@ def _square(sheet: Sheet, *, is_sure: bool = False) -> Found | None:
         return matrix if above == left else matrix[:, [above.index(name) for name in left]], left, ()
     if np.isnan(matrix).any() or (not is_sure and matrix.diagonal().any() and _could_be_edges(matrix)):
         return None
-    return matrix, above or left, ()
+    if not (above and left):
+        return matrix, above or left, ()
+    is_counted = left[0].isdecimal() and numbers_places(left)
+    if not (is_sure or is_counted or is_in_order(matrix, above, left)):
+        if len({*left}) < size or (first[0] and matrix[:, 0].all()):
+            return None  # a list can be square by chance
+        raise InputError(
+            f"{sheet.file}: this seems to be a matrix of {size} nodes, but no column has the name of the row "
+            f"{min({*left} - {*above})!r:.40}; write the same names above and on the left, delete the first column if "
+            f"rows and columns have one order, or use {advice(sheet.file, Asked(), 1, [2])} if each row is an edge"
+        )
+    names = left if numbers_places(above) and not is_counted else above
+    return matrix, names, (f"rows matched to columns by their order ({left[0]:.40} is {above[0]:.40})",)
 
 
-def _require_same_names(sheet: Sheet) -> None:
+def _require_same_names(sheet: Sheet, first: list[str]) -> None:
     """Raise an InputError if a matrix has most names above and on the left, but not all, or has a name twice."""
-    first, *others = sheet.rows
+    others = sheet.rows[1:]
     corner, above = first[0], first[1 - len(others[0]) :]  # R writes no corner
     left = [row[0] for row in others]
     have_numbers = any(is_number(entry) for row in others for entry in row[1:])

@@ -17,6 +17,7 @@ from pydantic import Field, model_validator
 from ....agents.catalogue import Catalogue, FileCatalogue
 from ....agents.errors import InputError
 from ....agents.parameters import Parameters
+from ..built import build
 from ..files import SUFFIXES
 from ..network import Network
 from ..room import require_room
@@ -102,6 +103,15 @@ class Topology(Parameters, ABC):
     def room(self) -> tuple[float, float] | None:
         """Numbers of nodes and edges that `build` stores, by default all of them."""
         return self.size
+
+    def reading_notes(self) -> list[str]:
+        """Return a line for each file, table or graph of the user that has notes, also in other topologies."""
+        fields = self.__dict__
+        if not self.is_random and ("path" in fields or "network" in fields):
+            built: Network = build(self, np.random.default_rng(0), changing=True)
+            return [f"notes on {built.summary}"] if built.notes else []
+        parts = (part for value in fields.values() for part in (value if type(value) is tuple else [value]))
+        return [note for part in parts if Topology in type(part).__mro__ for note in part.reading_notes()]
 
     def sized(self, nodes: int) -> "Topology | None":
         """Return this topology with a number of nodes; None if this would change a parameter that the user gave.

@@ -1,4 +1,4 @@
-"""Folders that the released commit 714d4108 wrote with tables. Each has one replicate, and its table is in it."""
+"""Folders that the released commits 714d4108 and c6e0ccd0 wrote with tables. Each has one replicate, and its table."""
 
 import tarfile
 from pathlib import Path
@@ -40,3 +40,20 @@ def test_a_folder_gets_new_runs_only_if_its_table_was_read_correctly(name, tmp_p
     else:
         with pytest.raises(InputError, match=CORRECTIONS["one-reader"].meaning):
             sweep(model, given, replicates=2, record=(), out=folder)
+
+
+@pytest.mark.parametrize("name", ["r-names", "plain-matrix"])
+def test_a_folder_of_c6e0ccd0_gets_new_runs_only_if_its_matrix_was_read_correctly(
+    name, tmp_path, monkeypatch
+):
+    with tarfile.open(Path(__file__).with_name("released_c6e0ccd0_tables.tar.xz")) as archive:
+        for member in (member for member in archive if member.isfile()):
+            (tmp_path / member.name).parent.mkdir(parents=True, exist_ok=True)
+            (tmp_path / member.name).write_bytes(archive.extractfile(member).read())
+    monkeypatch.chdir(tmp_path / "tables" / name)
+    given = {"network": "table.csv", "max_steps": 3}
+    if name.startswith("plain"):
+        assert len(sweep("averaging", given, replicates=2, record=(), out="results", workers=1).runs) == 2
+    else:
+        with pytest.raises(InputError, match=CORRECTIONS["checked-tables"].meaning):
+            sweep("averaging", given, replicates=2, record=(), out="results", workers=1)

@@ -3,6 +3,8 @@ from pathlib import Path
 import networkx as nx
 import pytest
 from accord.agents.errors import InputError
+from accord.experiments import sweep
+from accord.models import Averaging
 from accord.models.networks.topologies import topologies
 from accord.models.networks.topologies.file import File
 
@@ -69,3 +71,20 @@ def test_directions_and_columns_as_asked_for(path: str) -> None:
     numbered = File(path, weight=3)
     assert numbered.weight == "3"
     assert topologies.choose(str(numbered)) == numbered
+
+
+@pytest.mark.parametrize("form", ["{}", "failing(of={}, p=0.1)"])
+def test_models_and_sweeps_print_the_notes_once(tmp_path, caplog, form):
+    file = tmp_path / f"links{len(form)}.csv"
+    file.write_text("source,target,closeness\nAnn,Bob,1\nBob,Cy,5\n")
+    given, note = (
+        form.format(file.as_posix()),
+        f"notes on {file.name}: 3 nodes, 2 edges, columns not used: closeness",
+    )
+    for seed in (1, 2):
+        Averaging(network=given, rng=seed)
+    assert caplog.messages == [note]
+    caplog.clear()
+    caplog.set_level("INFO", "accord")
+    sweep("averaging", {"network": given, "max_steps": [1, 2]}, workers=1, progress=False)
+    assert [message for message in caplog.messages if "closeness" in message] == [note]
