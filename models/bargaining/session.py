@@ -84,6 +84,7 @@ class Table(RecordedSession):
     """
 
     waits_for: Collection[int] = ()
+    uncopied: Collection[int] = ()  # the seats of agents, which keep their own state
     open_move: OpenMove | None = None
     supplied: Act | None = None
 
@@ -211,6 +212,8 @@ class Table(RecordedSession):
     def _tactic(self, seat: int, view: View) -> Tactic:
         """Return the party's copy of its tactic, which stores the party's state in this session."""
         if seat not in self._acting:
+            if seat in self.uncopied:
+                return self.tactics[seat]
             self._acting[seat] = deepcopy(self.tactics[seat])
             self._acting[seat].begin_session(view)
         return self._acting[seat]

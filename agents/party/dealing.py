@@ -1,0 +1,137 @@
+"""What an agent knows when it deals, and how accord calls its methods.
+
+An agent gets all that it may know as an argument, so its own attributes, such as ``price``, stay free. The methods
+that accord calls are the hooks. The page docs/agents.md lists them.
+"""
+
+from collections.abc import Mapping, Sequence
+from difflib import get_close_matches
+from functools import lru_cache
+from math import inf, isfinite
+from numbers import Real
+from typing import Any, NamedTuple
+
+import numpy as np
+
+from ..bargaining.outcomes import Continuous
+from ..bargaining.view import View
+from ..errors import InputError, quoted
+from . import Party
+
+__all__ = ["HOOKS", "MarketTurn", "OwnDeal", "TableTurn", "call", "hooks", "sold"]
+
+HOOKS = ("name_price", "answer_offer", "deals_with", "honours", "remember_deal")
+
+
+class MarketTurn(NamedTuple):
+    """The argument of ``name_price``. All amounts are money."""
+
+    value: float  # of the next unit: a buyer's value or a seller's cost
+    buys: bool
+    low: float
+    high: float
+    best: float | None  # the best standing quote that the agent can meet
+    prices: Sequence[float]  # of the deals that the agent has heard of
+    period: int
+
+
+class TableTurn:
+    """The argument of ``answer_offer``. An offer is a dict of issues. Gains are measured from the outside option."""
+
+    def __init__(self, view: View, offer: int | None) -> None:
+        self._space = view.space
+        self._profile = view.profile
+        self.offer = None if offer is None else view.space.outcome(offer)
+        self.partner = view.partners[0]
+        self.round = view.round
+        self.time = view.time
+        self.best = view.profile.best - view.profile.reservation
+
+    def gain(self, offer: Mapping[str, Any] | None) -> float:
+        """Return the agent's gain from an offer; minus infinity for None."""
+        if offer is None:
+            return -inf
+        return round(float(self._profile.utilities[self.index(offer)]) - self._profile.reservation, 12)
+
+    def asking(self, gain: float) -> dict[str, Any]:
+        """Return the most modest offer that gives the agent at least this gain, or else its best offer."""
+        least = self._profile.reservation
+        return self._space.outcome(
+            int(self._profile.above(max(least + gain - self._profile.rounding, least)))
+        )
+
+    def index(self, offer: Mapping[str, Any]) -> int:
+        """Return the number of an offer. A number that is not on the grid of its issue goes to the nearest step."""
+        if not isinstance(offer, Mapping):
+            raise InputError(f"{quoted(offer)} is not an offer; give a dict such as {self.asking(0)}")
+        nearest = dict(offer)
+        for issue, size in zip(self._space.issues, self._space.shape, strict=True):
+            number = offer.get(issue.name)
+            if isinstance(issue, Continuous) and isinstance(number, Real) and isfinite(number):
+                share = min(max((float(number) - issue.low) / (issue.high - issue.low), 0), 1)
+                nearest[issue.name] = issue.value(round(share * (size - 1)))
+        return self._space.index(nearest)
+
+
+class OwnDeal(NamedTuple):
+    """The argument of ``honours`` and ``remember_deal``: a deal or a failed session, as one party knows it."""
+
+    partner: int
+    terms: dict[str, Any] | None  # such as {"price": 40.0}; None without an agreement
+    gain: float  # in `honours`: if both keep the deal; in `remember_deal`: as it turned out
+    loot: float = 0.0  # the gain if only this party breaks the deal
+    ending: str = "agreed"
+    cheated: bool = False  # whether the partner broke the deal
+
+    @property
+    def price(self) -> float | None:
+        """The agreed price; None without an agreement, or if no issue is called "price"."""
+        return (self.terms or {}).get("price")
+
+    def broken(self, *, by_me: bool, by_partner: bool, loss: float = 0.0) -> "OwnDeal":
+        """Return the deal as it turned out. `loss` is what the party loses if only its partner breaks the deal."""
+        if not (by_me or by_partner):
+            return self
+        gain = 0.0 if by_me and by_partner else self.loot if by_me else 0.0 - loss
+        return self._replace(gain=gain, ending="breached", cheated=by_partner)
+
+
+def sold(
+    partner: int,
+    price: float,
+    worth: float,
+    *,
+    buys: bool,
+    escrow: bool,
+    broke: bool = False,
+    cheated: bool = False,
+    tax: float = 0.0,
+) -> OwnDeal:
+    """Return the sale of a unit as one party knows it. `worth` is its value or cost, and the seller pays the tax."""
+    loot, loss = (0.0, 0.0) if escrow else (worth, price) if buys else (price, worth)
+    deal = OwnDeal(partner, {"price": price}, worth - price if buys else price - tax - worth, loot)
+    return deal.broken(by_me=broke, by_partner=cheated, loss=loss)
+
+
+@lru_cache(maxsize=256)
+def hooks(kind: type, names: tuple[str, ...] = HOOKS) -> frozenset[str]:
+    """Return the hooks that a class has. Raise InputError if the name of a method is nearly that of a missing hook."""
+    methods = [name for name in dir(kind) if callable(getattr(kind, name, None))]
+    for missing in sorted({*names} - {*methods}):
+        if similar := get_close_matches(missing, methods, 1, 0.85):
+            raise InputError(f"{kind.__name__}.{similar[0]} would not be called; name it {missing}")
+    return frozenset(names).intersection(methods)
+
+
+def call(agent: Any, hook: str, *values: Any, otherwise: Any = None) -> Any:
+    """Call a hook of an agent, or return `otherwise` if it has none. If that is True or False, so must the answer be."""
+    method: Any = getattr(agent, hook, None)
+    if not callable(method):
+        return otherwise
+    if isinstance(agent, Party) and agent._acts:
+        answer = agent._stage.call(agent, lambda _: method(*values))
+    else:
+        answer = method(*values)
+    if isinstance(otherwise, bool) and not isinstance(answer, bool | np.bool_):
+        raise InputError(f"{type(agent).__name__}.{hook} returned {quoted(answer)}; return True or False")
+    return answer

@@ -1,0 +1,49 @@
+"""The tactic that asks the method ``answer_offer`` of an agent for its moves."""
+
+from collections.abc import Mapping
+from typing import Any
+from warnings import warn
+
+from ...agents.bargaining.tactics import Tactic
+from ...agents.bargaining.view import Act, Answer, View
+from ...agents.errors import InputError, NoEffectWarning, quoted
+from ...agents.party.dealing import TableTurn, call
+from .liars import Lying
+from .session import Table
+
+__all__ = ["seat_agent"]
+
+
+class Asking(Tactic):
+    """The tactic of a party whose agent makes the moves."""
+
+    agent: Any
+
+    def respond(self, view: View, offer: int | None) -> Act:
+        if not view.profile.acceptable.size:  # every offer would be a loss
+            return super().respond(view, offer)
+        turn, name = TableTurn(view, offer), f"{type(self.agent).__name__}.answer_offer"
+        move = call(self.agent, "answer_offer", turn)
+        if isinstance(move, Mapping):
+            if turn.gain(move) < 0:
+                fix = "check turn.gain(offer), or use turn.asking(gain)"
+                warn(f"{name} offered a loss, which became a gain of 0; {fix}", NoEffectWarning, stacklevel=2)
+            return turn.index(move)
+        answers = ("leave",) if offer is None else ("accept", "leave")
+        if isinstance(move, str) and move in answers:
+            return Answer(move)
+        raise InputError(
+            f"{name} returned {quoted(move)}{' before the first offer' if offer is None else ''}; return "
+            f"{', '.join(map(repr, answers))} or an offer such as {turn.asking(0)}"
+        )
+
+
+def seat_agent(table: Table, seat: int, agent: Any) -> None:
+    """Let an agent that has ``answer_offer`` make the moves of a seat, under the conduct that the seat has."""
+    if callable(getattr(agent, "answer_offer", None)):
+        tactics, own = list(table.tactics), Asking(agent=agent)
+        tactics[seat] = (
+            tactics[seat].model_copy(update={"honest": own}) if isinstance(tactics[seat], Lying) else own
+        )
+        table.tactics = tuple(tactics)
+        table.uncopied = (*table.uncopied, seat)
