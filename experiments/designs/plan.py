@@ -319,7 +319,7 @@ class Plan:
         return [*(each.linked for each in parts if isinstance(each, Given)), *tables]
 
     def notes(self) -> list[str]:
-        """Return the notes of the scenarios, such as unused columns. Each parameter and file has at most one."""
+        """Return the notes of the scenarios, such as unused columns. Each parameter and table has at most one."""
         points = range(min(len(self.design), _MOST_SCENARIOS))
         # numbers do not change the notes, so one point is enough for each combination of the other levels
         kinds = {
@@ -334,7 +334,7 @@ class Plan:
         ]
         notes: dict[str, str] = {}
         for note in (note for each in scenarios for note in each.reading_notes(scenarios)):
-            notes.setdefault(note.partition(": ")[0], note)
+            notes.setdefault(note if note.startswith("notes on ") else note.partition(": ")[0], note)
         if self.design.control and any(
             isinstance(each, Worst) for each in self.design.levels.get("placement", ())
         ):

@@ -95,9 +95,8 @@ def tabulated(
     name, chosen, where = parts_of_table(table)
     file = checked_table(name, _MOST_BYTES, "a file with fewer points")
     with with_other_sheets(file, chosen):
-        return _points(
-            Spreadsheet.of(file, known, sheet=chosen, most=_MOST_BYTES).chosen(where), None, known, name
-        )
+        sheet = Spreadsheet.of(file, known, sheet=chosen, most=_MOST_BYTES)
+        return _points(sheet.chosen(where), None, known, name)
 
 
 def _points(sheet: Spreadsheet, objects: dict[str, list[Any]] | None, known: list[str], name: str) -> Points:

@@ -14,6 +14,7 @@ from typing import Final
 from ...agents.errors import InputError
 from .. import files
 from ..files import unpacking
+from .formats.checks import without_errors
 from .formats.columns import Asked
 from .formats.matrix import ARRAY_BYTES
 from .formats.recognition import GRAPHS, TABLES, suffix_by_content
@@ -34,19 +35,9 @@ SUFFIXES: Final = frozenset({*_READERS, *unpacking.SUFFIXES})
 def read(
     path: str, *, weight: str | None = "weight", directed: bool | None = None, asked: Asked | None = None
 ) -> Network:
-    """Read a network from a file.
+    """Read a network from a file. `Edges.network` explains the parameters.
 
-    Parameters
-    ----------
-    path
-        Path of the file. The networks of the last four files are cached until these files change.
-    weight
-        Column or edge attribute with the weights. With "weight", a column such as `value` also counts. With None, all
-        weights are 1.
-    directed
-        True: each edge is an arc from its source to its target. False: arcs become edges. None: as in the file.
-    asked
-        What the user says about the sheet and the columns of a table.
+    The networks of the last four files are cached until these files change.
 
     Raises
     ------
@@ -72,10 +63,9 @@ def _read(
     kind = "table" if asked.ends and suffix == ".adjlist" else _READERS[suffix]
     reader = import_module(f"{__package__}.formats.{kind}")
     if kind in ("table", "neighbours"):
-        network: Network = reader.read(file, weight, directed, asked)
-    else:
-        asked.refuse(path, f"a {suffix} file and no table")
-        network = reader.read(file, weight, directed)
+        return without_errors(replace(reader.read(file, weight, directed, asked), name=path))
+    asked.refuse(path, f"a {suffix} file and no table")
+    network: Network = reader.read(file, weight, directed)
     return replace(network, name=path)
 
 

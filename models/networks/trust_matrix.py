@@ -21,13 +21,12 @@ from ...agents.errors import InputError
 from ...agents.fields import index_names
 from .. import files
 from ..spreadsheets import SUFFIXES as TABLES
-from ..spreadsheets import Spreadsheet
 from ..spreadsheets.decimals import is_amount, with_points
 from ..spreadsheets.sheet import Sheet
 from ..spreadsheets.sources import refuse_sheet
 from ..spreadsheets.workbook import with_other_sheets
 from .formats.columns import Asked
-from .formats.data_frames import matrix_in_frame
+from .formats.data_frames import chosen_matrix, matrix_in_frame
 from .formats.matrix import array_in, matrix_in
 from .formats.recognition import suffix_by_content
 from .formats.rows import rows_of
@@ -242,11 +241,7 @@ def of_frame(frame: Any, where: str | None = None) -> tuple[Any, Sequence[str] |
     InputError
         If the rows and the columns have different names.
     """
-    if where is not None:
-        chosen = Spreadsheet.of_frame(frame).chosen(where)
-        frame = frame.iloc[chosen.lines].drop(columns=[*chosen.tested], errors="ignore")
-        if frame.index.nlevels > 1:
-            frame = frame.droplevel([name for name in frame.index.names[:-1] if name in chosen.tested])
+    frame = frame if where is None else chosen_matrix(frame, where)
     rows, columns = index_names(frame), index_names(frame.T)
     is_plain = frame.shape[0] == frame.shape[1] and all(kind.kind in "biuf" for kind in frame.dtypes)
     if not is_plain and (found := matrix_in_frame(frame)) is not None and not issparse(found[0]):
@@ -288,7 +283,7 @@ def _entries(file: Path, name: str, sheet: str | None, where: str | None) -> tup
         raise InputError(
             f"{file}: not a valid matrix of numbers; write one row on each line, such as 0.5 0.5"
         )
-    return (plain, name) if found is None else (found[0], name, found[1], (*table.notes, *found[2]))
+    return (plain, name) if found is None else (found[0], name, found[1], found[2])
 
 
 def _readings(table: Sheet) -> Iterator[Sheet]:

@@ -262,9 +262,8 @@ class PartyScenario(Scenario):
 
     def reading_notes(self, others: Sequence[Scenario] = ()) -> list[str]:
         """Return how tables were read, who gets the values of lists, and which rows and columns are not used."""
-        notes = super().reading_notes(others) + [
-            note for part in table_parts(self) for note in notes_on(part)
-        ]
+        notes = super().reading_notes(others)
+        notes += [note for part in table_parts(self) for note in notes_on(part)]
         lists, placement = dict(self._lists()), self.__dict__.get("placement")
         ids = placement.nodes[: self.__dict__.get("traitors", 1)] if isinstance(placement, Given) else ()
         network = self.__dict__.get("network")

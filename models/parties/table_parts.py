@@ -21,15 +21,7 @@ from ..networks.stored import find, keep
 from ..spreadsheets import Spreadsheet, checked_table
 from ..spreadsheets.workbook import with_other_sheets
 
-__all__ = [
-    "Frame",
-    "FromFile",
-    "FromFrame",
-    "FromTable",
-    "notes_on",
-    "roster_of",
-    "table_parts",
-]
+__all__ = ["Frame", "FromFile", "FromFrame", "FromTable", "notes_on", "roster_of", "table_parts"]
 
 
 class FromTable(Parameters, ABC):
@@ -58,11 +50,9 @@ class FromTable(Parameters, ABC):
 
     def reading(self, part: str) -> AbstractContextManager[None]:
         """Return a block in which a refusal names the other sheets of a workbook. `part` is the model's parameter."""
-        return (
-            with_other_sheets(self.file, self.sheet, f"{part}.")
-            if isinstance(self, FromFile)
-            else nullcontext()
-        )
+        if isinstance(self, FromFile):
+            return with_other_sheets(self.file, self.sheet, f"{part}.")
+        return nullcontext()
 
     def canonical(self) -> dict[str, Any]:
         whole = super().canonical()

@@ -11,7 +11,7 @@ from ...agents.errors import InputError, quoted, shortened
 from .decimals import has_two_readings, is_amount, is_error, is_missing, reason_against_comma, with_points
 from .header import Rows
 
-__all__ = ["Choice", "Where", "choose", "names_in"]
+__all__ = ["Choice", "Where", "choose", "in_condition", "names_in"]
 
 Where = Annotated[
     str | None, Field(description="condition on the rows of a table, such as 'wave == 2'; none: all rows")
@@ -63,15 +63,18 @@ def choose(source: object, header: Sequence[str], rows: Rows, where: str, left: 
         ) from None
     kept = {place: [*rows[place]] for place in np.flatnonzero(is_kept).tolist()}
     if not kept:
-        raise InputError(
-            f"{source}: where={quoted(where)} excludes all {len(rows)} rows; change the condition"
-        )
+        raise InputError(f"{source}: where={quoted(where)} excludes all {len(rows)} rows; change it")
     for at, column in enumerate(columns):  # only an excluded row may show that 1.250 is 1250
         if re.search(r",|\.\d{3}\.", " ".join(column)):
             for place, number in enumerate(with_points(column)):
                 if place in kept and number != column[place] and has_two_readings(column[place]):
                     kept[place][at] = f"{number}0" if has_two_readings(number) else number
     return Choice(kept, named, f"{len(kept):,} of {len(rows):,} rows chosen by {shortened(where)}")
+
+
+def in_condition(name: str) -> str:
+    """Return the name of a column as a condition needs it."""
+    return name if name.isidentifier() else f"`{name}`"
 
 
 def names_in(where: str) -> list[str]:

@@ -107,9 +107,7 @@ def decimal_signs(text: str) -> str:
 
 def is_error(entry: object) -> bool:
     """Return whether an entry is the error of a formula, such as #REF!. #N/A stands for a missing entry."""
-    return (
-        isinstance(entry, str) and entry[:1] == "#" and re.fullmatch(r"#[A-Z/0]+!|#NAME\?", entry) is not None
-    )
+    return isinstance(entry, str) and entry[:1] == "#" and bool(re.fullmatch(r"#[A-Z/0]+!|#NAME\?", entry))
 
 
 def is_missing(text: str) -> bool:

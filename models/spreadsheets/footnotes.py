@@ -27,11 +27,8 @@ def footnotes(rows: Rows) -> tuple[int, tuple[str, ...]]:
     filled = [[entry for entry in row if entry] for row in rows]
     for start in range(2, len(rows)):
         above, below = [row for row in filled[:start] if row], [row for row in filled[start:] if row]
-        if (
-            len(above) < 2
-            or not filled[start]
-            or any(row[1:] and not _MARKED.match(" ".join(row)) for row in below)
-        ):
+        has_data_below = any(row[1:] and not _MARKED.match(" ".join(row)) for row in below)
+        if len(above) < 2 or not filled[start] or has_data_below:
             continue
         form = _MARKED if filled[start - 1] or _MARKED.match(" ".join(below[0])) else _SENTENCE
         if form.match(" ".join(below[0])) and not any(form.match(row[0]) for row in above[1:]):

@@ -117,7 +117,7 @@ class Sheet:
                 named := re.fullmatch(r'(?i)"?sep=([^\w"])"?[,;]*', match.group().strip(" "))
             ):
                 separator = named[1]  # Excel reads this line
-            elif is_error(line.partition("\t")[0]):
+            elif is_error(re.split("[,;|\t]", line, maxsplit=1)[0]):
                 break
             elif line[0] in "#%" and not re.match(r"#[^#,;\t]*[,;\t]\s*#", line):  # two hashtags are an edge
                 comments.append(line)
@@ -138,10 +138,8 @@ class Sheet:
             text = re.sub(r"(?<!['\"])#(?!N/A\b).*" if not has_header else r"(?m)^[ \t]*#.*", "", text)
         if chosen is None and "%" in text:
             text = re.sub(r"^[ \t]*+%.*", "", text, flags=re.MULTILINE)
-        chosen = None if chosen == " " else chosen
-        return cls(
-            file, text, tuple(comments), chosen, notes, is_typed=is_typed, left=left
-        )._without_footnotes()
+        whole = cls(file, text, tuple(comments), None if chosen == " " else chosen, notes, is_typed=is_typed)
+        return replace(whole, left=left)._without_footnotes()
 
     def _without_footnotes(self) -> "Sheet":
         """Return the sheet without the footnotes below its table."""
@@ -150,9 +148,8 @@ class Sheet:
         cut = "\n".join(lines[len(lines) - count :])
         if not notes or cut.count('"') % 2:  # the lines can be the end of a long entry
             return self
-        return replace(
-            self, text=self.text.rstrip().removesuffix(cut) if cut else self.text, notes=(*self.notes, *notes)
-        )
+        text = self.text.rstrip().removesuffix(cut) if cut else self.text
+        return replace(self, text=text, notes=(*self.notes, *notes))
 
     @cached_property
     def rows(self) -> list[list[str]]:

@@ -140,9 +140,8 @@ class Spreadsheet:
                     "each column",
                 )
             row.extend([""] * (len(names) - len(row)))
-        return cls(file, first, names, [line for line, _ in found], rows, notes, left=text.left).named(
-            known if respell else ()
-        )
+        table = cls(file, first, names, [line for line, _ in found], rows, notes, left=text.left)
+        return table.named(known if respell else ())
 
     @classmethod
     def of_frame(cls, frame: "pd.DataFrame", known: Collection[str] = (), name: str = "DataFrame") -> Self:
@@ -153,7 +152,7 @@ class Spreadsheet:
         names = [str(each).strip() for each in frame.columns]
         columns = [_texts(frame.iloc[:, place]) for place in range(len(names))]
         levels: list[Any] = [
-            each for each in frame.index.names if each is not None and str(each) not in names
+            level for level in frame.index.names if level is not None and str(level) not in names
         ]
         if levels:
             names = [*map(str, levels), *names]
@@ -165,18 +164,10 @@ class Spreadsheet:
         rows = rows[: len(rows) - below]
         start = further_headers(rows[:_SAMPLE])
         count, note = totals(rows[start:])
-        notes = (f"{start} further header row{'s' * (start > 1)} left out" if start else "", note, *told)
+        header = f"{start} further header row{'s' * (start > 1)} left out" if start else ""
         places = range(start, len(rows) - count)
-        table = cls(
-            Path(name),
-            0,
-            names,
-            [*places],
-            rows[start : places.stop],
-            (*filter(None, notes),),
-            [*frame.index],
-        )
-        return table.named(known)
+        rows, notes = rows[start : places.stop], (*filter(None, (header, note, *told)),)
+        return cls(Path(name), 0, names, [*places], rows, notes, labels=[*frame.index]).named(known)
 
     def named(self, known: Collection[str]) -> Self:
         """Return the table with a name of its own for each column, in the known spelling."""
@@ -199,15 +190,11 @@ class Spreadsheet:
                 while names[place] in counts:
                     seen[name] += 1
                     names[place] = f"{name} ({seen[name]})"
-        repeated = shortened(", ".join(seen))
-        notes = (
-            (*self.notes, f"repeated columns get numbers, as in (1) and (2): {repeated}")
-            if seen
-            else self.notes
-        )
-        rows = (
-            self.rows if len(names) == len(self.columns) else [[row[at] for at in names] for row in self.rows]
-        )
+        notes, rows = self.notes, self.rows
+        if seen:
+            notes = (*notes, f"repeated columns get numbers, as in (1) and (2): {shortened(', '.join(seen))}")
+        if len(names) < len(self.columns):
+            rows = [[row[at] for at in names] for row in rows]
         return replace(self, columns=[*names.values()], rows=rows, notes=notes)
 
     def chosen(self, where: str | None) -> Self:
@@ -303,11 +290,8 @@ def _texts(column: Any) -> list[str]:
     has_texts = any(isinstance(each, str) and "," in each for each in values)
     texts = []
     for each, is_missing in zip(values, missing, strict=True):
-        text = (
-            ""
-            if is_missing
-            else str(int(each) if isinstance(each, float) and each.is_integer() else each).strip()
-        )
+        is_whole = isinstance(each, float) and each.is_integer()
+        text = "" if is_missing else str(int(each) if is_whole else each).strip()
         # next to a text such as 2,5, the point of the number 1.125 would seem to separate thousands
         texts.append(f"{text}0" if has_texts and isinstance(each, float) and has_two_readings(text) else text)
     return texts

@@ -46,15 +46,8 @@ def is_workbook(file: Path) -> bool:
 def workbook_text(file: Path, sheet: str | None, most: int) -> tuple[str, tuple[str, ...], int]:
     """Return a sheet as text with tabs between its columns, notes, and the number of empty columns on its left.
 
-    Each row of the sheet is a line. The last note names the other sheets, if there are any.
-
-    Parameters
-    ----------
-    file
-    sheet
-        The name of the sheet, or its number from 1. The default is the first visible sheet with content.
-    most
-        Largest length of the text.
+    Each row of the sheet is a line. The last note names the other sheets, if there are any. Without a name or a number
+    in `sheet`, the first visible sheet with content is read. The text can have at most `most` characters.
 
     Raises
     ------

@@ -18,6 +18,8 @@ from zipfile import BadZipFile, ZipFile
 
 __all__: list[str] = []
 
+_Rows = list[list[Any]]
+
 
 def _cells(path: str, wanted: str, most: int) -> dict[str, Any]:
     """Return the names of the sheets with content, and the name and the rows of the chosen sheet, if it exists."""
@@ -53,9 +55,7 @@ def _cells(path: str, wanted: str, most: int) -> dict[str, Any]:
     return found | {"start": start, "rows": rows, "notes": notes}
 
 
-def _add_errors(
-    rows: list[list[Any]], above: int, left: int, errors: list[tuple[int, int, str]]
-) -> list[str]:
+def _add_errors(rows: _Rows, above: int, left: int, errors: list[tuple[int, int, str]]) -> list[str]:
     """Write errors into their cells, and return a note. Formulas that were dragged below the table add no rows."""
     if not errors:
         return []
@@ -69,17 +69,14 @@ def _add_errors(
     return [f"row {row + 1}, column {column + 1} has {error} instead of the value of a formula{more}; {fix}"]
 
 
-def _fill_merged(rows: list[list[Any]], above: int, left: int, merged: list[Any]) -> list[str]:
+def _fill_merged(rows: _Rows, above: int, left: int, merged: list[Any]) -> list[str]:
     """Repeat each merged cell in its rows, and return a note. Titles and headers of two rows stay as they are."""
     notes = []
     first = min((top for (top, _), (bottom, _) in merged if bottom > top), default=0)
     is_header = any(top == first and end > start for (top, start), (_, end) in merged)
     for (top, column), (bottom, _) in merged:
-        if (
-            0 <= top - above < len(rows)
-            and 0 <= column - left < len(rows[0])
-            and not (is_header and top == first)
-        ):
+        is_inside = 0 <= top - above < len(rows) and 0 <= column - left < len(rows[0])
+        if is_inside and not (is_header and top == first):
             for row in rows[top - above + 1 : bottom - above + 1]:
                 if {*row} != {""}:
                     row[column - left] = rows[top - above][column - left]
@@ -92,11 +89,9 @@ def _parts(path: str) -> dict[str, str]:
     with suppress(BadZipFile, KeyError), ZipFile(path) as archive:
         files = {name.lower(): name for name in archive.namelist()}
         links = fromstring(archive.read("xl/_rels/workbook.xml.rels"))
-        targets = {
-            link.get("Id"): re.sub("^/?(xl/)?", "xl/", link.attrib["Target"].lower()) for link in links
-        }
+        targets = {link.get("Id"): re.sub("(?i)^/?(xl/)?", "xl/", link.attrib["Target"]) for link in links}
         return {
-            sheet.attrib["name"]: files.get(targets[value], "")
+            sheet.attrib["name"]: files.get(targets[value].lower(), "")
             for sheet in fromstring(archive.read("xl/workbook.xml")).iterfind("{*}sheets/*")
             for key, value in sheet.items()
             if key.endswith("}id")

@@ -130,12 +130,8 @@ def fit(
         )
     own = None if statistics is None else OwnStatistics.of(kind, parameters, statistics)
     ignore = [ignore] if isinstance(ignore, str) else list(ignore)
-    asked: dict[str, Any] = {
-        "ignore": ignore,
-        "own": own.names if own else (),
-        "sheet": sheet,
-        "where": where,
-    }
+    names = own.names if own else ()
+    asked: dict[str, Any] = {"ignore": ignore, "own": names, "sheet": sheet, "where": where}
     with reading(data, sheet):
         observed = read_panel(data, kind, parameters, **asked) or read_observed(data, kind, **asked)
     conditions = _conditions(observed)

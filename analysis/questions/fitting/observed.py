@@ -120,10 +120,8 @@ def read_observed(
         Columns to leave out.
     own
         Names of statistics that a function of the user computes.
-    sheet
-        The name or the number of a sheet, if the file is a workbook.
-    where
-        A condition that chooses rows.
+    sheet, where
+        The sheet of a workbook, and a condition that chooses rows.
 
     Raises
     ------

@@ -11,6 +11,7 @@ from ....agents.errors import InputError, quoted
 from ....experiments.result import Result
 from ....experiments.sweeps import sweep
 from ....models.agreement import AgreementModel
+from ....models.mesa_model import MesaModel
 from ....models.records import Detail
 from .settings import settings_of
 
@@ -44,7 +45,8 @@ class OwnStatistics:
                 f"statistics={quoted(function)} must be a function that returns a DataFrame for a result; to choose "
                 "among the columns of the data, use `ignore`"
             )
-        details = [each for each in Detail if each in (Detail.STEPS, Detail.PARTIES, *model.frame_outcomes)]
+        frames = [Detail.TABLES] if issubclass(model, MesaModel) else model.frame_outcomes  # few have deals
+        details = [each for each in Detail if each in (Detail.STEPS, Detail.PARTIES, *frames)]
         own = cls(function, tuple(map(str, details)))
         try:
             (setting,) = settings_of(model, parameters, (), {})

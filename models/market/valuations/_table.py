@@ -115,9 +115,8 @@ def _periods(table: Spreadsheet) -> Iterator[int]:
 def _quantities(table: Spreadsheet) -> Iterator[int]:
     """Yield the number of units in each row."""
     total = 0
-    for row, entry in enumerate(
-        table.numbers("quantity") if "quantity" in table.columns else ["1"] * len(table.rows)
-    ):
+    entries = table.numbers("quantity") if "quantity" in table.columns else ["1"] * len(table.rows)
+    for row, entry in enumerate(entries):
         number = number_in(entry) or 0.0
         if number < 1 or not number.is_integer() or (total := total + int(number)) > _MOST_UNITS:
             raise table.fault(

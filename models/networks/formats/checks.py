@@ -5,15 +5,20 @@ from typing import Final
 
 import numpy as np
 
+from ....agents.errors import InputError
+from ...spreadsheets.decimals import is_error
+from ..network import Network
 from .columns import Columns, texts
 from .edges import Edges
 from .matrix_names import as_in_r, spelling
+from .numbering import LazyNames
 
-__all__ = ["doubled_names", "unexplained"]
+__all__ = ["doubled_names", "unexplained", "without_errors"]
 
 _ROWS: Final = 2000  # number of rows that give the evidence
 _COLUMNS: Final = 12  # number of other columns that give the evidence
 _NAMES: Final = 10_000  # largest number of names that are compared
+_ERRORS: Final = ("#REF!", "#VALUE!", "#NAME?", "#DIV/0!", "#NUM!", "#NULL!", "#SPILL!", "#BEZUG!", "#WERT!")
 
 
 def unexplained(columns: Columns, source: int, target: int) -> str | None:
@@ -42,6 +47,19 @@ def unexplained(columns: Columns, source: int, target: int) -> str | None:
     return None
 
 
+def without_errors(network: Network) -> Network:
+    """Return the network of a table, or raise an InputError if a node has the error of a formula as its name."""
+    told = [note for note in network.notes if "of a formula" in note]
+    if not told and isinstance(network.labels, LazyNames) and not network.labels.has_any(_ERRORS):
+        return network
+    for name in network.labels or ():
+        if is_error(name) or (told and name == "#N/A"):
+            raise InputError(
+                f"{network.name}: {name} is no name of a node; {told[0] if told else 'correct it'}"
+            )
+    return network
+
+
 def doubled_names(edges: Edges) -> str | None:
     """Return a reason for doubt if persons have one spelling as a source, and another as a target; otherwise None."""
     if edges.labels is None or edges.n > _NAMES:
@@ -55,6 +73,5 @@ def doubled_names(edges: Edges) -> str | None:
     twice = [(spelled[key], name) for name in sorted(tails - heads) if (key := spelling(name)) in spelled]
     is_usual = len(twice) > 1 and 2 * len(twice) >= min(len(spelled), len(tails - heads))
     shown = [pair for pair in twice if is_usual or as_in_r(min(pair)) == max(pair)]
-    return (
-        "{!r:.40} and {!r:.40} seem to be one person; write them alike".format(*shown[0]) if shown else None
-    )
+    reason = "{!r:.40} and {!r:.40} seem to be one person; write them alike"
+    return reason.format(*shown[0]) if shown else None

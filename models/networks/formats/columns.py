@@ -179,13 +179,7 @@ def advice(file: Path, asked: Asked, source: str | int, targets: Sequence[str | 
     ends = {"source": source, "target": targets[0] if len(targets) == 1 else [*targets]}
     if file is FRAME:
         return ", ".join(f"{key}={value!r}" for key, value in ends.items())
-    given = {
-        "path": file.as_posix(),
-        "sheet": asked.sheet,
-        **ends,
-        "nobody": asked.nobody,
-        "where": asked.where,
-    }
+    given = {"path": file.as_posix(), **vars(asked), **ends}
     words = ", ".join(f"{key}={written(value)}" for key, value in given.items() if value is not None)
     return f'network="file({words})"'
 

@@ -2,13 +2,13 @@
 
 import re
 from collections.abc import Sequence
-from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final
 
 import numpy as np
 
 from ....agents.errors import InputError
 from ....agents.fields import index_names
+from ...spreadsheets import Spreadsheet
 from ...spreadsheets.choice import choose
 from ...spreadsheets.header import further_headers
 from ...spreadsheets.sheet import Sheet
@@ -26,7 +26,7 @@ from .text_matrix import matrix_in_text
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["matrix_in_frame", "of_frame"]
+__all__ = ["chosen_matrix", "matrix_in_frame", "of_frame"]
 
 _SAMPLE: Final = 50  # number of rows that show the form of a table
 _MOST_CELLS: Final = 10**6  # of a matrix whose rows and columns have different names
@@ -43,16 +43,11 @@ def of_frame(
     if (sheet := _below_title(frame)) is not None:
         return of_sheet(sheet, weight, directed, asked)
     if not asked.ends and (found := matrix_in_frame(frame)) is not None:
-        replace(asked, where=None).refuse(FRAME, "a matrix")
-        return of_matrix(
-            FRAME, found[0], weight, directed, labels=found[1], notes=found[2], where=asked.where
-        )
+        return of_matrix(FRAME, found[0], weight, directed, labels=found[1], notes=found[2], asked=asked)
     names = [str(name).strip() for name in frame.columns]
     table = frame.set_axis(range(len(names)), axis=1).reset_index(drop=True)
     for level, name in enumerate(frame.index.names):
-        if (
-            name is not None and str(name) not in names
-        ):  # it comes last, so that the columns keep their numbers
+        if name is not None and str(name) not in names:  # it comes last: the columns keep their numbers
             table[len(names)] = frame.index.get_level_values(level)
             names.append(str(name))
     if table.empty or len(names) < 2:
@@ -65,21 +60,24 @@ def of_frame(
     notes = [f"{start} further header row{'s' * (start > 1)} left out" if start else "", note]
     places: Sequence[int] = range(len(table))
     if asked.where is not None:
-        kept, tested, note = choose(FRAME, names, _rows(table), asked.where)
+        kept, _, note = choose(FRAME, names, _rows(table), asked.where)
         places, notes = [*kept], [*notes, note]
         table = table.iloc[places].reset_index(drop=True)
-        narrow = table.set_axis(names, axis=1).drop(columns=[names[place] for place in tested])
-        if (
-            not asked.ends
-            and len(narrow) < narrow.shape[1]
-            and (found := matrix_in_frame(narrow)) is not None
-        ):
+        is_wide = not asked.ends and len(table) < len(names)
+        if is_wide and (found := matrix_in_frame(chosen_matrix(frame, asked.where))):
             return of_matrix(FRAME, found[0], weight, directed, labels=found[1], notes=(note, *found[2]))
     columns = Columns(
         file=FRAME, table=table, header=names, place=lambda row: f"row {start + places[row]}", asked=asked
     )
     guess = known_ends(names) or first_guess(names, _rows(table.iloc[:_SAMPLE]))
     return network_of(columns, guess, (*filter(None, notes),), weight, directed)
+
+
+def chosen_matrix(frame: "pd.DataFrame", where: str) -> "pd.DataFrame":
+    """Return the rows for which a condition is true, without the columns and the levels of the index that it names."""
+    chosen = Spreadsheet.of_frame(frame).chosen(where)
+    levels = [str(name) for name in frame.index.names[:-1] if name in chosen.tested]
+    return frame.iloc[chosen.lines].drop(columns=[*chosen.tested], errors="ignore").droplevel(levels)
 
 
 def matrix_in_frame(frame: "pd.DataFrame") -> tuple[Any, Sequence[str] | None, tuple[str, ...]] | None:
@@ -97,16 +95,12 @@ def matrix_in_frame(frame: "pd.DataFrame") -> tuple[Any, Sequence[str] | None, t
     ):
         return None
     has_names = index_names(frame) is not None and frame.index.dtype.kind not in "iu"
-    sheet = _sheet(frame, has_names=has_names)
-    found = matrix_in_text(sheet)
-    if found is None:
+    if (found := matrix_in_text(_sheet(frame, has_names=has_names))) is None:
         return None
     # a short list of edges can be square by chance
-    entries, labels, notes = found
+    entries, labels, _ = found
     is_named = has_names or {*texts(frame.iloc[:, 0])} >= {*(labels or names)}
-    if is_named or _is_binary(frame) or (entries != entries.T).sum() == 0:
-        return entries, labels, (*sheet.notes, *notes)
-    return None
+    return found if is_named or _is_binary(frame) or (entries != entries.T).sum() == 0 else None
 
 
 def _sheet(frame: "pd.DataFrame", *, has_names: bool = False) -> Sheet:

@@ -19,11 +19,12 @@ from numpy.typing import NDArray
 from scipy.sparse import coo_array, csr_array
 
 from ....agents.errors import InputError, quoted
-from ...spreadsheets.choice import choose
+from ...spreadsheets.choice import choose, in_condition
 from ...spreadsheets.decimals import currency_of, is_amount, reason_against_comma, with_points
 from ...spreadsheets.spelling import notes_on_spelling
 from ..network import Network
 from ..phrases import arcs_as_edges, count
+from .columns import Asked
 from .numbering import LazyNames
 
 __all__ = ["WEIGHTS", "Edges", "as_numbers", "has_numbers", "of_matrix"]
@@ -184,25 +185,27 @@ def of_matrix(
     *,
     labels: Sequence[str] | None = None,
     notes: tuple[str, ...] = (),
-    where: str | None = None,
+    asked: Asked | None = None,
 ) -> Network:
     """Return the network of an adjacency matrix, dense or sparse.
 
     Entry (i, j) is the weight of the arc i→j. With ``directed=None``, a symmetric matrix gives an undirected network.
-    With ``weight=None``, all edges have the weight 1. `where` chooses entries by source, target and weight.
+    With ``weight=None``, all edges have the weight 1. `asked.where` chooses entries by source, target and weight.
     """
     if weight not in (None, "weight"):
         raise InputError(
             f"{file}: a matrix has no column {quoted(weight)}; omit `weight` to use the entries of the matrix, or use "
             "weight=none"
         )
-    if where is not None:
+    asked = asked or Asked()
+    Asked(nobody=asked.nobody).refuse(file, "a matrix")
+    if asked.where is not None:
         links, names = coo_array(matrix), labels or range(max(matrix.shape))
         rows = [
             [str(names[u]), str(names[v]), f"{w:.16e}"]
             for u, v, w in zip(*links.coords, links.data, strict=True)
         ]
-        kept, _, note = choose(file, ("source", "target", "weight"), rows, where)
+        kept, _, note = choose(file, ("source", "target", "weight"), rows, asked.where)
         links.data = np.where(np.isin(np.arange(len(rows)), [*kept]), links.data, 0)
         matrix, notes = links.tocsr(), (*notes, note.replace(" rows ", " entries ", 1))
         matrix.eliminate_zeros()
@@ -282,9 +285,8 @@ def _fault(column: str, text: str, number: float) -> str:
             reason_against_comma(text)
             or f"the weight {text!r:.80} is not a number; write a number such as 0.5, or use weight=none"
         )
-    name = column if column.isidentifier() else f"`{column}`"
     other = "" if number < 0 else ", and weight=none ignores all weights"  # distrust must not become a link
     return (
-        f"the weight is {text:.80}; use positive numbers, and omit edges of weight 0; in a table, where='{name} > 0' "
-        f"keeps only the positive ones{other}"
+        f"the weight is {text:.80}; use positive numbers, and omit edges of weight 0; in a table, "
+        f"where='{in_condition(column)} > 0' keeps only the positive ones{other}"
     )

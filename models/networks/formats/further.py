@@ -5,7 +5,7 @@ edges. A header behind # can also name the weights.
 """
 
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final
 
@@ -13,9 +13,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ....agents.errors import InputError, quoted
+from ...spreadsheets.choice import in_condition
 from ...spreadsheets.decimals import is_missing
 from ..phrases import count
-from .columns import Columns
+from .columns import Columns, texts
 from .edges import WEIGHTS, Edges, as_numbers, has_numbers
 from .header import TIMES, is_time, names_friends, plain
 
@@ -29,6 +30,7 @@ _TIES: Final = re.compile(
     r"(?:is|has)?(?:tied?|link(?:ed)?|edge|connected|connection|adjacent|nominated|knows)"
 )
 _TRUTHS: Final = {"true": "1", "yes": "1", "false": "0", "no": "0"}
+_ZEROS: Final = frozenset({"0", "0.0", "0,0", "false", "no"})
 _ALL: Final = 0.75  # smallest share of all pairs that a list of all pairs has; some people give no answers
 _COUNTED: Final = 20  # from this number of rows on, the numbers 1, 2, 3, ... are no weights
 
@@ -84,14 +86,13 @@ def only_ties(edges: Edges, weight: str | None) -> tuple[Edges, str | None]:
     binary = [name for name in values if np.isin(values[name], (0, 1)).all()]
     is_asked = weight not in (None, "weight")
     ties = [name for name in binary if is_asked or _TIES.fullmatch(re.sub(r"[\W_]", "", name.lower()))]
-    if not ties and values and (chosen or weight) and _has_all_pairs(edges):
+    if not ties and (values if chosen else weight and edges.columns) and _has_all_pairs(edges):
         friends = [name for name in binary if names_friends(name)]
         ties = [chosen] if chosen else friends or binary
-        others = [name for name in edges.columns if name not in binary and not _IDS.fullmatch(name.lower())]
-        if not (chosen or friends) and any(
-            has_numbers(edges.columns[name]) and not is_time(name) for name in others
-        ):
-            return _with_all_pairs(edges, values), weight
+        others = [name for name in edges.columns if not (is_time(name) or _IDS.fullmatch(name.lower()))]
+        has_strengths = any(name not in binary and has_numbers(edges.columns[name]) for name in others)
+        if others and not (chosen or friends) and (has_strengths or not binary):
+            return _with_all_pairs(edges, others), weight
     if len(ties) > 1 and weight:
         raise InputError(
             f"{edges.file}: the columns {', '.join(ties):.80} have 0 or 1 for each pair; choose the column that says "
@@ -119,18 +120,37 @@ def only_ties(edges: Edges, weight: str | None) -> tuple[Edges, str | None]:
     return linked, None if name in binary else weight
 
 
-def _with_all_pairs(edges: Edges, values: Mapping[str, NDArray[np.float64]]) -> Edges:
-    """Return edges that link all pairs, with a note if a column has zeros. Raise an InputError if it has many."""
+def _with_all_pairs(edges: Edges, unused: Sequence[str]) -> Edges:
+    """Return edges that link all pairs, with a note if a column denies some links. Refuse them if it denies many."""
     is_pair = edges.sources != edges.targets
-    zeros = {name: int((numbers[is_pair] == 0).sum()) for name, numbers in values.items()}
-    name = max(zeros, key=zeros.__getitem__)
-    fix = f"weight={_key(name, edges.numbers)} links only those {'with 1' if values[name].max() == 1 else 'without 0'}"
-    if 5 * zeros[name] >= is_pair.sum() and (zeros[name] > 2 or len(edges.columns) == 1):
+    values = {name: _strengths(edges.columns[name])[is_pair] for name in unused}
+    name = max(values, key=lambda name: (~(values[name] > 0)).sum())
+    column, zeros, gaps = edges.columns[name], (values[name] == 0).sum(), np.isnan(values[name]).sum()
+    if (values[name] > 0).all() or gaps == is_pair.sum():
+        return edges
+    if (values[name] >= 0).all():
+        kept = "with 1" if values[name].max() == 1 else "without 0"
+        fix = f"weight={_key(name, edges.numbers)} links only those {kept}"
+    else:
+        mark = max(texts(column))
+        test = "> 0" if has_numbers(column) or mark.lower() == "true" else f"== {mark!r}"
+        fix = f'where="{in_condition(name)} {test}" keeps only the links'
+    if 5 * (zeros + gaps) >= is_pair.sum() and (zeros + gaps > 2 or (zeros and len(edges.columns) == 1)):
         raise InputError(
             f"{edges.file}: read as {count(edges.n, 'node')} with links in all {is_pair.sum()} rows, but the unused "
-            f"column {quoted(name)} has 0 in {zeros[name]} of them; {fix}, and weight=none links all pairs"
+            f"column {quoted(name)} has {'0 or nothing' if gaps else 0} in {zeros + gaps} of them; {fix}, and "
+            "weight=none links all pairs"
         )
-    return replace(edges, notes=(*edges.notes, f"all pairs are linked; {fix}")) if zeros[name] else edges
+    return replace(edges, notes=(*edges.notes, f"all pairs are linked; {fix}"))
+
+
+def _strengths(column: "pd.Series[Any]") -> NDArray[np.float64]:
+    """Return a column as numbers, with NaN for an empty cell. Marks such as x are 1, and so are all cells of a text."""
+    if column.dtype.kind in "biuf":
+        return column.to_numpy(dtype=np.float64, na_value=np.nan)
+    words = texts(column).str.lower().replace(_TRUTHS | {"x": "1"})
+    numbers, is_empty = as_numbers(words), words.map(is_missing).to_numpy()
+    return np.ones(len(column)) if np.isnan(numbers[~is_empty]).any() else numbers
 
 
 def _key(name: str, numbers: Mapping[str, str]) -> str:
@@ -140,15 +160,11 @@ def _key(name: str, numbers: Mapping[str, str]) -> str:
 
 def _ties(column: "pd.Series[Any]") -> NDArray[np.float64] | None:
     """Return the numbers of a column if some are 0, but not all. A missing answer is 0."""
-    if column.dtype.kind in "biuf":
-        numbers = column.to_numpy(dtype=np.float64, na_value=np.nan)
-        has_zeros, numbers = (numbers == 0).any(), np.nan_to_num(numbers, nan=0, posinf=np.inf)
-    elif not any(str(each).lower() in ("0", "0.0", "0,0", "false", "no") for each in column.iloc[:1000]):
+    if column.dtype.kind not in "biuf" and _ZEROS.isdisjoint(column.iloc[:1000].astype(str).str.lower()):
         return None
-    else:
-        words = column.astype(str).fillna("").str.lower().replace(_TRUTHS)
-        has_zeros, numbers = True, as_numbers(words.mask(words.map(is_missing), "0"))
-    return numbers if has_zeros and not np.isnan(numbers).any() and numbers.any() else None
+    numbers = _strengths(column)
+    filled = np.nan_to_num(numbers, nan=0, posinf=np.inf)
+    return filled if (numbers == 0).any() and filled.any() else None
 
 
 def _has_all_pairs(edges: Edges) -> bool:

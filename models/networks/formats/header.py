@@ -16,9 +16,9 @@ __all__ = [
     "LIST_OF_NODES",
     "TIMES",
     "asks_for_names",
+    "could_be_link",
     "first_guess",
     "friend_columns",
-    "has_form_of_data",
     "is_measure",
     "is_time",
     "known_ends",
@@ -162,11 +162,15 @@ def names_of_columns(sheet: Sheet, asked: Asked | None = None) -> tuple[list[str
     )
     header = ["", *first] if others and (is_numbered or (is_quoted and is_longer)) else first
     ends = known_ends(header)
-    if ends is not None and not (any(map(is_amount, first)) and has_form_of_data(first, others)):
-        return header, ends
+    is_named = not {*map(str.lower, header)}.isdisjoint(
+        name.lower() for name in asked.ends if not is_number(name)
+    )
+    if ends is not None:
+        is_link = not (is_named or sheet.had_comment_sign) and could_be_link(header, others)
+        return (None, (0, 1)) if is_link else (header, ends)
     if sheet.had_comment_sign:
         return header, first_guess(header, others) if plain(header[0]) in _INDEX else (0, 1)
-    if {name.lower() for name in asked.ends if not is_number(name)} & {name.lower() for name in header}:
+    if is_named:
         return header, (0, 1)
     names = next((row for place, row in enumerate(others, 1) if _are_names(row, others[place:])), None)
     if names is not None:
@@ -187,7 +191,7 @@ def names_of_columns(sheet: Sheet, asked: Asked | None = None) -> tuple[list[str
         or (len(first) > 2 and has_words_above_numbers(first, others))
         or usual_names(first) > 1
     )
-    if any(map(is_amount, first)) or not is_header or has_form_of_data(first, others):
+    if any(map(is_amount, first)) or not is_header or _has_form_of_data(first, others):
         has_times = len(first) > 2 and all(map(_is_time, (row[0] for row in sheet.rows)))
         return None, (1, 2) if has_times else (0, 1)
     ends = first_guess(header, others)
@@ -211,7 +215,16 @@ def first_guess(header: Sequence[str], rows: Sequence[Sequence[str]]) -> tuple[i
     return (places[0], places[1]) if len(places) > 1 else (0, 1)
 
 
-def has_form_of_data(first: Sequence[str], others: Sequence[Sequence[str]]) -> bool:
+def could_be_link(row: Sequence[str], others: Sequence[Sequence[str]]) -> bool:
+    """Return whether a row such as id1,id2 has two of the nodes below it, and is not repeated there as a header."""
+    below = {*chain(*others)}
+    if row in others or not all(name[-1:].isdigit() for name in row[:2]):
+        return False
+    has_data = all(is_amount(entry) or entry in below for entry in row[2:] if entry)
+    return has_data and (_has_form_of_data(row, others) or not below.isdisjoint(row[:2]))
+
+
+def _has_form_of_data(first: Sequence[str], others: Sequence[Sequence[str]]) -> bool:
     """Return whether a row has the same special form as the rows below it, such as u17, a date, or a country's code."""
 
     def form(entry: str) -> str:
@@ -226,7 +239,7 @@ def has_form_of_data(first: Sequence[str], others: Sequence[Sequence[str]]) -> b
 
 def _are_names(row: Sequence[str], others: Sequence[Sequence[str]]) -> bool:
     """Return whether a row below the first one seems to name the columns of the rows after it."""
-    return (known_ends(row) is not None and not has_form_of_data(row, others)) or any(
+    return (known_ends(row) is not None and not _has_form_of_data(row, others)) or any(
         entry.lower() in ("weight", "weights", "value")
         and others
         and all(is_number("".join(other[place : place + 1])) for other in others)

@@ -58,8 +58,6 @@ def network_of(
         if header and columns.file is not FRAME and not columns.is_in_comment:
             ends = ", ".join(header[end] or "no name" for end in (source, *targets))
             notes = (*notes, f"first line read as column names ({ends:.80})")
-    elif header and (name := header[targets[0]]) in columns.table[source].iloc[:1000].tolist():
-        notes = (*notes, f"first line read as column names, although {name:.40} is also a node")
     data = further(columns, (source, *targets))
     if has_arcs(columns.comments):
         data["arcs"] = True

@@ -10,7 +10,7 @@ from ....agents.errors import InputError
 from ...spreadsheets.decimals import is_amount
 from ...spreadsheets.separators import split
 from ...spreadsheets.sheet import Sheet
-from .header import has_form_of_data, usual_names
+from .header import could_be_link, usual_names
 
 __all__ = ["is_link", "rows_of"]
 
@@ -25,10 +25,8 @@ def rows_of(file: Path, sheet: str | None = None, names: Collection[str] = ()) -
     asked = {name.lower() for name in names if name and name != "weight" and not is_amount(name)}
 
     def known(row: Sequence[str]) -> int:
-        is_edge = row[0][-1:].isdigit() and has_form_of_data(
-            row, whole.rows[1:]
-        )  # id1 and id2 among id3 and id4
-        return (0 if is_edge else usual_names(row)) + len(asked & {name.lower() for name in row})
+        usual = 0 if could_be_link(row, [other for other in whole.rows if other != row]) else usual_names(row)
+        return usual + len(asked & {name.lower() for name in row})
 
     whole = found = Sheet.of(file, sheet, prepare=_from_networkx)
     if not (whole.rows and whole.rows[0][-1].endswith("}")):

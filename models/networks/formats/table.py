@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Final
 
 from ....agents.errors import InputError
-from ...spreadsheets.decimals import is_error, is_number
+from ...spreadsheets.decimals import is_number
 from ...spreadsheets.sheet import Sheet
 from ..network import Network
 from . import neighbours
@@ -40,12 +40,7 @@ def read(file: Path, weight: str | None, directed: bool | None, asked: Asked | N
         If a line has another form than the others, a weight is invalid, or the table has nodes instead of edges.
     """
     asked = asked or Asked()
-    sheet = rows_of(file, asked.sheet, (*asked.ends, weight or ""))
-    network = of_sheet(sheet, weight, directed, asked)
-    if any("of a formula" in note for note in sheet.notes):
-        for name in (name for name in network.node_labels if is_error(name) or name == "#N/A"):
-            raise InputError(f"{file}: {name} is no name of a node")
-    return network
+    return of_sheet(rows_of(file, asked.sheet, (*asked.ends, weight or "")), weight, directed, asked)
 
 
 def of_sheet(sheet: Sheet, weight: str | None, directed: bool | None, asked: Asked) -> Network:
@@ -58,17 +53,8 @@ def of_sheet(sheet: Sheet, weight: str | None, directed: bool | None, asked: Ask
         if neighbours.is_from_networkx(sheet):
             return neighbours.read(file, weight, directed, asked)
         if (found := matrix_in_text(sheet, asked)) is not None:
-            replace(asked, sheet=None, where=None).refuse(file, "a matrix")
             entries, labels, notes = found
-            return of_matrix(
-                file,
-                entries,
-                weight,
-                directed,
-                labels=labels,
-                notes=(*sheet.notes, *notes),
-                where=asked.where,
-            )
+            return of_matrix(file, entries, weight, directed, labels=labels, notes=notes, asked=asked)
     if asked.where is not None:
         names = names_of_columns(sheet, asked)[0]
         whole, sheet = sheet, sheet.chosen(asked.where, names)
@@ -88,6 +74,10 @@ def of_sheet(sheet: Sheet, weight: str | None, directed: bool | None, asked: Ask
         return edges.network(weight, directed)
     header, guess = names_of_columns(sheet, asked)
     _require_edges(sheet, header)
+    if header is None and known_ends(sheet.rows[0]):
+        sheet = replace(
+            sheet, notes=(*sheet.notes, "first line read as an edge; as a header, write source,target")
+        )
     is_bare = header is None or (sheet.had_comment_sign and guess == (0, 1))
     if is_bare and width == 2 and asked == Asked() and (edges := _words(sheet)) and not doubled_names(edges):
         return edges.network(weight, directed)

@@ -53,16 +53,15 @@ def matrix_in_text(sheet: Sheet, asked: Asked | None = None, *, is_square: bool 
         if len(sheet.rows) < 2:
             return None
         first = _first_row(sheet)
-        if changed := [
-            f"{old} is {new}" for old, new in zip(sheet.rows[0], first, strict=True) if old != new
-        ]:
-            notes = (*notes, f"columns matched to rows by name ({changed[0]:.80})")
+        if first != sheet.rows[0]:
+            old, new = next(pair for pair in zip(sheet.rows[0], first, strict=True) if pair[0] != pair[1])
+            notes = (*notes, f"columns matched to rows by name ({old:.40} is {new:.40})")
     found = (
         _square(sheet, first, is_sure=True)
         if is_square
         else _two_modes(sheet, first) or _square(sheet, first) or _counts(sheet, asked or Asked())
     )
-    return None if found is None else (found[0], found[1], (*notes, *found[2]))
+    return None if found is None else (found[0], found[1], (*sheet.notes, *notes, *found[2]))
 
 
 def _is_list(rows: Sequence[Sequence[str]]) -> bool:

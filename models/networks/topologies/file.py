@@ -43,6 +43,8 @@ from . import Held, Reverse, Topology, Undirected, held_connected
 
 __all__ = ["File"]
 
+_OF_TABLES = ("source", "target", "nobody", "sheet", "where")
+
 
 class File(Topology):
     """The network of a user's own file."""
@@ -77,17 +79,13 @@ class File(Topology):
         return self
 
     def build(self, rng: np.random.Generator | None = None) -> Network:
-        asked = Asked(
-            sheet=self.sheet, source=self.source, target=self.target, nobody=self.nobody, where=self.where
-        )
+        asked = Asked(**{name: getattr(self, name) for name in _OF_TABLES})
         with with_other_sheets(checked_path(self.path), self.sheet):
             network = read(self.path, weight=self.weight, directed=self.directed, asked=asked)
             return held_connected(network, self.connected, reverse=self.reverse, undirected=self.undirected)
 
     def canonical(self) -> dict[str, Any]:
         """Return all parameters, except the unused ones that folders of earlier versions do not have."""
-        unused = {
-            name for name in ("source", "target", "nobody", "sheet", "where") if getattr(self, name) is None
-        }
+        unused = {name for name in _OF_TABLES if getattr(self, name) is None}
         used = {name: value for name, value in super().canonical().items() if name not in unused}
         return {**used, "sha256": digest(self.path)}

@@ -31,6 +31,7 @@ from scipy.sparse import issparse
 from ....agents.errors import InputError
 from ....agents.parameters import Parameters
 from ...spreadsheets import Where
+from ..formats.checks import without_errors
 from ..formats.columns import Asked, Nobody, Source, Target, Weight
 from ..formats.data_frames import of_frame
 from ..formats.numbering import numbered
@@ -55,7 +56,7 @@ def _read(given: Any, directed: bool | None, reading: _Reading) -> Network:
     """Return the given network, with the columns and the weights that the user chose."""
     asked = Asked(source=reading.source, target=reading.target, nobody=reading.nobody, where=reading.where)
     if hasattr(given, "columns") and hasattr(given, "index"):  # without importing pandas
-        return of_frame(given, reading.weight, directed, asked)
+        return without_errors(of_frame(given, reading.weight, directed, asked))
     asked.refuse("given", "no data frame")
     if reading.weight == "weight":
         return _network(given, directed)
@@ -77,7 +78,7 @@ def _network(given: Any, directed: bool | None = None) -> Network:
             return given
         return Network.from_networkx(given.to_networkx(), name=given.name, directed=directed)
     if hasattr(given, "columns") and hasattr(given, "index"):  # without importing pandas
-        return of_frame(given, directed=directed)
+        return without_errors(of_frame(given, directed=directed))
     if issparse(given) or isinstance(given, np.ndarray):
         return Network.from_adjacency(given, name="given", directed=bool(directed))
     if all(hasattr(given, each) for each in ("edges", "is_directed", "adj")):  # without importing networkx

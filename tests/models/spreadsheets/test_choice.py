@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pandas as pd
 import pytest
+from accord import sweep
 from accord.agents.errors import InputError
 from accord.analysis.questions.fitting.observed import read_observed
 from accord.experiments.designs.tables import tabulated
@@ -100,6 +101,18 @@ def test_the_advice_for_negative_ratings_keeps_only_trust(tmp_path):
     with pytest.raises(InputError, match=r"line 2: .* where='`column 3` > 0' keeps only the positive ones$"):
         topologies.choose(str(file)).build()
     assert topologies.choose(f"file(path={file}, where='`column 3` > 0')").build().m == 3
+
+
+def test_an_index_chooses_a_matrix():
+    frame = pd.read_csv(StringIO(STACKED), index_col=[0, 1])
+    network = topologies.choose({"name": "given", "network": frame, "where": "wave == 2"}).build()
+    assert links(network) == {"ab": 0.25, "ac": 0.75, "ba": 0.5, "bc": 0.5, "ca": 1}
+
+
+def test_a_sweep_prints_the_notes_on_each_choice(tmp_path, caplog):
+    (file := tmp_path / "a.csv").write_text(STACKED)
+    sweep("averaging", {"network": str(file), "network.where": ["wave == 1", "wave == 2"]}, replicates=1)
+    assert [caplog.text.count(f"rows chosen by wave == {wave}") for wave in (1, 2)] == [1, 1]
 
 
 def test_trust(part):

@@ -97,6 +97,8 @@ WIDE = "0,1,0,0,2,0|1,0,2,0,0,0|0,0,0,1,0,1|0,0,1,0,2,0|2,0,0,1,0,0"
         ("a,b,x|Ann,Ann,1|Bob,Bob,5|Cy,Cy,2|Dia,Dia,2", "each row links a node to itself"),
         (f"a,b,c,d,e,f|{WIDE}", "3 nodes .* all 6 columns have similar numbers"),
         ("from,to|Ann Lee,Bo.Ray|Bo Ray,Cy|Cy,Ann.Lee", "'Ann Lee' and 'Ann.Lee' seem to be one person"),
+        ("from,to,x|a,b,2|a,c,|a,d,|b,c,3|b,d,|c,d,1", "'x' has 0 or nothing in 3 of them; where=\"x > 0\""),
+        ("from,to,met|a,b,x|a,c,|a,d,|b,c,x|b,d,|c,d,x", "where=\"met == 'x'\" keeps only the links"),
         ("from,to,x|a,b,2|a,c,0|b,c,3", "'x' has 0 in 1 of them; weight=x links only"),
         ("from,to,x,y|a,b,2,7|a,c,0,7|a,d,0,8|b,c,-3,9|b,d,0,7|c,d,1,7", "'x' has 0 in 3 of them"),
     ],
@@ -105,6 +107,22 @@ def test_results_that_explain_nothing_are_refused(links, rows, message, as_frame
     with pytest.raises(InputError, match=message):
         links(rows, as_frame=as_frame)
     assert links(rows, as_frame=as_frame, source=1, target=2, weight=None)
+
+
+@pytest.mark.parametrize("as_frame", [False, True])
+@pytest.mark.parametrize("rows", ["from,to|a,b|b,#REF!", "from,to,weight|a,b,2|#NAME?,b,1"])
+def test_the_error_of_a_formula_is_no_node(links, rows, as_frame):
+    with pytest.raises(InputError, match="is no name of a node"):
+        links(rows, as_frame=as_frame)
+
+
+def test_an_error_in_the_first_row_is_no_comment(links):
+    with pytest.raises(InputError, match="#REF! is no name of a node"):
+        links("#REF!,b|a,b|b,c")
+
+
+def test_a_note_says_that_negative_ratings_became_links(links):
+    assert 'where="trust > 0" keeps only the links' in str(links("from,to,trust|a,b,2|a,c,-4|b,c,3")[1])
 
 
 def test_two_spellings_are_found_in_a_plain_list(links):
@@ -119,6 +137,11 @@ def test_two_spellings_are_found_in_a_plain_list(links):
         ("a,b,km|x,x,0|x,y,2|x,z,3|y,y,0|y,z,4|z,z,0", "x-y x-z y-z"),
         ("a,b,p,q,r,s|1,1,1,2,3,1|1,2,2,2,1,3|2,3,3,1,1,2|3,3,1,1,2,2", "1-2 2-3"),
         ("a,b,day|x,y,1|x,y,2|x,y,5", "x-y"),
+        ("from,to,remark|a,b,old|a,c,|a,d,|b,c,|b,d,|c,d,", "a-b a-c a-d b-c b-d c-d"),
+        ("node1,node2|node2,node3|node3,node4", "node1-node2 node2-node3 node3-node4"),
+        ("id1,id2,5|id2,x,3", "id1-id2:5 id2-x:3"),
+        ("id1,id2,weight|id1,id3,2|id2,id3,3", "id1-id3:2 id2-id3:3"),
+        ("node1,node2|1,2|2,3", "1-2 2-3"),
         ("a A|b A|b B", "A-a A-b B-b"),
     ],
 )

@@ -28,7 +28,7 @@ OF_FILES = [
 ]
 OTHERS = [  # rows, the advice, and the numbers of nodes and edges
     ("from,to,weight|a,b,x|b,c,2", "weight=none", 3, 2),
-    ("from,to,weight|a,b,-1|b,c,2", "weight=none", 3, 2),
+    ("from,to,weight|a,b,-1|b,c,2|c,a,1", "where='weight > 0'", 3, 2),
     ("from,to,x,y|a,b,1,0|a,c,0,1|b,c,1,0", "weight=x", 3, 2),
     ("from,to,x,y|a,b,1,0|a,c,0,1|b,c,1,0", "weight=none", 3, 3),
     ("from,to|a,b|b,c|c,", "nobody='NA'", 3, 2),
