@@ -12,8 +12,8 @@ held. A sweep repeats the runs for many settings, and returns tables and figures
 - `catalogue` lists what you can choose by name, and `show` explains one entry. `accord.models` has the models.
 - `sweep` computes runs, and `resume` continues them. `Result.open` opens stored results, and `plot` draws.
 - `sensitivity`, `threshold`, `attack` and `fit` answer questions that need many runs.
-- Derive your own agents from `Negotiator`, `Traitor`, `Server`, `Client` or `General`, or train them in an
-  `environment`.
+- Derive your own agents from `Negotiator`, `Buyer`, `Seller`, `Traitor`, `Server`, `Client` or `General`, or train them
+  in an `environment`. The agents of any Mesa model can `bargain` and `clear` a market, and `deals` lists the results.
 
 The package has four layers: `accord.agents` (the parties and their behaviour), `accord.models` (networks, institutions
 and models), `accord.experiments` (sweeps and studies) and `accord.analysis` (measures, figures and theory). Each layer
@@ -32,11 +32,13 @@ if TYPE_CHECKING:
     from . import analysis as analysis
     from . import experiments as experiments
     from . import models as models
+    from .agents import Buyer as Buyer
     from .agents import Client as Client
     from .agents import General as General
     from .agents import InputError as InputError
     from .agents import Ledger as Ledger
     from .agents import Negotiator as Negotiator
+    from .agents import Seller as Seller
     from .agents import Server as Server
     from .agents import Traitor as Traitor
     from .agents import Votes as Votes
@@ -54,14 +56,21 @@ if TYPE_CHECKING:
     from .experiments import read_study as read_study
     from .experiments import resume as resume
     from .experiments import sweep as sweep
+    from .models.mesa_model.calls import Sale as Sale
+    from .models.mesa_model.calls import bargain as bargain
+    from .models.mesa_model.calls import clear as clear
+    from .models.mesa_model.model import deals as deals
 
 __all__ = [
+    "Buyer",
     "Client",
     "General",
     "InputError",
     "Ledger",
     "Negotiator",
     "Result",
+    "Sale",
+    "Seller",
     "Server",
     "Study",
     "Traitor",
@@ -69,6 +78,9 @@ __all__ = [
     "agents",
     "analysis",
     "attack",
+    "bargain",
+    "clear",
+    "deals",
     "environment",
     "experiments",
     "explore",

@@ -223,6 +223,13 @@ class Profile:
             )
         return known[gain]
 
+    def shifted(self, amount: float) -> "Profile":
+        """Return the profile with a finite amount added to each utility. It needs no checks and no new sorting."""
+        utilities = _fixed(self.utilities + amount)
+        other = _restored(utilities, self.reservation, self.discount, self.name, self.order)
+        vars(other)["utilities"] = other._settled()
+        return other
+
     @cached_property
     def _raised(self) -> dict[float, "Profile"]:
         """The latest results of `raised`. Many sessions ask for the same ones."""

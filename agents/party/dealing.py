@@ -124,7 +124,7 @@ def hooks(kind: type, names: tuple[str, ...] = HOOKS) -> frozenset[str]:
 
 
 def call(agent: Any, hook: str, *values: Any, otherwise: Any = None) -> Any:
-    """Call a hook of an agent, or return `otherwise` if it has none. If that is True or False, so must the answer be."""
+    """Call a hook of an agent, or return `otherwise` if it has none. A boolean `otherwise` demands a boolean."""
     method: Any = getattr(agent, hook, None)
     if not callable(method):
         return otherwise

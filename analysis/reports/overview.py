@@ -61,7 +61,7 @@ def overview(
         return FirstScreen("", ["No run has finished."]), []
     shown = Headlines(tuple(columns)) if columns else headlines(result)
     if not columns:
-        shown = shown._replace(names=(*shown.names, *reporters(result)))
+        shown = shown._replace(names=tuple(dict.fromkeys((*shown.names, *reporters(result)))))
     result = with_reporters(result, shown.names)
     names = list(shown.names[:_MOST])
     is_sample = by_factor.is_sample(result)

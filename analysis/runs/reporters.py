@@ -7,6 +7,7 @@ import pandas as pd
 
 from ...agents.errors import InputError
 from ...experiments.result import Result
+from ...models.mesa_model.model import TOTALS
 from ...models.records import free_names
 from .quantities import quantities
 
@@ -21,7 +22,12 @@ def reporters(result: Result) -> dict[str, str]:
         for name, column in columns.get("parties", {}).items()
         if column.meaning == name and column.dtype in ("bool", "int64", "float64")
     ]
-    taken = {*columns["runs"], *columns.get("steps", ()), *quantities}
+    runs = columns["runs"]
+    if (
+        "contracts" in runs or "honest_due" in runs
+    ):  # a model with deals has stored these means, which keep their names
+        runs = {name: runs[name] for name in runs if runs[name].meaning != name or name in TOTALS}
+    taken = {*runs, *columns.get("steps", ()), *quantities}
     return {name: column for column, name in free_names(own, taken, "_reported").items()}
 
 
@@ -41,6 +47,8 @@ def reporter_means(result: Result) -> pd.DataFrame:
     """Return the mean of each reporter by run and step. Traitors count only if no honest party has the reporter."""
     parties, means = result.parties, {}
     is_honest = parties.get("role", pd.Series("", parties.index)) != "traitor"
+    if "honest_due" in result.columns["runs"] and "traitor" in parties:
+        is_honest &= ~parties["traitor"]
     for name, column in reporters(result).items():
         stored = parties.get(column, pd.Series(index=parties.index))
         values = pd.to_numeric(stored, errors="coerce").astype(float)

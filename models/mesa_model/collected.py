@@ -12,6 +12,7 @@ from typing import Any
 
 import mesa
 import numpy as np
+import pandas as pd
 from numpy.typing import NDArray
 
 from ...agents.errors import InputError
@@ -30,16 +31,9 @@ _SAME = 1e-9
 
 
 class Collected:
-    """The data that a Mesa model has collected so far.
+    """The data that a Mesa model has collected so far. `simulator` runs the model, or is None.
 
-    Parameters
-    ----------
-    model
-        The Mesa model.
-    simulator
-        The simulator that runs it, or None.
-    taken
-        The names of other columns. The column of a reporter with such a name ends in `_reported`.
+    `taken` has the names of other columns. The column of a reporter with such a name ends in `_reported`.
     """
 
     def __init__(self, model: Any, simulator: Any, taken: Collection[str]) -> None:
@@ -86,6 +80,12 @@ class Collected:
             names[name]: stored(values[-1]) if values else None
             for name, values in _values(self._collector).items()
         }
+
+    def means(self) -> dict[str, float]:
+        """Return the mean of each agent reporter with numbers, over the agents at the last moment with data."""
+        frame = pd.DataFrame(self.parties(every=False) or {"step": np.arange(0)}).query("step == step.max()")
+        numbers = frame.drop(columns=["step", "party", *self._timed(())], errors="ignore")
+        return {str(name): float(mean) for name, mean in numbers.mean(numeric_only=True).items()}
 
     def by_step(self) -> Columns:
         """Return the model reporters with one value for each step: the latest one that was collected in it."""

@@ -33,24 +33,12 @@ _READING = "get", "pop", "setdefault"
 
 @dataclass(frozen=True)
 class Constructor:
-    """The parameters of a Mesa model.
+    """The parameters of a Mesa model."""
 
-    Parameters
-    ----------
-    kind
-        The class of the model.
-    own
-        The parameters that its constructor takes, also through ``**kwargs``.
-    scenario
-        The class of the Mesa scenario that the constructor takes; None if it takes none.
-    is_open
-        Whether the constructor accepts parameters with any name.
-    """
-
-    kind: Any
-    own: Mapping[str, inspect.Parameter]
-    scenario: Any
-    is_open: bool
+    kind: Any  # the class of the model
+    own: Mapping[str, inspect.Parameter]  # the parameters that its constructor takes, also through `**kwargs`
+    scenario: Any  # the class of the Mesa scenario that the constructor takes; None if it takes none
+    is_open: bool  # whether the constructor accepts parameters with any name
 
     @cached_property
     def settings(self) -> dict[str, inspect.Parameter]:
@@ -149,39 +137,19 @@ def _resolved(parameter: inspect.Parameter, start: Any) -> inspect.Parameter:
 
 
 class _Given(NamedTuple):
-    """What a constructor itself passes on to its parent class.
+    """What a constructor itself passes on to its parent class."""
 
-    Parameters
-    ----------
-    parent
-        The name of the parent class; empty for ``super()``.
-    values
-        The number of values without a name.
-    names
-        The names of the other values.
-    """
-
-    parent: str
-    values: int
-    names: frozenset[str]
+    parent: str  # the name of the parent class; empty for `super()`
+    values: int  # the number of values without a name
+    names: frozenset[str]  # the names of the other values
 
 
 class _Use(NamedTuple):
-    """The use that a constructor makes of its ``**kwargs``.
+    """The use that a constructor makes of its ``**kwargs``."""
 
-    Parameters
-    ----------
-    read
-        The parameters that it reads by their names, with their defaults.
-    given
-        What it passes on to its parent class in addition to ``**kwargs``; None if it does not pass them on.
-    is_open
-        Whether it also uses them in another way.
-    """
-
-    read: Mapping[str, Any]
-    given: _Given | None
-    is_open: bool
+    read: Mapping[str, Any]  # the parameters that it reads by their names, with their defaults
+    given: _Given | None  # what its parent class gets besides `**kwargs`; None if it does not pass them on
+    is_open: bool  # whether it also uses them in another way
 
 
 def _use(start: Any, rest: str) -> _Use:

@@ -19,6 +19,7 @@ from itertools import takewhile
 from typing import Any, ClassVar, Self
 
 import mesa
+import pandas as pd
 from mesa.agent import Agent
 from mesa.discrete_space import Cell
 from numpy.typing import NDArray
@@ -27,7 +28,7 @@ from pydantic.errors import PydanticUserError
 
 from ...agents.errors import InputError
 from ..agreement import AgreementModel
-from ..records import Column, Detail, Record
+from ..records import Column, Detail, Record, by_column, free_names
 from ..scenario import Scenario
 from ..seeds import GlobalNumbers
 from .collected import Collected
@@ -35,7 +36,7 @@ from .constructor import constructor, nodes
 from .simulator import advanced, simulator_of
 from .snapshots import snapshots
 
-__all__ = ["MesaModel", "accepting", "adapted"]
+__all__ = ["MesaModel", "accepting", "adapted", "deals"]
 
 _TAKEN = {
     "run", "model", "control", "replicate", "seed", "status", "witnesses", "vacuous", "steps", "model_seed",
@@ -43,10 +44,22 @@ _TAKEN = {
 }  # fmt: skip
 """Names of accord's columns. The columns of reporters with these names end in `_reported`."""
 
+TOTALS = ("contracts", "price", "lies")  # the results of a model that deals
+RECORD = "_deals_of_accord"  # the attribute of a Mesa model with its rows of `_DEALS`
+_DEALS = {
+    "step": Column("int64", "steps", "step of the model in which it called `bargain` or `clear`"),
+    **{side: Column("int64", "1", f"`unique_id` of the {side}") for side in ("buyer", "seller")},
+    "value": Column("float64", "money", "true value of the buyer"),
+    "cost": Column("float64", "money", "true cost of the seller"),
+    "price": Column("float64", "money", "agreed price; missing without an agreement"),
+    "ending": Column("str", "1", "agreed, breached, deadline or left"),
+    "liars": Column("str", "1", "who lied or broke the deal: buyer, seller, both or none"),
+}
+
 _SEED = "model_seed"
 _CHOSEN = "seed that the constructor receives; by default, it follows from the seed of the run"
 
-_NO_DATA = "{} has no DataCollector, so the results have only the number of steps and the status of each run"
+_NO_DATA = "{} has no DataCollector, so the results have only the steps, the status and any deals of each run"
 _NO_TABLES = (
     "the results do not contain the tables of the DataCollector; to store them, record steps and tables"
 )
@@ -91,7 +104,8 @@ class MesaModel(AgreementModel):
             "columns": Column(
                 "str", "1", "the table as a JSON object, with a list of values for each column"
             ),
-        }
+        },
+        Detail.DEALS.value: _DEALS,
     }
     mesa_class: ClassVar[Any]  # a subclass of mesa.Model; Mesa 3.3 has no types
     others: ClassVar[tuple[str, ...]] = ()
@@ -159,8 +173,16 @@ class MesaModel(AgreementModel):
         return ()
 
     def outcome(self) -> dict[str, Any]:
-        """Return the last value of each model reporter."""
-        return {"model_seed": self._model_seed, **self._collected.last()}
+        """Return the last value of each model reporter, and for a model that deals its totals and its agents' means."""
+        own = {"model_seed": self._model_seed, **self._collected.last()}
+        if RECORD not in vars(self.mesa_model) and Detail.DEALS not in self.record:
+            return own
+        frame, taken = deals(self.mesa_model), {*_TAKEN, *own, *type(self.scenario).model_fields}
+        kept, lies = frame["price"][frame["ending"] == "agreed"], int((frame["liars"] != "none").sum())
+        totals = dict(zip(TOTALS, (len(kept), float(kept.mean()), lies), strict=True))
+        for results, ending in ((totals, "_of_deals"), (self._collected.means(), "_reported")):
+            own |= {new: results[name] for name, new in free_names(results, {*taken, *own}, ending).items()}
+        return own
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return the model reporters with one value for each step. Of several values in a step, the last one counts."""
@@ -171,13 +193,22 @@ class MesaModel(AgreementModel):
         return self._collected.parties(every=Detail.TRAJECTORIES in self.record)
 
     def frame_columns(self, frame: str) -> dict[str, NDArray[Any]]:
-        """Return the tables of the DataCollector."""
+        if frame == Detail.DEALS:
+            return by_column(vars(self.mesa_model).get(RECORD, ()), _DEALS)
         return self._collected.tables()
 
     def recorded(self) -> Record:
         """Return the record of the run. Its steps include the data that the model has collected between two steps."""
         record = super().recorded()
         return replace(record, steps=self._collected.steps()) if record.steps else record
+
+
+def deals(model: Any) -> pd.DataFrame:
+    """Return a row for each call of `bargain` in a Mesa model, and for each unit that `clear` has matched."""
+    model = getattr(model, "mesa_model", model)
+    if not isinstance(model, mesa.Model) or (isinstance(model, AgreementModel) and RECORD not in vars(model)):
+        raise InputError(f"{type(model).__name__} is no plain Mesa model; read its attribute deals instead")
+    return pd.DataFrame(by_column(vars(model).get(RECORD, ()), _DEALS))
 
 
 def _let_go(model: Any) -> None:

@@ -1,0 +1,233 @@
+"""Bargains and markets as calls in any Mesa model. The caller moves money and goods. See docs/economy.md."""
+
+from collections.abc import Mapping, Sequence
+from difflib import get_close_matches
+from functools import lru_cache, partial
+from math import isfinite
+from numbers import Integral, Real
+from random import Random
+from typing import Any, NamedTuple
+from warnings import warn
+
+import mesa
+import numpy as np
+
+from ...agents.bargaining.tactics import tactics
+from ...agents.by_party import PerParty
+from ...agents.conducts import Claims, conducts
+from ...agents.errors import InputError, NoEffectWarning, SettingWarning, quoted
+from ...agents.market.traders.truthful import Truthful
+from ...agents.party.dealing import OwnDeal, call, hooks, sold
+from ...agents.party.parts import Agents
+from .. import Bargain, Ending, Seed, Table
+from ..bargaining.asking import seat_agent
+from ..bargaining.domains.trade import Trade
+from ..bargaining.liars import lies
+from ..bargaining.procedures.alternating_offers import AlternatingOffers
+from ..market.institutions import institutions
+from ..market.interventions import Interventions
+from ..market.session import Session
+from ..networks.everybody import Everybody
+from .model import RECORD
+
+__all__ = ["Sale", "bargain", "clear"]
+
+_PROCEDURE = AlternatingOffers()
+_HONEST, _USUAL = conducts.choose("honest"), tactics.choose("time-dependent")
+_NO_LIARS: Any = {"traitors": np.arange(0), "conduct": _HONEST, "catch": None}  # `clear` applies the conducts
+_session = partial(Session, public=True, traders=[Truthful()] * 2, **_NO_LIARS)
+
+
+class Sale(NamedTuple):
+    """The result of `bargain` or `clear`, which is true if the agents agreed and kept the deal."""
+
+    buyer: Any
+    seller: Any
+    price: float | None  # None without an agreement
+    ending: str
+    broken_by: tuple[Any, ...] = ()
+
+    def __bool__(self) -> bool:
+        return self.ending == "agreed"
+
+
+def bargain(
+    buyer: Any,
+    seller: Any,
+    value: float,
+    cost: float,
+    *,
+    prices: tuple[float, float],
+    steps: int = 100,
+    deadline: int = 100,
+    escrow: bool = True,
+) -> Sale:
+    """Let two Mesa agents bargain with alternating offers over a price in the range `prices`. The buyer begins."""
+    if not (_are_numbers(value, cost) and isinstance(deadline, (int, Integral)) and deadline >= 1):
+        raise InputError(f"{value=}, {cost=}, {deadline=}: give finite numbers, and a whole deadline >= 1")
+    pair, worths, (low, high) = (buyer, seller), (float(value), float(cost)), _ends(prices)
+    domain, free, grid = _trade(low, high, steps)
+    luck = Random(_begin(pair)).random  # noqa: S311  # it starts faster than a generator of numpy
+    if cost < value and (value < low or cost > high):
+        warn(f"{prices=} prevent a deal from which both agents would gain; widen them", SettingWarning, 2)
+    true = free.profiles[0].shifted(worths[0]), free.profiles[1].shifted(-worths[1])
+    ids, using = (buyer.unique_id, seller.unique_id), [*map(_tactic, pair)]
+    claimed, lied = [*true], [False, False]
+    for seat, conduct in enumerate(map(_conduct, pair)):
+        if conduct.lies:
+            (using,), (claimed,) = lies(conduct, [seat], [(0, 1)], [using], [claimed], domain)
+            error = abs(domain.limit(claimed[seat]) - domain.limit(true[seat]))
+            lied[seat] = conduct.quotes or error > true[seat].rounding
+    stakes = Bargain(free.space, true)
+    table = Table(ids, stakes, using, deadline=deadline, informed=False, luck=luck, claimed=claimed)
+    for seat, agent in enumerate(pair):
+        seat_agent(table, seat, agent)
+    if not any(tactic.follows_session for tactic in table.tactics):
+        _PROCEDURE.settle(table)
+    while table.deal is None:
+        _PROCEDURE.play(table)
+    price = None if table.agreed is None else grid[table.agreed]
+    sale = _settled(Sale(*pair, price, table.deal.ending.value), worths, lied, luck, escrow=escrow)
+    table.deal = table.deal._replace(ending=Ending(sale.ending))
+    table.report()
+    return sale
+
+
+def clear(
+    bids: Mapping[Any, float | Sequence[float]],
+    asks: Mapping[Any, float | Sequence[float]],
+    *,
+    prices: tuple[float, float],
+    institution: Any = "call-auction",
+    tick: float = 0.01,
+    escrow: bool = True,
+) -> list[Sale]:
+    """Clear a market of Mesa agents with their true values and costs. With `escrow`, return only the kept deals."""
+    (low, high), rules = _ends(prices), institutions.choose(institution)
+    if not (_are_numbers(tick) and 0 < tick <= high - low):
+        raise InputError(f"{tick=} does not fit {prices=}; use one such as {(high - low) / 100:g}")
+    if rules.risks_losses:
+        raise InputError(f"institution={rules} has payments without deals; use one such as first-price")
+    values, costs = _units(bids, low, high, buys=True), _units(asks, low, high, buys=False)
+    seed = _begin([*bids, *asks]) if bids or asks else 0
+    if not (values and costs):
+        return []
+    agents, true = [*values, *costs], [*values.values(), *costs.values()]
+    buys, claimed = np.arange(len(agents)) < len(values), [*true]
+    groups: dict[Any, list[int]] = {}  # agents with equal conducts claim together, as a ring does
+    for node, agent in enumerate(agents):
+        groups.setdefault(_conduct(agent), []).append(node)
+    for conduct, group in groups.items():
+        if conduct.lies and conduct.quotes:
+            raise InputError(f"conduct={conduct} changes quotes, but clear has none; use one such as bluff")
+        sides, truth = np.array([(buys[node], worth) for node in group for worth in true[node]]).T
+        claims = iter(conduct.claim(Claims(truth, sides > 0, *np.full((2, len(truth)), [[low], [high]]))))
+        for node in group:
+            claimed[node] = [float(next(claims)) for _ in true[node]]
+    terms: Any = {"prices": (low, high, tick), "interventions": Interventions(reserve=rules.reserve_price)}
+    network, shouts = Everybody(len(agents), "everybody"), 20 * sum(map(len, true))
+    session = _session(network=network, worths=claimed, buys=buys, shouts=shouts, seed=Seed(seed), **terms)
+    session.open()
+    rules.trade(session)
+    left, luck, sales = [*map(iter, true)], np.random.default_rng(seed).random, []
+    for nodes, price, *_ in session.deals:
+        signed = Sale(agents[nodes[0]], agents[nodes[1]], price, "agreed")
+        lied = [claimed[node] != true[node] for node in nodes]
+        sales.append(_settled(signed, [next(left[node]) for node in nodes], lied, luck, escrow=escrow))
+    return [sale for sale in sales if sale or not escrow]
+
+
+def _begin(agents: Sequence[Any]) -> int:
+    """Check the agents of a call, and return its seed. Tactics and liars thus never shift the model's numbers."""
+    for agent in agents:
+        if not (isinstance(agent, mesa.Agent) and agent in agents[0].model.agents):
+            raise InputError(
+                f"{quoted(agent)} cannot deal; give Mesa agents of one model, and no removed one"
+            )
+        hooks(agent.__class__, ("answer_offer", "honours", "remember_deal"))
+    if len({*agents}) < len(agents):
+        raise InputError("an agent is on both sides of a deal; let it either buy or sell")
+    vars(agents[0].model).setdefault(RECORD, [])
+    return int(agents[0].model.rng.integers(2**62))
+
+
+def _settled(sale: Sale, worths: Sequence[float], lied: Sequence[bool], luck: Any, *, escrow: bool) -> Sale:
+    """Ask the buyer and the seller whether they keep a deal, record the result, and tell it to them."""
+    pair, ids, broke = sale[:2], (sale.buyer.unique_id, sale.seller.unique_id), [False, False]
+
+    def known(seat: int, **breaches: Any) -> OwnDeal:
+        if sale.price is None:
+            return OwnDeal(ids[1 - seat], None, 0.0, ending=sale.ending)
+        return sold(ids[1 - seat], sale.price, worths[seat], buys=seat == 0, escrow=escrow, **breaches)
+
+    for seat, agent in enumerate(pair if sale else ()):
+        keeps = (conduct := _conduct(agent)) is _HONEST or conduct.honours(np.array([luck()]))[0]
+        if not (keeps and call(agent, "honours", known(seat), otherwise=True)):
+            broke[seat], sale = True, sale._replace(ending="breached", broken_by=(*sale.broken_by, agent))
+    lying = [name for seat, name in enumerate(("buyer", "seller")) if lied[seat] or broke[seat]]
+    liars, model = "both" if len(lying) == 2 else "".join(lying) or "none", sale.buyer.model
+    vars(model)[RECORD].append((model.steps, *ids, *worths, sale.price, sale.ending, liars))
+    for seat, agent in enumerate(pair):
+        call(agent, "remember_deal", known(seat, broke=broke[seat], cheated=broke[1 - seat]))
+    return sale
+
+
+def _are_numbers(*amounts: Any) -> bool:
+    return all(isinstance(amount, (float, int, Real)) and isfinite(amount) for amount in amounts)
+
+
+def _ends(prices: Any) -> tuple[float, float]:
+    if np.shape(prices) != (2,) or not _are_numbers(*prices) or prices[0] >= prices[1]:
+        raise InputError(f"prices={quoted(prices)} is no range; give (low, high), such as (0, 100)")
+    return float(prices[0]), float(prices[1])
+
+
+@lru_cache(maxsize=16)
+def _trade(low: float, high: float, steps: int) -> tuple[Trade, Bargain, list[float]]:
+    """Return the domain, its bargain about a good without value and cost, and its prices."""
+    domain = Trade(low=low, high=high, steps=steps, value=0, cost=0)
+    return domain, (free := domain.build()), free.space.issues[0].quantities.tolist()
+
+
+def _units(orders: Any, low: float, high: float, *, buys: bool) -> dict[Any, list[float]]:
+    """Return the values or costs of the agents that have units, with the best unit first."""
+    if not isinstance(orders, Mapping):
+        raise InputError(f"{quoted(orders)} has no amounts; give a dict such as {{agent: 40}}")
+    units = {agent: np.atleast_1d(amounts).tolist() for agent, amounts in orders.items()}
+    for amount in (amount for amounts in units.values() for amount in amounts):
+        if not (_are_numbers(amount) and low <= amount <= high):
+            raise InputError(f"{quoted(amount)} is no amount in prices={low, high}; change it, or widen them")
+    return {agent: sorted(map(float, amounts), reverse=buys) for agent, amounts in units.items() if amounts}
+
+
+def _tactic(agent: Any) -> Any:
+    tactic = tactics.choose(choice) if (choice := _attribute(agent, "tactic")) else _USUAL
+    if {Agents, PerParty} & {*type(tactic).__mro__} or tactic.needs_rivals or tactic.speaks:
+        raise InputError(f"tactic={tactic} works only in the model negotiation; define answer_offer instead")
+    return tactic
+
+
+def _conduct(agent: Any) -> Any:
+    return _checked(conducts.choose(choice)) if (choice := _attribute(agent, "conduct")) else _HONEST
+
+
+@lru_cache(maxsize=64)
+def _checked(conduct: Any) -> Any:
+    for part in (conduct, *conduct.singles):
+        if isinstance(part, Agents | PerParty) or part.schemes or part.needs_briefing:
+            raise InputError(f"conduct={conduct} works only in accord's models; define honours instead")
+    conduct.check_dealing()
+    return conduct
+
+
+def _attribute(agent: Any, name: str) -> Any:
+    """Return an optional attribute of an agent, and warn of a misspelt one."""
+    for similar in () if getattr(agent, name, None) else _similar(name, agent.__class__, tuple(vars(agent))):
+        if isinstance(choice := getattr(agent, similar), str) or hasattr(choice, "canonical"):
+            warn(f"{type(agent).__name__}.{similar} has no effect; name it {name}", NoEffectWarning, 4)
+    return getattr(agent, name, None)
+
+
+@lru_cache(maxsize=256)
+def _similar(name: str, kind: type, own: tuple[str, ...]) -> list[str]:
+    return get_close_matches(name, {*dir(kind), *own} - {name, f"_{name}", "conductor"}, cutoff=0.85)

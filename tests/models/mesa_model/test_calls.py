@@ -1,0 +1,263 @@
+"""`bargain`, `clear` and `deals` in plain Mesa models."""
+
+import gc
+import pickle
+import weakref
+from copy import deepcopy
+
+import accord
+import mesa
+import pytest
+from accord import InputError, bargain, clear, deals
+from accord.agents.errors import NoEffectWarning, SettingWarning
+from accord.analysis.runs.reporters import reporters
+from accord.models import Market, Negotiation
+from pandas.testing import assert_frame_equal
+
+PRICES = {"prices": (0, 100)}
+
+
+class Person(mesa.Agent):
+    def __init__(self, model, **attributes):
+        super().__init__(model)
+        self.remembered = []
+        vars(self).update(attributes)
+
+    def remember_deal(self, deal):
+        self.remembered.append(deal)
+
+
+class Conceder(Person):
+    turns = 0
+
+    def answer_offer(self, turn):
+        self.turns += 1
+        mine = turn.asking(turn.best * (1 - turn.time))
+        return "accept" if turn.gain(turn.offer) >= turn.gain(mine) else mine
+
+
+def people(number=2, kind=Person):
+    model = mesa.Model(rng=1)
+    return [kind(model) for _ in range(number)]
+
+
+@pytest.mark.parametrize("tactic", ["time-dependent", "time-dependent(beta=3)", "tit-for-tat", "micro"])
+@pytest.mark.parametrize("conduct", [None, "bluff", "misreport", "stubborn", "breach"])
+@pytest.mark.parametrize("liar", [0, 1])
+def test_a_bargain_equals_a_negotiation(tactic, conduct, liar):
+    pair = people()
+    pair[0].tactic, pair[1].tactic, pair[liar].conduct = tactic, "time-dependent(beta=1)", conduct
+    lying = {"traitors": 1, "placement": ("first", "last")[liar], "conduct": conduct} if conduct else {}
+    domain = "trade(value=83, cost=26, low=10, high=110, steps=50)"
+    (table,) = (
+        Negotiation(domain=domain, tactic=tactic, rivals=pair[1].tactic, deadline=30, **lying).run().tables
+    )
+    sale = bargain(*pair, 83, 26, prices=(10, 110), steps=50, deadline=30)
+    price = None if table.deal.outcome is None else table.space.outcome(table.deal.outcome)["price"]
+    assert (sale.price, sale.ending) == (price, table.deal.ending.value)
+    assert [agent.remembered[0].gain for agent in pair] == pytest.approx(table.gains())
+    assert deals(pair[0].model)["liars"].tolist() == [("buyer", "seller")[liar] if conduct else "none"]
+
+
+@pytest.mark.parametrize("conduct", [None, "bluff"])
+def test_an_agent_that_answers_equals_its_tactic_and_is_not_copied(conduct):
+    own, built_in = people(kind=Conceder), people()
+    for agent in built_in:
+        agent.tactic = "time-dependent(beta=1)"
+    own[1].conduct = built_in[1].conduct = conduct
+    assert bargain(*own, 83, 26, **PRICES).price == bargain(*built_in, 83, 26, **PRICES).price
+    assert own[0].turns > 1
+
+
+def test_the_range_shapes_the_price():
+    assert [bargain(*people(), 80, 20, prices=(0, high)).price for high in (100, 1000)] == [51, 70]
+    with pytest.warns(SettingWarning, match="prevent a deal"):
+        assert not bargain(*people(), 800, 200, **PRICES)
+    assert not bargain(*people(), 200, 800, **PRICES)
+
+
+@pytest.mark.parametrize(
+    ("institution", "costs", "paid"),
+    [
+        ("first-price", 0, [9]),
+        ("second-price", 0, [7]),
+        ("second-price(reserve=8)", 0, [8]),
+        ("second-price(reserve=9.5)", 0, []),
+        ("uniform-price", [0, 0], [4, 4]),
+        ("call-auction", [5, 1], [6, 6]),
+        ("call-auction", [], []),
+    ],
+)
+def test_the_prices_of_auctions(institution, costs, paid):
+    seller, *buyers = people(4)
+    bids = dict(zip(buyers, (4, 7, 9), strict=True))
+    sales = clear(bids, {seller: costs}, prices=(0, 10), institution=institution)
+    assert [(sale.buyer, sale.price) for sale in sales] == [*zip(buyers[::-1], paid, strict=False)]
+
+
+@pytest.mark.parametrize("institution", ["continuous-double-auction", "posted-prices", "english", "dutch"])
+def test_the_best_units_trade(institution):
+    buyer, seller = people()
+    clear({buyer: [1, 8, 9]}, {seller: [3, 7, 2]}, prices=(0, 10), institution=institution)
+    frame = deals(buyer.model)
+    assert frame[["value", "cost"]].to_numpy().tolist() == [[9, 2], [8, 3]]
+    assert frame.eval("cost <= price <= value").all()
+
+
+def test_a_ring_claims_together():
+    seller, *buyers = people(4)
+    buyers[0].conduct = buyers[1].conduct = "ring"
+    bids = dict(zip(buyers, (9, 7, 4), strict=True))
+    assert clear(bids, {seller: 0}, prices=(0, 10), institution="second-price")[0].price == 4
+
+
+@pytest.mark.parametrize(("thief", "gains"), [(0, [10, -2]), (1, [-6, 6])])
+def test_a_broken_deal_moves_something_only_without_escrow(thief, gains):
+    pair = people()
+    pair[thief].honours = lambda deal: False
+    assert clear({pair[0]: 10}, {pair[1]: 2}, prices=(0, 10)) == []
+    (sale,) = clear({pair[0]: 10}, {pair[1]: 2}, prices=(0, 10), escrow=False)
+    assert (bool(sale), sale.broken_by) == (False, (pair[thief],))
+    assert [[deal.gain for deal in agent.remembered] for agent in pair] == [[0, gain] for gain in gains]
+    assert [agent.remembered[1].cheated for agent in pair] == [thief == 1, thief == 0]
+    assert pair[0].remembered[1].partner == pair[1].unique_id
+
+
+def test_each_call_draws_one_number():
+    buyer, seller = people()
+    buyer.tactic, seller.conduct = "random", "breach(p=0.5)"
+    bargain(buyer, seller, 80, 20, **PRICES)
+    clear({buyer: [80, 70]}, {seller: [20, 30]}, **PRICES)
+    clear({buyer: 80}, {}, **PRICES)
+    assert buyer.model.rng.integers(2**62) == mesa.Model(rng=1).rng.integers(2**62, size=4)[-1]
+
+
+def test_a_removed_agent_cannot_deal_and_leaves_the_memory():
+    buyer, seller = people()
+    bargain(buyer, seller, 80, 20, **PRICES)
+    seller.remove()
+    with pytest.raises(InputError, match="no removed one"):
+        bargain(buyer, seller, 80, 20, **PRICES)
+    left = weakref.ref(seller)
+    del seller
+    gc.collect()
+    assert left() is None
+
+
+@pytest.mark.parametrize(
+    ("content", "message"),
+    [
+        ({"honors": lambda self, deal: False}, "name it honours"),
+        ({"honours": lambda self, deal: None}, "return True or False"),
+        ({"answer_offer": lambda self, turn: "accept"}, "before the first offer"),
+        ({"answer_offer": lambda self, turn: 40}, "an offer such as"),
+        ({"tactic": "zeuthen"}, "only in the model negotiation"),
+        ({"conduct": "slander"}, "only in accord's models"),
+        ({"conduct": "blufff"}, "did you mean 'bluff'"),
+    ],
+)
+def test_a_wrong_agent_is_refused(content, message):
+    with pytest.raises(InputError, match=message):
+        bargain(*people(kind=type("Wrong", (Person,), content)), 80, 20, **PRICES)
+
+
+@pytest.mark.parametrize(
+    ("wrong", "message"),
+    [
+        (lambda one, other: bargain(one, one, 80, 20, **PRICES), "both sides"),
+        (lambda one, other: bargain(one, people()[1], 80, 20, **PRICES), "of one model"),
+        (lambda one, other: bargain(1, other, 80, 20, **PRICES), "give Mesa agents"),
+        (lambda one, other: bargain(one, other, {"price": 1}, 20, **PRICES), "finite numbers"),
+        (lambda one, other: bargain(one, other, 80, 20, prices=100), "no range"),
+        (lambda one, other: clear({one: 101}, {other: 1}, **PRICES), "101 is no amount"),
+        (lambda one, other: clear([one], {other: 1}, **PRICES), "give a dict"),
+        (lambda one, other: clear({one: 9}, {other: 1}, tick=0, **PRICES), "tick=0"),
+        (lambda one, other: clear({one: 9}, {other: 1}, institution="all-pay", **PRICES), "without deals"),
+        (lambda one, other: deals(Market()), "no plain Mesa model"),
+    ],
+)
+def test_a_wrong_call_is_refused(wrong, message):
+    with pytest.raises(InputError, match=message):
+        wrong(*people())
+
+
+def test_misspelt_attributes_and_offers_at_a_loss_warn():
+    buyer, seller = people()
+    vars(buyer).update(product="bread", contact="Ann", conductor="Bob", tactics=[1, 2])
+    bargain(buyer, seller, 80, 20, **PRICES)
+    seller.condcut = "bluff"
+    with pytest.warns(NoEffectWarning, match="condcut has no effect; name it conduct"):
+        bargain(buyer, seller, 80, 20, **PRICES)
+    buyer, seller = people()
+    buyer.answer_offer = lambda turn: {"price": 95.3}
+    with pytest.warns(NoEffectWarning, match="offered a loss"):
+        assert bargain(buyer, seller, 80, 20, **PRICES).price == 80
+
+
+class Shop(mesa.Model):
+    def __init__(self, visits=1, rng=None):
+        super().__init__(rng=rng)
+        self.visits = visits
+        self.seller = Conceder(self, conduct="breach(p=0.3)", price=1.0, name="shop")
+        reporters = {"price": "price", "turns": "turns", "name": "name"}
+        self.datacollector = mesa.DataCollector(agent_reporters=reporters)
+
+    def step(self):
+        visitor = Conceder(self, price=float(self.steps), name="visitor")
+        for _ in range(self.visits):
+            bargain(visitor, self.seller, self.rng.uniform(50, 100), 20, deadline=6, **PRICES)
+            clear(
+                {visitor: [60, 40]},
+                {self.seller: [10, 30]},
+                institution="continuous-double-auction",
+                **PRICES,
+            )
+        self.datacollector.collect(self)
+        visitor.remove()
+
+
+class Listed(Shop):
+    def __init__(self, price=5, rng=None):
+        super().__init__(rng=rng)
+        self.datacollector = mesa.DataCollector({"lies": lambda model: -1})
+
+
+def test_copies_and_pickles_continue_with_equal_deals():
+    model = Shop(rng=1)
+    model.datacollector = mesa.DataCollector()  # Mesa cannot pickle reporters of attributes
+    model.step()
+    copies = model, deepcopy(model), pickle.loads(pickle.dumps(model))
+    for copy in copies:
+        copy.step()
+        # Mesa 3.3 counts the ids of new agents from 1 again in a copy
+        assert_frame_equal(deals(copy).drop(columns="buyer"), deals(model).drop(columns="buyer"))
+    assert deals(model)["step"].tolist() == [1, 1, 1, 2, 2, 2]
+
+
+def test_a_sweep_has_the_deals_their_totals_and_the_means_of_agents():
+    result = accord.sweep(
+        Shop, {"visits": [0, 2], "max_steps": 4}, record=["deals", "trajectories"], progress=False
+    )
+    idle, busy = result.runs.to_dict("records")
+    frame = deals(result.replay(1))
+    assert_frame_equal(result.deals.drop(columns="run"), frame, check_dtype=False)
+    kept = frame[frame["ending"] == "agreed"]
+    assert (busy["contracts"], busy["lies"]) == (len(kept), (frame["ending"] == "breached").sum())
+    assert busy["price"] == pytest.approx(kept["price"].mean())
+    assert (idle["contracts"], idle["turns"], idle["price_reported"], "name" in idle) == (0, 0, 2.5, False)
+    assert reporters(result).items() >= {"price_reported": "price", "turns": "turns"}.items()
+
+
+def test_parameters_and_model_reporters_keep_their_names():
+    (run,) = accord.sweep(Listed, {"price": 7, "max_steps": 2}, progress=False).runs.to_dict("records")
+    assert (run["price"], run["lies"]) == (7, -1)
+    assert {"contracts", "price_of_deals", "lies_of_deals"} <= run.keys()
+
+
+@pytest.mark.slow
+def test_two_workers_give_equal_deals():
+    one, two = (
+        accord.sweep(Shop, {"max_steps": 3}, replicates=4, record=["deals"], workers=workers, progress=False)
+        for workers in (1, 2)
+    )
+    assert_frame_equal(one.deals, two.deals)
