@@ -54,13 +54,12 @@ A catalogue never imports such a file itself, because the name may come from a r
 GUESTS: dict[str, Callable[[], Any]] = {}
 """The negotiators of NegMAS that the user has allowed, by name. A worker gets the class by calling the function."""
 _CATALOGUES: list["Catalogue[Any]"] = []  # those that are imported
-_MODELS = {"rule": "averaging", "protocol": "generals", "conduct": "averaging or generals"}  # that run agents
 _OWN_CLASSES = {
     "rule": "Rule, or in the model averaging from accord.agents.Negotiator",
     "protocol": "Protocol, or in the model generals from accord.agents.Server",
-    "conduct": "Conduct, or in averaging and generals from accord.agents.Traitor",
-    "tactic": "Tactic",
-    "trader": "Trader",
+    "conduct": "Conduct, or in averaging, generals, market and negotiation from accord.agents.Traitor",
+    "tactic": "Tactic, or in the model negotiation from accord.Negotiator, with a method answer_offer",
+    "trader": "Trader, or in the model market from accord.Buyer or Seller, with a method name_price",
 }
 _JOINED = 100  # largest number of parts that are joined with +
 _SHARED = 1_000  # limit of the cache, because a web server may receive any number of different choices
@@ -218,14 +217,15 @@ class Catalogue(Mapping[str, T], Generic[T]):
         choice
             An object, which is returned unchanged; a text (``"ring"``, ``"ring(n=20)"``); or a mapping with the key
             ``name`` and the parameters. Some kinds of entries can be joined: ``"exponential(mean=2) + loss(p=0.1)"``.
-            Some catalogues also accept objects made in Python. Rules, protocols and conducts can also be classes of
+            Some catalogues also accept objects made in Python. Parts that define behaviour can also be classes of
             agents, or mappings from parties to such classes.
         """
         chosen = self._choose(choice)
         if (place := getattr(type(chosen), "stands_for", self.noun)) != self.noun:
+            chosen.check_hooks()
             raise InputError(
                 f"{chosen} is a class of agents, which can be a {place} but no {self.noun}; {self._instead}; "
-                f"this class works only as {place} of the model {_MODELS[place]}"
+                f"this class works only as {place} of the model {chosen.runs_in}"
             )
         return chosen
 

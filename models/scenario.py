@@ -118,9 +118,9 @@ class Scenario(Parameters):
                 found[name] = part
             elif "agent_class" in vars(type(part)) and name.partition(".")[0] not in self.acting:
                 raise InputError(
-                    f"{name}={part}: this model would not call the step of such agents; classes of agents work in the "
-                    "models averaging and generals; here, derive a class from accord.agents.Rule, Protocol, Conduct, "
-                    "Tactic or Trader"
+                    f"{name}={part}: this model would not call the step or other methods of such agents, which work "
+                    "only in averaging, generals, market and negotiation; here, derive a class from "
+                    "accord.agents.Rule, Protocol, Conduct, Tactic or Trader"
                 )
         for name, part in found.items():
             if name not in self.per_party:

@@ -1,8 +1,9 @@
 """Parties: the Mesa agents of a model.
 
 A class that the user derives from `Negotiator`, `Server`, `Client`, `General` or `Traitor` acts with its own `step`.
-`Party.step` has an example, and `acting.py` has what such an agent can read and do. Built-in parties are views: the
-model stores the state of all parties, and creates the agents only when they are used.
+`Party.step` has an example, and `acting.py` has what such an agent can read and do. In markets and negotiations, the
+model calls the hooks of `dealing.py`. Built-in parties are views: the model stores the state of all parties, and
+creates the agents only when they are used.
 """
 
 from collections.abc import Collection, Mapping
@@ -41,8 +42,8 @@ class Party(Acting):
     model
         The model. It holds all opinions in one array.
     node
-        The party's node id, from 0. By default, it is the number of agents that the model has so far. An acting agent
-        has its node already.
+        The party's node id, from 0. By default, it follows that of the latest agent. An acting agent has its node
+        already.
 
     Attributes
     ----------
@@ -53,6 +54,10 @@ class Party(Acting):
 
     def __init__(self, model: Any, node: int | None = None) -> None:
         if self._acts:  # the model registers the agent, because a restart calls this method again
+            return
+        if node is None and not hasattr(model, "parties_at"):  # agents can leave a plain Mesa model
+            super().__init__(model)
+            self.node = vars(self)["unique_id"] - 1
             return
         node = len(model.agents) if node is None else node
         self.node = node  # the model reads it when Mesa registers the agent
@@ -86,7 +91,7 @@ class Party(Acting):
 
     @classmethod
     def as_part(cls, choice: Any) -> Any:
-        """Return the rule, protocol or conduct for a class of agents, or for a mapping from parties to classes."""
+        """Return the part of a scenario for a class of agents, or for a mapping from parties to classes."""
         from .parts import part_of
 
         return part_of(choice)
@@ -169,7 +174,8 @@ class Party(Acting):
 class Negotiator(Party):
     """A party that tells others its opinion.
 
-    In the models `Averaging` and `Dispatch`, dishonest parties have the class `Traitor` instead.
+    In the models `Averaging` and `Dispatch`, dishonest parties have the class `Traitor` instead. A derived class with
+    the method ``answer_offer(turn)`` is a tactic of the model `Negotiation`.
     """
 
 
@@ -288,6 +294,7 @@ class Traitor(_Host):
     traitor runs the faulty machine of its conduct. Only then does it have the attributes `machine` and `state`.
 
     A class derived from it is a conduct. It can define `quote`, and a `step` that replaces the rule or the protocol.
+    For markets and negotiations, it defines ``honours(deal)``, or the methods of the honest agents.
     """
 
     def quote(self, listener: Party) -> float | None:
@@ -307,7 +314,8 @@ class Traitor(_Host):
 class Dealer(Negotiator):
     """A party of a market: a `Buyer` or a `Seller`.
 
-    Its opinion is the price of its latest deal that both sides honoured, or NaN before its first deal.
+    Its opinion is the price of its latest deal that both sides honoured, or NaN before its first deal. A derived class
+    with the method ``name_price(turn)`` is a trader of the model `Market`, here for both sides.
     """
 
     @Shown
@@ -317,8 +325,8 @@ class Dealer(Negotiator):
 
 
 class Buyer(Dealer):
-    """A party that wants to buy units of a good."""
+    """A party that wants to buy units of a good. Define ``name_price(turn)``, and give the class as `trader`."""
 
 
 class Seller(Dealer):
-    """A party that wants to sell units of a good."""
+    """A party that wants to sell units of a good. Define ``name_price(turn)``, and give the class as `sellers`."""

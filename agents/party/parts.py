@@ -1,4 +1,4 @@
-"""Classes of agents as parts of a scenario: a class stands wherever a rule, a protocol or a conduct stands.
+"""Classes of agents as parts of a scenario: a class can be a rule, a protocol, a conduct, a trader or a tactic.
 
 Each class of agents gets a class of parts, whose parameters are the keywords of its ``__init__``. Sweeps, labels, pages
 and manifests then treat it like any other part. A `Stage` creates the agents of a run.
@@ -12,15 +12,19 @@ from typing import Annotated, Any, ClassVar, NoReturn, Self
 
 from pydantic import BeforeValidator, Field, create_model
 
+from ..bargaining.acceptances.next import Next
+from ..bargaining.tactics import Tactic
 from ..conducts import Conduct, Joined
 from ..errors import InputError, UnknownNameError, quoted
+from ..market.traders import Trader
 from ..messages.base import Problem, Protocol, Timing
 from ..messages.faulty_machine import Puppet, Role
 from ..messages.machine import Message, Seat, Value
 from ..opinions.rules import Rule
 from ..parameters import OWN_NAME, Parameters, changed
-from . import Client, General, Negotiator, Party, Server, Traitor
+from . import Client, Dealer, General, Negotiator, Party, Server, Traitor
 from .acting import Said
+from .dealing import HOOKS, hooks
 from .machine import Lying
 
 __all__ = ["Agents", "part_class", "part_of"]
@@ -39,11 +43,12 @@ class Agents(Parameters):
     agent_class
         The class of the user.
     stands_for
-        The parameter that accepts the part: "rule", "protocol" or "conduct".
+        The parameter that accepts the part, such as "rule".
     """
 
     agent_class: ClassVar[Any]
     stands_for: ClassVar[str]
+    runs_in: ClassVar[str]  # the models that call such agents
 
     @property
     def classes(self) -> list[Any]:
@@ -59,7 +64,12 @@ class Agents(Parameters):
     def _parts(self) -> Any:
         return self.joined
 
-    def by_node(self, labels: Sequence[str]) -> list[Self]:
+    def check_hooks(self) -> None:
+        """Raise InputError if a misspelt hook keeps a class from making deals."""
+        for kind in self.classes:
+            hooks(kind)
+
+    def of_parties(self, labels: Sequence[str]) -> list[Self]:
         """Return the part of each party, given their names. A number in `only` can also be a node."""
         usual, *others = self._parts
         if usual.only or not all(part.only for part in others):
@@ -80,6 +90,8 @@ class Agents(Parameters):
         """Join classes for different parties. A conduct can also be joined to other conducts."""
         if not isinstance(other, Agents) and isinstance(self, Conduct):
             return Joined(parts=(self, *other.joined))
+        if isinstance(self, _Dealing) or isinstance(other, _Dealing):
+            raise InputError(f"{self} + {other}: {_ONE_CLASS}")
         if getattr(other, "stands_for", None) != self.stands_for:
             raise InputError(
                 f"{self} + {other}: a class of agents can be joined only to another {self.stands_for}"
@@ -129,6 +141,7 @@ class _Several(Agents):
 
 class _Rule(Agents, Rule):
     stands_for = "rule"
+    runs_in = "averaging"
 
     def __call__(self, own: Any, heard: Any, weights: Any) -> NoReturn:
         raise InputError(f"rule={self} is a class of agents, and no function; run it in the model averaging")
@@ -136,6 +149,7 @@ class _Rule(Agents, Rule):
 
 class _Protocol(Agents, Protocol):
     stands_for = "protocol"
+    runs_in = "generals"
     timing = Timing.SYNCHRONOUS
 
     @property
@@ -165,6 +179,7 @@ class _Protocol(Agents, Protocol):
 
 class _Conduct(Agents, Conduct):
     stands_for = "conduct"
+    runs_in = "averaging or generals"
 
     def quote(self, view: Any) -> NoReturn:
         raise InputError(
@@ -174,7 +189,57 @@ class _Conduct(Agents, Conduct):
     def puppet(self, role: Role) -> Puppet:
         return Lying(role)
 
+    def check_dealing(self) -> NoReturn:
+        self.check_hooks()
+        raise InputError(
+            f"conduct={self}: this model would not call the step or quote of such a traitor; give it a method "
+            "honours, name_price or answer_offer, and no quote"
+        )
 
+
+class _Dealing(Agents):
+    """The base of parts whose agents have the hooks of `dealing.py`."""
+
+    only: ClassVar[tuple[str, ...]] = ()
+    needs_one_of: ClassVar[tuple[str, ...]]
+
+
+class _Trader(_Dealing, Trader):
+    stands_for = "trader"
+    runs_in = "market"
+    needs_one_of = ("name_price",)
+
+    def mind(self, seats: Any, rng: Any) -> NoReturn:
+        raise InputError(f"trader={self} is a class of agents, and has no mind; run it in the model market")
+
+
+class _Tactic(_Dealing, Tactic):
+    stands_for = "tactic"
+    runs_in = "negotiation"
+    needs_one_of = ("answer_offer",)
+    accept: ClassVar = Next()  # type: ignore[misc]  # no parameter, because the agent decides
+
+    def respond(self, view: Any, offer: int | None) -> NoReturn:
+        raise InputError(f"tactic={self} is a class of agents; run it in the model negotiation")
+
+
+class _Cheat(_Dealing, Conduct):
+    stands_for = "conduct"
+    runs_in = "market or negotiation"
+    needs_one_of = ("honours", "name_price", "answer_offer", "deals_with")
+
+    @classmethod
+    def defines(cls, method: str) -> bool:
+        return method == "honours" and cls.agent_class.defines(method)
+
+    def check_dealing(self) -> None:
+        """Accept the class. The model asks the agents themselves."""
+
+
+_ONE_CLASS = (
+    "give one class; honest parties can have their own in traders={NAME: CLASS} or tactics={NAME: CLASS}"
+)
+_DEALING: Mapping[type[Party], type[_Dealing]] = {Traitor: _Cheat, Dealer: _Trader, Negotiator: _Tactic}
 _BASES: Mapping[type[Party], type[Agents]] = {
     Negotiator: _Rule,
     **dict.fromkeys((Server, Client, General), _Protocol),
@@ -193,6 +258,8 @@ def part_of(choice: Any) -> Any:
     for party, kind in choice.items():
         if isinstance(kind, type):
             parties.setdefault(kind, []).append(str(party))
+    if any(issubclass(part_class(kind), _Dealing) for kind in parties):
+        raise InputError(f"a mapping of classes works only in averaging and generals: {_ONE_CLASS}")
     parts = [part_class(kind)(only=[] if "*" in names else names) for kind, names in parties.items()]
     given = {name: value for name, value in choice.items() if not isinstance(value, type)}
     whole = reduce(add, parts)
@@ -209,11 +276,11 @@ def part_class(kind: type) -> Any:
         If accord cannot run such agents.
     """
     name = kind.__name__
-    base = next((_BASES[each] for each in kind.__mro__ if each in _BASES), None)
+    base = _dealing_base(kind) or next((_BASES[each] for each in kind.__mro__ if each in _BASES), None)
     if base is None:
         raise InputError(
-            f"{name} cannot act in a model; derive it from accord.Negotiator for a rule, from accord.Server, Client or "
-            "General for a protocol, or from accord.Traitor for a conduct"
+            f"{name} cannot act in a model; derive it from accord.Negotiator, Buyer, Seller, Server, Client, General "
+            "or Traitor"
         )
     _check(kind, base)
     fields: dict[str, Any] = {}
@@ -229,13 +296,25 @@ def part_class(kind: type) -> Any:
                 f"{name}.__init__: accord uses the name {keyword.name} itself; rename this parameter"
             )
         fields[keyword.name] = (_TYPES.get(type(keyword.default), Any), keyword.default)
-    fields["only"] = (_Only, Field((), description="parties that have this class; empty: all other parties"))
+    if not issubclass(base, _Dealing):
+        fields["only"] = (_Only, Field((), description=_ONLY))
     made = create_model(name, __base__=base, __module__=kind.__module__, __doc__=kind.__doc__, **fields)
     made.__qualname__, made.agent_class = kind.__qualname__, kind  # type: ignore[attr-defined]  # of `Agents`
     return made
 
 
+_ONLY = "parties that have this class; empty: all other parties"
 _TYPES: Mapping[type, Any] = {bool: bool, int: int | float | None, float: float | None}
+
+
+def _dealing_base(kind: Any) -> type[Agents] | None:
+    """Return the base of parts for a class that makes deals. A method that its `step` calls is not a hook."""
+    base = next((_DEALING[owner] for owner in _DEALING if issubclass(kind, owner)), None)
+    if base is None or kind.defines("quote"):
+        return None
+    names = getattr(getattr(kind.step, "__code__", None), "co_names", ())
+    telling = {*base.needs_one_of} - {*names} if kind.defines("step") else HOOKS
+    return base if any(callable(getattr(kind, hook, None)) for hook in telling) else None
 
 
 def _check(kind: Any, base: type[Agents]) -> None:
@@ -248,9 +327,16 @@ def _check(kind: Any, base: type[Agents]) -> None:
         )
     if "quote" in own and base is not _Conduct:
         raise InputError(f"{name}.quote would not be called; derive a conduct from accord.Traitor")
-    if not own and kind.__init__ is Party.__init__:
+    if issubclass(base, _Dealing):
+        if "honours" in hooks(kind) and base is not _Cheat:
+            raise InputError(f"{name}.honours would not be called; derive a conduct from accord.Traitor")
+        if hooks(kind).isdisjoint(base.needs_one_of):
+            fix = "; a trader derives from accord.Buyer or Seller" if "name_price" in hooks(kind) else ""
+            raise InputError(f"{name} does nothing; give it a method {' or '.join(base.needs_one_of)}{fix}")
+    elif not own and kind.__init__ is Party.__init__:
+        hooks(kind)
         raise InputError(
-            f"{name} does nothing; give it a method step{' or quote' if base is _Conduct else ''}"
+            f"{name} does nothing; give it a method step, or name_price, answer_offer or honours"
         )
     for attribute in ("reporters", "topics"):
         given = getattr(kind, attribute)

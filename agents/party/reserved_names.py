@@ -40,11 +40,14 @@ class ReservedNames:
             self.clash(type(agent), name)
 
     def clash(self, kind: type, name: str, fix: str = "") -> None:
-        """Warn once that a class uses a name of accord. A sweep collects the sentences, and warns itself."""
+        """Warn once that a class uses a name of accord."""
         other = "set it in the class, and not on self, or " if name in self.read else _INSTEAD.get(name, "")
         fix = fix or f"{other}rename your attribute"
-        sentence = f"{kind.__name__} sets {name}, but accord uses this name itself; {fix}"
+        self.tell(f"{kind.__name__} sets {name}, but accord uses this name itself; {fix}")
+
+    def tell(self, sentence: str, category: type[Warning] = SettingWarning) -> None:
+        """Warn once. A sweep collects the sentences, and warns itself."""
         if sentence not in self.clashes:
             self.clashes.append(sentence)
             if self._warns:
-                warn(sentence, SettingWarning, stacklevel=2)
+                warn(sentence, category, stacklevel=2)

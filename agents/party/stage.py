@@ -40,6 +40,8 @@ class Stage:
         The number of traitors that the agents should tolerate.
     names
         The names that the model reserves.
+    shown
+        The `model` of an agent in its turn; by default, the model itself.
 
     Attributes
     ----------
@@ -58,8 +60,9 @@ class Stage:
         Whether a lie has reached an honest party.
     """
 
-    def __init__(self, model: Any, honest: Any, f: int, names: ReservedNames) -> None:
+    def __init__(self, model: Any, honest: Any, f: int, names: ReservedNames, shown: Any = None) -> None:
         self.model = model
+        self._shown = shown or model
         self._f = f
         self.turn: Any = None
         self.effects: list[Effect] | None = None
@@ -73,12 +76,12 @@ class Stage:
             names.check_class(kind, honest)
         labels = model.network.node_labels
         if isinstance(honest, Agents):
-            for node, part in enumerate(honest.by_node(labels)):
+            for node, part in enumerate(honest.of_parties(labels)):
                 self.followers[node] = self._made(part, node)
         for node in model.traitors.tolist():
             for single in model.scenario.conduct.of(node, labels[node]).singles:
                 if isinstance(single, Agents):
-                    liar = self.liars[node] = self._made(single.by_node(labels)[node], node)
+                    liar = self.liars[node] = self._made(single.of_parties(labels)[node], node)
                     if liar.defines("step"):
                         self.followers[node] = liar
 
@@ -122,19 +125,24 @@ class Stage:
         keywords = deepcopy(agent._part_of_accord.keywords)
         if "node" in signature(init).parameters:
             keywords["node"] = node
-        self.call(agent, init, self.model, **keywords)
+        self.call(agent, lambda _: init(agent, agent.model, **keywords))
         self._check_agent(agent, node)
 
-    def call(self, agent: Any, method: Callable[..., Any], /, *values: Any, **named: Any) -> Any:
+    def call(self, agent: Any, method: Callable[..., Any], /, *values: Any) -> Any:
         """Call a method of an agent in its turn."""
         self.turn = agent
+        if agent.model is self.model:
+            agent.model = self._shown
         try:
-            return method(agent, *values, **named)
+            try:
+                return method(agent, *values)
+            finally:
+                self.turn = None
+                if agent.model is self._shown:
+                    agent.model = self.model
         except (AttributeError, TypeError) as error:
             self.explain(error)
             raise
-        finally:
-            self.turn = None
 
     def check_names(self) -> None:
         """Warn of attributes of accord that agents have replaced."""
@@ -142,10 +150,11 @@ class Stage:
             self._check_agent(agent, node)
 
     def _check_agent(self, agent: Any, node: int) -> None:
-        of_class = {name: getattr(type(agent), name) for name in self.names.read}
+        of_class = {name: getattr(type(agent), name, None) for name in self.names.read}
         of_class |= {"quote": None} if isinstance(agent, Traitor) else {}
-        given = {"model": self.model, "step": _refuse_step, "_stage": self, "_acts": True}
-        self.names.check(agent, node=node, is_traitor=None, **given, **of_class)
+        blank = self.blank(agent._part_of_accord, node)
+        given = {name: blank.get(name) for name in ("node", "is_traitor", "model", "step", "_stage", "_acts")}
+        self.names.check(agent, **given, **of_class)
 
     def explain(self, error: Exception) -> None:
         """Raise InputError if an error of an agent may come from the use of a name of accord."""

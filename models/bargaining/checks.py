@@ -26,7 +26,9 @@ def check(scenario: Any, seating: Seating) -> None:
         seating.check_tactics()
     for name, tactic in used.items():
         if isinstance(tactic, Negmas):
-            _check_guest(scenario, f"{name}={tactic}", len(seating.meetings[0]))
+            _check_pairs(scenario, f"{name}={tactic}", len(seating.meetings[0]))
+            if scenario.deadline is None:
+                raise InputError(f"{name}={tactic} needs a deadline to measure its time; use deadline=99")
         if tactic.speaks:
             scenario.procedure.check_speaker(f"{name}={tactic}", seating.whole.space)
         if tactic.needs_price and not seating.whole.is_about_price:
@@ -34,6 +36,8 @@ def check(scenario: Any, seating: Seating) -> None:
                 f"{name}={tactic} bids a price, but a price is not the only issue of "
                 f"domain={scenario.domain}; use domain=trade, or a tactic that does not bid a price"
             )
+    for kind in scenario.agent_classes:
+        _check_pairs(scenario, kind.__name__, len(seating.meetings[0]))
     if scenario.capacity is not None or scenario.inventions:
         _check_alternatives(scenario, seating, list(used.values()))
 
@@ -72,16 +76,14 @@ def _check_knowledge(scenario: Any, seating: Seating, name: str, tactic: Tactic)
         )
 
 
-def _check_guest(scenario: Any, who: str, parties: int) -> None:
-    """Check that a negotiator of NegMAS can play in the sessions."""
+def _check_pairs(scenario: Any, who: str, parties: int) -> None:
+    """Check that two parties make alternating offers in each session."""
     if not isinstance(scenario.procedure, AlternatingOffers):
         raise InputError(
             f"{who} needs alternating offers, but procedure={scenario.procedure}; omit procedure"
         )
     if parties > 2:
         raise InputError(f"{who} needs sessions of two parties, not {parties}; use a domain for two parties")
-    if scenario.deadline is None:
-        raise InputError(f"{who} needs a deadline to measure its time; use deadline=99")
 
 
 def _check_alternatives(scenario: Any, seating: Seating, used: list[Tactic]) -> None:

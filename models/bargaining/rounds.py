@@ -6,14 +6,15 @@ A round is interrupted if a move must come from outside. The session then raises
 
 from collections.abc import Iterator, Sequence
 from functools import cached_property
-from typing import Any
+from typing import Any, cast
 
 import numpy as np
 
 from ...agents.conducts.silent import Silent
 from ...agents.errors import InputError
+from ...agents.party.dealing import OwnDeal, call
 from ..deals.base import DealingModel
-from ..deals.deal import UNANSWERED, Catch, Ending
+from ..deals.deal import UNANSWERED, Catch, Deal, Ending
 from ..seeds import GlobalNumbers, Purpose
 from .alternatives import Alternatives
 from .procedures import Procedure, Stepwise
@@ -106,7 +107,7 @@ class Rounds:
         if self._alternatives is not None:
             model.deals = self._alternatives.final(model.deals)
             for table in self._late:
-                table.report()
+                self._report(table)
         return True
 
     def _play_session(self, index: int) -> None:
@@ -137,10 +138,12 @@ class Rounds:
 
         It is not if a tactic of the user draws global random numbers, because the order of the draws would be another.
         Sessions with a tactic that speaks are always played, so that no question is asked twice. So are sessions that
-        depend on each other, and those with a tactic that follows its session.
+        depend on each other, those with acting agents, and those with a tactic that follows its session.
         """
         tables, settle = self._tables, self._procedure.settle
-        follows = any(tactic.follows_session for table in tables for tactic in table.tactics)
+        follows = self._model.stage or any(
+            tactic.follows_session for table in tables for tactic in table.tactics
+        )
         if follows or self._alternatives is not None or any(any(table.speaks) for table in tables):
             return False
         if self._model.has_own_code:
@@ -161,14 +164,19 @@ class Rounds:
         if table.deal is None:
             return
         liars = sorted(set(self._model.liars.tolist()).intersection(table.nodes))
+        stage, broken_by = self._model.stage, []
         if liars and table.ending is Ending.AGREED:
             luck = self._lies_luck
             for node in liars:
-                if not self._model.scenario.conduct.honours(luck.random(1))[0]:
-                    table.deal = table.deal._replace(ending=Ending.BREACHED)
+                agent = stage.liars.get(node) if stage else None
+                keeps = agent is None or call(agent, "honours", _own_deal(table, node), otherwise=True)
+                if not (self._model.scenario.conduct.honours(luck.random(1))[0] and keeps):
+                    broken_by.append(node)
                     self._model.catch(node, Catch.SETTLEMENT)
                     # the decisions about a deal that is already broken take no numbers from later sessions
                     luck = np.random.Generator(luck.bit_generator.jumped())  # type: ignore[attr-defined]
+            if broken_by:
+                table.deal = table.deal._replace(ending=Ending.BREACHED)
         elif table.ending not in (*UNANSWERED, Ending.OUTBID):  # these are no silence
             for node in liars:
                 if self._was_silent(table, table.nodes.index(node)):
@@ -177,7 +185,15 @@ class Rounds:
         if self._alternatives is not None and table.ending is Ending.DEADLINE:
             self._late.append(table)
         else:
-            table.report()
+            self._report(table, broken_by)
+
+    def _report(self, table: Table, broken_by: Sequence[int] = ()) -> None:
+        """Tell the tactics and the acting agents the final result of a session."""
+        table.report()
+        if (stage := self._model.stage) is not None:
+            for node in table.nodes:
+                for agent in stage.at(node):
+                    call(agent, "remember_deal", _own_deal(table, node, broken_by))
 
     def _was_silent(self, table: Table, seat: int) -> bool:
         """Return whether a traitor left without any offer, or never voted on the texts of a mediator."""
@@ -199,3 +215,13 @@ class Rounds:
                 "middle of a run; copy the model before its first step, or derive the procedure from Stepwise"
             )
         return {**vars(self), "_generators": {}}
+
+
+def _own_deal(table: Table, node: int, broken_by: Sequence[int] = ()) -> OwnDeal:
+    """Return the result of a closed session of two parties as one of them knows it."""
+    seat, deal = table.nodes.index(node), cast("Deal", table.deal)
+    partner, terms = (
+        table.nodes[1 - seat],
+        None if deal.outcome is None else table.space.outcome(deal.outcome),
+    )
+    return OwnDeal(partner, terms, float(table.gains()[seat]), 0.0, deal.ending.value, partner in broken_by)

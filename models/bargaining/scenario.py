@@ -21,7 +21,7 @@ from ..limits import UTILITIES, Sizes
 from ..networks.built import size_of
 from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
-from ..parties.hooks import Calls, calls
+from ..parties.hooks import Calls, agent_calls, calls
 from ..parties.tables import Parties, parties_field
 from .alternatives import RivalOffers
 from .checks import check, used_tactics
@@ -107,6 +107,7 @@ class NegotiationScenario(DealingScenario):
 
     sorts_nodes: ClassVar[bool] = True
     per_party: ClassVar[tuple[str, ...]] = ("conduct", "tactic", "domain.value", "domain.cost", "capacity")
+    acting: ClassVar[tuple[str, ...]] = ("tactic", "rivals", "tactics", "conduct")
 
     _replaced_rivals: Tactic | None = PrivateAttr(None)
     """The value that `rivals` had before `tactic` replaced it."""
@@ -226,9 +227,15 @@ class NegotiationScenario(DealingScenario):
             ] = self.capacity is not None
         return rules
 
+    @property
+    def agent_classes(self) -> list[Any]:
+        """The classes of the user's acting agents."""
+        return self._classes_among(used_tactics(self).values())
+
     def called_hooks(self) -> Calls:
         """Return the methods of the conduct and of the tactics that the procedure can call."""
         called, procedure = super().called_hooks(), self.procedure
+        called += agent_calls(self.agent_classes, "answer_offer")
         if not is_of_accord(type(procedure)):
             return called
         seated, votes = self._seated_tactics(), isinstance(procedure, SingleText)

@@ -188,7 +188,7 @@ class AveragingScenario(PartyScenario):
             check_traitors(self.traitors, fixed.name, fixed.n)
             self.rule.check(fixed.n)
             for part in acting_parts(self, self.rule):
-                part.by_node(fixed.node_labels)
+                part.of_parties(fixed.node_labels)
             network, _ = same_in_all_runs(self.topology, self.weights)
             self.initial.opinions(network, np.random.default_rng(0))
             self.placement.check_fit(network, self.traitors)

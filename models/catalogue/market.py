@@ -13,6 +13,7 @@ that breaks a deal keeps what it received. A rule of reputation lets traders ref
 """
 
 from collections.abc import Collection, Mapping, Sequence
+from functools import partial
 from itertools import pairwise
 from math import nan
 from typing import Any, ClassVar, Self
@@ -22,12 +23,14 @@ from numpy.typing import NDArray
 
 from ...agents.parameters import is_of_accord
 from ...agents.party import Buyer, Seller
+from ...agents.party.deal_stage import DealStage
 from ..agreement import together
 from ..deals.base import DealingModel
 from ..deals.deal import Deal
 from ..deals.frame import deal_columns
 from ..declarations import Theory
 from ..market import batch
+from ..market.acting import ActingSession
 from ..market.community import Community
 from ..market.frame import DEAL_OUTCOMES, transactions
 from ..market.judge import PROPERTIES, Account, check, judge, kept
@@ -131,7 +134,11 @@ class Market(DealingModel[MarketScenario]):
         ]
         self._rules = scenario.rules
         worths, signals = self._units(self.schedules)
-        self.session = Session(
+        if scenario.agent_classes:
+            honest = {node: self._chosen[kind] for node, kind in enumerate(self._types.tolist())}
+            self.stage = DealStage(self, honest, "name_price")
+        opened = Session if self.stage is None else partial(ActingSession, self.stage)
+        self.session: Session = opened(
             network,
             public=scenario.network is None,
             worths=worths,
@@ -155,7 +162,11 @@ class Market(DealingModel[MarketScenario]):
             pricing=self._rules.pricing(on_network=scenario.network is not None),
         )
         self.community: Community | None = None
-        if scenario.remembers or (len(self.liars) and scenario.conduct.schemes):
+        if (
+            scenario.remembers
+            or getattr(self.session, "choosers", False)
+            or (len(self.liars) and scenario.conduct.schemes)
+        ):
             rng = self.seed.stream(Purpose.RULE)
             self.community = Community(
                 self.session,
@@ -292,7 +303,10 @@ class Market(DealingModel[MarketScenario]):
         return latest
 
     def parties(self) -> None:
-        """Create a `Buyer` or a `Seller` for each node."""
+        """Create a `Buyer` or a `Seller` for each node that has no acting agent."""
+        if self.stage is not None:
+            self.stage.register(lambda node: Buyer if self.session.buys[node] else Seller)
+            return
         for node, buys in enumerate(self.session.buys.tolist()):
             (Buyer if buys else Seller)(self, node)
 
@@ -319,7 +333,7 @@ class Market(DealingModel[MarketScenario]):
         )
 
     def outcome(self) -> dict[str, Any]:
-        return {**self.shared(), **self._periods.outcomes()}
+        return self.with_means({**self.shared(), **self._periods.outcomes()})
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return the step, the results of each period, and its equilibrium."""
@@ -335,7 +349,7 @@ class Market(DealingModel[MarketScenario]):
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return the current columns of all parties."""
         banned = self.community.banned if self.community else ()
-        return {
+        columns = {
             **self.shared_parties(),
             "buys": self.session.buys.copy(),
             "units": np.abs(self.session.goods),
@@ -343,6 +357,11 @@ class Market(DealingModel[MarketScenario]):
             "type": np.array(self.types, dtype=object),
             "banned": np.isin(np.arange(self.network.n), [*banned]),
         }
+        if self.stage is None:
+            return columns
+        from ..mesa_model.values import with_reporters  # it imports pandas
+
+        return with_reporters(columns, [self.stage.reported()])
 
     @classmethod
     def headlines_of(cls, runs: Any) -> tuple[str, ...]:

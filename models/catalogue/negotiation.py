@@ -19,6 +19,7 @@ the preferences of the others.
 """
 
 from collections.abc import Collection, Iterable
+from itertools import chain
 from math import inf, nan
 from typing import Any, Self
 
@@ -28,8 +29,11 @@ from numpy.typing import NDArray
 from ...agents.bargaining.view import Act
 from ...agents.errors import InputError, quoted
 from ...agents.party import Bargainer
+from ...agents.party.deal_stage import DealStage
+from ...agents.party.parts import Agents
 from ..bargaining import columns
 from ..bargaining.alternatives import Alternatives, binds
+from ..bargaining.asking import seat_agent
 from ..bargaining.deal_quality import standing
 from ..bargaining.judge import PROPERTIES, Account, judge
 from ..bargaining.offers import offer_columns, values_text
@@ -102,6 +106,8 @@ class Negotiation(DealingModel[NegotiationScenario]):
         self.tables = opened(
             scenario, seats, self.bargains, self._tactics, liars, Luck(self.seed).draw, self.seed
         )
+        if scenario.agent_classes:
+            self._seat_agents()
         alternatives = None
         if self._capacities or scenario.inventions:
             alternatives = Alternatives(
@@ -110,10 +116,27 @@ class Negotiation(DealingModel[NegotiationScenario]):
         self._rounds = Rounds(self, self.tables, alternatives, order)
         self._awaited: Collection[int] = ()
 
+    def _seat_agents(self) -> None:
+        """Create the acting agents. A node has one agent for all its sessions."""
+        seats = [(table, seat, node) for table in self.tables for seat, node in enumerate(table.nodes)]
+        honest: dict[int, Any] = {}
+        for (_, _, node), tactic in zip(seats, chain(*self._tactics), strict=True):
+            first = honest.setdefault(node, tactic)
+            if first != tactic and (isinstance(first, Agents) or isinstance(tactic, Agents)):
+                raise InputError(
+                    f"party {self.label(node)} would be {first} in one session and {tactic} in another; give the "
+                    "class as both tactic and rivals, or use roles, or tactics={NAME: CLASS}"
+                )
+        self.stage = DealStage(self, honest, "answer_offer")
+        for table, seat, node in seats:
+            seat_agent(table, seat, self.stage.followers.get(node))
+
     def advance(self) -> None:
         """Play a round of every open session, or the rest of a round that has waited for a move."""
         if self._rounds.complete():
             self.running = False
+            if self.stage is not None:
+                self.stage.check_names()
 
     def run(self) -> Self:
         """Run the model to its end and return it.
@@ -238,7 +261,10 @@ class Negotiation(DealingModel[NegotiationScenario]):
         return columns.demands(self.tables, self.network.n, after_failure=False)
 
     def parties(self) -> None:
-        """Create a `Bargainer` for each node."""
+        """Create a `Bargainer` for each node that has no acting agent."""
+        if self.stage is not None:
+            self.stage.register(lambda node: Bargainer)
+            return
         for node in range(self.network.n):
             Bargainer(self, node)
 
@@ -255,7 +281,9 @@ class Negotiation(DealingModel[NegotiationScenario]):
 
     def outcome(self) -> dict[str, Any]:
         roles = self.seating.roles or []
-        return {**self.shared(), **columns.run_columns(self, self.tables, roles, self._capacities)}
+        return self.with_means(
+            self.shared() | columns.run_columns(self, self.tables, roles, self._capacities)
+        )
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement and number of open sessions."""
@@ -269,7 +297,14 @@ class Negotiation(DealingModel[NegotiationScenario]):
         steps = (
             np.arange(self.clock + 1) if Detail.TRAJECTORIES in self.record else np.unique([0, self.clock])
         )
-        return columns.party_columns(self, self.tables, self._tactics, steps)
+        own = columns.party_columns(self, self.tables, self._tactics, steps)
+        if self.stage is None:
+            return own
+        from ..mesa_model.values import with_reporters  # it imports pandas
+
+        nodes = np.where(own["step"] == self.clock, own["party"], -1)  # -1 selects None for earlier steps
+        reported = {name: [*values, None] for name, values in self.stage.reported().items()}
+        return with_reporters(own, [{name: [reported[name][node] for node in nodes] for name in reported}])
 
     def frame_columns(self, frame: str) -> dict[str, NDArray[Any]]:
         """Return the columns of the frame `offers` or `deals` so far. The latter includes sessions without a deal."""

@@ -7,7 +7,7 @@ reports how traitors were caught.
 """
 
 from abc import abstractmethod
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from math import inf
 from typing import Annotated, Any, ClassVar, Self
 
@@ -18,7 +18,10 @@ from typing_extensions import TypeVar
 
 from ...agents.conducts import Conduct, conducts
 from ...agents.conducts.ring import Ring
+from ...agents.errors import InputError
 from ...agents.parameters import has_own_code, is_of_accord
+from ...agents.party.deal_stage import DealStage
+from ...agents.party.parts import Agents
 from ..agreement import AgreementModel
 from ..declarations import Feature
 from ..networks.built import check_traitors
@@ -26,13 +29,15 @@ from ..networks.network import Network
 from ..parties.scenario import PartyScenario
 from ..placements import Placement, placements
 from ..placements.given import Given
-from ..records import TRAITOR_NODES, Column
+from ..records import TRAITOR_NODES, Column, free_names
 from ..seeds import Purpose
 from .deal import Catch, Deal, Ending
 
 __all__ = ["DealingModel", "DealingScenario", "party_gains", "run_gains"]
 
 Values = NDArray[np.float64]
+
+_TAKEN = "run model control replicate seed status results_folder seconds error traceback step"  # by sweeps
 
 
 class DealingScenario(PartyScenario):
@@ -56,6 +61,16 @@ class DealingScenario(PartyScenario):
         if self.traitors:
             self.conduct.check_dealing()
         return self
+
+    def _classes_among(self, honest: Iterable[Any]) -> list[Any]:
+        """Return the classes of agents among the conducts and these traders or tactics."""
+        liars: list[Any] = [part for part in self.conduct.singles if Agents in type(part).__mro__]
+        for part in liars:
+            part.check_dealing()  # also without traitors
+        if len(liars) > 1:
+            raise InputError(f"conduct={self.conduct} has several classes of agents; join them in one class")
+        parts = (*honest, *(liars if self.traitors else ()))
+        return [part.agent_class for part in parts if Agents in type(part).__mro__]
 
     def check_seats(self, network: Network) -> None:
         """Raise InputError unless the network has at least one honest party and the placement works on it."""
@@ -125,6 +140,7 @@ class DealingModel(AgreementModel[_Scenario]):
     network: Network
     traitors: NDArray[np.intp]
     deals: list[Deal]
+    stage: DealStage | None = None  # the acting agents
 
     shared_outcomes: ClassVar[dict[str, Column]] = {
         "nodes": Column("int64", "parties", "number of parties"),
@@ -264,6 +280,18 @@ class DealingModel(AgreementModel[_Scenario]):
     def shared_parties(self) -> dict[str, NDArray[Any]]:
         """Return the current values of the columns in `shared_party_outcomes`, and the step."""
         return party_gains(self)
+
+    def cautions_of_run(self) -> tuple[str, ...]:
+        return () if self.stage is None else self.stage.cautions
+
+    def with_means(self, outcome: dict[str, Any]) -> dict[str, Any]:
+        """Return the results of a run, with the mean of each reporter of acting agents."""
+        if self.stage is None or not (means := self.stage.means()):
+            return outcome
+        judged = self.compose(self.verdict, self.clock, outcome, {}, {}).run
+        taken = {*judged, *self.Scenario.model_fields, *self.party_outcomes, *_TAKEN.split()}
+        columns = free_names(means, {*taken, *self.step_outcomes}, "_reported")
+        return outcome | {columns[name]: mean for name, mean in means.items()}
 
 
 def run_gains(model: Any) -> dict[str, Any]:

@@ -19,7 +19,7 @@ class Payment(NamedTuple):
     price: int
 
 
-@lru_cache(maxsize=1_000)  # rounding is slow, and prices repeat
+@lru_cache(maxsize=20_000)  # rounding is slow, and prices repeat
 def _amount(ticks: float, tick: float, digits: int) -> float:
     return round(ticks * tick, digits)
 

@@ -126,6 +126,7 @@ def fits(scenario: MarketScenario, runs: int, record: Collection[str]) -> bool:
         and scenario.held_periods <= STRETCH
         and not scenario.valuation.redraws
         and scenario.parties is None
+        and not scenario.agent_classes
         and all(type(each).facing is Trader.facing and not each.needs_briefing for each in scenario.sides)
         and not set(record) - {Detail.STEPS}
         and is_worthwhile(runs * _MICROSECONDS)

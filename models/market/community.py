@@ -17,6 +17,7 @@ from ...agents.parameters import is_of_accord
 from ...agents.reputation.outlook import Outlook, Plan
 from ...agents.reputation.rules import Reputation
 from ...agents.reputation.tally import Accusation, Dealt
+from .acting import ActingSession
 from .bans import Ban, Refusals
 from .session import Session
 
@@ -73,7 +74,11 @@ class Community:
         self.rule.begin(n, secret)
         self.names, self.nodes = list(range(n)), list(range(n))
         self.accusations: list[Complaint] = []
-        self._refusals = None if is_of_accord(type(rule)) else Refusals()  # accord's rules announce all bans
+        self._choosing = session if isinstance(session, ActingSession) and session.choosers else None
+        if isinstance(session, ActingSession):
+            session.names = self.names
+        is_announced = is_of_accord(type(rule)) and not self._choosing  # accord's rules announce all bans
+        self._refusals = None if is_announced else Refusals()
         self._found: list[Ban] = []  # the bans that only refusals show
         self._shunned: set[int] = set()  # the names to which such a ban applies now
         self._session, self._conduct, self._periods, self._rng = session, conduct, periods, rng
@@ -165,7 +170,7 @@ class Community:
         return reach
 
     def _planned(self) -> tuple[set[int], list[Set[int]], dict[int, Plan]]:
-        """Return the nodes that cannot deal, the names that each node refuses by the rule, and the traitors' plans."""
+        """Return the nodes that cannot deal, the names that each node refuses, and the traitors' plans."""
         session, names, tallies = self._session, self.names, self.rule.tallies
         absent = {node for node, period in self._returns.items() if period > session.period}
         if None in tallies:
@@ -174,6 +179,9 @@ class Community:
             self.rule.refused(name, map(names.__getitem__, others))
             for name, others in zip(names, () if session.public else session.opposite, strict=False)
         ]
+        if self._choosing:
+            for node in sorted(self._choosing.choosers):
+                refused[node] = refused[node] | self._choosing.refused_by(node)
         plans = {}
         for node in self._liars:
             name, willing = names[node], None

@@ -65,9 +65,8 @@ def idle_defences(scenario: Any) -> Iterator[str]:
             yield "conduct=slander has no effect without accusations; use reputation=accusers or conduct=breach"
         if any(isinstance(each, Breach) and each.prey for each in singles):
             yield "prey has no effect without accusations; use reputation=accusers, or omit prey"
-    if not scenario.remembers and any(
-        isinstance(each, Breach) and each.rename is not None for each in singles
-    ):
+    remembers = scenario.remembers or scenario.agent_classes
+    if not remembers and any(isinstance(each, Breach) and each.rename is not None for each in singles):
         yield "rename has no effect if traders remember nothing; use reputation=own, or omit rename"
 
 

@@ -14,6 +14,7 @@ from ...agents.errors import InputError, shortened
 from ...agents.market.traders import Trader
 from ...agents.market.traders import traders as strategies
 from ...agents.parameters import changed, is_of_accord
+from ...agents.party import Buyer, Seller
 from ...agents.reputation.rules import Reputation, reputations
 from ...agents.reputation.rules.none import NoMemory
 from ..deals.base import DealingScenario
@@ -22,10 +23,11 @@ from ..networks.attributes import name_in
 from ..networks.built import build, build_undirected
 from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
-from ..parties.hooks import Calls, calls, conduct_calls
+from ..parties.hooks import Calls, agent_calls, calls, conduct_calls
 from ..parties.joining import Join, WithParties
 from ..parties.tables import Parties, parties_field
 from ..scenario import Grain
+from .acting import wrong_side
 from .idle_conducts import hinders, idle_defences, largest_ring
 from .idle_settings import idle_settings
 from .institutions import Institution, institutions
@@ -130,6 +132,7 @@ class MarketScenario(DealingScenario):
 
     sorts_nodes: ClassVar[bool] = True
     per_party: ClassVar[tuple[str, ...]] = ("conduct", "trader")
+    acting: ClassVar[tuple[str, ...]] = ("trader", "sellers", "traders", "mix", "conduct")
     sometimes_idle: ClassVar[tuple[str, ...]] = ("shouts", "tolerance", "trader", "sellers", "mix_side")
     idle_in_baselines: ClassVar[tuple[str, ...]] = (
         "escrow",
@@ -186,15 +189,19 @@ class MarketScenario(DealingScenario):
             raise InputError(
                 f"reputation={self.reputation} is no rule of reputation; derive it from accord.agents.Reputation"
             )
-        if self.remembers and not self.institution.respects_refusals:
+        choosers = [
+            f"{kind.__name__}.deals_with" for kind in self.agent_classes if kind.defines("deals_with")
+        ]
+        refuser = f"reputation={self.reputation}" if self.remembers else next(iter(choosers), "")
+        if refuser and not self.institution.respects_refusals:
             raise InputError(
-                f"reputation={self.reputation}: institution={self.institution} does not let traders refuse each other; "
+                f"{refuser}: institution={self.institution} does not let traders refuse each other; "
                 "use institution=call-auction, continuous-double-auction or posted-prices"
             )
-        if self.remembers and self.network is None:
+        if refuser and self.network is None:
             n = build(self.valuation, np.random.default_rng(0)).n
             raise InputError(
-                f"reputation={self.reputation} needs a network, because traders can refuse each other only if they "
+                f"{refuser} needs a network, because traders can refuse each other only if they "
                 f"deal in pairs; add network=complete(n={n})"
             )
 
@@ -296,7 +303,12 @@ class MarketScenario(DealingScenario):
         hearing = ["hear"] if any(trader.learns for trader in strategies) else []
         for trader in strategies:
             called += calls(trader, "check", "facing", "mind", "prices", *hearing)
-        return called
+        return called + agent_calls(self.agent_classes, "name_price", "deals_with", "step")
+
+    @property
+    def agent_classes(self) -> list[Any]:
+        """The classes of the user's acting agents."""
+        return self._classes_among(self.used_strategies)
 
     def idle_settings(self) -> list[str]:
         """Return one sentence for each setting that cannot change the runs of this market."""
@@ -375,6 +387,10 @@ class MarketScenario(DealingScenario):
                     f"{name}={getattr(self, name)} has no effect, because the shares of mix={self.mix} sum to 1; "
                     f"omit {name}, lower the shares, or use mix_side={'buyers' if name == 'sellers' else 'sellers'}"
                 )
+        for strategy, other in zip(self.sides, (Seller, Buyer), strict=True):
+            kind = getattr(type(strategy), "agent_class", object)
+            if issubclass(kind, other) and not (own or self.mix.shares or self.traders.by_name):
+                raise wrong_side(kind)
         for each in self.used_strategies:
             each.check(self.institution, self.valuation, disturbed=self.disturbed)
 

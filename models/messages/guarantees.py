@@ -136,7 +136,7 @@ def check(scenario: Any, network: Network, inputs: Sequence[Value]) -> None:
     if traitors:
         scenario.conduct.check(opinions=False, n=parties)
     for part in (acting := acting_parts(scenario, protocol)):
-        part.by_node(network.node_labels)
+        part.of_parties(network.node_labels)
     if acting:
         _check_agents(scenario)
     if not scenario.relay and not is_complete(network) and protocol not in acting:

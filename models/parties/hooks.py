@@ -11,8 +11,10 @@ from ...agents.bargaining.tactics import Tactic
 from ...agents.conducts import Conduct, Joined
 from ...agents.market.traders import Trader, Unlearning
 from ...agents.parameters import is_of_accord
+from ...agents.party import Party, Traitor
+from ...agents.party.dealing import HOOKS
 
-__all__ = ["Calls", "calls", "conduct_calls", "ignored_hooks"]
+__all__ = ["Calls", "agent_calls", "calls", "conduct_calls", "ignored_hooks"]
 
 Calls = list[tuple[type, str]]
 """Pairs of a user's class and a hook that a model calls."""
@@ -21,8 +23,16 @@ _DEFAULTS = {"quote_by": "quote", "claim_by": "claim", "honours_by": "honours", 
 
 
 def calls(part: object, *hooks: str) -> Calls:
-    """Return the calls of these hooks of a part; none if the part is of accord."""
+    """Return the calls of these hooks of a part; none if the part is of accord, or a class of agents."""
+    if hasattr(part, "agent_class"):
+        return []
     return [] if is_of_accord(type(part)) else [(type(part), hook) for hook in hooks]
+
+
+def agent_calls(classes: Collection[type], *hooks: str) -> Calls:
+    """Return the same for classes of agents. All models with deals also call `remember_deal` and `honours`."""
+    honours = [(kind, "honours") for kind in classes if issubclass(kind, Traitor)]
+    return [(kind, hook) for kind in classes for hook in (*hooks, "remember_deal")] + honours
 
 
 def conduct_calls(conduct: Conduct, *hooks: str) -> Calls:
@@ -42,12 +52,17 @@ def ignored_hooks(called: Collection[tuple[type, str]]) -> list[str]:
         used, name = sorted({hook for owner, hook in called if owner is kind}), kind.__name__
         if ignored := [f"{name}.{hook}" for hook in _unnamed_hooks(kind) if hook not in used]:
             others = ", ".join(hook for hook in used if not hook.startswith("check"))
-            fix = "set learns = True" if ignored == [f"{name}.hear"] else "move the code to one of those"
+            fix = (
+                "set learns = True"
+                if ignored == [f"{name}.hear"] and "mind" in used
+                else "move the code to one of those"
+            )
             sentences.append(
                 f"{', '.join(ignored)} {'have' if ignored[1:] else 'has'} no effect, because the model calls other "
                 f"methods with these settings ({others}); {fix}, or remove it for this model"
             )
-        if hasattr(kind, "reporters") or "reporters" in getattr(kind, "model_fields", ()):
+        has_reporters = hasattr(kind, "reporters") or "reporters" in getattr(kind, "model_fields", ())
+        if has_reporters and not issubclass(kind, Party):
             sentences.append(
                 f"{name}.reporters is not recorded, because only acting agents have reporters; remove or rename it"
             )
@@ -61,9 +76,11 @@ def _unnamed_hooks(kind: type) -> Iterator[str]:
         name: method for name, method in methods.items() if isfunction(method) and not is_of_accord(method)
     }
     named = {used for name, method in own.items() for used in _names(method.__code__) if used != name}
-    bases = [base for base in (Conduct, Tactic, Trader, Unlearning) if base in kind.__mro__]
+    is_agent = issubclass(kind, Party)  # it can have the hooks of any other kind of part by mistake
+    bases = [vars(base) for base in (Conduct, Tactic, Trader, Unlearning) if is_agent or base in kind.__mro__]
+    known = {name for base in bases for name in base} | ({*HOOKS, "step"} if is_agent else set())
     for name in sorted(own.keys() - named):
-        if not name.startswith(("_", "model_")) and any(name in vars(base) for base in bases):
+        if not name.startswith(("_", "model_")) and name in known:
             yield name
 
 

@@ -11,14 +11,17 @@ from accord.agents.fields import entries
 from accord.models.catalogue import models
 
 
-def own(base: Any) -> Any:
-    """Return a user's class. A class of agents has a step."""
-    methods = {"step": lambda self: None} if issubclass(base, mesa.Agent) else {}
+def own(base: Any, method: str = "step") -> Any:
+    """Return a user's class. A class of agents has one method."""
+    methods = {method: lambda self: None} if issubclass(base, mesa.Agent) else {}
     return type("Mine", (base,), {"__module__": "__main__", **methods})
 
 
 CLASSES = [
     *map(own, (accord.Negotiator, accord.agents.Buyer, accord.Server, accord.Traitor, mesa.Agent)),
+    own(accord.agents.Dealer, "name_price"),
+    own(accord.Negotiator, "answer_offer"),
+    own(accord.Traitor, "honours"),
     own(accord.agents.bargaining.tactics.tactics["micro"]),
     own(accord.agents.market.traders.traders["truthful"]),
     own(accord.agents.opinions.rules.rules["median"]),

@@ -130,6 +130,34 @@ def test_a_hook_is_called_or_named(name, field, base, variant):
         assert called & named <= {"plan"}  # the plan of a tactic is useless if its rival has none
 
 
+ANSWERS = {
+    "name_price": lambda self, turn: turn.value,
+    "answer_offer": lambda self, turn: turn.asking(0) if turn.offer is None else "accept",
+    "deals_with": lambda self, partner: True,
+    "honours": lambda self, deal: True,
+    "remember_deal": lambda self, deal: None,
+    "step": lambda self: None,
+}
+
+
+@pytest.mark.parametrize(
+    ("name", "field", "base", "required"),
+    [
+        ("market", "trader", accord.agents.Dealer, "name_price"),
+        ("market", "conduct", accord.Traitor, "honours"),
+        ("negotiation", "tactic", accord.Negotiator, "answer_offer"),
+        ("negotiation", "conduct", accord.Traitor, "honours"),
+    ],
+)
+def test_a_hook_of_an_agent_is_either_called_or_named(name, field, base, required):
+    hooks, called = (ANSWERS.keys() - {"honours"}) | {required}, set()
+    for hook in hooks:
+        ANSWERS[hook].__name__ = hook
+    kind = users_class(base, **{hook: spy(ANSWERS[hook], called) for hook in hooks})
+    named = run(models[name], {"traitors": 1} | SETTINGS[name] | {field: kind})
+    assert (called | named, called & named) == (hooks, set())
+
+
 def keeps(self, outlook, partner, price, luck):
     return False
 

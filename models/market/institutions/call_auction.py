@@ -30,6 +30,7 @@ Examples
 ({2.0}, 1.0)
 """
 
+from itertools import chain
 from math import isnan
 from typing import ClassVar, Literal
 
@@ -101,17 +102,19 @@ class CallAuction(Institution):
         """Collect the orders and clear the market."""
         units = [session.left(node) for node in range(len(session.buys))]
         owners = np.repeat(np.arange(len(units)), list(map(len, units)))
-        limits = np.concatenate(units)
-        prices = session.prices(owners, limits=limits).tolist()
-        lots = session.turns.permutation(len(owners)).tolist()
-        orders = [(session.seal(int(owners[at]), prices[at]), int(owners[at])) for at in lots]
-        orders = [(price, owner) for price, owner in orders if not isnan(price)]
+        limits = np.fromiter(chain(*units), float)
+        prices = np.asarray(session.prices(owners, limits=limits))
+        lots = session.turns.permutation(len(owners))
+        orders = [*zip(prices[lots].tolist(), owners[lots].tolist(), strict=True)]
+        if session.can_fail:  # only traitors change their orders
+            orders = [(session.seal(owner, price), owner) for price, owner in orders]
+        orders = [order for order in orders if not isnan(order[0])]
         session.shouted += len(orders)
         bids, asks = ranked(orders, session.buys.tolist())
         for (_, buyer), (_, seller), low, high in self.trades(
             bids, asks, None if session.public else session.reach
         ):
-            session.deal(buyer, seller, np.round(low + self.k * (high - low)), makers=(buyer, seller))
+            session.deal(buyer, seller, round(low + self.k * (high - low), 0), makers=(buyer, seller))
 
     def trades(self, bids: list[Order], asks: list[Order], reach: Reach | None) -> list[Trade]:
         """Return the orders that trade, with the range of each price. `competitive_trades` describes the parameters."""

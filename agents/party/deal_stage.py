@@ -1,0 +1,78 @@
+"""The stage of a market or a negotiation. Values are private there, so no agent can read the model in its turn."""
+
+from collections.abc import Mapping
+from math import nan
+from numbers import Real
+from typing import Any
+
+import numpy as np
+
+from ..errors import InputError
+from .dealing import HOOKS
+from .parts import Agents
+from .reserved_names import ReservedNames
+from .stage import Stage
+
+__all__ = ["DealStage"]
+
+
+class PublicModel:
+    """The `model` of an agent during its turn: the clock, the seed and the names of the parties."""
+
+    def __init__(self, model: Any) -> None:
+        self._model = model
+
+    def __getattr__(self, name: str) -> Any:
+        if name in ("steps", "clock", "seed", "label"):  # Mesa's `steps` lags if a run skips Mesa's `step`
+            return getattr(self._model, "clock" if name == "steps" else name)
+        if name.startswith("_"):  # `copy` and `pickle` look for such names
+            raise AttributeError(name)
+        asked = "its neighbours" if name == "parties_at" else f"model.{name}"
+        raise InputError(
+            f"an agent cannot read {asked}, because the values of others are private; use the arguments turn and "
+            "deal, self.model.steps, self.random or a parameter of __init__"
+        )
+
+
+class DealStage(Stage):
+    """The acting agents of a run with deals, after their ``__init__``.
+
+    `honest` has the trader or the tactic of each node. `move` is the hook that the model asks for moves. A `Traitor`
+    with this hook is the follower of its node.
+    """
+
+    def __init__(self, model: Any, honest: Mapping[int, Any], move: str) -> None:
+        self._traitors = frozenset(model.traitors.tolist())
+        names = ReservedNames((), HOOKS, warns=model.issues_warnings)
+        super().__init__(model, None, len(self._traitors), names, PublicModel(model))
+        self.lies.are_missing = False  # a traitor that finds no reason to cheat is a result
+        movers = {node: liar for node, liar in self.liars.items() if liar.defines(move)}
+        nodes = [node for node, part in honest.items() if isinstance(part, Agents) and node not in movers]
+        self.followers = {node: self._made(honest[node], node) for node in nodes} | movers
+        self.everybody = [agent for node in range(model.network.n) for agent in self.at(node)]
+        for kind in dict.fromkeys(map(type, self.everybody)):
+            if kind not in self.classes:
+                self.classes.append(kind)
+                self.names.check_class(kind, None)
+        for agent in self.everybody:
+            agent.data = agent.data  # the network is hidden in its turn
+            self.initialise(agent)
+
+    def blank(self, part: Agents, node: int) -> dict[str, Any]:
+        return super().blank(part, node) | {"is_traitor": node in self._traitors, "_opinion_of_accord": nan}
+
+    def at(self, node: int) -> list[Any]:
+        """Return the agents of a node. A traitor can also have one of the honest class."""
+        follower, liar = self.followers.get(node), self.liars.get(node)
+        return [agent for agent in (follower, None if liar is follower else liar) if agent is not None]
+
+    def means(self) -> dict[str, float]:
+        """Return the mean of each reporter with numbers. Traitors count only if no honest party has the reporter."""
+        means = {}
+        for name, values in self.reported().items():
+            if all(isinstance(value, Real | np.bool_ | None) for value in values):
+                numbers = np.array(values, dtype=float)  # None becomes NaN
+                honest = np.delete(numbers, [*self._traitors])
+                counted = numbers if np.isnan(honest).all() else honest
+                means[name] = nan if np.isnan(counted).all() else float(np.nanmean(counted))
+        return means

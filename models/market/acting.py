@@ -1,0 +1,199 @@
+"""A market with acting agents. They name prices in money, choose partners, and learn how their deals ended."""
+
+from collections.abc import Sequence
+from math import isfinite, nan
+from numbers import Real
+from typing import Any
+
+import numpy as np
+
+from ...agents.errors import InputError, NoEffectWarning, quoted
+from ...agents.market.traders import ROUNDING, Asked, Seats, Unlearning, in_ticks
+from ...agents.party import Buyer, Seller
+from ...agents.party.deal_stage import DealStage
+from ...agents.party.dealing import MarketTurn, OwnDeal, call, sold
+from ..deals.deal import Catch
+from .session import Amounts, Session, Values
+
+__all__ = ["ActingSession", "wrong_side"]
+
+
+def wrong_side(kind: type) -> InputError:
+    """Return the error for a class of buyers that would sell, or one of sellers that would buy."""
+    return InputError(
+        f"{kind.__name__} is for one side of the market, but would act on the other; give trader for the buyers and "
+        "sellers for the sellers, use mix_side, or derive the class from accord.agents.Dealer"
+    )
+
+
+class ActingSession(Session):
+    """A session that asks the agents of a stage.
+
+    `names` has the name under which others know each node, because a node would unmask a traitor with a new name.
+    `choosers` are the nodes with ``deals_with``. `heard` has the prices of the deals that each follower has heard of.
+    """
+
+    def __init__(
+        self, stage: DealStage, network: Any, *, traders: list[Any], types: Any, **settings: Any
+    ) -> None:
+        self.stage = stage
+        self._mind = _AgentsMind(self)
+        mind: Any = self._mind  # it has all that `Minds` needs of a `Trader`
+        types = types.copy()
+        types[[*stage.followers]] = len(traders)
+        super().__init__(network, traders=[*traders, mind], types=types, **settings)
+        for agent in stage.everybody:
+            if isinstance(agent, Seller if self.buys[agent.node] else Buyer):
+                raise wrong_side(type(agent))
+        self.steered.update(node for node, liar in stage.liars.items() if liar.defines("name_price"))
+        self.names: Sequence[int] = range(len(self.buys))
+        self.choosers = {agent.node for agent in stage.everybody if agent.defines("deals_with")}
+        self._answers: dict[tuple[int, int], bool] = {}  # by node and by the name of its partner
+        self._stepping = [agent for agent in stage.everybody if agent.defines("step")]
+        self._remembering = [
+            [agent for agent in stage.at(node) if agent.defines("remember_deal")] for node in self.names
+        ]
+        self._prices = _Prices()  # of all deals
+        self.heard = {node: self._prices if self.public else _Prices() for node in stage.followers}
+
+    def endow(self, worths: Amounts, signals: Amounts = ()) -> None:
+        self._known = signals or worths  # with common values, a trader does not know the true value
+        super().endow(worths, signals)
+
+    def refused_by(self, node: int) -> set[int]:
+        """Return the names of the partners that a node's agents refuse. They are asked once a period for each name."""
+        names, answers = [self.names[partner] for partner in self.opposite[node]], self._answers
+        agents = self.stage.at(node)
+        for name in (name for name in names if (node, name) not in answers):
+            answers[node, name] = all(call(agent, "deals_with", name, otherwise=True) for agent in agents)
+        return {name for name in names if not answers[node, name]}
+
+    def close(self) -> None:
+        super().close()
+        self._answers.clear()
+        for agent in self._stepping:
+            self.stage.call(agent, type(agent).step)
+        if self.period == self.stage.model.scenario.held_periods:
+            self.stage.check_names()
+            for kind in (kind for kind, has_quoted in self._mind.has_quoted.items() if not has_quoted):
+                sentence = f"{kind.__name__}.name_price never returned a price; return an amount of money"
+                self.stage.names.tell(sentence, NoEffectWarning)
+
+    def _own_deal(self, node: int, partner: int, price: float, broken: Sequence[int] = ()) -> OwnDeal:
+        """Return the sale of a trader's next unit as this trader knows it."""
+        return sold(
+            self.names[partner],
+            self.accounts.amount(price),
+            self._known[node][self._traded[node]],
+            buys=self._buys[node],
+            escrow=self.escrow,
+            broke=node in broken,
+            cheated=partner in broken,
+            tax=self.interventions.tax,
+        )
+
+    def _payment(self, node: int, partner: int, price: float) -> OwnDeal:
+        """Return the payment of a losing bidder as one side knows it."""
+        paid = self.accounts.amount(price)
+        return OwnDeal(
+            self.names[partner], {"price": paid}, -paid if self._buys[node] else paid, ending="paid"
+        )
+
+    def _breaches(self, node: int, partner: int, price: float, *, gets_unit: bool = True) -> bool:
+        refuses = super()._breaches(node, partner, price, gets_unit=gets_unit)
+        if node in self.stage.liars:
+            deal = (self._own_deal if gets_unit else self._payment)(node, partner, price)
+            if not call(self.stage.liars[node], "honours", deal, otherwise=True):
+                self._catch(node, Catch.SETTLEMENT)
+                return True
+        return refuses
+
+    def pay(self, buyer: int, seller: int, price: float) -> None:
+        before = len(self.payments)
+        super().pay(buyer, seller, price)
+        for node, partner in ((buyer, seller), (seller, buyer)) if price else ():
+            payment = self._payment(node, partner, price)
+            if len(self.payments) == before:
+                payment = payment.broken(by_me=node == buyer, by_partner=node == seller)
+            self._tell(node, payment)
+
+    def _record(self, buyer: int, seller: int, price: float, at: int, broken: Sequence[int] = ()) -> None:
+        for node, partner in ((buyer, seller), (seller, buyer)):
+            if self._remembering[node]:
+                self._tell(node, self._own_deal(node, partner, price, broken))
+        super()._record(buyer, seller, price, at, broken)
+        if self.public:
+            self._prices._amounts.append(self.deals[-1].outcome)
+            return
+        for node in self.heard.keys() & {*self._hearers[buyer], *self._hearers[seller]}:
+            self.heard[node]._amounts.append(self.deals[-1].outcome)
+
+    def _tell(self, node: int, deal: OwnDeal) -> None:
+        for agent in self._remembering[node]:
+            self.stage.call(agent, type(agent).remember_deal, deal)
+
+    def best_quote(self, node: int) -> float | None:
+        """Return the best standing quote that a trader can meet, in money; None if there is none."""
+        buys, book = self._buys[node], self.book or {}
+        if isinstance(book, dict):
+            seen = [asks[node] for asks in book.values() if buys and node in asks]
+        else:
+            seen = [quote for name, quote in book.seen_by(node).items() if ("ask" if buys else "bid") in name]
+        return min(map(self.accounts.amount, filter(isfinite, seen)), default=None)
+
+
+class _Prices(Sequence[float]):
+    """A list of prices that agents can only read. A copy for each turn would make long runs slow."""
+
+    def __init__(self) -> None:
+        self._amounts: list[float] = []
+
+    def __len__(self) -> int:
+        return len(self._amounts)
+
+    def __getitem__(self, place: Any) -> Any:
+        return self._amounts[place]
+
+    def __repr__(self) -> str:
+        return repr(self._amounts)
+
+
+class _AgentsMind:
+    """The strategy and the mind of all traders whose agents have the method ``name_price``."""
+
+    learns = True  # so that the agents are asked for one shout at a time
+    needs_briefing = False
+    hear = Unlearning.hear
+
+    def __init__(self, session: ActingSession) -> None:
+        self._session = session
+        self.has_quoted: dict[type, bool] = {}  # for each class that was asked
+
+    def mind(self, seats: Seats, rng: np.random.Generator) -> "_AgentsMind":
+        return self
+
+    def prices(self, asked: Asked) -> Values:
+        session, named = self._session, []
+        stage, amount, has_book = session.stage, session.accounts.amount, session.book is not None
+        low, high = amount(asked.low), amount(asked.high)
+        for node, buys, limit in zip(
+            asked.parties.tolist(), asked.buys.tolist(), asked.limits.tolist(), strict=True
+        ):
+            agent, price = stage.followers[node], None
+            kind = type(agent)
+            if limit == limit:  # NaN: no units are left
+                best = session.best_quote(node) if has_book else None
+                turn = MarketTurn(amount(limit), buys, low, high, best, session.heard[node], session.period)
+                price = stage.call(agent, kind.name_price, turn)
+                self.has_quoted[kind] = price is not None or self.has_quoted.get(kind, False)
+            is_number = type(price) is float or (isinstance(price, Real) and not isinstance(price, bool))
+            if price is not None and not (is_number and isfinite(price)):
+                raise InputError(
+                    f"{kind.__name__}.name_price returned {quoted(price)}; return a number, or None"
+                )
+            named.append(nan if price is None else price)
+        ticks = np.array(named, dtype=float) / session.tick
+        # each price is its own limit: it is rounded in the agent's favour, but a loss is not corrected
+        limits = ticks + np.where(asked.buys, ROUNDING, -ROUNDING)
+        rounded: Values = in_ticks(ticks, asked.buys, limits, asked.low, asked.high)
+        return rounded
