@@ -51,13 +51,8 @@ def is_answer(answer: object) -> bool:
 class AnswerFiles:
     """The answers in a folder. Several processes can read and add answers at the same time.
 
-    Parameters
-    ----------
-    folder
-        The folder that has the subfolder `answers`, or will get it.
-    shared
-        A second folder, whose answers have priority over new ones. The parts of a sweep agree through it on one answer
-        to each request.
+    `folder` has the subfolder `answers`, or will get it. The answers in the folder `shared` have priority over new
+    ones. The parts of a sweep agree through it on one answer to each request.
     """
 
     def __init__(self, folder: Path, shared: Path | None = None) -> None:

@@ -42,21 +42,11 @@ class Said(str):
 def ask(request: Request, source: Callable[[Request], str] | None = None) -> str:
     """Return the text of the answer to a request.
 
-    Equal requests have one answer. If it is not recorded yet, the server is asked, and its answer is recorded.
+    Equal requests have one answer. If it is not recorded yet, the server is asked, and its answer is recorded. The
+    request has plain JSON values. A `source` answers instead of the server, for example by asking a person.
 
-    Parameters
-    ----------
-    request
-        The request, as plain JSON values.
-    source
-        A function that answers instead of the server, for example by asking a person.
-
-    Raises
-    ------
-    MissingAnswerError
-        If the request has no record, and no server may be asked.
-    ServerError
-        If the server gives no answer.
+    Raises MissingAnswerError if the request has no record and no server may be asked, and ServerError if the server
+    gives no answer.
 
     Examples
     --------

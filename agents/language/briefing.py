@@ -80,18 +80,9 @@ def steps_schema(low: float, high: float, count: int, value: Callable[[int], Any
 class Numbers:
     """An answer that is a list of numbers.
 
-    Parameters
-    ----------
-    name, count
-        The key of the list in the answer, and its length.
-    low, high
-        The smallest and the largest valid number.
-    step
-        All numbers must be multiples of this one, unless it is 0.
-    optional
-        Whether null is valid in place of a number.
-    is_exact
-        Whether the schema has a form in which more servers enforce the step.
+    The list has the key `name` and the length `count`. Its numbers are from `low` to `high`, and are multiples of
+    `step` unless that is 0. With `optional`, null is valid in place of a number. With `is_exact`, the schema has a form
+    in which more servers enforce the step.
 
     Examples
     --------

@@ -30,14 +30,8 @@ class BudgetError(HaltError):
 class Meter:
     """Counts new requests, and remembers which model has answered under each name.
 
-    Parameters
-    ----------
-    budget
-        The largest numbers of "requests" and of "tokens".
-    folders
-        Earlier answers. New answers must come from the same models.
-    file
-        A new file for the state, through which the copies in worker processes share it.
+    The `budget` limits the "requests" and the "tokens". New answers must come from the same models as the earlier ones
+    in `folders`. The copies in worker processes share the state through `file`, which must be new.
     """
 
     def __init__(

@@ -27,15 +27,9 @@ _LARGEST = 2**20  # bytes of a file
 class Prompts(NamedTuple):
     """A set of templates.
 
-    Parameters
-    ----------
-    name
-        The name that records have: one of `SETS`, or the SHA-256 checksum of a user's file. It is empty for the first
-        set in records that name no set.
-    templates
-        The texts, by the kind of decision and then by "rules" and "question".
-    edition
-        The number of the set whose facts and whose reading of answers apply.
+    Records have the `name`: one of `SETS`, or the SHA-256 checksum of a user's file. It is empty for the first set in
+    records that name no set. The `templates` are by the kind of decision, and then by "rules" and "question". `edition`
+    is the number of the set whose facts and whose reading of answers apply.
     """
 
     name: str
@@ -60,10 +54,7 @@ class Prompts(NamedTuple):
 def prompts_of(choice: str) -> Prompts:
     """Return one of `SETS`, or the second set with the templates of a user's file.
 
-    Raises
-    ------
-    InputError
-        If the file cannot be read, or has an unknown template or placeholder.
+    Raises InputError if the file cannot be read, or has an unknown template or placeholder.
     """
     if choice in SETS:
         return _own(choice)

@@ -89,21 +89,10 @@ class Usage:
     """The answers that a run has used. It counts those inside its ``with`` blocks, also those of inner runs.
 
     Equal requests count once. The numbers do not depend on whether an answer came from a server or from a record.
+    `earlier` has the records of a run that this run repeats. They apply unless a ``with`` block has chosen others.
 
-    Parameters
-    ----------
-    earlier
-        The records of a run that this run repeats. They apply unless a ``with`` block has chosen others.
-
-    Attributes
-    ----------
-    records : Records
-    answers : dict
-        The answers by the checksums of their requests, in the order of their first use.
-    invalid : set of str
-        The checksums of the requests whose answers were invalid.
-    stops : list of Exception
-        The reasons why sessions ended without a decision of a speaker.
+    `answers` has the answers by the checksums of their requests, in the order of their first use. `invalid` has the
+    checksums of those that were invalid. `stops` has the reasons why sessions ended without a decision of a speaker.
     """
 
     def __init__(self, earlier: Records | None = None) -> None:

@@ -177,27 +177,13 @@ class Speaker(Parameters):
     ) -> _Move:
         """Ask until an answer is valid, and return what `check` makes of it.
 
-        An invalid answer goes back to the model with the reason. It is never replaced by a move.
+        An invalid answer goes back to the model with the reason. It is never replaced by a move. The system text is
+        `rules`, followed by the role. `situation` is the question. Not every server enforces the JSON `schema`. `check`
+        turns the JSON object of an answer into a move, or raises a ValueError with the reason. `luck` is a random
+        number from 0 to 1, which determines the seed of the request.
 
-        Parameters
-        ----------
-        rules
-            The system text. The role follows it.
-        situation
-            The text of the question.
-        schema
-            The JSON schema of valid answers. Not every server enforces it.
-        check
-            A function that turns the JSON object of an answer into a move, or raises a ValueError with the reason.
-        luck
-            A random number from 0 to 1, which determines the seed of the request.
-
-        Raises
-        ------
-        InvalidAnswers
-            If `tries` answers were invalid.
-        Refused
-            If the model refuses, or a filter stops its answer. The model is not asked again.
+        Raises InvalidAnswers if `tries` answers were invalid. Raises Refused, and does not ask again, if the model
+        refuses or a filter stops its answer.
         """
         messages = [
             {"role": "system", "content": f"{rules}\n\n{self.role}" if self.role else rules},

@@ -20,10 +20,7 @@ class Stopped(BaseException):
 class Team:
     """Threads that compute one at a time.
 
-    Attributes
-    ----------
-    stopped : Event
-        Once it is set, the threads start no requests and record no answers.
+    Once the event `stopped` is set, the threads start no requests and record no answers.
     """
 
     def __init__(self) -> None:
