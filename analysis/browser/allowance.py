@@ -46,15 +46,8 @@ class _OnlyRecorded(InMemory):
 class Allowance:
     """The runs of a site that may use a language model.
 
-    Parameters
-    ----------
-    results
-        The results folder, if there is one.
-    named
-        The run of the command line, if it has a language model or a person. Its answers are kept, so that no visitor
-        causes the same request again.
-    meter
-        The budget of this run, which all visitors share.
+    `results` is the results folder. `named` is the run of the command line, if it has a language model or a person. Its
+    answers are kept, so that no visitor causes the same request again. All visitors share its budget in `meter`.
     """
 
     results: Path | None = None
@@ -65,10 +58,7 @@ class Allowance:
     def records(self, scenario: Any, address: Address) -> Callable[[], AbstractContextManager[Any]]:
         """Return a function whose ``with`` block supplies the answers of language models in a run.
 
-        Raises
-        ------
-        InputError
-            If the run needs a language model, and is not allowed.
+        Raises InputError if the run needs a language model, and is not allowed.
         """
         if not any(each.needs_server for each in speakers(scenario)):
             return nullcontext

@@ -41,16 +41,8 @@ _WORDS = ("violated", "failed", "invalid", "refused", "filtered", "crashed", "ti
 class Listed:
     """A run in the list.
 
-    Parameters
-    ----------
-    cells
-        The texts of the row, by heading.
-    address
-        The address that opens the run. None if the run cannot be opened.
-    wrong
-        The reason why the run cannot be opened. Empty if it can be opened.
-    error
-        The error message of the run, in one line. Empty if the run succeeded.
+    `cells` has the texts of the row, by heading. If the run cannot be opened, `address` is None and `wrong` has the
+    reason. `error` is the error message of a failed run, in one line.
     """
 
     cells: Mapping[str, str]
@@ -107,13 +99,9 @@ def table(rows: Sequence[Listed]) -> str:
 def reopened(result: Result, run: int, models: Mapping[str, type[AgreementModel]]) -> Address:
     """Return the address that repeats a run of a sweep exactly.
 
-    If a file that the run read has changed, the address names its copy in the results folder.
-
-    Raises
-    ------
-    InputError
-        If the model of the run is not among `models`, if an address cannot express the scenario, or if a new run would
-        differ from the recorded run.
+    If a file that the run read has changed, the address names its copy in the results folder. Raises InputError if the
+    model of the run is not among `models`, if an address cannot express the scenario, or if a new run would differ from
+    the recorded run.
     """
     name = kind_of(result, models)
     kind = models[name]
@@ -138,12 +126,8 @@ def reopened(result: Result, run: int, models: Mapping[str, type[AgreementModel]
 def kind_of(result: Result, models: Mapping[str, type[AgreementModel]]) -> str:
     """Return the name of a result's model in `models`.
 
-    The function never imports code that is named in the results folder.
-
-    Raises
-    ------
-    InputError
-        If the model is not in `models`.
+    The function never imports code that is named in the results folder. It raises InputError if the model is not in
+    `models`.
     """
     model = str(result.manifest["plan"]["model"])
     if ":" not in model and model in models:

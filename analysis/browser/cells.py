@@ -78,19 +78,8 @@ class Cell(NamedTuple):
 class Cells:
     """A heat map of the runs of a sweep by two factors.
 
-    Parameters
-    ----------
-    result
-        The result of the sweep.
-    selection
-        The runs, the factors and the outcome to show. Use a selection that `Selection.fitted` returned.
-
-    Attributes
-    ----------
-    cells : list of Cell
-        The cells that have runs.
-    shares : bool
-        Whether the cells show shares of runs. Otherwise they show means.
+    Use a selection that `Selection.fitted` returned. `cells` has only the cells that have runs. They show shares of
+    runs if `shares` is true, and otherwise means.
     """
 
     def __init__(self, result: Result, selection: Selection) -> None:

@@ -84,10 +84,7 @@ def controls(scenario: Scenario) -> list[Control]:
 def changed(scenario: Scenario, edits: Mapping[str, str]) -> Any:
     """Return the scenario after the user has typed new values into some controls.
 
-    Raises
-    ------
-    InputError
-        If a value is invalid. The message has one line with the field, the value and the reason.
+    An invalid value raises InputError. The message has one line with the field, the value and the reason.
     """
     fields = type(scenario).model_fields
     unknown = next((path for path in edits if path.partition(".")[0] not in fields), None)

@@ -84,14 +84,8 @@ WIDE_TOOLTIP = {
 class Panel(NamedTuple):
     """A pair of axes with some curves.
 
-    Parameters
-    ----------
-    name
-        The name of the vertical axis.
-    vertical
-        The settings of the vertical axis.
-    series
-        The curves, made by `curve`, `mark` or `dashes`.
+    `name` and `vertical` are the name and the settings of the vertical axis. `curve`, `mark` or `dashes` make the
+    `series`.
     """
 
     name: str
@@ -138,12 +132,7 @@ def rounded(value: Any) -> float | None:
 def span(values: Sequence[float], *, whole: bool = False) -> dict[str, Any]:
     """Return a linear axis that contains the given values. Its ends and ticks change only in large jumps.
 
-    Parameters
-    ----------
-    values
-        The values. Infinite values and NaN are ignored.
-    whole
-        Whether the values are whole numbers. The distance between ticks is then at least 1.
+    Infinite values and NaN are ignored. If the values are `whole` numbers, the distance between ticks is at least 1.
 
     Examples
     --------
@@ -193,16 +182,8 @@ def curve(
 ) -> dict[str, Any]:
     """Return the curve of a quantity with one value for each step.
 
-    Parameters
-    ----------
-    name
-        The name in the legend and in tooltips.
-    values
-        The values, starting at step `first`.
-    dashed
-        Whether to draw a dashed line, for a theoretical prediction. The points of this line cannot be clicked.
-    most
-        The largest number of evenly spaced points; see `thinned`.
+    The values start at step `first`. The curve has up to `most` evenly spaced points; see `thinned`. The legend and
+    tooltips show the `name`. A `dashed` line is for a theoretical prediction, and its points cannot be clicked.
     """
     shown = [(first + at, rounded(values[at])) for at in thinned(len(values), most)]
     data: list[Any] = [
@@ -248,16 +229,8 @@ def _straight(name: str, data: list[list[float]], kind: str) -> dict[str, Any]:
 def chart(panels: Sequence[Panel], last: float, height: int, along: str = "Step") -> dict[str, Any]:
     """Return a chart with one or more panels. All panels have the same horizontal axis.
 
-    Parameters
-    ----------
-    panels
-        The panels. Up to three panels are in one column. More panels are in two or three columns.
-    last
-        The last step (or deal) that the horizontal axis must contain.
-    height
-        The height of the chart in pixels.
-    along
-        The name of the horizontal axis.
+    Up to three panels are in one column, and more are in two or three columns. The horizontal axis has the name
+    `along`, and contains the step (or deal) `last`. The `height` is in pixels.
     """
     columns = 1 if len(panels) <= 3 else 2 if len(panels) <= 8 else 3
     rows = ceil(len(panels) / columns)

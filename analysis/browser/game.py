@@ -20,10 +20,7 @@ class Waiting(Exception):  # noqa: N818  # it is no fault
 class Script:
     """A player that makes given moves in order, and then raises `Waiting`. It reads and writes no records.
 
-    Attributes
-    ----------
-    made : int
-        The number of moves so far.
+    `made` is the number of moves so far.
     """
 
     def __init__(self, moves: Sequence[str]) -> None:

@@ -18,14 +18,8 @@ def grid(
 ) -> dict[str, Any]:
     """Return a chart with coloured cells.
 
-    Parameters
-    ----------
-    rows, columns
-        The names of the rows and of the columns.
-    cells
-        The cells of each column, in the order of the rows.
-    colours
-        The colour of each kind of cell, for the cells and the legend.
+    `rows` and `columns` are names. `cells` has the cells of each column, in the order of the rows. `colours` has the
+    colour of each kind of cell, also for the legend.
     """
     bare = {"type": "category", "axisTick": {"show": False}, "axisLine": {"show": False}}
     heads = {"interval": 0, "lineHeight": 13, "fontSize": 10.5}

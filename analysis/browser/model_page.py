@@ -65,20 +65,11 @@ def Beat(frame: int, address: str, event_drawn: Callable[[int], None]) -> None:
 class _Bench:
     """The runs that a page compares with the present one.
 
-    Parameters
-    ----------
-    earlier
-        The run before the last change. Its lines are grey.
-    pinned
-        A run that the user keeps. Its charts are beside those of the present run.
-    pin
-        A function that keeps a run, or removes it if it gets None.
-    sweep, set_sweep
-        The runs of the heat map, and a function that replaces them.
-    scene
-        The scene from which the user has come by changing settings, or the scene of the run itself.
-    habits
-        What the user has chosen, and what a change of the run keeps.
+    `earlier` is the run before the last change. Its lines are grey. `pinned` is a run that the user keeps. Its charts
+    are beside those of the present run. `pin` keeps a run, or removes it if it gets None.
+
+    `sweep` has the runs of the heat map. `scene` is the scene from which the user has come by changing settings, or the
+    scene of the run itself. `habits` are the user's choices that a change of the run keeps.
     """
 
     earlier: Playback | None

@@ -26,13 +26,10 @@ _REFUSAL = (
 def host_names(given: Iterable[str]) -> frozenset[str]:
     """Return the host names that a user gave with the option `--name`, in lower case.
 
+    Raises InputError if a text contains no host name.
+
     >>> sorted(host_names(["Lab.example.org", "https://lab.example.org:8443/", "[::2]"]))
     ['::2', 'lab.example.org']
-
-    Raises
-    ------
-    InputError
-        If a text contains no host name.
     """
     names = {text: _host(text) for text in given}
     for text, name in names.items():
@@ -55,14 +52,8 @@ def own_names(host: str, address: str) -> frozenset[str]:
 def guarded(app: Any, own: Collection[str], given: Collection[str] = ()) -> Any:
     """Return an ASGI application that refuses foreign requests, and passes all others to `app`.
 
-    Parameters
-    ----------
-    app
-        The ASGI application.
-    own
-        The names of this machine. The address at which a request arrives is always accepted too.
-    given
-        Other names that the user accepts. They can be names of a proxy that forwards requests with another `Host`.
+    `own` has the names of this machine. The address at which a request arrives is always accepted too. `given` has
+    other names that the user accepts. They can be names of a proxy that forwards requests with another `Host`.
     """
 
     def is_foreign(scope: Any) -> bool:

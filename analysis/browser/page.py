@@ -68,12 +68,8 @@ def Page() -> None:
 def opened(search: str) -> tuple[Address, bool]:
     """Return the run that an address opens, and whether the run plays at once.
 
-    The address can name a scene. If it names only a model, it opens the first scene of this model.
-
-    Raises
-    ------
-    InputError
-        If the address is invalid.
+    The address can name a scene. If it names only a model, it opens the first scene of this model. An invalid address
+    raises InputError.
     """
     address = Address.read(search)
     if "scene" in address.settings and not address.model:

@@ -25,10 +25,7 @@ def offered(result: Result) -> tuple[list[str], list[str]]:
 def picture(result: Result, name: str, form: Literal["png", "svg"] = "png") -> bytes:
     """Return a figure of a result as the bytes of an image.
 
-    Raises
-    ------
-    InputError
-        If the figure does not exist, or if it cannot show these runs.
+    Raises InputError if the figure does not exist, or if it cannot show these runs.
     """
     figure = figures[name]
     try:

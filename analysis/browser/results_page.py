@@ -57,16 +57,8 @@ def Sweep(
 ) -> None:
     """Show a sweep.
 
-    Parameters
-    ----------
-    result
-        The results of the sweep.
-    chosen, fitted
-        The selection in the address, and the same selection with defaults for missing parts.
-    go_to
-        Called with the new selection when the user changes it.
-    reload
-        Called to read the folder again.
+    `chosen` is the selection in the address, and `fitted` is the same with defaults for missing parts. `go_to` gets the
+    new selection when the user changes it. `reload` reads the folder again.
     """
     with solara.Div(classes=["accord-model"]):
         with rv.Html(tag="details", class_="accord-controls", attributes={"open": True}):

@@ -19,16 +19,8 @@ def gradient(
 ) -> dict[str, Any]:
     """Return a continuous colour scale.
 
-    Parameters
-    ----------
-    low, high
-        The range of the values.
-    dimension
-        The column of the data that determines the colour.
-    ends
-        The labels at the lower and the upper end.
-    slack
-        The distance by which the scale is longer than the range at each end, to allow for rounding errors.
+    The column `dimension` of the data determines the colour. `ends` has the labels at `low` and `high`. The scale is
+    longer by `slack` at each end, to allow for rounding errors.
     """
     return {
         "type": "continuous",

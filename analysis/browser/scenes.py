@@ -45,14 +45,7 @@ FIRST = (
 class Side:
     """One of the two runs of a scene: the run of the scene itself, or its counterpart.
 
-    Parameters
-    ----------
-    run
-        The address of the run, without a step.
-    happens
-        What happens in the run.
-    title, question
-        The texts above the run, on its page and in its film.
+    `run` is its address, without a step. `title` and `question` are above the run, on its page and in its film.
     """
 
     run: Address
@@ -145,13 +138,7 @@ def _clause(sentence: str) -> str:
 
 
 def named(name: str) -> Scene:
-    """Return the scene with this name.
-
-    Raises
-    ------
-    UnknownNameError
-        If there is no such scene. The message suggests known names.
-    """
+    """Return the scene with this name. An unknown name raises UnknownNameError, which suggests known names."""
     if name not in scenes():
         raise UnknownNameError("scene", name, scenes())
     return scenes()[name]

@@ -33,20 +33,9 @@ _FLAGS = ("boolean", "bool")
 class Selection:
     """The part of a sweep that the results page shows. `fitted` adds defaults for the parts that are missing.
 
-    Parameters
-    ----------
-    kept
-        The selected levels of each filtered factor, as text. Other factors have all their levels.
-    rows, columns
-        The factors whose levels are the rows and the columns of the map.
-    shown
-        The outcome in the cells of the map: one of `outcomes`.
-    cell
-        The cell whose runs are listed: the level of its row and the level of its column, as text.
-    page
-        The page of the list of runs, starting at 0.
-    figure
-        The name of the figure to draw.
+    `kept` has the selected levels of each filtered factor, as text. Other factors have all their levels. The map has
+    the factors `rows` and `columns`, and its cells have `shown`, which is one of `outcomes`. `cell` has the levels of
+    the row and the column whose runs are listed, as text. The `page` of this list counts from 0.
 
     Examples
     --------
@@ -74,10 +63,7 @@ class Selection:
     def read(cls, text: str) -> "Selection":
         """Return the selection that an address describes.
 
-        Raises
-        ------
-        InputError
-            If the text is not a valid address, for example because it was cut off or changed by hand.
+        Raises InputError if the text is not a valid address, for example because it was cut off or changed by hand.
         """
         given: dict[str, list[str]] = {}
         for key, value in parse_qsl(text.partition("?")[2], keep_blank_values=True):
@@ -114,10 +100,7 @@ class Selection:
         headline result. If another factor would vary within the cells, it is held at one level. To
         combine several of its levels, name them in `kept`.
 
-        Raises
-        ------
-        InputError
-            If the selection names a factor, level, outcome or figure that the sweep does not have.
+        Raises InputError if the selection names a factor, level, outcome or figure that the sweep does not have.
         """
         levels = {factor: [str(each) for each in given] for factor, given in result.factors.items()}
         for factor, wanted in self.kept.items():

@@ -35,26 +35,12 @@ def serve(
     has already read for the command line. It does not build models that are too large for the browser. It refuses
     requests that other websites send. It asks language models only in the run that the site's allowance names.
 
-    Parameters
-    ----------
-    site
-        The models and results to show.
-    path
-        The page to open first.
-    tell
-        Called with the address of the first page as soon as the server accepts connections.
-    host, port
-        The host name and the port on which the server listens. Port 0 selects any free port.
-    names
-        Other host names that an address may have, such as the name of a proxy. The names and addresses of this machine
-        are always accepted.
-    show
-        Whether to open the page in the user's browser.
+    The names and addresses of this machine are always accepted. `names` adds others, such as the name of a proxy. Port
+    0 selects any free port. `path` is the first page. `tell` gets its address as soon as the server accepts
+    connections, and `show` opens it in the user's browser.
 
-    Raises
-    ------
-    InputError
-        If the extra `browser` is not installed, if the host or port cannot be used, or if a name is not a host name.
+    Raises InputError if the extra `browser` is not installed, if the host or port cannot be used, or if a name is not a
+    host name.
     """
     given = host_names(names)
     with optional("solara", "the browser view needs Solara", "browser"):

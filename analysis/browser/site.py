@@ -21,16 +21,8 @@ __all__ = ["SITE", "Site", "purpose"]
 class Site:
     """The models and results that a server shows.
 
-    Parameters
-    ----------
-    models
-        The models by their names in addresses: all models of the catalogue, and possibly a user's own model.
-    results
-        The results folder, if there is one.
-    schedules
-        The schedules of recorded runs, by the address of the run without a step.
-    allowance
-        The runs that may use a language model.
+    `models` has all models of the catalogue, and possibly a user's own, by their names in addresses. `results` is the
+    results folder. `schedules` has those of recorded runs, by the address of the run without a step.
     """
 
     models: Mapping[str, type[AgreementModel]] = field(default_factory=lambda: models)
@@ -42,10 +34,7 @@ class Site:
     def of(cls, model: str | None, results: Path | None = None) -> "Site":
         """Return a site with all models of the catalogue. `model` can add a model, in a form that `load_model` reads.
 
-        Raises
-        ------
-        InputError
-            If the model does not exist, or if the folder contains no results.
+        Raises InputError if the model does not exist, or if the folder contains no results.
         """
         if results is not None:
             read_manifest(results)
@@ -55,13 +44,7 @@ class Site:
         return cls({**models, name_of(own): own}, results, allowance=Allowance(results))
 
     def model(self, name: str) -> type[AgreementModel]:
-        """Return the model with this name.
-
-        Raises
-        ------
-        UnknownNameError
-            If the site has no such model. The message suggests known names.
-        """
+        """Return the model with this name. An unknown name raises UnknownNameError, which suggests known names."""
         if name not in self.models:
             raise UnknownNameError("model", name, self.models)
         return self.models[name]

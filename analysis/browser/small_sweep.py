@@ -70,20 +70,10 @@ def results_of(kind: type[AgreementModel], runs: pd.DataFrame | None = None) -> 
 class SmallSweep:
     """Runs with the settings of a playback, except for one or two settings with several levels.
 
-    Parameters
-    ----------
-    playback
-        The run that provides the other settings and the seed.
-    varied
-        The levels of each varied setting as text, such as ``{"traitors": "0..4"}``: first the setting of the columns,
-        and then, if there is one, the setting of the rows.
-    replicates
-        The number of runs for each combination.
+    The playback also provides the seed. `varied` has the levels as text, such as ``{"traitors": "0..4"}``: first the
+    setting of the columns, and then that of the rows, if there is one.
 
-    Raises
-    ------
-    InputError
-        If a level or a combination is invalid, or if there are too many runs.
+    Raises InputError if a level or a combination is invalid, or if there are too many runs.
 
     Examples
     --------

@@ -17,15 +17,10 @@ def has_accusations(model: Any) -> bool:
 class Accusations(NamedTuple):
     """All accusations of a run so far, for pictures and pages. Parties are given as nodes.
 
-    Parameters
-    ----------
-    arrows
-        The pairs of an accuser and an accused party, for each kind of accusation that has occurred: `TRUE`, `FALSE`,
-        or `IGNORED` if the rule did not count it. An accusation that was repeated has one pair.
-    banned
-        The parties that are banned now.
-    story
-        One sentence about the first ban of an honest trader, or else about the latest ban; empty without a ban.
+    `arrows` has the pairs of an accuser and an accused party, for each kind of accusation that has occurred: `TRUE`,
+    `FALSE`, or `IGNORED` if the rule did not count it. A repeated accusation has one pair. `banned` has the parties
+    that are banned now. `story` is one sentence about the first ban of an honest trader, or else about the latest ban.
+    It is empty without a ban.
     """
 
     arrows: dict[str, list[tuple[int, int]]]

@@ -20,21 +20,11 @@ Kind = Literal["line", "dashed", "dotted", "band", "bar", "dot", "ring", "diamon
 class Mark(NamedTuple):
     """Some points that have the same meaning.
 
-    Parameters
-    ----------
-    kind
-        How the points are drawn. NaN interrupts a line. Two points are opposite corners of a band. A bar leads from
-        the vertical axis to its point.
-    name
-        The meaning, for the key. Marks without a name are not in the key.
-    points : (k, 2)
-        The coordinates.
-    texts
-        A text next to each point, or no texts.
-    size
-        A factor for the usual width of lines or size of symbols.
-    side
-        The side of the points on which the texts are.
+    `points` has the shape (k, 2). NaN interrupts a line. Two points are opposite corners of a band. A bar leads from
+    the vertical axis to its point.
+
+    The key has only the marks with a `name`. `texts` is empty, or has a text for each point, which is drawn on the
+    given `side`. `size` is a factor for the usual width of lines or size of symbols.
     """
 
     kind: Kind
@@ -120,16 +110,9 @@ def rows(
 ) -> Plot:
     """Return a panel with a bar for each party. Many parties are sorted by their values, and have no names.
 
-    Parameters
-    ----------
-    values : (n,)
-        The lengths of the bars.
-    kinds
-        For each meaning, a colour and whether each party has it, (n,).
-    marks
-        Values for comparison: the kind, the name, the colour and a value for each party, (n,).
-    notes
-        Texts that follow the values of some parties.
+    `values` has the lengths of the bars, (n,). For each meaning, `kinds` has a colour and whether each party has it,
+    (n,). `marks` are for comparison: the kind, the name, the colour and a value for each party, (n,). `notes` follow
+    the values of some parties.
     """
     n, is_named = len(values), len(values) <= NAMED
     shown = np.arange(n)

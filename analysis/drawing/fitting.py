@@ -47,10 +47,7 @@ _BREAKS = re.compile(r"(?<=\w)(?=\()|(?<=[a-z]{2}[-_/])(?=[a-z]{2})")
 def check_place(ax: Any, width: Any) -> None:
     """Check the arguments `ax` and `width` of a call that draws.
 
-    Raises
-    ------
-    InputError
-        If one of them is invalid, or if both are given.
+    Raises InputError if one of them is invalid, or if both are given.
     """
     if ax is not None and not isinstance(ax, Axes):
         raise InputError(f"ax is a {type(ax).__name__}, but it must be one Axes, such as plt.subplots()[1]")

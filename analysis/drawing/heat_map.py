@@ -27,22 +27,10 @@ def heat_map(
 
     The cell in row i and column j has its centre at (j + 0.5, i + 0.5). The default colour map is cividis.
 
-    Parameters
-    ----------
-    values
-        The values that the colours show, (rows, columns). Cells without a value stay empty.
-    ax
-        Axes to draw on.
-    numbers
-        The numbers to write in the cells, (rows, columns). If None, the cells have no numbers.
-    form
-        Format of the numbers, such as ".2f".
-    vmin, vmax
-        The values at the ends of the colour map. By default, these are the smallest and the largest value.
-    undecided
-        The part of each cell's runs that have no value, (rows, columns). It is covered, and the number gets a "?".
-    upper
-        The upper ends of the `numbers`, (rows, columns). A cell with two different ends shows both, and no "?".
+    All tables have the shape (rows, columns). The colours show the `values` from `vmin` to `vmax`, by default from the
+    smallest to the largest. Cells without a value stay empty. The `numbers`, if there are any, have a `form` such as
+    ".2f". `undecided` is the part of each cell's runs that have no value. It is covered, and the number gets a "?".
+    `upper` has the upper ends of the numbers. A cell with two different ends shows both, and no "?".
     """
     known = ~np.isnan(values)
     mesh = ax.pcolormesh(

@@ -28,19 +28,9 @@ def ends_of_run(
 ) -> tuple[Network, DataFrame, DataFrame]:
     """Return the network of the first run in a frame of parties, and the run's rows at its first and last step.
 
-    Parameters
-    ----------
-    parties
-        A frame with the column `party`. If it has several steps or runs, it also needs the columns `step` and `run`.
-    network
-        The run's network. If None, it is built again from the run's `model`, `seed`, `replicate` and settings.
-    asker
-        Name of the figure, for the error message.
-
-    Raises
-    ------
-    InputError
-        If the last step does not have a row for each node.
+    The frame needs the column `party`, and also `step` and `run` if it has several steps or runs. A `network` of None
+    is built again from the run's `model`, `seed`, `replicate` and settings. If the last step does not have a row for
+    each node, an InputError names the figure `asker`.
     """
     if network is None:
         network = rebuild(parties.iloc[0].to_dict()).network

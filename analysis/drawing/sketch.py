@@ -54,12 +54,8 @@ class Text(NamedTuple):
 class Sketch:
     """A diagram.
 
-    Parameters
-    ----------
-    title
-        Up to two short lines that say what happened.
-    key
-        The colour of each meaning. The key also explains the mark of traitors, if the sketch has one.
+    The `title` says what happened, in up to two short lines. `key` has the colour of each meaning. The key also
+    explains the mark of traitors, if the sketch has one.
     """
 
     title: list[str] = field(default_factory=list)

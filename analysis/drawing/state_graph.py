@@ -26,10 +26,7 @@ def save_states(graph: "nx.DiGraph[int]", path: Path | str) -> Path:
     States without decisions are grey, states with one decided value have a colour for this value, and states with
     several decided values are red crosses.
 
-    Raises
-    ------
-    InputError
-        If the suffix is unknown, or if a figure would have more than 2,000 states.
+    Raises InputError if the suffix is unknown, or if a figure would have more than 2,000 states.
     """
     path = Path(path)
     check_format(path)

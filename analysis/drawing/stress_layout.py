@@ -31,10 +31,7 @@ _DENSE = 60  # mean number of neighbours above which the pivots alone are suffic
 def stress_layout(links: csr_array) -> Places:
     """Return positions that depend only on the links, (n, 2). Components are placed side by side.
 
-    Parameters
-    ----------
-    links : (n, n)
-        Symmetric matrix. Each element that is not zero is a link of length one.
+    `links` is a symmetric matrix, (n, n). Each element that is not zero is a link of length one.
     """
     count, component = connected_components(links, directed=False)
     if count == 1:

@@ -101,10 +101,7 @@ _COLOURED = {
 class Page(Figure):
     """A figure that notebooks display, although pyplot does not know it.
 
-    Attributes
-    ----------
-    is_drawing : bool
-        Whether notebooks display vector graphics, which suit charts with many lines and texts.
+    With `is_drawing`, notebooks display vector graphics, which suit charts with many lines and texts.
     """
 
     is_drawing = False
@@ -214,17 +211,8 @@ def ink(background: ColorType) -> str:
 def save(drawn: Figure | Axes, path: str | os.PathLike[str]) -> tuple[Path, Path]:
     """Write a figure as PNG (200 dots per inch) and PDF. Equal figures give identical files.
 
-    Parameters
-    ----------
-    drawn
-        A figure, or any of its Axes.
-    path
-        File name without suffix. A suffix .png or .pdf is ignored. Missing folders are created.
-
-    Returns
-    -------
-    png, pdf
-        Paths of the two files.
+    `drawn` is a figure, or any of its Axes. A suffix .png or .pdf of `path` is ignored, and missing folders are
+    created. The result has the paths of the PNG and the PDF file.
     """
     figure = drawn.get_figure(root=True) if isinstance(drawn, Axes) else drawn
     assert figure is not None, "an Axes that was removed from its figure cannot be saved"

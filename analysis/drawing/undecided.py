@@ -65,14 +65,8 @@ def mark_undecided(
 def cover_cells(ax: Axes, parts: NDArray[np.float64], left: float = 0, lowest: float = 0) -> None:
     """Cover a part of each cell of a map, from its left edge, with the colour of undecided runs.
 
-    Parameters
-    ----------
-    ax
-        Axes with cells of size 1.
-    parts : (rows, columns)
-        The part of each cell, from 0 to 1. NaN counts as 0.
-    left, lowest
-        The smallest coordinates of the first cell.
+    The cells have size 1, and the first one begins at (`left`, `lowest`). `parts` has the shape (rows, columns) and
+    values from 0 to 1. NaN counts as 0.
     """
     for row, column in np.argwhere(parts > 0).tolist():
         width = max(parts[row, column], 0.15)  # a single run stays visible

@@ -73,12 +73,8 @@ def by_setting(
 ) -> Estimates:
     """Return the mean or share of a result for each combination of the levels of some factors.
 
-    An `outcome`, such as paired differences, replaces the values of the runs.
-
-    Raises
-    ------
-    InputError
-        If the runs have no such result, if it has texts, or if no run has a value.
+    An `outcome`, such as paired differences, replaces the values of the runs. Raises InputError if the runs have no
+    such result, if it has texts, or if no run has a value.
     """
     outcome = outcome or outcome_of(runs, name)
     reasons = [marks.any() for kind, marks in outcome.gaps.items() if kind != "missing"]
@@ -113,12 +109,8 @@ def by_setting(
 def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | None = None) -> Estimates:
     """Return the mean of a column of the frame of steps, for each combination of levels and for up to 1,000 steps.
 
-    With `pairs`, the values are the differences between the runs and their partners.
-
-    Raises
-    ------
-    InputError
-        If the steps were not recorded, if the column has texts, or if no run has a value.
+    With `pairs`, the values are the differences between the runs and their partners. Raises InputError if the steps
+    were not recorded, if the column has texts, or if no run has a value.
     """
     runs = result.runs
     steps = reporter_means(result) if name in reporters(result) else result.steps_with([name])

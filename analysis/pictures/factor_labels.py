@@ -21,17 +21,12 @@ def factor_labels(result: Result, factor: str) -> dict[Any, str]:
     """Return a label for each level of a factor. The keys are the levels as the frame of runs has them.
 
     The text of a level omits parameters that have their default. Its label has each parameter that the text of any
-    level has. Different levels have different labels.
+    level has. Different levels have different labels. An unknown factor raises InputError.
 
     >>> from accord import sweep
     >>> result = sweep("averaging", {"network": ["complete(n=10)", "ring(n=10)", "petersen"]})
     >>> factor_labels(result, "network")
     {'complete': 'complete(n=10)', 'ring(n=10)': 'ring(n=10)', 'petersen': 'petersen'}
-
-    Raises
-    ------
-    InputError
-        If the sweep has no such factor.
     """
     if factor not in result.factors:
         raise UnknownNameError("factor", factor, list(result.factors))

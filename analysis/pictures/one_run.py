@@ -71,10 +71,7 @@ def picture(model: Any, *, width: float | None = None, panel: int | None = None)
 def picture_on(ax: Axes, model: Any, panel: int | None = None) -> Axes:
     """Draw the only panel of a run's picture, or the one with the number `panel`, on the given Axes.
 
-    Raises
-    ------
-    InputError
-        If the picture has two panels and none is chosen, or if the Axes are too low for a sequence chart.
+    Raises InputError if the picture has two panels and none is chosen, or if the Axes are too low for a sequence chart.
     """
     panels = _chosen(model, panel)
     if len(panels) > 1:

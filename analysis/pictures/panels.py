@@ -108,18 +108,9 @@ def colours(hue: Factor | None, options: Mapping[str, Any]) -> list[Any]:
 class Panels(sns.FacetGrid):
     """Seaborn's grid with a fixed width. Its legend is below the panels, and its layout follows later changes.
 
-    Parameters
-    ----------
-    data
-        The table of the picture.
-    factors
-        The first factor has the columns, and the second one the rows. More factors have one sequence of panels.
-    width
-        Width in inches. By default, it depends on the number of panels.
-    options
-        Some of `GRID_OPTIONS`.
-    needed
-        Width in inches that a panel needs for the names on its horizontal axis.
+    The first factor has the columns, and the second one the rows. More factors have one sequence of panels. `options`
+    has some of `GRID_OPTIONS`. The `width` is in inches, and by default depends on the number of panels. A panel needs
+    `needed` inches for the names on its horizontal axis.
     """
 
     def __init__(

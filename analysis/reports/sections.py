@@ -34,18 +34,9 @@ _LONG = 1_000  # length of an answer that lists the points of a sample, and is t
 class Section(NamedTuple):
     """The section of a report about one measure or figure.
 
-    Parameters
-    ----------
-    lines
-        The text.
-    table, digest
-        The complete table of a measure, and the one that readers see; None if the measure failed.
-    answer
-        The answer of a user's measure in its own words.
-    failures
-        For a check against theory, the number of rows that contradict it; None for other sections.
-    is_drawn
-        Whether this is a figure that could be drawn.
+    `table` is the complete table of a measure, and `digest` is the one that readers see. Both are None if the measure
+    failed. `answer` has the own words of a user's measure. `failures` is the number of rows that contradict theory, or
+    None if the section is no such check. `is_drawn` marks a figure that could be drawn.
     """
 
     lines: list[str]

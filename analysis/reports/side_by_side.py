@@ -23,14 +23,8 @@ def side_by_side(tasks: Sequence[Callable[[], T]], workers: int) -> list[T]:
     """Call functions without arguments, and return their results in the same order.
 
     Up to `workers` processes share the work. If the current process cannot be copied, it calls the functions one after
-    the other.
-
-    Parameters
-    ----------
-    tasks
-        The functions. It must be possible to pickle their results and their exceptions.
-    workers
-        Largest number of processes. With 1, the current process does everything.
+    the other. It also does so with one worker. It must be possible to pickle the results and the exceptions of the
+    functions.
     """
     workers = min(workers, len(tasks))
     if workers < 2 or not copyable():

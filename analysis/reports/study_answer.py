@@ -24,10 +24,7 @@ __all__ = ["columns_of", "filled"]
 def filled(answer: Answer, result: Result, tables: Mapping[str, pd.DataFrame]) -> str:
     """Return the text of an answer with its numbers. `tables` has the tables of the study's measures.
 
-    Raises
-    ------
-    InputError
-        If a cell is missing, or the cells do not meet the answer's condition.
+    Raises InputError if a cell is missing, or the cells do not meet the answer's condition.
     """
     found = {name: _found(name, cell, _table(cell, result, tables)) for name, cell in answer.cells.items()}
     if not _true_rows(answer.holds, pd.DataFrame([{name: ends[0] for name, ends in found.items()}])).all():

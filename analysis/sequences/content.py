@@ -13,18 +13,9 @@ __all__ = ["Content"]
 class Content:
     """The lines, parties and notes of a sequence chart.
 
-    Parameters
-    ----------
-    lines
-        The lines, in order.
-    parties, traitors
-        The parties that have a lifeline, and the traitors.
-    notes
-        How to read the chart, and what it does not show.
-    title
-        The violated properties, or "No property violated". Only the figure shows this title, above the chart.
-    labels
-        The labels of parties. A party without a label is shown by its number.
+    `parties` are those that have a lifeline. A party without a label is shown by its number. The `notes` say how to
+    read the chart, and what it does not show. The `title` has the violated properties, or "No property violated". Only
+    the figure shows it, above the chart.
     """
 
     lines: tuple[Line, ...]

@@ -77,12 +77,8 @@ class Line(NamedTuple):
 def lines_of(run: Any, lost: bool) -> tuple[Line, ...]:
     """Return the lines of a run that records its messages.
 
-    Parameters
-    ----------
-    run
-        A model with the attribute `simulation`.
-    lost
-        Whether to include messages that never arrived. The run must then follow a schedule.
+    The run needs the attribute `simulation`. `lost` includes messages that never arrived. The run must then follow a
+    schedule.
     """
     missing = _lost(run) if lost else {}
     choices = (each for each in run.simulation.trace if isinstance(each, Choice))

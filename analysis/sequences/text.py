@@ -41,15 +41,7 @@ _KEY = {
 
 
 class Page:
-    """A chart as text, row by row.
-
-    Parameters
-    ----------
-    chart
-        The chart to draw.
-    width
-        Characters per line. A chart with many lifelines can be wider.
-    """
+    """A chart as text, row by row. A line has `width` characters. A chart with many lifelines can be wider."""
 
     def __init__(self, chart: Content, width: int) -> None:
         self.chart, self.width = chart, width

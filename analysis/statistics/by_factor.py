@@ -59,6 +59,9 @@ def suits(result: "Result", table: pd.DataFrame) -> bool:
 def by_factor(table: pd.DataFrame, control: Mapping[str, Any] = MappingProxyType({})) -> pd.DataFrame:
     """Return a summary with a row for each level of each factor. Many numbers are combined to four ranges.
 
+    `table` has one row for each point: the factors, `runs`, and the mean or share of each quantity. `control` has the
+    level of each factor of the control. Control points count only in the rows of these factors.
+
     >>> table = pd.DataFrame({"rule": ["a", "b"] * 8, "x": range(16), "runs": 1, "failed": 0, "solved": [1.0, 0.5] * 8})
     >>> by_factor(table)
       factor    levels  points  runs  failed  solved
@@ -68,13 +71,6 @@ def by_factor(table: pd.DataFrame, control: Mapping[str, Any] = MappingProxyType
     3      x    4 to 7       4     4       0    0.75
     4      x   8 to 11       4     4       0    0.75
     5      x  12 to 15       4     4       0    0.75
-
-    Parameters
-    ----------
-    table
-        A summary with one row for each point: the factors, `runs`, and the mean or share of each quantity.
-    control
-        The level of each factor of the control. Control points count only in the rows of these factors.
     """
     rows = []
     # the mean of ranges is a range, and the mean of lower bounds is a lower bound

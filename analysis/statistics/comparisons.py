@@ -25,18 +25,9 @@ def significant(
 ) -> NDArray[np.bool_]:
     """Return for each row of a table whether a value differs significantly from its expected range.
 
-    The level is 5 %, with Holm's correction for the number of rows.
-
-    Parameters
-    ----------
-    summary
-        Function that returns the table for a confidence level. `accord.analysis.statistics.summary.summarise` computes
-        such tables.
-    name
-        Name of the value. The ends of its interval are in the columns `name_low` and `name_high`. A value without an
-        interval never differs.
-    least, greatest
-        The expected range of each row. Both are equal if a single value is expected.
+    The level is 5 %, with Holm's correction for the number of rows. `summary` returns the table for a confidence level,
+    as `summarise` computes it. The interval of the value is in the columns `name_low` and `name_high`. A value without
+    an interval never differs. The expected range of each row is from `least` to `greatest`, which can be equal.
 
     Examples
     --------

@@ -24,16 +24,9 @@ def digest_of(
 ) -> DataFrame:
     """Return some values of a summary, with readable levels, and without the settings that all rows share.
 
-    Parameters
-    ----------
-    table
-        A summary.
-    values
-        Its columns. They keep their intervals, upper ends and gaps.
-    across
-        A setting whose levels become the columns. The digest then has only the first value, without intervals.
-    keep
-        A setting that stays even if all rows share it. The first setting always stays.
+    The columns in `values` keep their intervals, upper ends and gaps. The levels of the setting `across` become the
+    columns. The digest then has only the first value, without intervals. The first setting and the setting `keep` stay
+    even if all rows share them.
 
     Examples
     --------

@@ -25,20 +25,9 @@ _GROUPS = 4  # number of ranges that replace the levels of a factor with more nu
 def effects(runs: pd.DataFrame, factors: Sequence[str], outcomes: Mapping[str, Any]) -> pd.DataFrame:
     """Return the effect of each factor on each outcome, the strongest first.
 
-    Parameters
-    ----------
-    runs
-        The finished runs.
-    factors
-        The factors with several levels.
-    outcomes
-        The values of each outcome, by name, with the index of `runs`.
-
-    Returns
-    -------
-    DataFrame
-        `outcome`, `factor`, the share that the factor `explains`, and the smallest and the largest mean over its levels
-        (`least`, `most`) with these levels (`least_at`, `most_at`).
+    `runs` are the finished runs, and `factors` are those with several levels. The `outcomes` have the index of `runs`.
+    The result has the columns `outcome` and `factor`, the share that the factor `explains`, and the smallest and the
+    largest mean over its levels (`least`, `most`) with these levels (`least_at`, `most_at`).
 
     Examples
     --------

@@ -118,16 +118,12 @@ def held(runs: pd.DataFrame, *properties: str, fails: Marks | None = None) -> Ou
 def outcome_of(runs: pd.DataFrame, name: str, *, as_stored: bool = False) -> Outcome:
     """Return a property, a column with numbers, or one of `quantities`, under the rule of this module.
 
-    With `as_stored`, the agreement of a negotiation without a deal stays inconclusive.
+    With `as_stored`, the agreement of a negotiation without a deal stays inconclusive. Raises InputError if the runs
+    have no such result, or if it has texts.
 
     >>> runs = pd.DataFrame({"termination": ["held", "inconclusive"], "steps": [3, 9]})
     >>> outcome_of(runs, "steps").gaps["unfinished"].tolist()
     [False, True]
-
-    Raises
-    ------
-    InputError
-        If the runs have no such result, or if it has texts.
     """
     if not as_stored and (name == "agreement" or name in quantities):
         runs = with_failed_negotiations(runs)
@@ -174,16 +170,8 @@ def at_steps(steps: pd.DataFrame, runs: pd.DataFrame, column: str, wanted: Array
 
     A run that ended keeps its last value. A run that was cut has NaN at later steps, and a failed run at all steps.
 
-    Parameters
-    ----------
-    steps
-        The frame of steps, sorted by run and step. A step that it lacks has the value of the step before.
-    runs
-        Some rows of the frame of runs.
-    column
-        A column of `steps`.
-    wanted : (k,)
-        The numbers of the steps.
+    The frame `steps` must be sorted by run and step. A step that it lacks has the value of the step before. `runs` has
+    some rows of the frame of runs, and `wanted` has the numbers of the steps, (k,).
 
     Examples
     --------

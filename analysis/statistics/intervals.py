@@ -35,20 +35,9 @@ def mean_interval(totals: ArrayLike, counts: ArrayLike = 1, confidence: float = 
     For normal values, the interval has the stated coverage for any number of observations. For skewed values, it covers
     less: 88 % for 5 and 93 % for 30 exponential values, instead of 95 %.
 
-    Parameters
-    ----------
-    totals : (n,)
-        The value of each observation, or the sum of its values if it has several. The order does not matter.
-    counts : (n,)
-        Number of values of each observation. The mean is ``sum(totals) / sum(counts)``.
-    confidence
-        Confidence level, between 0 and 1.
-
-    Returns
-    -------
-    low, high
-        Ends of the interval. Both are NaN if there are fewer than two observations, if all observations have the same
-        mean (total divided by count), or if a value is infinite or NaN.
+    `totals` has the sum of the values of each observation, and `counts` has their number. Both have the shape (n,), in
+    any order. The mean is ``sum(totals) / sum(counts)``. Both ends are NaN if there are fewer than two observations, if
+    all observations have the same mean, or if a value is infinite or NaN.
 
     Examples
     --------
@@ -92,24 +81,11 @@ def share_interval(
 ) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
     """Return Clopper and Pearson's intervals for shares of independent trials [2]_.
 
-    Their coverage is never less than the confidence level, whatever the share and the number of trials.
+    Their coverage is never less than the confidence level, whatever the share and the number of trials. The result has
+    the lower and the upper ends, in the shape to which `successes` and `trials` broadcast. Without trials, the interval
+    is (0, 1).
 
-    Parameters
-    ----------
-    successes, trials
-        Numbers with 0 <= successes <= trials, in shapes that broadcast. Without trials, the interval is (0, 1).
-    confidence
-        Confidence level, between 0 and 1.
-
-    Returns
-    -------
-    low, high
-        Lower and upper ends of the intervals, in the common shape of the inputs.
-
-    Raises
-    ------
-    InputError
-        If the successes or the confidence level are out of bounds.
+    Raises InputError unless 0 <= successes <= trials and the confidence level is between 0 and 1.
 
     Examples
     --------
@@ -136,17 +112,8 @@ def stratified(
     `share` is the share of successes, and `low` is the lower end of its exact interval. The upper end is computed in
     the same way.
 
-    Parameters
-    ----------
-    successes, trials, weights : (n,)
-        Successes, trials and weight of each stratum. Weights must not be negative.
-    confidence
-        Confidence level, between 0 and 1.
-
-    Returns
-    -------
-    share, low, high
-        The weighted sum and the ends of its interval; NaN if a stratum with a positive weight has no trials.
+    The arrays have one entry for each stratum. Weights must not be negative. The result has the sum, the lower end and
+    the upper end. They are NaN if a stratum with a positive weight has no trials.
 
     Examples
     --------

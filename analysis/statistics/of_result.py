@@ -22,16 +22,9 @@ __all__ = ["Pairs", "column_names", "pairs_against", "pairs_of", "summary_of", "
 class Pairs(NamedTuple):
     """The runs of a sweep that are compared with a baseline. Partners have the same random numbers.
 
-    Parameters
-    ----------
-    factors
-        The factors in which partners can differ: those that define the baseline, and those of which it has one level.
-    shared
-        The factors whose levels partners share.
-    is_baseline
-        For each run, whether it belongs to the baseline.
-    treated, partners
-        The positions of all other runs, and of their partners; -1 if a run has no partner.
+    Partners can differ in the `factors`: those that define the baseline, and those of which it has one level. They have
+    the same levels of the factors in `shared`. `is_baseline` has an entry for each run. `treated` has the positions of
+    all other runs, and `partners` has those of their partners, or -1 if a run has none.
     """
 
     factors: list[str]

@@ -229,19 +229,12 @@ def factors(
     """Return the columns to group runs by, so that no group has runs with different settings.
 
     These are the columns in `always`, followed by every other setting with several levels. If the model is unknown, all
-    columns before `replicate` count as settings.
+    columns before `replicate` count as settings. The frame comes from `accord.analysis.runs.scenarios.described`. The
+    columns in `always` need not be settings.
 
-    Parameters
-    ----------
-    runs
-        One row for each run, from `accord.analysis.runs.scenarios.described`.
-    always
-        Columns that are always included. They need not be settings.
-    named
-        Settings that the columns in `always` describe, such as `channel` if `stable_from` is included. They are left
-        out unless this would pool different levels. The same applies to limits of the simulation, such as `max_steps`.
-    pooled
-        Settings that are left out, because the table summarises their levels.
+    `named` has settings that these columns describe, such as `channel` if `stable_from` is included. They are left out
+    unless this would pool different levels. The same applies to limits of the simulation, such as `max_steps`. The
+    settings in `pooled` are left out, because the table summarises their levels.
 
     Examples
     --------

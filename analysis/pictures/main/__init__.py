@@ -26,15 +26,9 @@ Paint = Callable[[Axes, Any], None]
 class MainPicture:
     """The picture of a model.
 
-    Parameters
-    ----------
-    model
-        The name of the model. The picture also shows its subclasses. If the name is empty, only `panels` decides.
-    panels
-        A function that returns one or two panels for a run, the most telling one first. It returns no panel if the
-        picture cannot show the run.
-    scale
-        A function that returns the factors for the usual width and height of a run's figure.
+    The picture shows the model with the name `model`, and its subclasses. If the name is empty, only `panels` decides.
+    `panels` returns one or two panels for a run, the most telling one first, or none if it cannot show the run. `scale`
+    returns the factors for the usual width and height of a run's figure.
     """
 
     model: str

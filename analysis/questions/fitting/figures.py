@@ -32,14 +32,8 @@ _DENSITY = LinearSegmentedColormap.from_list("density", ["#ffffff", BLUE, "#0030
 def posterior_figure(posterior: pd.DataFrame, ranges: Mapping[str, Range], table: pd.DataFrame) -> Figure:
     """Draw the posterior of each parameter over its prior, and the posterior of each pair of parameters.
 
-    Parameters
-    ----------
-    posterior
-        Draws of equal weight, with a column for each parameter.
-    ranges
-        The range of each parameter. The axes show the whole ranges.
-    table
-        The `median` of each `parameter`, and the ends `low` and `high` of its interval.
+    `posterior` has draws of equal weight, with a column for each parameter. The axes show the whole `ranges`. `table`
+    has the `median` of each `parameter`, and the ends `low` and `high` of its interval.
     """
     rows = table.to_dict("records")
     names = [row["parameter"] for row in rows]
@@ -142,13 +136,8 @@ def check_figure(check: pd.DataFrame, observed: Observed) -> Figure:
     Each column has a panel. Its steps are on the horizontal axis, in one panel for each condition. Columns without
     steps have the conditions on this axis.
 
-    Parameters
-    ----------
-    check
-        One row for each condition and `statistic`, with the `observed` mean, the `predicted` value, and the ends `low`
-        and `high` of its 95 % range.
-    observed
-        The data. Their groups are drawn as dots.
+    `check` has one row for each condition and `statistic`, with the `observed` mean, the `predicted` value, and the
+    ends `low` and `high` of its 95 % range. The groups of the data are drawn as dots.
     """
     parts = check["statistic"].str.extract(r"^(.*?)(?:@(\d+))?$")
     varying = [name for name in observed.conditions if observed.frame[name].nunique() > 1]

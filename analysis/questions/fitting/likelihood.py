@@ -35,10 +35,7 @@ _MANY = 50  # number of statistics from which one triangular system after the ot
 class Prediction(NamedTuple):
     """The distribution of the observed means at several places.
 
-    Parameters
-    ----------
-    mean : (places, statistics)
-    covariance : (places, statistics, statistics)
+    `mean` has the shape (places, statistics), and `covariance` has (places, statistics, statistics).
     """
 
     mean: Floats

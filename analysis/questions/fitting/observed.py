@@ -110,23 +110,11 @@ def read_observed(
 ) -> Observed:
     """Read observed data, and check them against the columns of a model.
 
-    Parameters
-    ----------
-    data
-        A DataFrame, or the path of a table, or a form such as ``file(path=sessions.xlsx, sheet=2)``.
-    model
-        The class of the model. A Mesa model declares no columns, so every unknown name counts as a statistic.
-    ignore
-        Columns to leave out.
-    own
-        Names of statistics that a function of the user computes.
-    sheet, where
-        The sheet of a workbook, and a condition that chooses rows.
+    `data` is a DataFrame, the path of a table, or a form such as ``file(path=sessions.xlsx, sheet=2)``. The condition
+    `where` chooses rows, and `ignore` leaves out columns. `own` names the statistics that a function of the user
+    computes. A Mesa model declares no columns, so every unknown name counts as a statistic.
 
-    Raises
-    ------
-    InputError
-        If a column is unknown, a cell is no number, a condition is empty, or a group occurs twice.
+    Raises InputError if a column is unknown, a cell is no number, a condition is empty, or a group occurs twice.
 
     Examples
     --------

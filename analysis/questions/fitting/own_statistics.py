@@ -35,10 +35,7 @@ class OwnStatistics:
     ) -> Self:
         """Return the statistics of a function. Two runs in the middle of the ranges show their names.
 
-        Raises
-        ------
-        InputError
-            If `function` is no function, or does not return numbers for each run.
+        Raises InputError if `function` is no function, or does not return numbers for each run.
         """
         if not callable(function):
             raise InputError(

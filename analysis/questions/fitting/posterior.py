@@ -24,11 +24,8 @@ _WIDER = 2.0  # a proposal has this multiple of the variance of the places that 
 class Posterior(NamedTuple):
     """Weighted places.
 
-    Parameters
-    ----------
-    places : (places, parameters)
-    log_likelihood, log_density : (places,)
-        The likelihood at each place, and the expected number of places in a unit of volume there.
+    `places` has the shape (places, parameters). `log_likelihood` and `log_density` have one value for each place. The
+    density is the expected number of places in a unit of volume there.
 
     Examples
     --------

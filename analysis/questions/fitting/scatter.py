@@ -16,16 +16,9 @@ _NEIGHBOURS = 12  # points that are pooled for a variance
 class Scatter:
     """The covariance of the statistics of one run, at each place of the unit cube.
 
-    Parameters
-    ----------
-    places : (points, parameters)
-    values : (points, replicates, statistics)
-        NaN if a run lacks a statistic.
-
-    Attributes
-    ----------
-    counts, means : (points, statistics)
-        The number of runs that have each statistic, and their mean.
+    `places` has the shape (points, parameters). `values` has (points, replicates, statistics), with NaN if a run lacks
+    a statistic. `counts` and `means` are the number of runs that have each statistic and their mean,
+    (points, statistics).
 
     Examples
     --------

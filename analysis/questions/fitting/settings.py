@@ -24,12 +24,7 @@ _MOST_PARAMETERS = 6
 class Setting:
     """The parameters of a model, of which some are free.
 
-    Parameters
-    ----------
-    name
-        What distinguishes the setting from the competing ones.
-    ranges
-        The range of each parameter. That of a fixed parameter has one value.
+    The `name` distinguishes the setting from the competing ones. The range of a fixed parameter has one value.
     """
 
     name: str
@@ -71,17 +66,9 @@ def settings_of(
 ) -> list[Setting]:
     """Return the first setting and the competing ones.
 
-    Parameters
-    ----------
-    model, parameters, against
-        As in `fit`.
-    condition
-        The parameters that the data set, with the values of one group.
-
-    Raises
-    ------
-    InputError
-        If a range is invalid or has no numbers, if the data set a parameter, too, or if two settings are equal.
+    `condition` has the parameters that the data set, with the values of one group. `fit` explains the other arguments.
+    Raises InputError if a range is invalid or has no numbers, if the data set a parameter, too, or if two settings are
+    equal.
 
     Examples
     --------

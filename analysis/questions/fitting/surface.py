@@ -25,18 +25,9 @@ _LEVEL = 10.0  # prior variance of the constant that the surface varies around
 class Surface:
     """The mean of one statistic at each place of the unit cube.
 
-    Parameters
-    ----------
-    places : (points, parameters)
-    means : (points,)
-        The mean of the runs at each place.
-    noise : (points,)
-        The variance of each of these means.
-
-    Attributes
-    ----------
-    errors : (points,)
-        The error with which the other points predict each point, in standard deviations.
+    `places` has the shape (points, parameters). For each point, `means` has the mean of its runs, and `noise` has the
+    variance of this mean. The attribute `errors` has the error with which the other points predict each point, in
+    standard deviations.
 
     Examples
     --------

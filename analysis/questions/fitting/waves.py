@@ -50,12 +50,7 @@ _ROUGH, _PRECISE = 50, 1000  # effective draws of the posterior between the wave
 class Condition(NamedTuple):
     """The observed groups that have the same parameters.
 
-    Parameters
-    ----------
-    parameters
-        The values that the data set.
-    groups : (groups, statistics)
-        NaN for an empty cell.
+    The data set the `parameters`. `groups` has the shape (groups, statistics), with NaN for an empty cell.
     """
 
     parameters: Mapping[str, Any]
@@ -112,18 +107,9 @@ class Explored(NamedTuple):
 class Waves:
     """What the waves of all settings share.
 
-    Parameters
-    ----------
-    model, runs, seed, folder, workers, time_limit, error
-        As in `fit`.
-    conditions
-        The observed groups.
-    names, record
-        The statistics, and the details of the runs that they need.
-    measure
-        A function that returns the statistics of each run.
-    count
-        A function that returns the tally of the runs for each statistic of the model.
+    `names` are the statistics, and `record` has the details of the runs that they need. `measure` returns the
+    statistics of each run. `count` returns the tally of the runs for each statistic of the model. `conditions` has the
+    observed groups. `fit` explains the other fields.
     """
 
     model: type[AgreementModel]
