@@ -57,17 +57,12 @@ _RANGE_KEYS = {"from", "to", "step", "num"}
 def levels(given: Any, factor: str = "levels", *, distinct: bool = True) -> tuple[Any, ...]:
     """Return the levels of a factor as a tuple.
 
-    Parameters
-    ----------
-    given
-        A list, tuple, range, array or series of levels. A range can also be a text ("0..4", or "0..1..0.25" with the
-        step 0.25), or a mapping with `from`, `to`, and either `step` or `num`, the number of levels. The step is 1 by
-        default if both ends are whole numbers, and required otherwise. The end is a level if a step reaches it. Any
-        other value is the only level of the factor.
-    factor
-        The name of the factor, for error messages.
-    distinct
-        Whether to raise InputError if a level occurs twice.
+    `given` is a list, tuple, range, array or series. A range can also be a text ("0..4", or "0..1..0.25" with the step
+    0.25), or a mapping with `from`, `to`, and either `step` or `num`, the number of levels. The step is 1 by default if
+    both ends are whole numbers, and required otherwise. The end is a level if a step reaches it. Any other value is the
+    only level of the factor.
+
+    With `distinct`, a level that occurs twice raises InputError. Error messages name the `factor`.
 
     Examples
     --------

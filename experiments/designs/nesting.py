@@ -28,25 +28,16 @@ def nested(
     A nested factor with a dot changes a part. The sizes 8 and 16 of a ring become the networks ``ring(n=8)`` and
     ``ring(n=16)``.
 
+    All points have the `factors`, and each combination of their levels is a point. For each condition, `inner` has the
+    levels of the factors that are nested under it. A condition has the syntax of `where`, and can use the factors above
+    it. The scenario of the model has the defaults.
+
+    Raises InputError if a condition is invalid or never true, or if two conditions set the same factor at a point.
+
     >>> from accord.models import Averaging
     >>> levels = nested(Averaging, {"network": ["karate", "ring"]}, {"network == 'ring'": {"network.n": [8, 16]}})
     >>> [str(each) for each in levels["network"]]
     ['karate', 'ring(n=8)', 'ring(n=16)']
-
-    Parameters
-    ----------
-    model
-        The model, whose scenario has the defaults.
-    factors
-        The levels of the factors that all points have. Each combination is a point.
-    inner
-        For each condition, the levels of the factors that are nested under it. A condition has the syntax of `where`.
-        It can use the factors above it.
-
-    Raises
-    ------
-    InputError
-        If a condition is invalid or never true, or if two conditions set the same factor at a point.
     """
     whole = grid({factor: _parts(model, factor, each) for factor, each in grid(factors).levels.items()})
     points = [whole.point(number) for number in range(_checked(len(whole)))]

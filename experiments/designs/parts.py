@@ -21,16 +21,11 @@ _ENOUGH: Final = 4  # points for each part, so that all parts take about the sam
 class Part:
     """One of several parts of a sweep, which take about the same time.
 
+    Parts are numbered from 1.
+
     >>> part = Part.of("3/40")
     >>> str(part), part.folder
     ('3/40', 'part-03-of-40')
-
-    Parameters
-    ----------
-    number
-        The number of the part, from 1.
-    of_how_many
-        The number of parts.
     """
 
     number: int
@@ -40,10 +35,7 @@ class Part:
     def of(cls, given: Any) -> Self:
         """Return the part that a text such as "3/40" or a pair of numbers describes.
 
-        Raises
-        ------
-        InputError
-            If the part has another form, or does not exist.
+        Raises InputError if the part has another form, or does not exist.
         """
         text = "/".join(map(str, given)) if isinstance(given, list | tuple) else str(given)
         match = _FORM.fullmatch(text)
@@ -90,10 +82,7 @@ class Part:
 class Needed:
     """The first replicates of each point, if points need different numbers of them.
 
-    Parameters
-    ----------
-    replicates
-        Number of replicates by point.
+    `replicates` has their number by point.
     """
 
     replicates: tuple[int, ...]

@@ -64,10 +64,7 @@ def planned(
 ) -> Plan:
     """Return the plan for a user's arguments, which `accord.sweep` documents.
 
-    Raises
-    ------
-    InputError
-        If an argument is invalid. No run has started then.
+    An invalid argument raises InputError before any run starts.
     """
     for name, given in (("control", control), ("nested", nested)):
         if given is not None and not isinstance(given, Mapping):

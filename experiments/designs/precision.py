@@ -40,15 +40,11 @@ _MOST: Final = 1_000
 class Precision:
     """When a sweep has enough replicates.
 
+    For each outcome, `widths` has the largest width of the 95 % interval of its mean. Each point has `first` replicates
+    in the first round, and never more than `most`.
+
     >>> Precision.of({"steps": 0.5}, 10, 200).rounds
     (10, 20, 40, 80, 160, 200)
-
-    Parameters
-    ----------
-    widths
-        For each outcome, the largest width of the 95 % interval of its mean.
-    first, most
-        Number of replicates at each point in the first round, and the largest number.
     """
 
     widths: Mapping[str, float]
@@ -59,10 +55,7 @@ class Precision:
     def of(cls, widths: Any, first: int, most: int | None = None) -> Self:
         """Return the precision for a user's arguments.
 
-        Raises
-        ------
-        InputError
-            If a width is not a positive number, or the numbers of replicates are invalid.
+        Raises InputError if a width is not a positive number, or the numbers of replicates are invalid.
         """
         if not isinstance(widths, Mapping) or not widths:
             raise InputError(
@@ -103,14 +96,8 @@ class Precision:
     ) -> NDArray[np.int64]:
         """Return the number of replicates that each point needs.
 
-        Parameters
-        ----------
-        runs
-            The frame of runs.
-        points
-            The point of each run.
-        done : (points,)
-            Number of finished replicates at each point. A point that has enough keeps its number.
+        `points` has the point of each run, and `done` has the number of finished replicates at each point. A point that
+        has enough keeps its number.
         """
         rounds = np.array(self.rounds)
         place = np.searchsorted(rounds, np.minimum(done, self.most))
@@ -154,16 +141,9 @@ def intervals(
 ) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
     """Return the lower and upper limits of the mean at each point.
 
-    Parameters
-    ----------
-    values
-        One value for each run. Booleans have exact intervals for their share. Missing values are ignored.
-    points
-        The point of each run.
-    size
-        Number of points. A point with fewer than two values has the limits -inf and inf.
-    rounds
-        Number of rounds after which the intervals are computed.
+    `values` and `points` have one entry for each run. Booleans have exact intervals for their share, and missing values
+    are ignored. There are `size` points. One with fewer than two values has the limits -inf and inf. `rounds` is the
+    number of rounds after which the intervals are computed.
     """
     error = _ERROR / rounds
     groups = values.astype("float64").groupby(points)

@@ -32,16 +32,9 @@ def rounded(
 ) -> Design:
     """Return the design of a sample, with the values that the model really runs.
 
-    Parameters
-    ----------
-    model
-        The model, whose scenario names the steps.
-    columns
-        The level of each factor at each point, or its only level.
-    ranges
-        The range from which each factor was drawn; None or missing for a factor with listed levels.
-    design
-        A function that makes a design of such columns.
+    The scenario of the model names the steps. `columns` has the level of each factor at each point, or its only level.
+    `design` makes a design of such columns. `ranges` has the range from which each factor was drawn. It is None or
+    missing for a factor with listed levels.
 
     Examples
     --------

@@ -58,15 +58,8 @@ METHODS: dict[str, Callable[[np.random.Generator, int, int], NDArray[np.float64]
 class Range:
     """All numbers between two ends, or all whole numbers from `low` to `high`.
 
-    Parameters
-    ----------
-    low, high
-        The ends of the range.
-    is_log
-        Whether the logarithms of the numbers are spread evenly. The range from 1 to 10 then has as many points as the
-        range from 10 to 100.
-    is_whole
-        Whether the range has only whole numbers.
+    With `is_log`, the logarithms of the numbers are spread evenly. The range from 1 to 10 then has as many points as
+    the range from 10 to 100.
     """
 
     low: float
@@ -101,24 +94,13 @@ def read_range(factor: str, given: Any, is_whole: bool | None = None) -> Range |
     """Return the range that a user wrote for a factor; None if the user listed levels.
 
     A range is a text ("0.1..0.9", or "1..1000..log" on a logarithmic scale), or a mapping with `from`, `to` and
-    optionally ``scale="log"``. A range with a step or a number of levels is a list of levels.
+    optionally ``scale="log"``. A range with a step or a number of levels is a list of levels. If `is_whole` is None,
+    the factor takes only whole numbers if both ends are whole.
+
+    An InputError names the `factor` if the range is reversed, or its ends do not fit to its scale.
 
     >>> read_range("epsilon", "0.1..0.9"), read_range("traitors", "0..4..1"), read_range("rule", ["linear", "median"])
     (Range(low=0.1, high=0.9, is_log=False, is_whole=False), None, None)
-
-    Parameters
-    ----------
-    factor
-        The name of the factor, for error messages.
-    given
-        The range.
-    is_whole
-        Whether the factor takes only whole numbers. If it is None, this is true if both ends are whole numbers.
-
-    Raises
-    ------
-    InputError
-        If the range is reversed, or its ends do not fit to its scale.
     """
     if isinstance(given, str):
         match = _ENDS.fullmatch(given)
@@ -166,28 +148,14 @@ def sampled(
 ) -> dict[str, tuple[Any, ...]]:
     """Return the levels of each factor at the points of a sample.
 
-    Factors with a single level have only this level.
+    Factors with a single level have only this level. Each factor has a range (see `read_range`) or a list of equally
+    likely levels. `method` is a name in `METHODS`. `whole` says whether a factor takes only whole numbers. It is None
+    or missing if this is unknown.
+
+    Raises InputError if the number of points, a range or a list of levels is invalid.
 
     >>> sampled({"epsilon": "0.1..0.5", "rule": ["linear", "median"], "network": "ring"}, 2, "sobol", seed=1)
     {'epsilon': (0.21..., 0.33...), 'rule': ('linear', 'median'), 'network': ('ring',)}
-
-    Parameters
-    ----------
-    factors
-        For each factor, a range (see `read_range`) or a list of levels. Each level of a list is equally likely.
-    points
-        Number of points.
-    method
-        A name in `METHODS`.
-    seed
-        The seed of the sample.
-    whole
-        For each factor, whether it takes only whole numbers; None or missing if this is unknown.
-
-    Raises
-    ------
-    InputError
-        If the number of points, a range or a list of levels is invalid.
     """
     if points is None:
         raise InputError(f"design={quoted(method)} needs the number of points, such as points=64")

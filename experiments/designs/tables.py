@@ -75,19 +75,12 @@ def tabulated(
 ) -> Points:
     """Return the levels of each factor at the points of a table. The columns of the table are the factors.
 
-    Parameters
-    ----------
-    table
-        A DataFrame, the path of a file, or a form such as ``file(path=points.xlsx, sheet=2)``. `docs/tables.md` has the
-        rules for all tables.
-    factors
-        The names of the parameters that a model has. A column can also name a parameter of a part, such as "network.n".
+    `table` is a DataFrame, the path of a file, or a form such as ``file(path=points.xlsx, sheet=2)``. `docs/tables.md`
+    has the rules for all tables. `factors` names the parameters of a model. A column can also name a parameter of a
+    part, such as "network.n".
 
-    Raises
-    ------
-    InputError
-        If a column is unknown and no index, a value is missing, two rows are equal, or there are more than a million
-        rows. The message names the column and the row.
+    An InputError names the column and the row if a column is unknown and no index, a value is missing, two rows are
+    equal, or there are more than a million rows.
     """
     known = list(factors)
     if not isinstance(table, str | PathLike | Mapping):

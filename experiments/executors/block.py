@@ -88,14 +88,8 @@ def _job(
 class Block:
     """One or more runs with the same factor levels.
 
-    Parameters
-    ----------
-    values
-        The value of each factor in these runs, or their complete scenario.
-    runs
-        The numbers of the runs in the sweep.
-    seeds
-        The seeds of the runs, in the same order.
+    `values` has the value of each factor, or the complete scenario. `runs` has the numbers of the runs in the sweep,
+    and `seeds` has the same order.
     """
 
     values: Mapping[str, Any] | Scenario
@@ -122,12 +116,8 @@ def grouped(blocks: Iterable[Block], size: int) -> Iterator[Block]:
 def perform(job: Job, block: Block) -> Packet | None:
     """Run a block.
 
-    Returns
-    -------
-    Packet or None
-        None if the block has several runs and one of them failed, because the exception does not say which run it was.
-        The caller must then split the block and perform each run alone. If a block with a single run fails, the packet
-        contains the error.
+    If a single run fails, the packet contains the error. If one of several runs fails, the result is None, because the
+    exception does not say which run it was. The caller must then split the block and perform each run alone.
     """
     start, values = perf_counter(), block.values
     try:

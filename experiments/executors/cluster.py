@@ -45,18 +45,10 @@ class ClusterError(InputError, ConnectionError):
 def connected(cluster: Any) -> Iterator["Client"]:
     """Connect to a cluster, and check the versions on its workers.
 
-    Parameters
-    ----------
-    cluster
-        The address of a Dask scheduler, a Client, or a cluster object such as a LocalCluster.
+    `cluster` is the address of a Dask scheduler, a Client, or a cluster object such as a LocalCluster.
 
-    Raises
-    ------
-    InputError
-        If `cluster` is none of these, if the scheduler or a worker cannot import accord, if a worker has other versions
-        than this process, or if Dask is not installed.
-    ClusterError
-        If the scheduler does not answer.
+    Raises InputError if it is none of these, if the scheduler or a worker cannot import accord, if a worker has other
+    versions than this process, or if Dask is not installed. Raises ClusterError if the scheduler does not answer.
     """
     with optional("distributed", "sweeps on a cluster need Dask", "cluster"):
         from distributed import Client
@@ -124,24 +116,12 @@ def on_cluster(
     Failed runs, time limits and crashes have the same effects as in `processes`. If a run ends the Dask worker itself
     several times, it is recorded as crashed.
 
-    Parameters
-    ----------
-    client
-        A connected client of the cluster.
-    time_limit
-        Seconds after which a run is killed; None for no limit.
-    manifest
-        The manifest in the folder of results. Workers that see this file write large packets to its folder. Small
-        packets, and those of other workers, pass through the scheduler.
-    files
-        The SHA-256 checksum of each user's file that the runs read, by path.
+    Workers that see the file `manifest` write large packets to its folder of results. Small packets, and those of other
+    workers, pass through the scheduler. `files` has the SHA-256 checksum of each user's file that the runs read, by
+    path.
 
-    Raises
-    ------
-    InputError
-        If a worker cannot load the model or read a file, or has other versions than this process.
-    ClusterError
-        If the scheduler does not answer any more.
+    Raises InputError if a worker cannot load the model or read a file, or has other versions than this process. Raises
+    ClusterError if the scheduler does not answer any more.
     """
     from .cluster_task import DRAFTS, Order, software
 

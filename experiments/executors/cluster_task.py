@@ -109,28 +109,11 @@ def compute(
 ) -> tuple[list[Packet | StoredPacket], float]:
     """Compute blocks, and start no further block when the time is over. A Dask worker calls this function.
 
-    Parameters
-    ----------
-    order
-        The settings of the sweep.
-    blocks
-        The packed blocks.
-    time_limit
-        Seconds after which a run is killed; None for no limit.
-    patience
-        Seconds after which no further block starts.
+    The blocks are packed. A run is killed after `time_limit` seconds, and no block starts after `patience` seconds. The
+    result has the packets of the computed blocks, and the seconds that they took.
 
-    Returns
-    -------
-    packets : list of Packet or StoredPacket
-        The packets of the blocks that were computed.
-    seconds : float
-        The time that they took.
-
-    Raises
-    ------
-    InputError
-        If this worker has other versions than the user's process, cannot load the model, or cannot read a user's file.
+    Raises InputError if this worker has other versions than the user's process, cannot load the model, or cannot read a
+    user's file.
     """
     pool = _take(order)
     start = perf_counter()

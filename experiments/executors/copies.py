@@ -47,10 +47,7 @@ def postponed_interrupts() -> Iterator[None]:
 class Copy:
     """A copy of the current process, which calls a function and then ends. It has the interface of `subprocess.Popen`.
 
-    Parameters
-    ----------
-    work
-        The function. Its standard input and output are pipes to this process.
+    The standard input and output of `work` are pipes to this process.
     """
 
     def __init__(self, work: Callable[[], None]) -> None:

@@ -56,14 +56,9 @@ class Outcome:
 class Series:
     """A column of any frame except `runs`. It has the values of all runs in a packet, one run after the other.
 
-    Parameters
-    ----------
-    values : (total number of rows of the runs,)
-        The numbers of the column. For a column of texts, the index of each text in `words`, or -1 for a missing text.
-    words
-        The distinct texts of a column of texts; None for a column of numbers.
-    has_lists
-        Whether the texts are lists in JSON.
+    `values` has an entry for each row. A column of texts has its distinct texts in `words`, and their indices in
+    `values`, with -1 for a missing text. For a column of numbers, `words` is None. With `has_lists`, the texts are
+    lists in JSON.
     """
 
     values: NDArray[Any]
@@ -75,16 +70,9 @@ class Series:
 class Packet:
     """Finished runs as bytes.
 
-    Parameters
-    ----------
-    runs, statuses
-        The number and the status of each run.
-    payload
-        The complete content, for `unpack`.
-    cautions
-        The cautions of the records that have some, by run.
-    carried
-        The user's values that carry over from these runs; see `Watch`.
+    `runs` and `statuses` have the number and the status of each run. `payload` is the complete content, for `unpack`.
+    `cautions` has those of the records that have some, by run. `carried` has the user's values that carry over from
+    these runs; see `Watch`.
     """
 
     runs: tuple[int, ...]
@@ -95,13 +83,7 @@ class Packet:
 
     @classmethod
     def of(cls, outcomes: Sequence[Outcome]) -> "Packet":
-        """Pack finished runs.
-
-        Raises
-        ------
-        TypeError, ValueError
-            If a record contains values that a frame cannot store.
-        """
+        """Pack finished runs. Raises TypeError or ValueError if a record contains values that a frame cannot store."""
         buffers: list[bytes] = []
         records = [(each.run, each.record) for each in outcomes if each.record is not None]
         header = {
@@ -156,14 +138,9 @@ class Packet:
 class Unpacked:
     """The content of a packet.
 
-    Parameters
-    ----------
-    runs
-        The columns run, status, seconds, error and traceback, with one value for each run.
-    outcomes
-        The columns of the records. The value of a run without such an outcome is None.
-    series
-        For each frame except "runs", the column `run` and the recorded columns; empty if nothing was recorded.
+    `runs` has the columns run, status, seconds, error and traceback. `outcomes` has the columns of the records, with
+    None for a run without such an outcome. For each other frame, `series` has the column `run` and the recorded
+    columns. It is empty if nothing was recorded.
     """
 
     runs: Mapping[str, list[Any]]

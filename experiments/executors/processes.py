@@ -50,17 +50,7 @@ def processes(
     Only the run that caused the problem is recorded as failed, timed out or crashed. If a run's worker is killed from
     outside, for example because the memory was full, the run is repeated once, after all other runs.
 
-    Parameters
-    ----------
-    workers
-        Number of processes.
-    time_limit
-        Seconds after which a run is killed; None for no limit.
-
-    Raises
-    ------
-    InputError
-        If a worker cannot load the model.
+    The `time_limit` of a run is in seconds. Raises InputError if a worker cannot load the model.
     """
     pool = Pool(_hello(job), workers)
     if copyable() and job.is_of_accord:  # other models may use CUDA or threads
@@ -312,10 +302,7 @@ def _hello(job: "Job") -> bytes:
 def packed(job: "Job") -> bytes:
     """Return a job as bytes. They contain the code of a model that a worker cannot import.
 
-    Raises
-    ------
-    InputError
-        If the model cannot be sent.
+    Raises InputError if the model cannot be sent.
     """
     module = sys.modules[job.model.__module__]
     package = module.__name__.partition(".")[0]

@@ -34,23 +34,12 @@ def bar(
 ) -> Iterator[Callable[[Mapping[str, int]], None]]:
     """Show the progress of a sweep inside a `with` block.
 
-    Parameters
-    ----------
-    name
-        The text at the start of the bar or line.
-    total, found
-        The number of all runs, and the number of runs that earlier sessions have finished.
-    shown
-        Whether to show a progress bar. With None, it is shown if standard error is a terminal, and otherwise a line
-        appears each minute. With True and without a terminal, the bar appears after these lines, at the end. With
-        False, nothing is shown.
-    clock
-        The time of the next line. The default is in a minute.
+    The block gets a function that updates the progress with the number of finished runs by status. Earlier sessions
+    have finished `found` of the `total` runs. The bar or line starts with `name`.
 
-    Yields
-    ------
-    callable
-        A function that updates the progress. Its argument is the number of finished runs by status.
+    If `shown` is None, a bar is shown if standard error is a terminal, and otherwise a line appears each minute. With
+    True and without a terminal, the bar appears after these lines, at the end. With False, nothing is shown. `clock`
+    has the time of the next line, by default in a minute.
     """
     if shown is False or sys.stderr is None:
         yield lambda counts: None
@@ -146,14 +135,7 @@ def _lines(name: str, total: int, found: int, clock: Clock) -> Iterator[Callable
 def line(name: str, total: int, found: int, counts: Mapping[str, int], seconds: float) -> str:
     """Return a line about the progress of a sweep.
 
-    Parameters
-    ----------
-    name, total, found
-        As in `bar`.
-    counts
-        The number of finished runs by status.
-    seconds
-        The time since the start of the sweep.
+    `counts` has the number of finished runs by status, `seconds` after the start. `bar` explains the other arguments.
 
     Examples
     --------

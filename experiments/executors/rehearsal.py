@@ -42,17 +42,10 @@ def check_workers(plan: Plan, workers: int, cluster: Any, time_limit: float | No
 def rehearse(plan: Plan, runs: Sequence[int], records: Sequence[Records]) -> dict[str, Answer]:
     """Test each language model whose answers these runs still need, and log an estimate of the requests.
 
-    The function reads the `records`, and does not change them.
+    The function reads the `records`, and does not change them. It returns the new answers that the runs will use, by
+    the checksums of their requests. The caller records them.
 
-    Returns
-    -------
-    dict
-        The new answers that the runs will use, by the checksums of their requests. The caller records them.
-
-    Raises
-    ------
-    InputError
-        If an answer is missing, and there is no server, or the server refuses the test request.
+    Raises InputError if an answer is missing, and there is no server, or the server refuses the test request.
     """
     sizes, tests = _sampled(plan, runs, records)
     first, reported, factors = _Rehearsal(records), {}, []

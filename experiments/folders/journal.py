@@ -33,15 +33,7 @@ _MARK = b"acc1"
 class Journal:
     """A journal that is open for writing.
 
-    Attributes
-    ----------
-    size : int
-        Size of the complete entries, in bytes.
-
-    Raises
-    ------
-    InputError
-        If the journal is damaged.
+    `size` is the number of bytes in the complete entries. A damaged journal raises InputError.
     """
 
     def __init__(self, path: Path) -> None:
@@ -78,10 +70,7 @@ def entry(payload: bytes) -> bytes:
 def read_journal(path: Path) -> Iterator[bytes]:
     """Yield the payload of each entry. An incomplete entry at the end is left out, because a kill can leave one.
 
-    Raises
-    ------
-    InputError
-        If an entry is damaged.
+    A damaged entry raises InputError.
     """
     for payload, is_intact in examined(path):
         if not is_intact:

@@ -175,10 +175,7 @@ def _without_manifest(folder: Path) -> str:
 def read_manifest(folder: Path) -> tuple[dict[str, Any], Layout]:
     """Return a folder's manifest and the layout of its frames.
 
-    Raises
-    ------
-    InputError
-        If the folder does not contain the results of a sweep.
+    Raises InputError if the folder does not contain the results of a sweep.
     """
     path = folder / MANIFEST
     check_complete(folder)
@@ -384,12 +381,8 @@ def _check_code(folder: Path, manifest: Mapping[str, Any], model: str) -> None:
 def first_defaults(manifest: Mapping[str, Any]) -> dict[str, Any]:
     """Return the defaults of the parameters `max_steps` and `f` when the sweep began.
 
-    Later versions of accord can have other defaults. All runs of a folder, and their replays, use the first ones.
-
-    Returns
-    -------
-    dict
-        Without parameters that are factors, or whose defaults are unknown or have not changed.
+    Later versions of accord can have other defaults. All runs of a folder, and their replays, use the first ones. The
+    result omits parameters that are factors, or whose defaults are unknown or have not changed.
     """
     plan = manifest["plan"]
     fields = plan.get("scenario", {}).get("properties", {})

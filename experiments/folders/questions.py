@@ -41,13 +41,7 @@ def _has_results(folder: Path) -> bool:
 
 
 def read_search_file(path: Path) -> Any:
-    """Return the content of a JSON file of a search.
-
-    Raises
-    ------
-    InputError
-        If the file is damaged.
-    """
+    """Return the content of a JSON file of a search. A damaged file raises InputError."""
     try:
         return json.loads(path.read_text(encoding="utf-8"))
     except (ValueError, RecursionError):

@@ -18,18 +18,8 @@ __all__ = ["attributed", "count_finished", "now", "renumbered"]
 def attributed(manifest: Mapping[str, Any], runs: NDArray[np.int64]) -> list[dict[str, Any]]:
     """Return a manifest's sessions, each with the runs that it computed and the code that computed them.
 
-    Parameters
-    ----------
-    manifest
-        The manifest of a folder of results.
-    runs
-        The numbers of the folder's finished runs, in the order in which they were written.
-
-    Returns
-    -------
-    list of dict
-        One entry for each session, as in the manifest. Its `runs` is a list of ranges, and each range is a pair of its
-        first and its last run number.
+    `runs` has the numbers of the folder's finished runs, in the order in which they were written. In the result, the
+    `runs` of a session are a list of ranges. Each range is a pair of its first and its last run number.
     """
     # sessions in old folders have neither `runs` nor `code`; their code is in the manifest's identity
     sessions = [{"code": manifest["identity"]["code"], **each} for each in manifest["sessions"]]

@@ -193,10 +193,7 @@ def has_rows(folder: Path, frame: str, number: int, layout: Layout) -> bool:
 def read_shards(folder: Path, numbers: Iterable[int], layout: Layout) -> Iterator[dict[str, pa.Table]]:
     """Yield the tables of each shard with one of the given numbers. If it has no files yet, read its journal.
 
-    Raises
-    ------
-    InputError
-        If a file is damaged or missing. A caller that replaces the shards therefore loses no runs.
+    A damaged or missing file raises InputError. A caller that replaces the shards therefore loses no runs.
     """
     for number in numbers:
         waiting = _waiting(folder, number)
@@ -240,10 +237,7 @@ def undeclared(folder: Path, layout: Layout) -> dict[str, dict[str, Column]]:
 def read_runs(folder: Path, number: int, layout: Layout) -> tuple[NDArray[np.int64], list[str]]:
     """Return the numbers and statuses of the runs in a shard, or in its journal.
 
-    Raises
-    ------
-    InputError
-        If the file is damaged, or belongs to another sweep.
+    Raises InputError if the file is damaged, or belongs to another sweep.
     """
     waiting = _waiting(folder, number)
     if waiting is not None:
@@ -359,10 +353,7 @@ def _read(
 def check_file(path: Path) -> None:
     """Compare a file of a shard with its checksum. If it has none, check that the file can be read.
 
-    Raises
-    ------
-    DamageError
-        If the file is damaged or missing.
+    Raises DamageError if the file is damaged or missing.
     """
     recorded = recorded_checksums(path.parent).get(path.name)
     if recorded is None or not path.exists():

@@ -92,18 +92,9 @@ def schema(
 ) -> dict[str, dict[str, Column]]:
     """Return the columns of each frame, in the order in which the frame has them.
 
-    All models have the frames "runs", "steps" and "parties". Some models have others.
-
-    Parameters
-    ----------
-    model
-        The model of the sweep.
-    factors
-        The factors of the design, with their levels if known. The levels of a factor determine the dtype of its column.
-    controlled
-        Whether the design has control points. The frame of runs then has the column `control`.
-    speaking
-        Whether some runs have a language model or a person. The frame of runs then has the columns of their answers.
+    All models have the frames "runs", "steps" and "parties". Some models have others. The levels of a factor, if they
+    are known, determine the dtype of its column. With `controlled`, the frame of runs has the column `control`. With
+    `speaking`, it has the columns for the answers of a language model or a person.
 
     Notes
     -----

@@ -20,7 +20,8 @@ __all__ = ["differences", "honest_gains"]
 def differences(runs: "pd.DataFrame", outcomes: Iterable[str]) -> "pd.DataFrame":
     """Return the given outcomes of each run minus those of its control run, with the index of `runs`.
 
-    A difference is missing if the run or its control run did not finish, or if the frame lacks the control run.
+    A difference is missing if the run or its control run did not finish, or if the frame lacks the control run. Raises
+    InputError if the sweep had no control runs.
 
     >>> import pandas as pd
     >>> differences(pd.DataFrame({"run": [0, 1, 2], "control": [2, 2, 2], "gain": [5.0, 1.0, 4.0]}), ["gain"])
@@ -28,11 +29,6 @@ def differences(runs: "pd.DataFrame", outcomes: Iterable[str]) -> "pd.DataFrame"
     0   1.0
     1  -3.0
     2   0.0
-
-    Raises
-    ------
-    InputError
-        If the sweep had no control runs.
     """
     if "control" not in runs.columns:
         raise InputError(

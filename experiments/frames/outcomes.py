@@ -106,10 +106,7 @@ def judges_termination(runs: "pd.DataFrame") -> bool:
 def outcome_values(runs: "pd.DataFrame", outcome: str) -> "pd.Series[Any]":
     """Return an outcome as numbers. A property is true if it held, and missing if the run did not decide it.
 
-    Raises
-    ------
-    InputError
-        If the runs have no such column, or it has texts.
+    Raises InputError if the runs have no such column, or it has texts.
     """
     import pandas as pd
 

@@ -25,22 +25,10 @@ def points_with(
 ) -> NDArray[np.bool_]:
     """Return for each point of a design whether it has one of the given levels of each factor.
 
-    Parameters
-    ----------
-    design
-        The design.
-    given
-        For each factor, a level or several levels, as in `grid`.
-    model
-        The model of the sweep. If it is None, defaults are unknown, so a text must name the same parameters as the
-        level.
-    files
-        The user's files that the runs read. Changed or missing files are compared by their copies.
+    `given` has one or several levels for each factor, as in `grid`. If `model` is None, defaults are unknown, so a text
+    must name the same parameters as the level. Changed or missing `files` of the user are compared by their copies.
 
-    Raises
-    ------
-    InputError
-        If a name is not a factor, or a value is not a level of its factor.
+    Raises InputError if a name is not a factor, or a value is not a level of its factor.
     """
     places = design.places(np.arange(len(design)))
     chosen = np.ones(len(design), dtype=bool)

@@ -22,13 +22,6 @@ _VERDICTS = [str(each) for each in (Status.VIOLATED, Status.INCONCLUSIVE, Status
 def tidied(runs: "pd.DataFrame", levels: Mapping[str, Iterable[Any]]) -> "pd.DataFrame":
     """Return a copy of the frame of runs with ordered categories, plain dtypes and plain names.
 
-    Parameters
-    ----------
-    runs
-        The frame of runs.
-    levels
-        The levels of each factor.
-
     Examples
     --------
     >>> import pandas as pd

@@ -38,16 +38,8 @@ _DRAWS = 5  # of a random domain, to find ties
 class Correction(NamedTuple):
     """A correction of a model.
 
-    Parameters
-    ----------
-    model
-        The name of the model.
-    meaning
-        What has changed, as the end of a sentence.
-    concerns
-        Whether the results of a scenario can have changed.
-    frame
-        The only frame that has changed; empty for any frames.
+    `model` is its name. `meaning` says what has changed, as the end of a sentence. `concerns` says whether the results
+    of a scenario can have changed. `frame` is the only frame that has changed, or empty for any frames.
     """
 
     model: str

@@ -47,12 +47,7 @@ def grow(folder: Path, plan: Plan) -> bool:
     """Extend the results in a folder to a larger sweep. The caller has the lock of the folder.
 
     Faulty shards are removed first, so that their runs are repeated. Nothing changes if the folder contains the same
-    sweep, or runs that the given sweep lacks.
-
-    Returns
-    -------
-    bool
-        Whether the results have changed.
+    sweep, or runs that the given sweep lacks. The function returns whether the results have changed.
     """
     manifest, layout = read_manifest(folder)
     recorded, identity = manifest["identity"], json.loads(json.dumps(plan.identity()))

@@ -100,14 +100,7 @@ accord compare . ../extended
 def readme(result: Result, manifest: Mapping[str, Any], packages: Iterable[str]) -> str:
     """Return the README of an archive.
 
-    Parameters
-    ----------
-    result
-        The results.
-    manifest
-        The manifest in the archive.
-    packages
-        The packages that the authors' code needs.
+    `manifest` is the one in the archive. `packages` are those that the authors' code needs.
     """
     title = (manifest.get("study") or {}).get("question") or result.folder.resolve().name
     text = _beginning(

@@ -35,22 +35,11 @@ def replayed(
     whether the repeated run ended as recorded. If nothing has changed, the logger "accord" says it. This is an error if
     the run of a sweep did not end as recorded, and otherwise only shown at the level DEBUG.
 
-    Parameters
-    ----------
-    run
-        A function that repeats the run and returns the finished model.
-    name
-        The name of the run in the messages.
-    then, now
-        The origins of the recorded run and of the repeated run, in the form that `told_apart` needs.
-    recorded
-        A function that returns the recorded columns of the run. It returns no columns if the run is missing, and no
-        status for a run file, which people can edit.
+    Messages call the run `name`. `then` and `now` are the origins of the recorded and the repeated run, for
+    `told_apart`. `recorded` returns the recorded columns of the run. It returns no columns if the run is missing, and
+    no status for a run file, which people can edit.
 
-    Raises
-    ------
-    Exception
-        The exception of a run that fails again. Its note says whether the run failed as recorded.
+    If the run fails again, its exception is raised with a note that says whether the run failed as recorded.
     """
     before, after = told_apart([then, now])
 

@@ -25,13 +25,10 @@ _PLAIN = (bool, int, float, complex, str, bytes, tuple, type(None))
 def checksum(thing: Any) -> str:
     """Return a checksum of an object, in 16 hexadecimal digits.
 
+    Raises InputError if a part of the object cannot be stored, such as an open file.
+
     >>> len({checksum(lambda x, k=k: x + k) for k in (1, 2, 1)})
     2
-
-    Raises
-    ------
-    InputError
-        If a part of the object cannot be stored, such as an open file.
     """
     try:
         content = pickle.dumps(thing)

@@ -37,18 +37,10 @@ __all__ = [
 def load_model(model: Any, folder: Path | None = None) -> type[AgreementModel]:
     """Return the class of the model that is given as a class, a name or an address.
 
-    Parameters
-    ----------
-    model
-        A model's class; a name in the catalogue ("averaging"); "package.module:Class"; or
-        "path/to/file.py:Class".
-    folder
-        The folder for relative paths. The default is the current folder.
+    A name is in the catalogue ("averaging"). An address is "package.module:Class" or "path/to/file.py:Class". Paths are
+    relative to `folder`, by default the current one.
 
-    Raises
-    ------
-    InputError
-        If the model does not exist, or the object is not a model.
+    Raises InputError if the model does not exist, or the object is not a model.
     """
     found = adapted(imported(model, folder) if isinstance(model, str) else model)
     if found is None:
@@ -142,21 +134,8 @@ def trusted_model(address: str, folder: Path, checksums: Mapping[str, str] | Non
     """Return the model that a results folder names.
 
     The folder may be of unknown origin. The function therefore imports code only if it has not changed since the sweep,
-    and if this user has run it before.
-
-    Parameters
-    ----------
-    address
-        The address of the model.
-    folder
-        The results folder.
-    checksums
-        The recorded checksums of the model's files; None if the folder comes from an earlier version of accord.
-
-    Raises
-    ------
-    InputError
-        If the user must name the model.
+    and if this user has run it before. Otherwise it raises InputError, and the user must name the model. The recorded
+    `checksums` of the model's files are None if the folder comes from an earlier version of accord.
     """
     if ":" not in address or address.startswith("__main__:"):
         return known_model(address) or load_model(address)
@@ -205,12 +184,8 @@ _named_models: dict[str, type[AgreementModel]] = {}
 def name_model(text: str, model: Any) -> None:
     """Use the given model for all results whose model has the name or address `text`.
 
-    This also works if the file of the model has moved.
-
-    Raises
-    ------
-    InputError
-        If the name of the given model differs from the name in `text`.
+    This also works if the file of the model has moved. Raises InputError if the name of the given model differs from
+    the name in `text`.
     """
     kind = load_model(model)
     name = text.rpartition(":")[2] if ":" in text else text
@@ -224,13 +199,10 @@ def name_model(text: str, model: Any) -> None:
 def known_model(text: str) -> type[AgreementModel] | None:
     """Return the model with the given name or address. This runs no code except the code of accord.
 
+    The result is None for an unknown name, and for a user's model whose module this process has not imported.
+
     >>> known_model("averaging").__name__, known_model("somebody.py:Model")
     ('Averaging', None)
-
-    Returns
-    -------
-    type or None
-        None for an unknown name, and for a user's model whose module this process has not imported.
     """
     text = _addresses.get(text, text)
     place, colon, name = text.rpartition(":")

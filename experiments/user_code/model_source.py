@@ -29,17 +29,9 @@ __all__ = ["ModelSource", "copies"]
 class ModelSource:
     """The files that an import of a model runs: the file of the model, and the user's files that it imports.
 
-    Parameters
-    ----------
-    address
-        The address of the model, such as "mine.py:MyModel" or "package.module:MyModel".
-    files
-        The path of each file. The keys are paths relative to the folder from which Python imports the file, such as
-        "mine.py" or "package/module.py".
-    contents
-        The content of each file, with the same keys.
-    local
-        The names of modules in the folder of the model's file that Python does not find itself.
+    The `address` is such as "mine.py:MyModel" or "package.module:MyModel". The keys of `files` and `contents` are paths
+    relative to the folder from which Python imports the file, such as "mine.py" or "package/module.py". `local` names
+    the modules in the folder of the model's file that Python does not find itself.
     """
 
     address: str
@@ -51,12 +43,7 @@ class ModelSource:
     def of(cls, address: str, *, loaded: bool = False) -> "ModelSource":
         """Return the source of a model. This runs no code of the model.
 
-        Parameters
-        ----------
-        address
-            The address of the model.
-        loaded
-            Whether to return the code that this process has loaded, if a file has changed since.
+        With `loaded`, the result has the code that this process has loaded, even if a file has changed since.
         """
         invalidate_caches()
         place = address.rpartition(":")[0]

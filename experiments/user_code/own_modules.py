@@ -26,12 +26,8 @@ __all__ = ["FINDER", "compiled", "is_own_module", "module_name", "offer"]
 class _Finder(MetaPathFinder):
     """Finds the modules that the user's files import from their folders, and no others.
 
-    Attributes
-    ----------
-    folders : dict
-        The folder of each module or package.
-    renamed : dict
-        The new names of modules whose name was taken, for each folder.
+    `folders` has the folder of each module or package. For each folder, `renamed` has the new names of modules whose
+    name was taken.
     """
 
     def __init__(self) -> None:

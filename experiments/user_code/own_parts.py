@@ -48,12 +48,8 @@ def is_guest(kind: Any) -> bool:
 def import_guests(factor: str, levels: Iterable[Any]) -> None:
     """Import the guests that a user has named in the levels of a factor. Never call this for levels from results.
 
-    `import_parts` must have imported the files before.
-
-    Raises
-    ------
-    InputError
-        If NegMAS is missing, or a guest does not exist.
+    `import_parts` must have imported the files before. Raises InputError if NegMAS is missing, or a guest does not
+    exist.
     """
     texts = [repr({factor: each}) for each in levels if isinstance(each, str | Mapping)]
     for text in texts if factor.partition(".")[0] in ("tactic", "rivals", "tactics") else ():
@@ -71,17 +67,10 @@ def import_guests(factor: str, levels: Iterable[Any]) -> None:
 def import_parts(levels: Any, folder: Path | None = None) -> Any:
     """Import the classes that a user has named in levels. Return the levels with the names that results have.
 
-    Parameters
-    ----------
-    levels
-        A level, or a list or mapping of levels. Other objects than texts are returned unchanged.
-    folder
-        The folder for relative paths. The default is the current folder.
+    `levels` is a level, or a list or mapping of levels. Other objects than texts are returned unchanged. Paths are
+    relative to `folder`, by default the current one.
 
-    Raises
-    ------
-    InputError
-        If the file or the class does not exist, or if two files have the same name.
+    Raises InputError if the file or the class does not exist, or if two files have the same name.
     """
     if isinstance(levels, str):
         return _with_parts(levels, folder or Path())
@@ -126,12 +115,8 @@ def store_parts(recorded: Mapping[str, Any], folder: Path) -> None:
 def trust_parts(recorded: Mapping[str, Any], folder: Path) -> None:
     """Import the classes that a manifest or a run file in a folder names, if the user has run the same code before.
 
-    If the file of a class is missing, its copy in the folder replaces it.
-
-    Raises
-    ------
-    InputError
-        If the user must name a class again, because its code is new here, has changed or is missing.
+    If the file of a class is missing, its copy in the folder replaces it. Raises InputError if the user must name a
+    class again, because its code is new here, has changed or is missing.
     """
     for name, origin in recorded.items():
         address = located(str(origin["address"]), folder)

@@ -264,10 +264,8 @@ def loaded_source(module: ModuleType, source: str | None = None) -> str:
 def told_apart(origins: Sequence[Mapping[str, Any]]) -> list[str]:
     """Return one text for each origin. It names the versions of packages and code that differ between the origins.
 
-    Parameters
-    ----------
-    origins
-        Identities of plans, or sessions. Each has the `versions` of the packages and the fingerprints of the `code`.
+    Origins are identities of plans, or sessions. Each has the `versions` of the packages and the fingerprints of the
+    `code`.
 
     Examples
     --------

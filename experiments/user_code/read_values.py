@@ -51,13 +51,9 @@ _CHANGED: dict[int, Any] = {}
 class ReadValues:
     """The code, the values and the files that a model and its levels use.
 
-    `parameters` are further values for parameters of the user's parts.
-
-    Attributes
-    ----------
-    checksums : dict
-        The checksum of each name, without the changes by earlier runs of this process. If several things have one
-        name, blanks separate their checksums.
+    `parameters` are further values for parameters of the user's parts. `checksums` has the checksum of each name,
+    without the changes by earlier runs of this process. If several things have one name, blanks separate their
+    checksums.
     """
 
     def __init__(self, model: Any, levels: Collection[Any], parameters: Collection[Any] = ()) -> None:

@@ -64,15 +64,9 @@ _ABSOLUTE = re.compile(r"(?:[A-Za-z]:[/\\]|/)[^\n]+")
 class StoredFiles:
     """The user's files that some runs read.
 
-    Parameters
-    ----------
-    folder
-        The folder that contains the folder ``files`` with the copies.
-    checksums
-        The SHA-256 checksum of each file, by its path in the settings of the runs.
-    arcs_are_edges
-        Whether the runs are from a version of accord that treated the arcs in network files as edges. They are then
-        repeated in the same way.
+    The copies are in the subfolder ``files`` of `folder`. `checksums` has the SHA-256 checksum of each file, by its
+    path in the settings of the runs. `arcs_are_edges` marks runs from a version of accord that treated the arcs in
+    network files as edges. They are repeated in the same way.
     """
 
     folder: Path
@@ -121,10 +115,7 @@ class StoredFiles:
     def store(self, contents: Mapping[str, bytes]) -> None:
         """Write the copies that are missing or damaged. `contents` has the content of each file, by path.
 
-        Raises
-        ------
-        InputError
-            If the content of a file does not have the recorded checksum.
+        Raises InputError if the content of a file does not have the recorded checksum.
         """
         for path, found in contents.items():
             content = as_recorded(found, self.checksums.get(path))
@@ -141,17 +132,8 @@ class StoredFiles:
     def located(self, settings: Any, *, exact: bool = True) -> Any:
         """Return settings in which copies replace the files that have changed or are missing.
 
-        Parameters
-        ----------
-        settings
-            A setting as text, an object, or a list or mapping of settings.
-        exact
-            Whether to raise an error if there is no copy. Otherwise, the settings keep the path of the changed file.
-
-        Raises
-        ------
-        InputError
-            If a file has changed or is missing, and there is no copy.
+        `settings` is a text, an object, or a list or mapping of settings. If such a file has no copy, `exact` raises
+        InputError. Without `exact`, the settings keep its path.
         """
         if not self.checksums:
             return settings
