@@ -88,18 +88,11 @@ class Encounters:
 class Outcome(NamedTuple):
     """Encounters and their results, before any goods are transferred.
 
-    Parameters
-    ----------
-    ends
-        The first and the second parties of the encounters, each (k,).
-    held
-        Holdings of the first and of the second parties, each (goods, k).
-    price
-        Price of each encounter, (k,); NaN if a party stays silent; 0 if a traitor names an impossible price.
-    moved
-        Amounts that the first party agrees to give to the second, (goods, k); negative if it receives them.
-    breaks
-        Whether the first and the second party will breach the deal, (2, k).
+    `ends` has the first and the second parties, each (k,). `held` has their holdings, each (goods, k). `breaks` says
+    whether they will breach the deal, (2, k).
+
+    `price` has the shape (k,). It is NaN if a party stays silent, and 0 if a traitor names an impossible price. The
+    first party agrees to give the amounts in `moved` to the second, (goods, k). They are negative if it receives them.
     """
 
     ends: tuple[Nodes, Nodes]
@@ -184,14 +177,8 @@ class Terms:
     def meet(self, units: Units, step: Encounters, wave: Nodes | slice, clock: int) -> Outcome:
         """Return the results of encounters that have no party in common. No goods are transferred yet.
 
-        Parameters
-        ----------
-        units : (goods, n)
-            Holdings of the parties.
-        step, wave
-            A sequence of encounters, and the indices of the encounters to compute.
-        clock
-            Number of the current step, on which the conduct's quotes may depend.
+        `units` has the holdings, (goods, n). `wave` has the indices of the encounters of `step` to compute. The
+        conduct's quotes may depend on `clock`, the number of the current step.
         """
         ends = step.first[wave], step.second[wave]
         held = units.take(ends[0], axis=1), units.take(ends[1], axis=1)

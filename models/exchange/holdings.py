@@ -22,11 +22,8 @@ def counted(
     amount, rounded to a float, still fits into 62 bits. This total includes the money that the parties may borrow,
     which is `debt` for each party. The returned holdings do not include it.
 
-    Raises
-    ------
-    InputError
-        If the total amount of a good is 0 or too large, an amount of coins is not a whole number, or a party has no
-        price because it lacks a good.
+    Raises InputError if the total amount of a good is 0 or too large, an amount of coins is not a whole number, or a
+    party has no price because it lacks a good.
 
     Examples
     --------

@@ -59,23 +59,9 @@ PROPERTIES = (
 class Account:
     """The facts about a run, finished or not, that the judge needs.
 
-    Parameters
-    ----------
-    priced
-        True if parties exchange goods at a price; False if they exchange money.
-    tolerance
-        Greatest difference between the logarithms of two prices that counts as agreement.
-    kept
-        Number of deals in each step that were signed and honoured.
-    breached
-        Total number of deals that were signed and then breached.
-    apart
-        Logarithm of the ratio between the highest and the lowest marginal rate of substitution of connected honest
-        parties, after the latest step; NaN if parties exchange money.
-    settled
-        The reason why the run is over; empty if it continues or ended only because of the step limit.
-    wrong
-        For each violated property, the first step that violated it, and some of the parties involved.
+    If `priced`, parties exchange goods at a price, and otherwise money. For each violated property, `wrong` has the
+    first step that violated it, and some of the parties involved. `Audit` explains the other fields. Here, `apart` has
+    only the value after the latest step.
     """
 
     priced: bool

@@ -24,15 +24,8 @@ _AT_ONCE = 2000  # minimum size of the blocks of encounters that are split into 
 class Pairs:
     """Draws random pairs of neighbours.
 
-    Parameters
-    ----------
-    network
-        Each pair is a random link of this network, in a random direction. All links are equally likely.
-
-    Raises
-    ------
-    InputError
-        If a party has no neighbour.
+    Each pair is a link of the network, in a random direction. All links are equally likely. A party without a neighbour
+    raises InputError.
     """
 
     def __init__(self, network: Network) -> None:
@@ -87,16 +80,8 @@ class Pairs:
 def waves(first: Nodes, second: Nodes, n: int, runs: int = 1) -> Iterator[NDArray[np.intp]]:
     """Yield waves: the indices of encounters that can be computed together.
 
-    The encounters of each party keep their order.
-
-    Parameters
-    ----------
-    first, second
-        The two parties of each encounter, in the order of the encounters.
-    n
-        Number of parties.
-    runs
-        Number of runs to which the parties belong. The encounters of a run do not wait for those of another run.
+    The encounters of each party keep their order. `first` and `second` have the two parties of each encounter. The `n`
+    parties belong to `runs` runs. The encounters of a run do not wait for those of another run.
 
     Examples
     --------

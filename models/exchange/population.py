@@ -14,18 +14,8 @@ __all__ = ["Population"]
 class Population:
     """Parties that meet and exchange.
 
-    Parameters
-    ----------
-    units : (goods, n)
-        Holdings, in units. Encounters change this array.
-    terms
-        The terms of the exchange.
-
-    Attributes
-    ----------
-    flags : (3, n) array of bool
-        For each traitor, whether it met an honest party, whether it quoted a price to one, and whether it broke a deal
-        with one.
+    Encounters change the holdings in `units`, (goods, n). `flags` has the shape (3, n). It says for each traitor
+    whether it met an honest party, whether it quoted a price to one, and whether it broke a deal with one.
     """
 
     def __init__(self, units: Units, terms: Terms) -> None:

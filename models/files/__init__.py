@@ -51,19 +51,8 @@ _DECLARED = re.compile(rb"\s*<\?xml[^>]*\sencoding\s*=\s*[\"']([\w.:-]+)[\"']")
 def checked_path(path: str, limits: Mapping[str, tuple[int, str]], suffix: str | None = None) -> Path:
     """Check that a file exists, can be read, has a known suffix and is not too large. Return its path.
 
-    Parameters
-    ----------
-    path
-        The file's path.
-    limits
-        For each known suffix, the maximal size in bytes, and what to use instead of a larger file.
-    suffix
-        The suffix that determines the format, if it is not the suffix of the path.
-
-    Raises
-    ------
-    InputError
-        If a check fails. The message names the path and suggests a fix.
+    For each known suffix, `limits` has the maximal size in bytes, and what to use instead of a larger file. A `suffix`
+    determines the format instead of that of the path. An InputError names the path and suggests a fix.
     """
     file, called = permitted(path), shortened(path)  # the text may be no path, but the content of a file
     suffix = file.suffix.lower() if suffix is None else suffix
@@ -183,11 +172,8 @@ def text(file: Path, most: int | None = None) -> str:
     Windows-1252, which spreadsheets on Windows write. But if most letters outside ASCII are valid UTF-8, the file is
     UTF-8 with damaged bytes, and is refused. XML can declare another encoding. A compressed file is unpacked.
 
-    Raises
-    ------
-    InputError
-        If the text has no such encoding, or the content of a compressed file is damaged or has more than `most` bytes
-        (by default, 2 GiB).
+    Raises InputError if the text has no such encoding, or the content of a compressed file is damaged or has more than
+    `most` bytes (by default, 2 GiB).
     """
     raw = unpacked(file, most or MOST_UNPACKED)
     marked = next((name for mark, name in _MARKS.items() if raw.startswith(mark)), None)
@@ -250,10 +236,7 @@ def toml(file: Path) -> dict[str, Any]:
 def json_values(file: Path, content: str) -> list[Any]:
     """Return the values in the text of a JSON file: usually one, or several, such as one in each line.
 
-    Raises
-    ------
-    InputError
-        If the text is not valid JSON, or an object has a key twice. The message names the file and the mistake.
+    An InputError names the file and the mistake if the text is not valid JSON, or an object has a key twice.
     """
     found: list[Any] = []
     end = 0

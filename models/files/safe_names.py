@@ -21,13 +21,8 @@ def file_name(text: str, taken: Iterable[str] = ()) -> str:
     """Return a name for a file or folder that is legal on Windows, macOS and Linux, and that leads to no other folder.
 
     A text that is such a name stays as it is. Other texts are changed and get a checksum, so that they stay different.
-
-    Parameters
-    ----------
-    text
-        Any text. Add the suffix of the file to the result.
-    taken
-        Names in the same folder. The result differs from them, also if the file system ignores capitals.
+    The result differs from the names in `taken`, also if the file system ignores capitals. Add the suffix of the file
+    to the result.
 
     Examples
     --------

@@ -26,10 +26,7 @@ _DAMAGES: Final = (EOFError, OSError, ValueError, RuntimeError, BadZipFile, zlib
 def unpacked(file: Path, most: int) -> bytes | bytearray:
     """Return the bytes of a file, without its compression.
 
-    Raises
-    ------
-    InputError
-        If the compressed content is damaged, or has more than `most` bytes.
+    Raises InputError if the compressed content is damaged, or has more than `most` bytes.
     """
     content = bytearray()
     with _opened(file) as stream:

@@ -56,18 +56,9 @@ _CLOSE = 10  # assumed distance of messages from the fixed point, as a multiple 
 class Balanced(NamedTuple):
     """The fixed point of the messages.
 
-    Parameters
-    ----------
-    gains
-        The share that each party asks for, (n,). If `stable`, each party gets this share.
-    partners
-        Partner of each party, (n,); -1 without a deal.
-    stable
-        True if an outcome with these gains exists. This outcome is then stable and balanced.
-    cycle
-        Nodes of an odd cycle that excludes all stable outcomes, in order; empty if there is no such cycle.
-    rounds
-        Number of rounds of messages.
+    Each party asks for its share in `gains`, (n,). If `stable`, an outcome with these gains exists, and it is stable
+    and balanced. `partners` has the partner of each party, or -1 without a deal, (n,). `cycle` has the nodes of an odd
+    cycle that excludes all stable outcomes, in order, or is empty. `rounds` counts the rounds of messages.
     """
 
     gains: Values
@@ -80,13 +71,8 @@ class Balanced(NamedTuple):
 def offers(links: Links, claimed: Values) -> Values:
     """Return the offer of each link's source to its target, (2m,).
 
-    Parameters
-    ----------
-    links
-        The links, with the values of deals.
-    claimed
-        The alternative that the source of each link claims to have, (2m,). NaN means silence; both offers on this link
-        are then 0.
+    `claimed` has the alternative that the source of each link claims to have, (2m,). NaN means silence. Both offers on
+    this link are then 0.
     """
     offered: Values = offer(links.worths, claimed, claimed[links.reverse])
     return offered
@@ -97,17 +83,9 @@ def balanced(
 ) -> Balanced:
     """Return a balanced outcome, or the reason why no balanced outcome exists.
 
-    Parameters
-    ----------
-    links
-        The links, with the values of deals.
-    damping
-        In each round, a message moves this share of the way to its new value, which follows from the latest offers. The
-        share must lie in (0, 1).
-    tolerance
-        Messages have converged if no message changes by more than this share of the greatest value of a deal.
-    rounds
-        Maximum number of rounds of each attempt. There are at most two attempts.
+    In each round, a message moves the share `damping` of the way to its new value, which follows from the latest
+    offers. This share must lie in (0, 1). Messages have converged if none changes by more than `tolerance` times the
+    greatest value of a deal. There are at most two attempts, each with up to `rounds` rounds.
 
     Examples
     --------
@@ -178,12 +156,8 @@ def _pairs(lows: bytes, highs: bytes, worths: bytes, wants: bytes) -> Nodes:
     The arguments are arrays as bytes, so that the results can be cached. A run and its theory usually need the same
     matching, and networkx takes most of the time of a run.
 
-    Parameters
-    ----------
-    lows, highs, worths
-        For each link, its two nodes and the value of a deal.
-    wants
-        For each party, whether it demands a positive share.
+    `lows`, `highs` and `worths` have the two nodes of each link and the value of a deal. `wants` says for each party
+    whether it demands a positive share.
     """
     import networkx as nx
 

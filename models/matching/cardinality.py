@@ -25,12 +25,8 @@ _FREE, _EVEN, _ODD, _VISITED = 0, 1, 2, 5  # labels: the distance from the root 
 def matched(starts: Any, neighbours: Any) -> Any:
     """Return the partner of each node, (n,); -1 without a partner.
 
-    Parameters
-    ----------
-    starts : (n + 1,)
-        Index of each node's first neighbour in `neighbours`, and the length of `neighbours`.
-    neighbours
-        The neighbours of each node. The order decides between equally good matchings.
+    `starts` has the index of each node's first neighbour in `neighbours`, and then the length of `neighbours`,
+    (n + 1,). The order of the neighbours decides between equally good matchings.
     """
     n = len(starts) - 1
     mate = np.full(n, -1)

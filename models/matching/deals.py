@@ -14,16 +14,8 @@ __all__ = ["Deals", "Round"]
 class Round(NamedTuple):
     """The k deals that were signed in a round.
 
-    Parameters
-    ----------
-    parties
-        The two parties of each deal, (k, 2).
-    shares
-        Their shares, (k, 2).
-    periods
-        Period in which each deal was signed, (k,), ascending.
-    kept
-        Whether both parties honoured the deal, (k,).
+    `parties` and their `shares` have the shape (k, 2). `periods` has the period in which each deal was signed, (k,),
+    ascending. `kept` says whether both parties honoured the deal, (k,).
     """
 
     parties: NDArray[np.int32]

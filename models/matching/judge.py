@@ -64,23 +64,10 @@ PROPERTIES = (
 class Account:
     """The facts about a finished or unfinished run that the function `judge` needs.
 
-    Parameters
-    ----------
-    links
-        The links of the network with the true values of deals.
-    claimed
-        The same links with the values that the parties claim. Traitors can claim false values.
-    play
-        The current state of the institution.
-    deals
-        All signed deals, in order of time.
-    traitors : (k,) array
-        Nodes of the traitors.
-    clock
-        Number of rounds played.
-    odd_cycle
-        Names of the parties in an odd cycle that excludes all stable outcomes; empty if there is no such
-        cycle or the run continues.
+    `links` has the true values of deals, and `claimed` has those that the parties claim. `play` is the current state of
+    the institution, after `clock` rounds. `deals` has all signed deals, in order of time. `traitors` has nodes, (k,).
+    `odd_cycle` has the names of the parties in an odd cycle that excludes all stable outcomes. It is empty if there is
+    no such cycle or the run continues.
     """
 
     links: Links

@@ -10,12 +10,8 @@ __all__ = ["offer", "share"]
 def offer(worth: Any, own: Any, other: Any) -> Any:
     """Return the offers of parties to their neighbours.
 
-    Parameters
-    ----------
-    worth
-        The value of the link between the two parties.
-    own, other
-        The alternatives that the party and its neighbour claim to have. If one of them is NaN, the offer is 0.
+    `worth` is the value of their link. `own` and `other` are the alternatives that the party and its neighbour claim to
+    have. If one of them is NaN, the offer is 0.
     """
     offered = share(worth, own, other)
     return np.where(np.isnan(offered), 0.0, offered)

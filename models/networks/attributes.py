@@ -16,10 +16,7 @@ __all__ = ["FromAttribute", "entries_of", "name_in", "numbers", "values"]
 def entries_of(network: Network, attribute: str) -> tuple[Any, ...]:
     """Return the value of an attribute for each node. A missing value is None.
 
-    Raises
-    ------
-    InputError
-        If the network has no such attribute.
+    Raises InputError if the network has no such attribute.
     """
     known = network.attributes or {}
     if attribute not in known:
@@ -36,10 +33,7 @@ def entries_of(network: Network, attribute: str) -> tuple[Any, ...]:
 def values(network: Network, attribute: str) -> tuple[Any, ...]:
     """Return the value of an attribute for each node.
 
-    Raises
-    ------
-    InputError
-        If the network has no such attribute, or if a node has no value for it.
+    Raises InputError if the network has no such attribute, or if a node has no value for it.
     """
     found = entries_of(network, attribute)
     if None in found:
@@ -53,10 +47,7 @@ def values(network: Network, attribute: str) -> tuple[Any, ...]:
 def numbers(network: Network, attribute: str) -> NDArray[np.float64]:
     """Return the value of a numeric attribute for each node, (n,).
 
-    Raises
-    ------
-    InputError
-        If the network has no such attribute, or if the value of a node is missing or not a finite number.
+    Raises InputError if the network has no such attribute, or if the value of a node is missing or not a finite number.
     """
     read = []
     for node, value in zip(network.node_labels, values(network, attribute), strict=True):

@@ -133,11 +133,7 @@ def _drawn(part: Any, rng: np.random.Generator) -> Any:
 def check_traitors(traitors: int, network: str, nodes: int, honest: int = 2) -> None:
     """Check that enough parties are honest.
 
-    Raises
-    ------
-    InputError
-        If the number of honest parties would be less than `honest`. The message gives the maximum number of traitors,
-        or asks for a larger network.
+    With fewer than `honest`, an InputError gives the maximum number of traitors, or asks for a larger network.
     """
     if nodes < 2 <= honest:
         raise InputError(f"{network} has one node, but agreement needs at least two; use a larger network")

@@ -37,10 +37,7 @@ class ChangingTopology(Topology):
     def build(self, rng: np.random.Generator | None = None) -> Network:
         """Return the whole network, with a reference to this topology.
 
-        Raises
-        ------
-        InputError
-            If the links of the network in `of` already change.
+        Raises InputError if the links of the network in `of` already change.
         """
         network = self.of.build(rng)
         if network.changes is not None:

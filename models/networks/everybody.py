@@ -48,13 +48,7 @@ class Everybody(Network):
 
     @cached_property
     def indices(self) -> NDArray[np.int32]:
-        """The neighbours of all nodes, sorted by node.
-
-        Raises
-        ------
-        InputError
-            If there are more than `MAX_EDGES` links.
-        """
+        """The neighbours of all nodes, sorted by node. More than `MAX_EDGES` links raise InputError."""
         require_room(self.name, self.n, self.m)
         nodes = np.arange(self.n, dtype=np.int32)
         others = np.broadcast_to(nodes[:-1], (self.n, self.n - 1))

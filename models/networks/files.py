@@ -37,12 +37,8 @@ def read(
 ) -> Network:
     """Read a network from a file. `Edges.network` explains the parameters.
 
-    The networks of the last four files are cached until these files change.
-
-    Raises
-    ------
-    InputError
-        If the file is missing, unreadable, empty, malformed or too large, or does not contain a network.
+    The networks of the last four files are cached until these files change. Raises InputError if the file is missing,
+    unreadable, empty, malformed or too large, or does not contain a network.
     """
     file = checked_path(path)
     state = file.stat()

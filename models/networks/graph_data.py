@@ -17,18 +17,9 @@ __all__ = ["GraphData"]
 class GraphData:
     """The data of a networkx graph.
 
-    Parameters
-    ----------
-    names
-        The node of the graph for each node of the network.
-    nodes
-        The attributes of each node.
-    links
-        The attributes of links, by their source and target in the graph.
-    directed
-        Whether the graph is directed. Opposite links can then have different attributes.
-    graph
-        The attributes of the graph itself.
+    `names` has the node of the graph for each node of the network. `nodes`, `links` and `graph` have attributes. Links
+    are identified by their source and target in the graph. If it is `directed`, opposite links can have different
+    attributes.
     """
 
     names: Sequence[Hashable]

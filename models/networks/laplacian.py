@@ -43,14 +43,7 @@ def laplacian(network: Network) -> csr_array:
 def with_diagonal(network: Network, entries: NDArray[np.float64], diagonal: NDArray[np.float64]) -> csr_array:
     """Return the (n, n) CSR matrix with the given entries on the network's links and diagonal.
 
-    Parameters
-    ----------
-    network
-        Network that defines the sparsity pattern.
-    entries
-        Entries on the links, in the order of ``network.indices``.
-    diagonal : (n,)
-        Entries on the diagonal.
+    `entries` has the order of ``network.indices``, and `diagonal` has the shape (n,).
     """
     n = network.n
     nodes = np.arange(n, dtype=np.int32)

@@ -44,18 +44,8 @@ def spelled_like(names: Sequence[str], known: Collection[str]) -> list[str]:
 def places(names: Sequence[str], network: Network, source: str) -> NDArray[np.intp]:
     """Return, for each node of a network, the place of its name in `names`.
 
-    Parameters
-    ----------
-    names
-        The names of the parties in an input.
-    network
-    source
-        The parameter that names the parties, and its value, for the error message.
-
-    Raises
-    ------
-    InputError
-        If the names of the parties and of the nodes differ, or if a name occurs twice.
+    Raises InputError if the names of the parties and of the nodes differ, or if a name occurs twice. The message has
+    `source`: the parameter that names the parties, and its value.
 
     Examples
     --------
@@ -88,18 +78,8 @@ def with_names(network: Network, names: Sequence[str], source: str) -> Network:
     If the nodes have no names, they get the names of the parties. If they have names, they are sorted in the order of
     the parties. The network does not change if the parties have no names.
 
-    Parameters
-    ----------
-    network
-    names
-        The different names of the parties; empty if they have no names.
-    source
-        The parameter that names the parties, and its value, for the error message.
-
-    Raises
-    ------
-    InputError
-        If the names of the parties and of the nodes differ, or if there is not one node for each party.
+    The `names` must be distinct. Raises InputError if they differ from those of the nodes, or if there is not one node
+    for each party. The message has `source`: the parameter that names the parties, and its value.
 
     Examples
     --------

@@ -53,14 +53,9 @@ _SIGNS = np.array([1.0, -1.0])[:, None, None]  # signs of L(w) in the two slacks
 class Design:
     """Optimal weights, with a proven bound on the error of their rate.
 
-    Parameters
-    ----------
-    neighbour_weights : (2m,)
-        Weights in the order of ``network.indices``.
-    rate
-        The spectral radius of W - J. Each step multiplies disagreement by at most this factor.
-    gap
-        Difference between `rate` and a proven lower bound on the rate of any feasible weights.
+    `neighbour_weights` has the order of ``network.indices``, (2m,). `rate` is the spectral radius of W - J. Each step
+    multiplies disagreement by at most this factor. `gap` is the difference between `rate` and a proven lower bound on
+    the rate of any feasible weights.
     """
 
     neighbour_weights: Array = field(repr=False)

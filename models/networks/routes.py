@@ -47,13 +47,7 @@ def connectivity(network: Network) -> int:
 def disjoint_routes(network: Network, most: int) -> Routes:
     """Return disjoint routes between each pair of nodes without a link, with the shortest routes first.
 
-    Parameters
-    ----------
-    network
-        The network.
-    most
-        Maximum number of routes for each pair of nodes. The result has fewer routes if the network does not have this
-        many.
+    A pair has `most` routes, or fewer if the network does not have this many.
 
     Notes
     -----

@@ -139,20 +139,9 @@ def largest_eigenvalue_bound(matrix: csr_array) -> float:
 def extreme_eigenvalues(matrix: csr_array) -> tuple[float, float]:
     """Return the second smallest and the largest eigenvalue of a large Laplacian.
 
-    Parameters
-    ----------
-    matrix : (n, n) CSR
-        Symmetric matrix whose rows sum to zero.
-
-    Returns
-    -------
-    lambda_2, lambda_n
-        The error of each eigenvalue is about 1e-10 times the eigenvalue, or 1e-16 times lambda_n if this is larger.
-
-    Raises
-    ------
-    ArithmeticError
-        If the iteration does not converge in 50,000 steps.
+    The CSR matrix is symmetric, (n, n), and its rows sum to zero. The error of each eigenvalue is about 1e-10 times the
+    eigenvalue, or 1e-16 times lambda_n if this is larger. Raises ArithmeticError if the iteration does not converge in
+    50,000 steps.
 
     Notes
     -----

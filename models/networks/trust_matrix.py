@@ -47,22 +47,12 @@ _FEW: Final = 10  # largest number of parties for which the text form has all en
 class TrustMatrix:
     """A matrix whose entry (i, j) is the weight that party i gives to the opinion of party j.
 
-    Parameters
-    ----------
-    entries : (n, n)
-        Dense or sparse matrix whose rows sum to one. A row that misses this sum because it is rounded to two or more
-        digits is divided by its sum.
-    name
-        The source of the matrix, for error messages.
-    labels
-        The names of the parties, in the order of the rows; None if the order of the nodes determines the rows.
-    notes
-        What the user must know about the reading of the matrix.
+    `entries` is dense or sparse, (n, n), and its rows sum to one. A row that misses this sum because it is rounded to
+    two or more digits is divided by its sum. `labels` names the parties in the order of the rows. If it is None, the
+    order of the nodes determines the rows. `notes` tell the user how the matrix was read.
 
-    Raises
-    ------
-    InputError
-        If the matrix is not square, an entry is not a finite number, or a row does not sum to one.
+    An InputError names the source `name` if the matrix is not square, an entry is not a finite number, or a row does
+    not sum to one.
     """
 
     def __init__(
@@ -146,10 +136,8 @@ class TrustMatrix:
     def on(self, network: Network) -> NDArray[np.float64]:
         """Return the weights of a network's links, in the order of ``network.indices``.
 
-        Raises
-        ------
-        InputError
-            If the matrix does not have one row for each node, or if a party trusts a party that it does not hear.
+        Raises InputError if the matrix does not have one row for each node, or if a party trusts a party that it does
+        not hear.
         """
         if self.labels is not None:
             return self.ordered(network).on(network)
@@ -236,10 +224,7 @@ def _read(path: str, sheet: str | None, where: str | None, _content: str) -> Tru
 def of_frame(frame: Any, where: str | None = None) -> tuple[Any, Sequence[str] | None]:
     """Return the entries of a data frame and the names of the parties, which are None if the frame has no names.
 
-    Raises
-    ------
-    InputError
-        If the rows and the columns have different names.
+    Raises InputError if the rows and the columns have different names.
     """
     frame = frame if where is None else chosen_matrix(frame, where)
     rows, columns = index_names(frame), index_names(frame.T)

@@ -69,24 +69,13 @@ def evaluated(
 ) -> Any:
     """Return the value of an expression at some points: a Series, or a single value if it names no factor.
 
+    For each factor, `levels` has the labels of its levels, and `places` has the index of its level at each point. An
+    invalid expression raises an exception whose type depends on the reason.
+
     >>> levels = {"network.n": pd.Series([4, 6]), "rule": pd.Series(["linear", "w-msr"])}
     >>> places = {"network.n": np.array([0, 1, 1]), "rule": np.array([1, 1, 0])}
     >>> evaluated("`network.n` // 2 == 3 and rule.str.contains('w')", levels, places).tolist()
     [False, True, False]
-
-    Parameters
-    ----------
-    where
-        The expression.
-    levels
-        The labels of each factor's levels.
-    places
-        For each factor, the index of its level at each point.
-
-    Raises
-    ------
-    Exception
-        If the expression is invalid. The type of the exception depends on the reason.
     """
     names: dict[str, str] = {}
 

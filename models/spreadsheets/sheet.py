@@ -88,17 +88,9 @@ class Sheet:
         Lines at the beginning that start with # or % are comments. If blanks separate the columns, the same applies to
         later lines, and to the rest of a line after #.
 
-        Parameters
-        ----------
-        file
-        sheet
-            The name or the number of a sheet, if the file is a workbook.
-        has_header
-            Whether the table must have a header. Blanks then separate columns only if the header and the rows agree.
-        most
-            Largest size of the content of a compressed file, in bytes.
-        prepare
-            A function that changes the text after the comments, before it is split.
+        `sheet` is the name or the number of a sheet in a workbook. With `has_header`, the table must have a header.
+        Blanks then separate columns only if the header and the rows agree. A compressed file may contain `most` bytes.
+        `prepare` changes the text after the comments, before it is split.
         """
         notes: tuple[str, ...] = ()
         is_typed, left = not is_workbook(file), 0
@@ -163,14 +155,9 @@ class Sheet:
     def tidied(self, known: Known, *, has_header: bool = False) -> "Sheet":
         """Return the sheet with only its header and its data. The notes name all rows that were left out.
 
-        These are titles, further header rows, and totals at the end. A header behind # becomes the first row.
-
-        Parameters
-        ----------
-        known
-            A function that counts the usual names of columns in a row.
-        has_header
-            Whether the table must have a header. Otherwise, only usual names show a header behind #.
+        These are titles, further header rows, and totals at the end. A header behind # becomes the first row. `known`
+        counts the usual names of columns in a row. With `has_header`, the table must have a header. Otherwise, only
+        usual names show a header behind #.
         """
         sheet = self._with_hidden_header(known, has_header)
         first = list(islice(sheet.numbered_rows(), _SAMPLE))
@@ -347,19 +334,8 @@ class Sheet:
     def frame(self, width: int, names: Collection[int], *, skip_first: bool) -> "pd.DataFrame":
         """Return the columns of the table.
 
-        Parameters
-        ----------
-        width
-            Number of columns.
-        names
-            The columns with names of nodes. They are whole numbers if all names are, and texts otherwise.
-        skip_first
-            Whether the first row has the names of the columns.
-
-        Raises
-        ------
-        InputError
-            If a row has another number of entries.
+        `names` are the columns with names of nodes. They are whole numbers if all names are, and texts otherwise. With
+        `skip_first`, the first row is the header. A row that does not have `width` entries raises InputError.
         """
         import pandas as pd
 

@@ -80,24 +80,12 @@ class Spreadsheet:
     ) -> Self:
         """Return the content of a file.
 
-        Parameters
-        ----------
-        file
-        known
-            Usual names of columns. They show which row is the header. The file can write them with other capitals, also
-            before a dot or an @, as in Network.N.
-        sheet
-            The name or the number of a sheet, if the file is a workbook.
-        most
-            Largest size of the content of a compressed file, in bytes.
-        respell
-            Whether the usual names get the spelling in `known`. Otherwise, they only show the header.
+        `known` has usual names of columns, which show which row is the header. The file can write them with other
+        capitals, also before a dot or an @, as in Network.N. With `respell`, they get the spelling in `known`.
+        `Sheet.of` explains `sheet` and `most`.
 
-        Raises
-        ------
-        InputError
-            If the first row is data, a row has the wrong number of entries, a known column occurs twice, or a quotation
-            mark is missing. The message has the line.
+        An InputError names the line if the first row is data, a row has the wrong number of entries, a known column
+        occurs twice, or a quotation mark is missing.
         """
 
         def count(row: Sequence[str]) -> int:
@@ -213,12 +201,8 @@ class Spreadsheet:
     def numbers(self, column: str, *, money: bool = True) -> list[str]:
         """Return the entries of a column, with its numbers as Python writes them. Other entries stay as they are.
 
-        Without `money`, an entry such as $40 also stays, because it can be the text of a parameter.
-
-        Raises
-        ------
-        InputError
-            If a comma could separate decimals or thousands.
+        Without `money`, an entry such as $40 also stays, because it can be the text of a parameter. Raises InputError
+        if a comma could separate decimals or thousands.
         """
         entries = with_points(self.entries(column), money=money)
         for row, entry in enumerate(entries):

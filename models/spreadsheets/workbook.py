@@ -47,12 +47,8 @@ def workbook_text(file: Path, sheet: str | None, most: int) -> tuple[str, tuple[
     """Return a sheet as text with tabs between its columns, notes, and the number of empty columns on its left.
 
     Each row of the sheet is a line. The last note names the other sheets, if there are any. Without a name or a number
-    in `sheet`, the first visible sheet with content is read. The text can have at most `most` characters.
-
-    Raises
-    ------
-    InputError
-        If the workbook is damaged or too large, or has no such sheet.
+    in `sheet`, the first visible sheet with content is read. The text can have at most `most` characters. Raises
+    InputError if the workbook is damaged or too large, or has no such sheet.
     """
     state = file.stat()
     size = max(state.st_size, sum(_sizes(file).values()))

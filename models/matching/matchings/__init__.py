@@ -49,13 +49,9 @@ class Signed(NamedTuple):
 class Theory(NamedTuple):
     """The theoretical results of an institution if no party lies.
 
-    Parameters
-    ----------
-    dues
-        Gain that theory predicts for each party, (n,); NaN without a prediction.
-    odd_cycle
-        Nodes of an odd cycle that excludes all stable outcomes; empty if there is no such cycle, or if the institution
-        does not need stable outcomes.
+    `dues` has the predicted gain of each party, (n,), or NaN without a prediction. `odd_cycle` has the nodes of an odd
+    cycle that excludes all stable outcomes. It is empty if there is no such cycle, or if the institution does not need
+    stable outcomes.
     """
 
     dues: Values

@@ -91,22 +91,9 @@ class Asked:
 class Columns:
     """The data of a table of links, from a file or a data frame.
 
-    Parameters
-    ----------
-    file
-    table
-        Its columns are 0, 1, ...
-    header
-        The names of the columns; None if they have none.
-    place
-        A function that returns the place of a row, such as "line 5".
-    asked
-    comments
-        The comments at the beginning of the file.
-    is_in_comment
-        Whether the header stood behind a #.
-    first
-        The number that the user sees for the first column. A workbook can have empty columns on its left.
+    The columns of `table` are 0, 1, ... `header` has their names, or is None. `is_in_comment` says whether it stood
+    behind a #. `comments` are those at the beginning of the file. `place` returns the place of a row, such as "line 5".
+    The user sees the number `first` for the first column, because a workbook can have empty columns on its left.
     """
 
     file: Path

@@ -44,10 +44,7 @@ _ENTRY: Final = re.compile(r'"([^"]*)"|([^\s,"]+)')
 def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     """Read a network. `Edges.network` explains the parameters.
 
-    Raises
-    ------
-    InputError
-        If the text is no valid DL file, or its data have another format than the five above.
+    Raises InputError if the text is no valid DL file, or its data have another format than the five above.
     """
     text = files.text(file)
     start = re.search(r"\bdata\s*:", text, re.IGNORECASE)

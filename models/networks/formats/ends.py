@@ -35,10 +35,7 @@ _DATE: Final = re.compile(r"\d{4}[-/]\d\d?[-/]\d\d?\b.*|\d\d?[./]\d\d?[./]\d{2,4
 def ends_of(columns: Columns, guess: tuple[int, int]) -> tuple[Ends, tuple[str, ...]]:
     """Return the columns with the ends of links, and notes. `guess` is what the first rows suggest.
 
-    Raises
-    ------
-    InputError
-        If the table has several readings, or the user names a column that does not exist.
+    Raises InputError if the table has several readings, or the user names a column that does not exist.
     """
     if columns.asked.ends:
         return _asked(columns, guess), ()

@@ -33,16 +33,9 @@ class Hole(str):
 class Form:
     """The form of an element, which begins with the white space before the element.
 
-    Parameters
-    ----------
-    pattern
-        A regular expression with one group for each hole.
-    holes
-        The number of holes.
-    events
-        What a parser would report: a name with attributes for each start, and a name with a text for each end.
-    breaks_before, breaks
-        The number of line breaks before the element, and in the whole form.
+    `pattern` has one group for each of the `holes`. `events` are what a parser would report: a name with attributes for
+    each start, and a name with a text for each end. The form has `breaks` line breaks, of which `breaks_before` are
+    before the element.
     """
 
     pattern: str
@@ -55,11 +48,7 @@ class Form:
 def form_at(text: str, position: int, known: Mapping[str, Collection[str]]) -> Form | None:
     """Return the form of the next element in a text; None if it has none. A parser must check that it is valid.
 
-    Parameters
-    ----------
-    text, position
-    known
-        The names of the elements that a form may contain. For each name, the attributes that do not become holes.
+    `known` names the elements that a form may contain, each with the attributes that do not become holes.
 
     Examples
     --------

@@ -73,12 +73,8 @@ def further(columns: Columns, ends: Collection[int]) -> dict[str, Any]:
 def only_ties(edges: Edges, weight: str | None) -> tuple[Edges, str | None]:
     """Return the edges without the pairs that have the value 0, if the table says for each pair whether it is linked.
 
-    The second result is the `weight` that remains: a column of 0 and 1 has no weights.
-
-    Raises
-    ------
-    InputError
-        If several columns could say this, or if an unused column seems to say it.
+    The second result is the `weight` that remains: a column of 0 and 1 has no weights. Raises InputError if several
+    columns could say this, or if an unused column seems to say it.
     """
     chosen = edges.weight_column(weight or "weight")
     candidates = edges.columns if chosen is None else {chosen: edges.columns[chosen]}

@@ -32,10 +32,7 @@ _IN_SERIES: Final = {
 def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     """Read a network. `Edges.network` explains the parameters.
 
-    Raises
-    ------
-    InputError
-        If the file is not valid GEXF. The message names the line.
+    If the file is not valid GEXF, an InputError names the line.
     """
     reader = _Reader(file)
     parse(file, reader.start, reader.end, Series(reader, ["graph/nodes", "graph/edges"], _IN_SERIES))

@@ -36,10 +36,7 @@ _DRAWINGS: Final = ("graphics", "labelgraphics", "edgeanchor")
 def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     """Read a network. `Edges.network` explains the parameters.
 
-    Raises
-    ------
-    InputError
-        If the text is not valid GML. The message names the line.
+    If the text is not valid GML, an InputError names the line.
     """
     text = files.text(file)
     if text.lstrip().startswith("<"):  # some programs write GraphML with the suffix .gml

@@ -103,10 +103,7 @@ class GraphRecords:
     def edges(self, defaults: Mapping[str, str] | None = None) -> Edges:
         """Return everything that was added. `defaults` has values for edges without an attribute.
 
-        Raises
-        ------
-        InputError
-            If there is no node, or an edge has a node that is not in the file.
+        Raises InputError if there is no node, or an edge has a node that is not in the file.
         """
         if not self._nodes:
             raise InputError(f"{self.file}: the file has no nodes; add at least one")

@@ -26,10 +26,7 @@ _IN_SERIES: Final = {"node": (), "edge": ("directed",), "data": ("key", "id", "f
 def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     """Read a network. `Edges.network` explains the parameters.
 
-    Raises
-    ------
-    InputError
-        If the file is not valid GraphML. The message names the line.
+    If the file is not valid GraphML, an InputError names the line.
     """
     reader = _Reader(file)
     parse(file, reader.start, reader.end, Series(reader, ["graph"], _IN_SERIES))

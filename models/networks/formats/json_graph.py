@@ -24,10 +24,7 @@ __all__ = ["read"]
 def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     """Read a network. `Edges.network` explains the parameters.
 
-    Raises
-    ------
-    InputError
-        If the text is not valid JSON, or has no lists of nodes and links.
+    Raises InputError if the text is not valid JSON, or has no lists of nodes and links.
     """
     found = files.json_values(file, files.text(file))
     graph: Any = found[0] if len(found) == 1 and isinstance(found[0], dict) else {}

@@ -37,10 +37,7 @@ def network_of(
 ) -> Network:
     """Return the network of a table. `guess` has the columns with the ends, as the first rows suggest them.
 
-    Raises
-    ------
-    InputError
-        If the table has several readings, has nodes instead of edges, or has an invalid entry.
+    Raises InputError if the table has several readings, has nodes instead of edges, or has an invalid entry.
     """
     (source, targets), chosen = ends_of(columns, guess)
     has_gaps = len(targets) > 1 or columns.asked.nobody or names_friends(columns.name(targets[0]))

@@ -74,12 +74,8 @@ def _number(
 
     A key is in the first free entry from the place that its hash value gives. Free entries are 0.
 
-    Returns
-    -------
-    place
-        The first key that has no number yet, because the table is half full; otherwise the number of keys.
-    known
-        Number of different keys so far.
+    Returns the first key that has no number yet because the table is half full, or else the number of keys. The second
+    result is the number of different keys so far.
     """
     last = np.uint64(len(table) - 1)
     while place < len(keys):

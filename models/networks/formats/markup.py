@@ -25,22 +25,14 @@ def parse(
 ) -> None:
     """Read an XML file and report its elements.
 
-    Parameters
-    ----------
-    file
-    start
-        Called at the start of each element, with its name, its attributes and its line. Names have no prefix.
-    end
-        Called at the end of each element, with its name, its own text and its line.
-    shortcut
-        Called before some nodes and edges. It gets the text of the file, the position and the line, and the open
-        elements below the root, such as "graph/edges". It may read complete and valid elements itself, which are then
-        not reported. It returns the position and the line at which the parser continues.
+    `start` gets the name, the attributes and the line of each element. Names have no prefix. At the end of the element,
+    `end` gets its name, its own text and its line.
 
-    Raises
-    ------
-    InputError
-        If the file is not valid XML, declares entities, or nests more than 100 elements.
+    `shortcut` is called before some nodes and edges. It gets the text of the file, the position and the line, and the
+    open elements below the root, such as "graph/edges". It may read complete and valid elements itself, which are then
+    not reported. It returns the position and the line at which the parser continues.
+
+    Raises InputError if the file is not valid XML, declares entities, or nests more than 100 elements.
     """
     text = files.text(file)
     parser = _Parser(file, start, end)

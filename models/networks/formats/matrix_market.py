@@ -25,10 +25,7 @@ __all__ = ["read"]
 def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     """Read the network of a matrix. `of_matrix` explains the parameters.
 
-    Raises
-    ------
-    InputError
-        If the file is not a valid matrix, or is larger than a network can be.
+    Raises InputError if the file is not a valid matrix, or is larger than a network can be.
     """
     from scipy.io import mmread
     from scipy.sparse import tril, triu

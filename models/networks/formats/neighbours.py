@@ -55,10 +55,7 @@ _PAIRS: Final = re.compile(
 def read(file: Path, weight: str | None, directed: bool | None, asked: Asked | None = None) -> Network:
     """Read a list of neighbours. `Edges.network` explains the parameters.
 
-    Raises
-    ------
-    InputError
-        If the edges have data. Only other formats of networkx can store them.
+    Raises InputError if the edges have data. Only other formats of networkx can store them.
     """
     asked = asked or Asked()
     sheet = rows_of(file, asked.sheet)
@@ -104,14 +101,9 @@ def of_uneven_rows(sheet: Sheet, asked: Asked) -> Edges | None:
 def columns_of(columns: Columns, *, has_index: bool) -> tuple[int, tuple[int, ...]] | None:
     """Return the column with the nodes and those with their neighbours; None if each row has one edge.
 
-    Words are neighbours if the table has no header. Numbers could also be weights. They are neighbours if the names
-    of the columns say so, such as `friend1` and `friend2`. With `has_index`, the first column could have the numbers of
-    the rows.
-
-    Raises
-    ------
-    InputError
-        If both readings are possible.
+    Words are neighbours if the table has no header. Numbers could also be weights. They are neighbours if the names of
+    the columns say so, such as `friend1` and `friend2`. With `has_index`, the first column could have the numbers of
+    the rows. Raises InputError if both readings are possible.
     """
     header = columns.header or ()
     friends = friend_columns(header)

@@ -68,18 +68,9 @@ def names_in(
 ) -> tuple["pd.Series[Any]", tuple[str, ...]]:
     """Return the names in cells, with their rows as the index, and notes.
 
-    Parameters
-    ----------
-    sources
-        The node of each row.
-    cells
-        Their index has their rows.
-    nobody
-        The user's codes; None to look for the usual ones.
-    is_survey
-        Whether the cells are known to have the friends of respondents.
-    has_header
-        Whether the table has a header. A list without one can be a network of words, such as "none".
+    `sources` has the node of each row. The index of `cells` has their rows. `nobody` has the user's codes, or is None
+    to look for the usual ones. With `is_survey`, the cells are known to have the friends of respondents. A list without
+    a header can be a network of words, such as "none".
     """
     usual = (CODES if has_header or is_survey else OF_PROGRAMS | _NEGATIVE) - {""}
     codes, notes = _codes(sources, cells, usual, is_survey=is_survey) if nobody is None else ([*nobody], [])

@@ -88,18 +88,8 @@ def numbered(
     If all names are whole numbers, the nodes are sorted by these numbers. Otherwise, they are in the order in which
     their names first occur. There are no names if they are equal to the ids.
 
-    Parameters
-    ----------
-    names : (2m,) of str
-        The sources of all edges, followed by the targets of all edges.
-    strip
-        Whether to ignore blanks around names.
-
-    Returns
-    -------
-    ids : (2, m) int
-        The sources and the targets.
-    labels : sequence of str, or None
+    `names` has the sources of all edges and then their targets, (2m,). `strip` ignores blanks around names. The ids are
+    those of the sources and the targets, (2, m). If there are no names, the second result is None.
     """
     import pandas as pd
 

@@ -52,10 +52,7 @@ _OTHERS: Final = ("partition", "vector", "permutation", "cluster", "hierarchy")
 def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     """Read a network. `Edges.network` explains the parameters.
 
-    Raises
-    ------
-    InputError
-        If a line does not follow the definition of the format. The message names the line.
+    If a line does not follow the definition of the format, an InputError names it.
     """
     text = files.text(file)
     lines = text.split("\n")

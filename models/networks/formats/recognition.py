@@ -66,10 +66,7 @@ _OTHERS: Final = {
 def suffix_by_content(file: Path) -> str | None:
     """Return the usual suffix of a file's format; None if its beginning names no format.
 
-    Raises
-    ------
-    InputError
-        If accord does not read the format.
+    Raises InputError if accord does not read the format.
     """
     if file.suffix.lower() == ".lgl":  # its beginning looks like a comment
         raise InputError(

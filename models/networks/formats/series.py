@@ -56,15 +56,9 @@ class _Sample(GraphRecords):
 class Series:
     """The shortcut for one file.
 
-    Parameters
-    ----------
-    reader
-        The reader that gets the events of the parser.
-    inside
-        The places at which series are read, such as "graph/edges". They all have the same depth.
-    known
-        The names of the elements that a series may contain. For each name, the attributes whose values the reader
-        examines. It may only copy all other values and texts, and ask whether they are empty.
+    The `reader` gets the events of the parser. Series are read at the places in `inside`, such as "graph/edges", which
+    all have the same depth. `known` names the elements that a series may contain, each with the attributes whose values
+    the reader examines. It may only copy all other values and texts, and ask whether they are empty.
     """
 
     def __init__(

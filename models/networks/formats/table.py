@@ -34,10 +34,8 @@ _MOST_COLUMNS: Final = 1000  # of a list of edges
 def read(file: Path, weight: str | None, directed: bool | None, asked: Asked | None = None) -> Network:
     """Read a list of edges or a matrix. `Edges.network` explains the parameters.
 
-    Raises
-    ------
-    InputError
-        If a line has another form than the others, a weight is invalid, or the table has nodes instead of edges.
+    Raises InputError if a line has another form than the others, a weight is invalid, or the table has nodes instead of
+    edges.
     """
     asked = asked or Asked()
     return of_sheet(rows_of(file, asked.sheet, (*asked.ends, weight or "")), weight, directed, asked)

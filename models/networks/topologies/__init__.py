@@ -226,11 +226,8 @@ def held_connected(
 ) -> Network:
     """Return a user's network with the directions and the component that the user chose.
 
-    Raises
-    ------
-    InputError
-        If the network is not connected, and `connected` is "required", or if it is not strongly connected, and
-        `connected` is "strong".
+    Raises InputError if `connected` is "required" and the network is not connected, or if it is "strong" and the
+    network is not strongly connected.
     """
     if reverse:
         network = network.reversed
