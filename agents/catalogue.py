@@ -221,8 +221,9 @@ class Catalogue(Mapping[str, T], Generic[T]):
             agents, or mappings from parties to such classes.
         """
         chosen = self._choose(choice)
+        if getattr(type(chosen), "stands_for", self.noun) != self.noun:
+            chosen = chosen.for_deals()
         if (place := getattr(type(chosen), "stands_for", self.noun)) != self.noun:
-            chosen.check_hooks()
             raise InputError(
                 f"{chosen} is a class of agents, which can be a {place} but no {self.noun}; {self._instead}; "
                 f"this class works only as {place} of the model {chosen.runs_in}"

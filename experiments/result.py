@@ -31,7 +31,7 @@ from .folders.shards import read_frame, read_row, read_statuses, undeclared
 from .frames.answers import answers_of
 from .frames.controls import differences
 from .frames.mesa_tables import unpacked_tables
-from .frames.outcomes import NO_OUTCOMES
+from .frames.outcomes import NO_OUTCOMES, with_idle_runs
 from .frames.rivals import with_played_rivals
 from .frames.selecting import points_with
 from .frames.tidying import tidied
@@ -230,7 +230,7 @@ class Result(Summarised):
         """The frame of runs, sorted by run."""
         runs = self._read("runs")
         if self._whole is None:
-            runs = with_played_rivals(runs, self.replicates)
+            runs = with_played_rivals(with_idle_runs(runs), self.replicates)
             report_foreign(self.folder)
             report_lost(self.folder, self.manifest, len(runs))
         return runs

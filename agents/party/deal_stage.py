@@ -50,10 +50,9 @@ class DealStage(Stage):
         nodes = [node for node, part in honest.items() if isinstance(part, Agents) and node not in movers]
         self.followers = {node: self._made(honest[node], node) for node in nodes} | movers
         self.everybody = [agent for node in range(model.network.n) for agent in self.at(node)]
-        for kind in dict.fromkeys(map(type, self.everybody)):
-            if kind not in self.classes:
-                self.classes.append(kind)
-                self.names.check_class(kind, None)
+        self.classes = [*dict.fromkeys([*self.classes, *map(type, self.everybody)])]
+        for kind in self.classes:
+            self.names.check_class(kind, None)
         for agent in self.everybody:
             agent.data = agent.data  # the network is hidden in its turn
             self.initialise(agent)

@@ -4,11 +4,13 @@ An agent gets all that it may know as an argument, so its own attributes, such a
 that accord calls are the hooks. The page docs/agents.md lists them.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from difflib import get_close_matches
 from functools import lru_cache
+from inspect import isfunction
 from math import inf, isfinite
 from numbers import Real
+from types import CodeType
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -16,9 +18,10 @@ import numpy as np
 from ..bargaining.outcomes import Continuous
 from ..bargaining.view import View
 from ..errors import InputError, quoted
+from ..parameters import is_of_accord
 from . import Party
 
-__all__ = ["HOOKS", "MarketTurn", "OwnDeal", "TableTurn", "call", "hooks", "sold"]
+__all__ = ["HOOKS", "KnownDeal", "MarketTurn", "TableTurn", "call", "hooks", "sold", "unnamed_methods"]
 
 HOOKS = ("name_price", "answer_offer", "deals_with", "honours", "remember_deal")
 
@@ -56,9 +59,8 @@ class TableTurn:
     def asking(self, gain: float) -> dict[str, Any]:
         """Return the most modest offer that gives the agent at least this gain, or else its best offer."""
         least = self._profile.reservation
-        return self._space.outcome(
-            int(self._profile.above(max(least + gain - self._profile.rounding, least)))
-        )
+        wanted = max(least + gain - self._profile.rounding, least)
+        return self._space.outcome(int(self._profile.above(wanted)))
 
     def index(self, offer: Mapping[str, Any]) -> int:
         """Return the number of an offer. A number that is not on the grid of its issue goes to the nearest step."""
@@ -73,7 +75,7 @@ class TableTurn:
         return self._space.index(nearest)
 
 
-class OwnDeal(NamedTuple):
+class KnownDeal(NamedTuple):
     """The argument of ``honours`` and ``remember_deal``: a deal or a failed session, as one party knows it."""
 
     partner: int
@@ -88,29 +90,16 @@ class OwnDeal(NamedTuple):
         """The agreed price; None without an agreement, or if no issue is called "price"."""
         return (self.terms or {}).get("price")
 
-    def broken(self, *, by_me: bool, by_partner: bool, loss: float = 0.0) -> "OwnDeal":
-        """Return the deal as it turned out. `loss` is what the party loses if only its partner breaks the deal."""
-        if not (by_me or by_partner):
-            return self
-        gain = 0.0 if by_me and by_partner else self.loot if by_me else 0.0 - loss
-        return self._replace(gain=gain, ending="breached", cheated=by_partner)
-
 
 def sold(
-    partner: int,
-    price: float,
-    worth: float,
-    *,
-    buys: bool,
-    escrow: bool,
-    broke: bool = False,
-    cheated: bool = False,
-    tax: float = 0.0,
-) -> OwnDeal:
-    """Return the sale of a unit as one party knows it. `worth` is its value or cost, and the seller pays the tax."""
+    partner: int, price: float, worth: float, broke: Sequence[bool], *, buys: bool, escrow: bool, tax: float
+) -> KnownDeal:
+    """Return the sale of a unit as one party knows it. `broke` says whether it and its partner broke the deal."""
     loot, loss = (0.0, 0.0) if escrow else (worth, price) if buys else (price, worth)
-    deal = OwnDeal(partner, {"price": price}, worth - price if buys else price - tax - worth, loot)
-    return deal.broken(by_me=broke, by_partner=cheated, loss=loss)
+    if any(broke):
+        gain = 0.0 if all(broke) else loot if broke[0] else 0.0 - loss
+        return KnownDeal(partner, {"price": price}, gain, loot, "breached", broke[1])
+    return KnownDeal(partner, {"price": price}, worth - price if buys else price - tax - worth, loot)
 
 
 @lru_cache(maxsize=256)
@@ -135,3 +124,17 @@ def call(agent: Any, hook: str, *values: Any, otherwise: Any = None) -> Any:
     if isinstance(otherwise, bool) and not isinstance(answer, bool | np.bool_):
         raise InputError(f"{type(agent).__name__}.{hook} returned {quoted(answer)}; return True or False")
     return answer
+
+
+def unnamed_methods(kind: type) -> set[str]:
+    """Return the methods that the user has written, and that no other method of the user names."""
+    methods = {name: method for base in reversed(kind.__mro__) for name, method in vars(base).items()}
+    own = {name: code for name, code in methods.items() if isfunction(code) and not is_of_accord(code)}
+    return own.keys() - {used for name in own for used in _names(own[name].__code__) if used != name}
+
+
+def _names(code: CodeType) -> Iterator[str]:
+    yield from code.co_names
+    for constant in code.co_consts:
+        if isinstance(constant, CodeType):
+            yield from _names(constant)

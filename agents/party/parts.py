@@ -24,10 +24,10 @@ from ..opinions.rules import Rule
 from ..parameters import OWN_NAME, Parameters, changed
 from . import Client, Dealer, General, Negotiator, Party, Server, Traitor
 from .acting import Said
-from .dealing import HOOKS, hooks
+from .dealing import hooks
 from .machine import Lying
 
-__all__ = ["Agents", "part_class", "part_of"]
+__all__ = ["Agents", "part_of"]
 
 _Only = Annotated[
     tuple[str, ...],
@@ -64,10 +64,14 @@ class Agents(Parameters):
     def _parts(self) -> Any:
         return self.joined
 
-    def check_hooks(self) -> None:
-        """Raise InputError if a misspelt hook keeps a class from making deals."""
-        for kind in self.classes:
-            hooks(kind)
+    def for_deals(self) -> Any:
+        """Return the trader, tactic or conduct for deals that the class also stands for; else this part itself."""
+        if not any(_base(kind, _DEALING) and hooks(kind) for kind in self.classes):
+            return self
+        if len(self._parts) > 1 or self._parts[0].only:
+            raise InputError(f"{self}: {_ONE_CLASS}")
+        given = {name: getattr(self, name) for name in self.model_fields_set - {"only"}}
+        return _restored(self.agent_class, vars(type(self)).get(OWN_NAME), given, True)
 
     def of_parties(self, labels: Sequence[str]) -> list[Self]:
         """Return the part of each party, given their names. A number in `only` can also be a node."""
@@ -102,7 +106,8 @@ class Agents(Parameters):
     def __reduce__(self) -> tuple[Any, ...]:
         """Store the class of the user, because the class of the part has no name by which Python could find it."""
         given = {name: getattr(self, name) for name in self.model_fields_set}
-        return _restored, (self.agent_class, vars(type(self)).get(OWN_NAME), given)
+        name = vars(type(self)).get(OWN_NAME)
+        return _restored, (self.agent_class, name, given, isinstance(self, _Dealing))
 
 
 class _Several(Agents):
@@ -190,7 +195,6 @@ class _Conduct(Agents, Conduct):
         return Lying(role)
 
     def check_dealing(self) -> NoReturn:
-        self.check_hooks()
         raise InputError(
             f"conduct={self}: this model would not call the step or quote of such a traitor; give it a method "
             "honours, name_price or answer_offer, and no quote"
@@ -236,9 +240,7 @@ class _Cheat(_Dealing, Conduct):
         """Accept the class. The model asks the agents themselves."""
 
 
-_ONE_CLASS = (
-    "give one class; honest parties can have their own in traders={NAME: CLASS} or tactics={NAME: CLASS}"
-)
+_ONE_CLASS = "give one class; honest parties can differ with traders={NAME: CLASS} or tactics={NAME: CLASS}"
 _DEALING: Mapping[type[Party], type[_Dealing]] = {Traitor: _Cheat, Dealer: _Trader, Negotiator: _Tactic}
 _BASES: Mapping[type[Party], type[Agents]] = {
     Negotiator: _Rule,
@@ -253,22 +255,32 @@ def part_of(choice: Any) -> Any:
     Other entries of the mapping are parameters.
     """
     if isinstance(choice, type):
-        return part_class(choice)()
+        return _usual(choice)()
     parties: dict[type, list[str]] = {}
     for party, kind in choice.items():
         if isinstance(kind, type):
             parties.setdefault(kind, []).append(str(party))
-    if any(issubclass(part_class(kind), _Dealing) for kind in parties):
+    if any(issubclass(_usual(kind), _Dealing) for kind in parties):
         raise InputError(f"a mapping of classes works only in averaging and generals: {_ONE_CLASS}")
-    parts = [part_class(kind)(only=[] if "*" in names else names) for kind, names in parties.items()]
+    parts = [_usual(kind)(only=[] if "*" in names else names) for kind, names in parties.items()]
     given = {name: value for name, value in choice.items() if not isinstance(value, type)}
     whole = reduce(add, parts)
     return whole.but(**given) if given else whole
 
 
+def _usual(kind: type) -> Any:
+    """Return the class of parts for steps if the class can have one, because a helper can have the name of a hook."""
+    try:
+        return _part_class(kind, deals=False)
+    except InputError:
+        if _base(kind, _DEALING) and hooks(kind):
+            return _part_class(kind, deals=True)
+        raise
+
+
 @cache
-def part_class(kind: type) -> Any:
-    """Return the class of parts for a class of agents.
+def _part_class(kind: type, *, deals: bool) -> Any:
+    """Return the class of parts for a class of agents, in models with deals or in those with steps.
 
     Raises
     ------
@@ -276,7 +288,7 @@ def part_class(kind: type) -> Any:
         If accord cannot run such agents.
     """
     name = kind.__name__
-    base = _dealing_base(kind) or next((_BASES[each] for each in kind.__mro__ if each in _BASES), None)
+    base = _base(kind, _DEALING if deals else _BASES)
     if base is None:
         raise InputError(
             f"{name} cannot act in a model; derive it from accord.Negotiator, Buyer, Seller, Server, Client, General "
@@ -296,7 +308,7 @@ def part_class(kind: type) -> Any:
                 f"{name}.__init__: accord uses the name {keyword.name} itself; rename this parameter"
             )
         fields[keyword.name] = (_TYPES.get(type(keyword.default), Any), keyword.default)
-    if not issubclass(base, _Dealing):
+    if not deals:
         fields["only"] = (_Only, Field((), description=_ONLY))
     made = create_model(name, __base__=base, __module__=kind.__module__, __doc__=kind.__doc__, **fields)
     made.__qualname__, made.agent_class = kind.__qualname__, kind  # type: ignore[attr-defined]  # of `Agents`
@@ -307,14 +319,8 @@ _ONLY = "parties that have this class; empty: all other parties"
 _TYPES: Mapping[type, Any] = {bool: bool, int: int | float | None, float: float | None}
 
 
-def _dealing_base(kind: Any) -> type[Agents] | None:
-    """Return the base of parts for a class that makes deals. A method that its `step` calls is not a hook."""
-    base = next((_DEALING[owner] for owner in _DEALING if issubclass(kind, owner)), None)
-    if base is None or kind.defines("quote"):
-        return None
-    names = getattr(getattr(kind.step, "__code__", None), "co_names", ())
-    telling = {*base.needs_one_of} - {*names} if kind.defines("step") else HOOKS
-    return base if any(callable(getattr(kind, hook, None)) for hook in telling) else None
+def _base(kind: type, bases: Mapping[type[Party], type[Agents]]) -> type[Agents] | None:
+    return next((bases[owner] for owner in kind.__mro__ if owner in bases), None)
 
 
 def _check(kind: Any, base: type[Agents]) -> None:
@@ -326,7 +332,8 @@ def _check(kind: Any, base: type[Agents]) -> None:
             f"{name}.advance would not be called, because all agents act at once; move it into step"
         )
     if "quote" in own and base is not _Conduct:
-        raise InputError(f"{name}.quote would not be called; derive a conduct from accord.Traitor")
+        fix = "remove it for deals" if base is _Cheat else "derive a conduct from accord.Traitor"
+        raise InputError(f"{name}.quote would not be called; {fix}")
     if issubclass(base, _Dealing):
         if "honours" in hooks(kind) and base is not _Cheat:
             raise InputError(f"{name}.honours would not be called; derive a conduct from accord.Traitor")
@@ -334,10 +341,7 @@ def _check(kind: Any, base: type[Agents]) -> None:
             fix = "; a trader derives from accord.Buyer or Seller" if "name_price" in hooks(kind) else ""
             raise InputError(f"{name} does nothing; give it a method {' or '.join(base.needs_one_of)}{fix}")
     elif not own and kind.__init__ is Party.__init__:
-        hooks(kind)
-        raise InputError(
-            f"{name} does nothing; give it a method step, or name_price, answer_offer or honours"
-        )
+        raise InputError(f"{name} does nothing; give it a method step, name_price, answer_offer or honours")
     for attribute in ("reporters", "topics"):
         given = getattr(kind, attribute)
         if not isinstance(given, list | tuple) or not all(isinstance(each, str) for each in given):
@@ -354,8 +358,8 @@ def _several(stands_for: str) -> Any:
     return create_model(f"Several{base.__name__[1:]}s", __base__=(_Several, base), __module__=__name__)
 
 
-def _restored(kind: type, name: str | None, given: Mapping[str, Any]) -> Any:
-    part = part_class(kind)
+def _restored(kind: type, name: str | None, given: Mapping[str, Any], deals: bool = False) -> Any:
+    part = _part_class(kind, deals=deals)
     if name is not None:
         type.__setattr__(part, OWN_NAME, name)
     return part(**given)

@@ -6,6 +6,7 @@ from typing import Any
 from warnings import warn
 
 from ..errors import SettingWarning
+from .dealing import HOOKS, unnamed_methods
 
 __all__ = ["ReservedNames"]
 
@@ -26,6 +27,10 @@ class ReservedNames:
         for name in ("model", "unique_id", "pos", "node", "f", "opinion", "is_traitor", *self.given):
             if kind.defines(name) and repr(getattr(kind, name)) not in ("None", "{}", "[]", "()"):
                 self.clash(kind, name)
+        for name in sorted(unnamed_methods(kind).intersection(HOOKS).difference(self.read)):
+            self.clash(
+                kind, name, "only market and negotiation call this method, so rename it for this model"
+            )
         for name in {"problem", "tolerance"}.intersection(self.read):
             if kind.defines(name) and getattr(kind, name) != (used := getattr(honest, name)):
                 self.clash(kind, name, f"the run is judged with {name}={used}, so remove it")

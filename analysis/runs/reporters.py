@@ -23,9 +23,10 @@ def reporters(result: Result) -> dict[str, str]:
         if column.meaning == name and column.dtype in ("bool", "int64", "float64")
     ]
     runs = columns["runs"]
-    if (
-        "contracts" in runs or "honest_due" in runs
-    ):  # a model with deals has stored these means, which keep their names
+    version = result.manifest["sessions"][0]["versions"]["mesa"] if "model_seed" in runs else ""
+    if version and ("mesa_time" in own or not version.startswith("3.3.")):  # later models have a time
+        own = [name for name in own if name != ("mesa_time" if "mesa_time" in own else "time")]
+    if {"contracts", "honest_due"} & {*runs}:  # a model with deals has stored these means under their names
         runs = {name: runs[name] for name in runs if runs[name].meaning != name or name in TOTALS}
     taken = {*runs, *columns.get("steps", ()), *quantities}
     return {name: column for column, name in free_names(own, taken, "_reported").items()}

@@ -30,7 +30,7 @@ def checked_seats(seats: Any, parties: int) -> list[int]:
 
 def _pool(name: str, given: Any) -> list[tuple[str, Any]]:
     """Return the name of a parameter with each value that an episode can draw."""
-    is_pool = name in ("rivals", "tactic", "domain") and isinstance(given, list | tuple) and given
+    is_pool = name in ("rivals", "tactic", "domain") and isinstance(given, list | tuple) and bool(given)
     with suppress(TypeError, ValueError, OverflowError):  # rows of numbers are one domain
         is_pool = is_pool and np.asarray(given, dtype=float).ndim != 2
     return [(name, value) for value in (given if is_pool else [given])]

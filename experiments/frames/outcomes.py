@@ -7,8 +7,9 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import reduce
 from operator import or_
 from typing import TYPE_CHECKING, Any
+from warnings import warn
 
-from ...agents.errors import InputError, UnknownNameError
+from ...agents.errors import InputError, SettingWarning, UnknownNameError
 from ...models.scenario import Scenario
 from ..user_code.loading import known_model
 
@@ -34,6 +35,7 @@ __all__ = [
     "outcome_ends",
     "outcome_values",
     "with_failed_negotiations",
+    "with_idle_runs",
 ]
 
 NO_OUTCOMES = ("run", "control", "replicate", "seed", "model_seed")
@@ -273,3 +275,16 @@ def _names(runs: "pd.DataFrame", name: str) -> "Marks":
     if "vacuous" not in runs.columns:
         return pd.Series(False, index=runs.index)
     return runs["vacuous"].isin([each for each in runs["vacuous"].unique() if name in str(each).split()])
+
+
+def with_idle_runs(runs: Any) -> Any:
+    """Return the runs with 0 contracts and lies where a Mesa model never called `bargain` or `clear`."""
+    counts = [f"{name}_of_deals" if f"{name}_of_deals" in runs else name for name in ("contracts", "lies")]
+    if {*counts, "price", "model_seed"} <= {*runs}:
+        is_idle = runs["model_seed"].notna() & runs[counts].isna().all(axis=1)
+        runs.loc[is_idle, counts] = 0
+        means = runs.loc[is_idle, counts[1] : "seconds"]  # those of agents follow the totals
+        if is_idle.any() and (lost := ", ".join(means.columns[means.isna().all()])):
+            fix = 'repeat the sweep with record=["deals"]'
+            warn(f"{lost}: no value in {is_idle.sum()} runs without deals; {fix}", SettingWarning, 2)
+    return runs

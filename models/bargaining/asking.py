@@ -42,8 +42,7 @@ def seat_agent(table: Table, seat: int, agent: Any) -> None:
     """Let an agent that has ``answer_offer`` make the moves of a seat, under the conduct that the seat has."""
     if callable(getattr(agent, "answer_offer", None)):
         tactics, own = list(table.tactics), Asking(agent=agent)
-        tactics[seat] = (
-            tactics[seat].model_copy(update={"honest": own}) if isinstance(tactics[seat], Lying) else own
-        )
+        is_lying = isinstance(tactics[seat], Lying)
+        tactics[seat] = tactics[seat].model_copy(update={"honest": own}) if is_lying else own
         table.tactics = tuple(tactics)
         table.uncopied = (*table.uncopied, seat)

@@ -12,7 +12,7 @@ import numpy as np
 
 from ...agents.conducts.silent import Silent
 from ...agents.errors import InputError
-from ...agents.party.dealing import OwnDeal, call
+from ...agents.party.dealing import KnownDeal, call
 from ..deals.base import DealingModel
 from ..deals.deal import UNANSWERED, Catch, Deal, Ending
 from ..seeds import GlobalNumbers, Purpose
@@ -141,10 +141,9 @@ class Rounds:
         depend on each other, those with acting agents, and those with a tactic that follows its session.
         """
         tables, settle = self._tables, self._procedure.settle
-        follows = self._model.stage or any(
-            tactic.follows_session for table in tables for tactic in table.tactics
-        )
-        if follows or self._alternatives is not None or any(any(table.speaks) for table in tables):
+        follows = any(tactic.follows_session for table in tables for tactic in table.tactics)
+        speaks = any(any(table.speaks) for table in tables)
+        if self._model.stage or follows or self._alternatives is not None or speaks:
             return False
         if self._model.has_own_code:
             with GlobalNumbers(0) as numbers:
@@ -169,7 +168,7 @@ class Rounds:
             luck = self._lies_luck
             for node in liars:
                 agent = stage.liars.get(node) if stage else None
-                keeps = agent is None or call(agent, "honours", _own_deal(table, node), otherwise=True)
+                keeps = agent is None or call(agent, "honours", _known_deal(table, node), otherwise=True)
                 if not (self._model.scenario.conduct.honours(luck.random(1))[0] and keeps):
                     broken_by.append(node)
                     self._model.catch(node, Catch.SETTLEMENT)
@@ -193,7 +192,7 @@ class Rounds:
         if (stage := self._model.stage) is not None:
             for node in table.nodes:
                 for agent in stage.at(node):
-                    call(agent, "remember_deal", _own_deal(table, node, broken_by))
+                    call(agent, "remember_deal", _known_deal(table, node, broken_by))
 
     def _was_silent(self, table: Table, seat: int) -> bool:
         """Return whether a traitor left without any offer, or never voted on the texts of a mediator."""
@@ -217,11 +216,9 @@ class Rounds:
         return {**vars(self), "_generators": {}}
 
 
-def _own_deal(table: Table, node: int, broken_by: Sequence[int] = ()) -> OwnDeal:
+def _known_deal(table: Table, node: int, broken_by: Sequence[int] = ()) -> KnownDeal:
     """Return the result of a closed session of two parties as one of them knows it."""
     seat, deal = table.nodes.index(node), cast("Deal", table.deal)
-    partner, terms = (
-        table.nodes[1 - seat],
-        None if deal.outcome is None else table.space.outcome(deal.outcome),
-    )
-    return OwnDeal(partner, terms, float(table.gains()[seat]), 0.0, deal.ending.value, partner in broken_by)
+    partner = table.nodes[1 - seat]
+    terms = None if deal.outcome is None else table.space.outcome(deal.outcome)
+    return KnownDeal(partner, terms, float(table.gains()[seat]), 0.0, deal.ending.value, partner in broken_by)

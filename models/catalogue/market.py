@@ -162,11 +162,8 @@ class Market(DealingModel[MarketScenario]):
             pricing=self._rules.pricing(on_network=scenario.network is not None),
         )
         self.community: Community | None = None
-        if (
-            scenario.remembers
-            or getattr(self.session, "choosers", False)
-            or (len(self.liars) and scenario.conduct.schemes)
-        ):
+        refuses = scenario.remembers or getattr(self.session, "choosers", False)
+        if refuses or (len(self.liars) and scenario.conduct.schemes):
             rng = self.seed.stream(Purpose.RULE)
             self.community = Community(
                 self.session,

@@ -281,9 +281,8 @@ class Negotiation(DealingModel[NegotiationScenario]):
 
     def outcome(self) -> dict[str, Any]:
         roles = self.seating.roles or []
-        return self.with_means(
-            self.shared() | columns.run_columns(self, self.tables, roles, self._capacities)
-        )
+        own = columns.run_columns(self, self.tables, roles, self._capacities)
+        return self.with_means(self.shared() | own)
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement and number of open sessions."""

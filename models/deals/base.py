@@ -13,10 +13,10 @@ from typing import Annotated, Any, ClassVar, Self
 
 import numpy as np
 from numpy.typing import NDArray
-from pydantic import Field, model_validator
+from pydantic import AfterValidator, Field, model_validator
 from typing_extensions import TypeVar
 
-from ...agents.conducts import Conduct, conducts
+from ...agents.conducts import Conduct, Joined, conducts
 from ...agents.conducts.ring import Ring
 from ...agents.errors import InputError
 from ...agents.parameters import has_own_code, is_of_accord
@@ -40,11 +40,20 @@ Values = NDArray[np.float64]
 _TAKEN = "run model control replicate seed status results_folder seconds error traceback step"  # by sweeps
 
 
+def _for_deals(conduct: Any) -> Any:
+    """Return a conduct whose classes of agents are asked about deals, and not for steps."""
+    if isinstance(conduct, Joined):
+        return conduct.model_copy(update={"parts": tuple(map(_for_deals, conduct.parts))})
+    return conduct.for_deals() if Agents in type(conduct).__mro__ else conduct
+
+
 class DealingScenario(PartyScenario):
     """Parameters of every model that is based on `DealingModel`."""
 
     traitors: int = Field(0, ge=0, description="number of parties that lie or break deals")
-    conduct: Annotated[Conduct, *conducts.choice] = conducts.option("misreport", "behaviour of the traitors")
+    conduct: Annotated[Conduct, *conducts.choice, AfterValidator(_for_deals)] = conducts.option(
+        "misreport", "behaviour of the traitors"
+    )
     placement: Annotated[Placement, *placements.choice] = placements.option(
         "random", "choice of the traitors' nodes"
     )

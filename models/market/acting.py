@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from math import isfinite, nan
 from numbers import Real
-from typing import Any
+from typing import Any, cast
 
 import numpy as np
 
@@ -11,7 +11,7 @@ from ...agents.errors import InputError, NoEffectWarning, quoted
 from ...agents.market.traders import ROUNDING, Asked, Seats, Unlearning, in_ticks
 from ...agents.party import Buyer, Seller
 from ...agents.party.deal_stage import DealStage
-from ...agents.party.dealing import MarketTurn, OwnDeal, call, sold
+from ...agents.party.dealing import KnownDeal, MarketTurn, call, sold
 from ..deals.deal import Catch
 from .session import Amounts, Session, Values
 
@@ -37,11 +37,10 @@ class ActingSession(Session):
         self, stage: DealStage, network: Any, *, traders: list[Any], types: Any, **settings: Any
     ) -> None:
         self.stage = stage
-        self._mind = _AgentsMind(self)
-        mind: Any = self._mind  # it has all that `Minds` needs of a `Trader`
+        self._mind = cast("Any", _AgentsMind(self))  # it has all that `Minds` needs of a `Trader`
         types = types.copy()
         types[[*stage.followers]] = len(traders)
-        super().__init__(network, traders=[*traders, mind], types=types, **settings)
+        super().__init__(network, traders=[*traders, self._mind], types=types, **settings)
         for agent in stage.everybody:
             if isinstance(agent, Seller if self.buys[agent.node] else Buyer):
                 raise wrong_side(type(agent))
@@ -79,30 +78,22 @@ class ActingSession(Session):
                 sentence = f"{kind.__name__}.name_price never returned a price; return an amount of money"
                 self.stage.names.tell(sentence, NoEffectWarning)
 
-    def _own_deal(self, node: int, partner: int, price: float, broken: Sequence[int] = ()) -> OwnDeal:
+    def _known_deal(self, node: int, partner: int, price: float, broken: Sequence[int] = ()) -> KnownDeal:
         """Return the sale of a trader's next unit as this trader knows it."""
-        return sold(
-            self.names[partner],
-            self.accounts.amount(price),
-            self._known[node][self._traded[node]],
-            buys=self._buys[node],
-            escrow=self.escrow,
-            broke=node in broken,
-            cheated=partner in broken,
-            tax=self.interventions.tax,
-        )
+        name, paid, tax = self.names[partner], self.accounts.amount(price), self.interventions.tax
+        worth, broke = self._known[node][self._traded[node]], (node in broken, partner in broken)
+        return sold(name, paid, worth, broke, buys=self._buys[node], escrow=self.escrow, tax=tax)
 
-    def _payment(self, node: int, partner: int, price: float) -> OwnDeal:
+    def _payment(self, node: int, partner: int, price: float) -> KnownDeal:
         """Return the payment of a losing bidder as one side knows it."""
         paid = self.accounts.amount(price)
-        return OwnDeal(
-            self.names[partner], {"price": paid}, -paid if self._buys[node] else paid, ending="paid"
-        )
+        gain = -paid if self._buys[node] else paid
+        return KnownDeal(self.names[partner], {"price": paid}, gain, ending="paid")
 
     def _breaches(self, node: int, partner: int, price: float, *, gets_unit: bool = True) -> bool:
         refuses = super()._breaches(node, partner, price, gets_unit=gets_unit)
         if node in self.stage.liars:
-            deal = (self._own_deal if gets_unit else self._payment)(node, partner, price)
+            deal = (self._known_deal if gets_unit else self._payment)(node, partner, price)
             if not call(self.stage.liars[node], "honours", deal, otherwise=True):
                 self._catch(node, Catch.SETTLEMENT)
                 return True
@@ -114,13 +105,13 @@ class ActingSession(Session):
         for node, partner in ((buyer, seller), (seller, buyer)) if price else ():
             payment = self._payment(node, partner, price)
             if len(self.payments) == before:
-                payment = payment.broken(by_me=node == buyer, by_partner=node == seller)
+                payment = payment._replace(gain=0.0, ending="breached", cheated=node == seller)
             self._tell(node, payment)
 
     def _record(self, buyer: int, seller: int, price: float, at: int, broken: Sequence[int] = ()) -> None:
         for node, partner in ((buyer, seller), (seller, buyer)):
             if self._remembering[node]:
-                self._tell(node, self._own_deal(node, partner, price, broken))
+                self._tell(node, self._known_deal(node, partner, price, broken))
         super()._record(buyer, seller, price, at, broken)
         if self.public:
             self._prices._amounts.append(self.deals[-1].outcome)
@@ -128,7 +119,7 @@ class ActingSession(Session):
         for node in self.heard.keys() & {*self._hearers[buyer], *self._hearers[seller]}:
             self.heard[node]._amounts.append(self.deals[-1].outcome)
 
-    def _tell(self, node: int, deal: OwnDeal) -> None:
+    def _tell(self, node: int, deal: KnownDeal) -> None:
         for agent in self._remembering[node]:
             self.stage.call(agent, type(agent).remember_deal, deal)
 
@@ -176,9 +167,8 @@ class _AgentsMind:
         session, named = self._session, []
         stage, amount, has_book = session.stage, session.accounts.amount, session.book is not None
         low, high = amount(asked.low), amount(asked.high)
-        for node, buys, limit in zip(
-            asked.parties.tolist(), asked.buys.tolist(), asked.limits.tolist(), strict=True
-        ):
+        questions = zip(asked.parties.tolist(), asked.buys.tolist(), asked.limits.tolist(), strict=True)
+        for node, buys, limit in questions:
             agent, price = stage.followers[node], None
             kind = type(agent)
             if limit == limit:  # NaN: no units are left
@@ -189,7 +179,7 @@ class _AgentsMind:
             is_number = type(price) is float or (isinstance(price, Real) and not isinstance(price, bool))
             if price is not None and not (is_number and isfinite(price)):
                 raise InputError(
-                    f"{kind.__name__}.name_price returned {quoted(price)}; return a number, or None"
+                    f"{kind.__name__}.name_price returned {quoted(price)}; return a number or None"
                 )
             named.append(nan if price is None else price)
         ticks = np.array(named, dtype=float) / session.tick

@@ -189,9 +189,7 @@ class MarketScenario(DealingScenario):
             raise InputError(
                 f"reputation={self.reputation} is no rule of reputation; derive it from accord.agents.Reputation"
             )
-        choosers = [
-            f"{kind.__name__}.deals_with" for kind in self.agent_classes if kind.defines("deals_with")
-        ]
+        choosers = [f"{own.__name__}.deals_with" for own in self.agent_classes if own.defines("deals_with")]
         refuser = f"reputation={self.reputation}" if self.remembers else next(iter(choosers), "")
         if refuser and not self.institution.respects_refusals:
             raise InputError(

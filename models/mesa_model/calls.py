@@ -17,7 +17,7 @@ from ...agents.by_party import PerParty
 from ...agents.conducts import Claims, conducts
 from ...agents.errors import InputError, NoEffectWarning, SettingWarning, quoted
 from ...agents.market.traders.truthful import Truthful
-from ...agents.party.dealing import OwnDeal, call, hooks, sold
+from ...agents.party.dealing import KnownDeal, call, hooks, sold
 from ...agents.party.parts import Agents
 from .. import Bargain, Ending, Seed, Table
 from ..bargaining.asking import seat_agent
@@ -72,8 +72,8 @@ def bargain(
         warn(f"{prices=} prevent a deal from which both agents would gain; widen them", SettingWarning, 2)
     true = free.profiles[0].shifted(worths[0]), free.profiles[1].shifted(-worths[1])
     ids, using = (buyer.unique_id, seller.unique_id), [*map(_tactic, pair)]
-    claimed, lied = [*true], [False, False]
-    for seat, conduct in enumerate(map(_conduct, pair)):
+    claimed, lied, behaving = [*true], [False, False], [*map(_conduct, pair)]
+    for seat, conduct in enumerate(behaving):
         if conduct.lies:
             (using,), (claimed,) = lies(conduct, [seat], [(0, 1)], [using], [claimed], domain)
             error = abs(domain.limit(claimed[seat]) - domain.limit(true[seat]))
@@ -87,7 +87,7 @@ def bargain(
     while table.deal is None:
         _PROCEDURE.play(table)
     price = None if table.agreed is None else grid[table.agreed]
-    sale = _settled(Sale(*pair, price, table.deal.ending.value), worths, lied, luck, escrow=escrow)
+    sale = _settled(Sale(*pair, price, table.deal.ending.value), worths, behaving, lied, luck, escrow)
     table.deal = table.deal._replace(ending=Ending(sale.ending))
     table.report()
     return sale
@@ -115,8 +115,8 @@ def clear(
     agents, true = [*values, *costs], [*values.values(), *costs.values()]
     buys, claimed = np.arange(len(agents)) < len(values), [*true]
     groups: dict[Any, list[int]] = {}  # agents with equal conducts claim together, as a ring does
-    for node, agent in enumerate(agents):
-        groups.setdefault(_conduct(agent), []).append(node)
+    for node, conduct in enumerate(behaving := [*map(_conduct, agents)]):
+        groups.setdefault(conduct, []).append(node)
     for conduct, group in groups.items():
         if conduct.lies and conduct.quotes:
             raise InputError(f"conduct={conduct} changes quotes, but clear has none; use one such as bluff")
@@ -133,7 +133,8 @@ def clear(
     for nodes, price, *_ in session.deals:
         signed = Sale(agents[nodes[0]], agents[nodes[1]], price, "agreed")
         lied = [claimed[node] != true[node] for node in nodes]
-        sales.append(_settled(signed, [next(left[node]) for node in nodes], lied, luck, escrow=escrow))
+        worths = [next(left[node]) for node in nodes]
+        sales.append(_settled(signed, worths, [behaving[node] for node in nodes], lied, luck, escrow))
     return [sale for sale in sales if sale or not escrow]
 
 
@@ -151,24 +152,25 @@ def _begin(agents: Sequence[Any]) -> int:
     return int(agents[0].model.rng.integers(2**62))
 
 
-def _settled(sale: Sale, worths: Sequence[float], lied: Sequence[bool], luck: Any, *, escrow: bool) -> Sale:
+def _settled(sale: Sale, worths: Sequence[float], behaving: Any, lied: Any, luck: Any, escrow: bool) -> Sale:
     """Ask the buyer and the seller whether they keep a deal, record the result, and tell it to them."""
     pair, ids, broke = sale[:2], (sale.buyer.unique_id, sale.seller.unique_id), [False, False]
 
-    def known(seat: int, **breaches: Any) -> OwnDeal:
+    def known(seat: int, *breaches: bool) -> KnownDeal:
         if sale.price is None:
-            return OwnDeal(ids[1 - seat], None, 0.0, ending=sale.ending)
-        return sold(ids[1 - seat], sale.price, worths[seat], buys=seat == 0, escrow=escrow, **breaches)
+            return KnownDeal(ids[1 - seat], None, 0.0, ending=sale.ending)
+        return sold(ids[1 - seat], sale.price, worths[seat], breaches, buys=seat == 0, escrow=escrow, tax=0)
 
     for seat, agent in enumerate(pair if sale else ()):
-        keeps = (conduct := _conduct(agent)) is _HONEST or conduct.honours(np.array([luck()]))[0]
+        keeps = behaving[seat] is _HONEST or behaving[seat].honours(np.array([luck()]))[0]
         if not (keeps and call(agent, "honours", known(seat), otherwise=True)):
             broke[seat], sale = True, sale._replace(ending="breached", broken_by=(*sale.broken_by, agent))
     lying = [name for seat, name in enumerate(("buyer", "seller")) if lied[seat] or broke[seat]]
     liars, model = "both" if len(lying) == 2 else "".join(lying) or "none", sale.buyer.model
     vars(model)[RECORD].append((model.steps, *ids, *worths, sale.price, sale.ending, liars))
     for seat, agent in enumerate(pair):
-        call(agent, "remember_deal", known(seat, broke=broke[seat], cheated=broke[1 - seat]))
+        if hasattr(agent, "remember_deal"):
+            call(agent, "remember_deal", known(seat, broke[seat], broke[1 - seat]))
     return sale
 
 

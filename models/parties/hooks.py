@@ -3,16 +3,14 @@
 A scenario declares the hooks that its model calls. A hook also counts as called if another method of the user names it.
 """
 
-from collections.abc import Collection, Iterator
-from inspect import isfunction
-from types import CodeType
+from collections.abc import Collection
 
 from ...agents.bargaining.tactics import Tactic
 from ...agents.conducts import Conduct, Joined
 from ...agents.market.traders import Trader, Unlearning
 from ...agents.parameters import is_of_accord
 from ...agents.party import Party, Traitor
-from ...agents.party.dealing import HOOKS
+from ...agents.party.dealing import HOOKS, unnamed_methods
 
 __all__ = ["Calls", "agent_calls", "calls", "conduct_calls", "ignored_hooks"]
 
@@ -52,11 +50,8 @@ def ignored_hooks(called: Collection[tuple[type, str]]) -> list[str]:
         used, name = sorted({hook for owner, hook in called if owner is kind}), kind.__name__
         if ignored := [f"{name}.{hook}" for hook in _unnamed_hooks(kind) if hook not in used]:
             others = ", ".join(hook for hook in used if not hook.startswith("check"))
-            fix = (
-                "set learns = True"
-                if ignored == [f"{name}.hear"] and "mind" in used
-                else "move the code to one of those"
-            )
+            is_deaf = ignored == [f"{name}.hear"] and "mind" in used
+            fix = "set learns = True" if is_deaf else "move the code to one of those"
             sentences.append(
                 f"{', '.join(ignored)} {'have' if ignored[1:] else 'has'} no effect, because the model calls other "
                 f"methods with these settings ({others}); {fix}, or remove it for this model"
@@ -69,23 +64,9 @@ def ignored_hooks(called: Collection[tuple[type, str]]) -> list[str]:
     return sentences
 
 
-def _unnamed_hooks(kind: type) -> Iterator[str]:
-    """Yield the hooks that the user has written, and that no other method of the user names."""
-    methods = {name: method for base in reversed(kind.__mro__) for name, method in vars(base).items()}
-    own = {
-        name: method for name, method in methods.items() if isfunction(method) and not is_of_accord(method)
-    }
-    named = {used for name, method in own.items() for used in _names(method.__code__) if used != name}
+def _unnamed_hooks(kind: type) -> list[str]:
+    """Return the hooks that the user has written, and that no other method of the user names."""
     is_agent = issubclass(kind, Party)  # it can have the hooks of any other kind of part by mistake
     bases = [vars(base) for base in (Conduct, Tactic, Trader, Unlearning) if is_agent or base in kind.__mro__]
     known = {name for base in bases for name in base} | ({*HOOKS, "step"} if is_agent else set())
-    for name in sorted(own.keys() - named):
-        if not name.startswith(("_", "model_")) and name in known:
-            yield name
-
-
-def _names(code: CodeType) -> Iterator[str]:
-    yield from code.co_names
-    for constant in code.co_consts:
-        if isinstance(constant, CodeType):
-            yield from _names(constant)
+    return sorted(name for name in unnamed_methods(kind) & known if not name.startswith(("_", "model_")))

@@ -158,6 +158,25 @@ def test_a_hook_of_an_agent_is_either_called_or_named(name, field, base, require
     assert (called | named, called & named) == (hooks, set())
 
 
+@pytest.mark.parametrize("hook", ["name_price", "answer_offer", "honours", "honors"])
+@pytest.mark.parametrize("method", ["step", "__init__"])
+@pytest.mark.parametrize(
+    ("name", "field", "base"),
+    [
+        ("averaging", "rule", accord.Negotiator),
+        ("averaging", "rule", accord.Buyer),
+        ("averaging", "conduct", accord.Traitor),
+        ("generals", "conduct", accord.Traitor),
+    ],
+)
+def test_a_model_with_steps_runs_a_class_with_a_hook_for_deals(name, field, base, method, hook):
+    kind = type("Mine", (base,), {"__module__": "__main__", method: lambda *_: None, hook: lambda *_: True})
+    with warnings.catch_warnings(record=True) as caught:
+        warnings.simplefilter("always")
+        models[name](network="complete(n=4)", traitors=1, max_steps=2, rng=1, **{field: kind}).run()
+    assert any(f"Mine sets {hook}" in str(warning.message) for warning in caught) == (hook != "honors")
+
+
 def keeps(self, outlook, partner, price, luck):
     return False
 

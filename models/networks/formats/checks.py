@@ -25,7 +25,7 @@ def unexplained(columns: Columns, source: int, target: int) -> str | None:
     """Return why two columns cannot have the ends of the links; None if they can."""
     rows = columns.table.iloc[:: -(-len(columns.table) // _ROWS)]
     heads, tails = texts(rows[source]), texts(rows[target])
-    others = [texts(rows[place]) for place in rows.columns[:_COLUMNS] if place not in (source, target)]
+    others = [texts(rows[at]) for at in map(int, rows.columns[:_COLUMNS]) if at not in (source, target)]
     nodes, pairs, loops = {*heads, *tails}, {*zip(heads, tails, strict=True)}, heads[heads == tails]
     if len(loops) == len(rows) > 2:
         return "each row links a node to itself"

@@ -76,7 +76,7 @@ def of_frame(
 def chosen_matrix(frame: "pd.DataFrame", where: str) -> "pd.DataFrame":
     """Return the rows for which a condition is true, without the columns and the levels of the index that it names."""
     chosen = Spreadsheet.of_frame(frame).chosen(where)
-    levels = [str(name) for name in frame.index.names[:-1] if name in chosen.tested]
+    levels: list[Any] = [str(name) for name in frame.index.names[:-1] if name in chosen.tested]
     return frame.iloc[chosen.lines].drop(columns=[*chosen.tested], errors="ignore").droplevel(levels)
 
 

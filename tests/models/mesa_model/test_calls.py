@@ -245,7 +245,14 @@ def test_a_sweep_has_the_deals_their_totals_and_the_means_of_agents():
     assert (busy["contracts"], busy["lies"]) == (len(kept), (frame["ending"] == "breached").sum())
     assert busy["price"] == pytest.approx(kept["price"].mean())
     assert (idle["contracts"], idle["turns"], idle["price_reported"], "name" in idle) == (0, 0, 2.5, False)
-    assert reporters(result).items() >= {"price_reported": "price", "turns": "turns"}.items()
+    assert reporters(result) == {"price_reported": "price", "turns": "turns"}
+
+
+def test_a_run_without_a_call_has_no_contracts_and_no_lies():
+    with pytest.warns(SettingWarning, match=r'price_reported, turns: no value in 1 runs.*record=\["deals"\]'):
+        runs = accord.sweep(Shop, {"visits": [0, 2], "max_steps": 2}, record=["parties"], progress=False).runs
+    assert runs.loc[0, ["contracts", "lies"]].tolist() == [0, 0]
+    assert (runs["price"].isna().tolist(), runs["contracts"][1] > 0) == ([True, False], True)
 
 
 def test_parameters_and_model_reporters_keep_their_names():
