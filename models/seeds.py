@@ -84,6 +84,7 @@ class Purpose(IntEnum):
     LINKS = 11
     TIES = 12
     POOL = 13
+    PARTNERS = 14
 
 
 class _Sequence(ISpawnableSeedSequence):

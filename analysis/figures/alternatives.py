@@ -8,7 +8,7 @@ from pandas import DataFrame
 
 from ...experiments.result import Result
 from ..drawing.labels import level_labels
-from ..drawing.style import colour_of, marker_of
+from ..drawing.style import GREY, colour_of, marker_of
 from ..runs.frames import require
 from ..runs.scenarios import finished_runs
 from ..statistics.summary import summarise
@@ -44,6 +44,8 @@ def _cases(result: Result) -> DataFrame:
 def alternatives(runs: DataFrame, *, ax: Axes) -> None:
     """Mean gain of the only seller by its number of buyers, with 95 % intervals. Each conduct has a line.
 
+    The grey band is the range of the seller's stable gains, if the runs have a capacity.
+
     Parameters
     ----------
     runs
@@ -62,5 +64,8 @@ def alternatives(runs: DataFrame, *, ax: Axes) -> None:
             points["buyers"], points["gain"], marker=marker_of(kind), markersize=size, label=label,
             zorder=2 + kind / 100, **look,
         )  # fmt: skip
+    if "least_stable" in runs.columns:
+        ends = runs.groupby("buyers")[["least_stable", "most_stable"]].mean()
+        ax.fill_between(ends.index, *ends.to_numpy().T, color=GREY, alpha=0.25, label="Stable range")
     ax.xaxis.set_major_locator(FixedLocator(sorted(set(runs["buyers"])), nbins=8))
     ax.set(xlabel="Buyers", ylabel="Gain of the seller")

@@ -26,7 +26,8 @@ def alternatives(runs: DataFrame, parties: DataFrame) -> DataFrame:
 
     In the complete table, `change` is the seller's gain minus its gain in the same replicate without lies, and is
     missing without such runs. `deals` is the mean number of deals that no party broke, and `caught` is the mean number
-    of traitors that were caught.
+    of traitors that were caught. With a capacity, `least_stable` and `most_stable` are the ends of the seller's stable
+    gains if nobody lies.
 
     Returns
     -------
@@ -41,9 +42,10 @@ def alternatives(runs: DataFrame, parties: DataFrame) -> DataFrame:
     is_honest = (runs["traitors"] == 0) | (runs["conduct"] == "honest")
     honest = runs["seller_gain"].where(is_honest).groupby(same, dropna=False).transform("mean")
     runs = runs.assign(change=runs["seller_gain"] - honest)
+    stable = [name for name in ("least_stable", "most_stable") if name in runs.columns]
     return summarise(
         runs,
         by,
-        means={"gain": "seller_gain", **{each: each for each in ("change", "deals", "caught")}},
+        means={"gain": "seller_gain", **{name: name for name in ("change", "deals", "caught", *stable)}},
         ranges={"deals": (0, inf), "caught": (0, inf)},
     )

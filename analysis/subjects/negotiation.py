@@ -7,19 +7,20 @@ from typing import Any, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
-from pandas import DataFrame
+from pandas import DataFrame, to_numeric
 
 from ...agents.bargaining.profile import Profile
 from ...agents.errors import InputError
 from ...experiments.result import Result
 from ...models.bargaining.deal_quality import POINTS, standing
+from ...models.bargaining.domains.trade import Trade
 from ...models.bargaining.session import Table
 from ..drawing.style import GREEN, GREY, ORANGE, PURPLE
-from ..runs.frames import at_the_end
+from ..runs.frames import at_the_end, require
 from ..runs.rebuilding import rebuild
-from ..runs.scenarios import Row, finished_runs
+from ..runs.scenarios import Row, finished_runs, values
 
-__all__ = ["SOLUTIONS", "Bids", "OfferSpace", "bids", "examples", "session_of", "with_seller"]
+__all__ = ["SOLUTIONS", "Bids", "OfferSpace", "bids", "examples", "session_of", "with_prices", "with_seller"]
 
 SOLUTIONS = {
     "nash": ("Nash", GREEN, "s"),
@@ -151,4 +152,34 @@ def with_seller(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
     is_lacking = ~runs["run"].isin(last["run"])
     buyers = buyers.mask(is_lacking, buyers.groupby(markets).transform("first")).dropna()
     runs = runs.loc[buyers.index]
+    for name, end in (("least_stable", "stable_low"), ("most_stable", "stable_high")):
+        if end in last.columns and last[end].count():
+            runs = runs.assign(**{name: runs["run"].map(sellers[end].first())})
     return runs.assign(buyers=buyers.astype(int), seller_gain=runs["run"].map(sellers["gain"].sum()))
+
+
+def with_prices(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
+    """Return the runs with one value and one higher cost, with their number of `sellers`, mean and stable prices."""
+    limits = [
+        (domain.cost, domain.value) if isinstance(domain, Trade) and domain.discount == 1 else (None, None)
+        for domain in values(runs, "domain")
+    ]
+    cost, value = DataFrame(limits, runs.index).apply(to_numeric, errors="coerce").T.to_numpy(float)
+    runs = runs.assign(cost=cost, surplus=value - cost)[(cost < value) & runs["capacity"].notna()]
+    if runs.empty:
+        raise InputError(f"{asker} needs roles, a capacity and a domain such as 'trade(value=80, cost=30)'")
+    require(parties, ("side", "gain", "stable_low"), asker)
+    last = at_the_end(parties)
+    buys, sells = (last[last["side"] == side] for side in ("buyer", "seller"))
+    buyers, sellers = (side.drop_duplicates(["run", "party"]).groupby("run") for side in (buys, sells))
+    gains = {
+        "price": (sells.groupby("run")["gain"].sum(), buys.groupby("run")["gain"].sum()),
+        "least_stable": (sellers["stable_low"].sum(), buyers["stable_high"].sum()),
+        "most_stable": (sellers["stable_high"].sum(), buyers["stable_low"].sum()),
+    }
+    # every deal has the same total gain, so the sellers' share of all gains determines the mean price
+    shares = {name: runs["run"].map(sold / (sold + bought)) for name, (sold, bought) in gains.items()}
+    runs = runs.assign(**{name: runs["cost"] + runs["surplus"] * share for name, share in shares.items()})
+    count = runs["run"].map(sellers.size())  # failed runs have no parties
+    markets = [runs[name].astype(str) for name in ("network", "roles")]
+    return runs.assign(sellers=count.fillna(count.groupby(markets).transform("first")).astype("Int64"))

@@ -6,7 +6,8 @@ buyers about their rivals' offers, or to invent such offers? Which lies do signa
 steadily for 100 rounds, and can sign one deal. The seller invents offers if they are told or signed. With signed
 offers, the seller also bluffs about its cost, or the last buyer is a shill. In a second part, honest parties divide 24
 points on each link of six networks from experiments on exchange: three lines, a star with three leaves, the stem (a
-triangle with a leaf) and the kite (two triangles with a common node).
+triangle with a leaf) and the kite (two triangles with a common node). In a third part, two sellers meet three
+buyers with the value 80. Their price depends on the deadline and on the highest price, unlike the stable price.
 """
 
 import networkx as nx
@@ -22,6 +23,8 @@ _STEM = nx.from_edgelist([(0, 1), (0, 2), (0, 3), (2, 3)])
 _KITE = nx.from_edgelist([(0, 1), (0, 2), (1, 2), (0, 3), (0, 4), (3, 4)])
 _STEM.name, _KITE.name = "stem", "kite"
 _LINEAR = "time-dependent(beta=1)"
+_EQUALS = ["trade(value=80.0, cost=0.0)", "trade(high=200.0, steps=200, value=80.0, cost=0.0)"]
+_TWO_SELLERS, _MARKET = "{0: seller, 1: seller, '*': buyer}", "complete-bipartite(a=2, b=3)"
 
 _SELLS = (
     f"domain == {_TRADE!r} and roles == {_ROLES!r} and traitors == 1 and network in {_STARS}"
@@ -29,9 +32,13 @@ _SELLS = (
     " and (placement == 'last') == (conduct == 'shill')"
 )
 _DIVIDES = (
-    f"domain == {_PIE!r} and roles != {_ROLES!r} and traitors == 0"
+    f"domain == {_PIE!r} and roles not in {[_ROLES, _TWO_SELLERS]} and traitors == 0"
     f" and (network == 'star(n=4)' or network not in {_STARS})"
     " and rival_offers != 'signed' and conduct == 'honest' and placement == 'first'"
+)
+_COMPETES = (
+    f"domain in {_EQUALS} and roles == {_TWO_SELLERS!r} and network == {_MARKET!r} and traitors == 0"
+    " and rival_offers == 'told' and conduct == 'honest' and placement == 'first'"
 )
 
 alternatives = Study(
@@ -39,9 +46,9 @@ alternatives = Study(
     question="How much is an alternative worth, and what does a lie about it gain?",
     model="negotiation",
     factors={
-        "domain": [_TRADE, _PIE],
-        "roles": [_ROLES, None],
-        "network": [*_STARS, "path(n=3)", "path(n=4)", "path(n=5)", _STEM, _KITE],
+        "domain": [_TRADE, _PIE, *_EQUALS],
+        "roles": [_ROLES, None, _TWO_SELLERS],
+        "network": [*_STARS, "path(n=3)", "path(n=4)", "path(n=5)", _STEM, _KITE, _MARKET],
         "capacity": 1,
         "tactic": _LINEAR,
         "rivals": _LINEAR,
@@ -49,12 +56,13 @@ alternatives = Study(
         "traitors": [1, 0],
         "conduct": ["honest", "inventing", "bluff", "shill"],
         "placement": ["first", "last"],
+        "deadline": [100, 10],
     },
-    where=f"({_SELLS}) or ({_DIVIDES})",
+    where=f"(deadline == 100 and network != {_MARKET!r} and (({_SELLS}) or ({_DIVIDES}))) or ({_COMPETES})",
     replicates=100,
     seed=1,
     record=("parties",),
-    measures=("alternatives", "balanced-outcomes"),
+    measures=("alternatives", "balanced-outcomes", "stable-prices"),
     figures=("alternatives",),
     answer=Answer(
         "Two further buyers raise a seller's mean gain from {one:.0f} to {three:.0f} if buyers hear of rival offers. "
@@ -69,5 +77,5 @@ alternatives = Study(
         ),
         holds="one < three < lying and abs(signed) < 1e-9 and kite < 13",
     ),
-    small=Small(factors={"network": ["star(n=2)", "star(n=4)", "path(n=4)", _KITE]}, replicates=3),
+    small=Small(factors={"network": ["star(n=2)", "star(n=4)", "path(n=4)", _KITE, _MARKET]}, replicates=3),
 )

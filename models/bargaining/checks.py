@@ -9,6 +9,7 @@ from ...agents.by_party import PerParty
 from ...agents.errors import InputError
 from ...agents.parameters import changed, written
 from .procedures.alternating_offers import AlternatingOffers
+from .procedures.deferred_acceptance import DeferredAcceptance
 from .seating import Seating
 
 __all__ = ["check", "used_tactics"]
@@ -21,6 +22,8 @@ def check(scenario: Any, seating: Seating) -> None:
         _check_knowledge(scenario, seating, name, tactic)
     # on a random network, only some runs may have the largest kind of session
     scenario.procedure.check(len(seating.meetings[-1]))
+    if isinstance(scenario.procedure, DeferredAcceptance):
+        scenario.procedure.check_market(scenario, seating)
     if not scenario.network.is_random and seating.seats:
         scenario.check_seats(seating.network)
         seating.check_tactics()
@@ -97,7 +100,7 @@ def _check_alternatives(scenario: Any, seating: Seating, used: list[Tactic]) -> 
     for is_wrong, fault in (
         (
             not isinstance(scenario.procedure, AlternatingOffers),
-            f"needs alternating offers, but procedure={scenario.procedure}; omit procedure",
+            f"needs alternating offers or deferred acceptance, but procedure={scenario.procedure}; omit procedure",
         ),
         (
             len(seating.meetings[0]) > 2,
@@ -112,7 +115,7 @@ def _check_alternatives(scenario: Any, seating: Seating, used: list[Tactic]) -> 
             "changes the game that the tactic equilibrium solves; use another tactic, such as time-dependent",
         ),
     ):
-        if is_wrong:
+        if is_wrong and not isinstance(scenario.procedure, DeferredAcceptance):
             raise InputError(f"{given} {fault}")
     for name, value in getattr(capacity, "by_name", {}).items():
         if value < 1 or value != int(value):

@@ -18,6 +18,7 @@ from .deal_quality import GAINED, REALISED, gained, realised_efficiency, standin
 from .history import HISTORY
 from .offers import OFFERS, values_text
 from .session import Table
+from .stability import PARTY_RANGE, STABILITY, stability, stable_range
 
 __all__ = [
     "FRAME_OUTCOMES",
@@ -92,6 +93,7 @@ OUTCOMES: dict[str, Column] = {
     ),
     **GAINED,
     "realised_efficiency": REALISED,
+    **STABILITY,
 }
 
 STEP_OUTCOMES: dict[str, Column] = {
@@ -114,6 +116,7 @@ PARTY_OUTCOMES: dict[str, Column] = {
     ),
     "tactic": Column("str", "1", "tactic of the party"),
     **HISTORY,
+    **PARTY_RANGE,
 }
 
 FRAME_OUTCOMES: dict[str, dict[str, Column]] = {
@@ -139,6 +142,7 @@ def run_columns(
     endings = {"open" if table.deal is None else table.deal.ending.value for table in tables}
     agreed = [deal.round for deal in model.deals if deal.ending is Ending.AGREED]
     qualities = [gained(table) for table in counted]
+    stable = stability(model)
     return {
         "tables": len(counted),
         "outbid": len(tables) - len(counted),
@@ -154,7 +158,8 @@ def run_columns(
         "opposition": _mean([session.opposition for session in standings]),
         "zone": _mean([session.zone for session in standings]),
         **{name: _mean([quality[name] for quality in qualities]) for name in qualities[0]},
-        "realised_efficiency": realised_efficiency(tables, capacities),
+        "realised_efficiency": realised_efficiency(tables, stable["best_gain"] if capacities else None),
+        **stable,
     }
 
 
@@ -193,6 +198,7 @@ def party_columns(
             }
             rows.append({"step": steps, **constant, **table.history(seat, steps)})
     together = {name: np.concatenate([row[name] for row in rows]) for name in rows[0]}
+    together |= {name: ends[together["party"]] for name, ends in stable_range(model).items()}
     order = np.argsort(together["step"], kind="stable")
     return {name: values[order] for name, values in together.items()}
 

@@ -10,10 +10,22 @@ from numpy.typing import NDArray
 
 from ...agents.bargaining import solutions
 from ..records import Column
+from .alternatives import binds
 from .bargain import Bargain
 from .session import Table
+from .stable_deals import has_two_sides
 
-__all__ = ["GAINED", "POINTS", "REALISED", "Standing", "gained", "realised_efficiency", "standing"]
+__all__ = [
+    "GAINED",
+    "POINTS",
+    "REALISED",
+    "Standing",
+    "best_choice",
+    "best_gains",
+    "gained",
+    "realised_efficiency",
+    "standing",
+]
 
 _MOST_SESSIONS = (
     2_000  # the best choice of partners is an integer program, which takes some seconds at this size
@@ -85,7 +97,7 @@ REALISED = Column(
     "undiscounted gains of all sessions as a share of their greatest possible gains; a session without a deal, or with "
     "a broken one, gains nothing; with a capacity, the greatest gains are those of the best choice of partners; "
     "missing if no gain is possible, if a session is still open, or if a capacity binds among more than "
-    f"{_MOST_SESSIONS:,} sessions",
+    f"{_MOST_SESSIONS:,} sessions that do not form two sides",
 )
 """The column that `realised_efficiency` computes."""
 
@@ -168,39 +180,41 @@ def gained(table: Table) -> dict[str, float]:
     }
 
 
-def realised_efficiency(tables: Sequence[Table], capacities: Sequence[float] = ()) -> float:
-    """Return the gains of all sessions over no deal, as a share of the greatest gains that all parties would accept.
-
-    `capacities` has the greatest number of deals of each party, by node. It is empty if no capacity binds.
-    """
-    realised, possible, best = 0.0, 0.0, []
+def realised_efficiency(tables: Sequence[Table], possible: float | None = None) -> float:
+    """Return the gains of all sessions as a share of the `possible` gains; by default, the sum of `best_gains`."""
+    realised = 0.0
     for table in tables:
         if table.deal is None:
             return nan
-        none = table.bargain.disagreement
-        gains = standing(table.bargain).frontier - none
-        best.append(float(gains.sum(axis=1).max(initial=0.0, where=gains.min(axis=1) >= 0)))
-        possible += best[-1]
         if table.agreed is not None:
-            realised += float((table.bargain.utilities[table.agreed] - none).sum())
-    if capacities and possible > 0:
-        possible = _best_choice(tables, np.array(best), capacities)
+            realised += float((table.bargain.utilities[table.agreed] - table.bargain.disagreement).sum())
+    possible = sum(best_gains(tables).tolist()) if possible is None else possible
     return realised / possible if possible > 0 else nan
 
 
-def _best_choice(tables: Sequence[Table], gains: NDArray[np.float64], capacities: Sequence[float]) -> float:
+def best_gains(tables: Sequence[Table]) -> NDArray[np.float64]:
+    """Return the greatest sum of gains that all parties of a session would accept, (sessions,)."""
+    gains = (standing(table.bargain).frontier - table.bargain.disagreement for table in tables)
+    return np.array([gain.sum(axis=1).max(initial=0.0, where=gain.min(axis=1) >= 0) for gain in gains])
+
+
+def best_choice(tables: Sequence[Table], gains: NDArray[np.float64], capacities: Sequence[float]) -> float:
     """Return the greatest sum of gains of sessions that all parties can sign together; NaN if there are too many."""
+    pairs = [table.nodes for table in tables]
+    if not gains.any() or not binds(pairs, capacities):
+        return float(sum(gains.tolist()))
     from scipy.optimize import Bounds, LinearConstraint, milp  # its import takes long
     from scipy.sparse import csr_array
 
-    if len(tables) > _MOST_SESSIONS:
+    is_linear = has_two_sides(pairs)  # the linear program then has a solution in whole numbers
+    if len(tables) > _MOST_SESSIONS and not is_linear:
         return nan
-    nodes = np.array([table.nodes for table in tables]).ravel()
+    nodes = np.ravel(pairs)
     seats = csr_array(
         (np.ones(len(nodes)), (nodes, np.arange(len(nodes)) // 2)), (len(capacities), len(tables))
     )
     limits = LinearConstraint(seats, ub=np.array(capacities))
-    whole = np.ones(len(gains), dtype=np.intp)
+    whole = np.full(len(gains), 0 if is_linear else 1)
     exact: Any = {"mip_rel_gap": 0.0}
     signed: Any = milp(
         -gains / gains.max(), integrality=whole, bounds=Bounds(0, 1), constraints=limits, options=exact

@@ -19,6 +19,7 @@ from ..seeds import GlobalNumbers, Purpose
 from .alternatives import Alternatives
 from .procedures import Procedure, Stepwise
 from .procedures.alternating_offers import AlternatingOffers
+from .procedures.deferred_acceptance import DeferredAcceptance
 from .procedures.single_text import SingleText
 from .session import Table
 
@@ -76,6 +77,9 @@ class Rounds:
 
     def play(self) -> None:
         """Play the sessions that have not had their turn in this round."""
+        if isinstance(self._procedure, DeferredAcceptance):
+            for table in self._procedure.clear(self._model):
+                self._close(table)
         if (left := self._left) is None:
             indices = [index for index, table in enumerate(self._tables) if table.deal is None]
             if len(indices) + len(self._model.deals) < len(self._tables):

@@ -29,6 +29,7 @@ from .domains import Domain, domains
 from .domains.trade import Trade
 from .procedures import Procedure, procedures
 from .procedures.alternating_offers import AlternatingOffers
+from .procedures.deferred_acceptance import DeferredAcceptance
 from .procedures.sealed_offers import SealedOffers
 from .procedures.single_text import SingleText
 from .roles import Roles, unclear_roles
@@ -97,7 +98,8 @@ class NegotiationScenario(DealingScenario):
         None,
         ge=1,
         description="greatest number of deals of a party, or of each party as attribute(name=...); its best offers in "
-        "other sessions are its outside option; none: no limit",
+        "other sessions are its outside option; haggled deals need not be stable, and depend on the deadline and the "
+        "range of prices; none: no limit",
     )
     rival_offers: RivalOffers = Field(
         "hidden",
@@ -198,10 +200,9 @@ class NegotiationScenario(DealingScenario):
         return given | {"rivals": self._replaced_rivals or self.rivals} if "rivals" in given else given
 
     def planned_steps(self) -> dict[str, int]:
-        """Return one step for each round before the deadline. Sealed offers have only one round."""
-        return (
-            {"deadline": self.deadline} if self.deadline and type(self.procedure) is not SealedOffers else {}
-        )
+        """Return one step for each round before the deadline. Two procedures have only one round."""
+        has_rounds = type(self.procedure) not in (SealedOffers, DeferredAcceptance)
+        return {"deadline": self.deadline} if self.deadline and has_rounds else {}
 
     def price_ranges(self) -> list[str]:
         """Return the range and the step of the domain's prices in words."""
@@ -287,7 +288,9 @@ class NegotiationScenario(DealingScenario):
     def idle_settings(self) -> list[str]:
         """Return a sentence for each conduct that cannot act, and for tactics that the procedure does not use."""
         sentences, seating = super().idle_settings(), Seating(self)
-        if self.rival_offers != "hidden" and self.capacity is None and not self.inventions:
+        if isinstance(self.procedure, DeferredAcceptance):
+            sentences += self.procedure.idle_settings(self, seating)
+        elif self.rival_offers != "hidden" and self.capacity is None and not self.inventions:
             sentences.append(
                 f"rival_offers={self.rival_offers} has no effect, because a party that can sign all its deals has no "
                 "rival offers; use capacity=1"

@@ -73,6 +73,7 @@ class Seating:
         self._scenario = scenario
         self._seed = seed
         self._domain: Domain = scenario.domain
+        self.stable_range: Any = None  # the function of this name keeps its result here
 
     def _stream(self, part: Any, purpose: Purpose) -> np.random.Generator:
         """Return the random stream for a part of the scenario, or an unused generator if the part is not random."""

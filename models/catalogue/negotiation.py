@@ -7,7 +7,7 @@ model is one round of every open session. A run ends when all sessions are close
 have roles, each node plays one party of the domain, and only neighbours with different roles have a session.
 
 With a `capacity`, a party can sign only some deals. Its best offers in other sessions are then its outside option, and
-its other sessions end when it is full.
+its other sessions end when it is full. Such deals need not be stable, unlike those of `deferred-acceptance`.
 
 The reservation value of a party is its utility without a deal. A traitor can claim a false reservation value, ask for a
 different utility than an honest party would, or break a deal that it has signed.
@@ -317,12 +317,16 @@ class Negotiation(DealingModel[NegotiationScenario]):
         known = {
             name for name in ("first_role_gain", "advantage") if name in runs.columns and runs[name].count()
         }
+        usual, sides = cls.headlines, ("first_role_gain", "other_roles_gain")
+        has_capacity = "capacity" in runs.columns and (runs["capacity"].dropna().astype(str) != "None").any()
+        if has_capacity:  # a share of all sessions would count those that no capacity permits
+            usual = ("possible_deal_share", "blocking_pairs", usual[0], *usual[2:])
         if "first_role_gain" in known and ("roles" in runs.columns or "capacity" in runs.columns):
             has_traitors = "traitor_gain" in runs.columns and runs["traitor_gain"].count()
-            whole = (name for name in cls.headlines if has_traitors or name != "honest_gain")
-            return (*whole, "first_role_gain", "other_roles_gain")
+            whole = (name for name in usual if has_traitors or name != "honest_gain")
+            return (*sides, *whole) if has_capacity else (*whole, *sides)
         tactics = [
             name for name in runs.columns if name == "tactic" or name.startswith(("tactic.", "rivals."))
         ]
         compares = any(runs[name].nunique() > 1 for name in tactics)
-        return ("advantage", *cls.headlines) if compares and "advantage" in known else cls.headlines
+        return ("advantage", *usual) if compares and "advantage" in known else usual

@@ -314,6 +314,17 @@ SHOWN: dict[str, tuple[str, dict[str, tuple[Any, Any]]]] = {
             "capacity": (None, 1),
         },
     ),
+    "stable-prices": (
+        "negotiation",
+        {
+            "domain": ("trade(steps=10, value=80, cost=30)", "trade(steps=20, value=80, cost=30)"),
+            "roles": ("{0: buyer, '*': seller}", "{1: buyer, '*': seller}"),
+            "procedure": ("alternating-offers", "deferred-acceptance"),
+            "traitors": (0, 1),
+            "discounting": ("all", "all"),
+            "capacity": (1, 2),
+        },
+    ),
     "availability": ("registers", {"conduct": ("crash(at=0)", "corrupting"), "traitors": (0, 1)}),
     "clusters": ("averaging", {"rule": ("hegselmann-krause(epsilon=0.1)", "deffuant(epsilon=0.3)")}),
     "bias": ("biased-averaging", {}),

@@ -36,6 +36,10 @@ _POINTS: dict[str, tuple[str, dict[str, Any]]] = {
         "negotiation",
         {"domain": "pie(steps=10)", "deadline": 5, "network": "path(n=3)", "capacity": 1},
     ),
+    "stable-prices": (
+        "negotiation",
+        {"domain": "trade(steps=10, value=80, cost=30)", "roles": "{0: buyer, '*': seller}", "capacity": 1},
+    ),
     "availability": ("registers", {"traitors": 1, "conduct": "crash(at=0)", "f": 1}),
     "bargaining": ("negotiation", {"traitors": 1}),
     "bargaining-power": ("matching", {"traitors": 1}),

@@ -50,7 +50,7 @@ nameless = st.sampled_from(
 )
 planned = st.sampled_from(PLANNED)
 deadlines = st.integers(1, 12)
-FOR_TWO = ("monotonic-concession", "sealed-offers")
+FOR_TWO = ("deferred-acceptance", "monotonic-concession", "sealed-offers")
 VALUES = [0.0, 0.1, 0.25, 0.3, 0.5, 0.6, 0.75, 0.9, 1.0]
 
 

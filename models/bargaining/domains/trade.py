@@ -5,8 +5,10 @@ seller gains the price minus its cost. The gain without a deal is 0. If the valu
 uniformly from the range of prices. The two draws are independent. If the nodes have roles, each node has one value or
 cost for all its sessions, which can also come from an attribute. Otherwise, each link has its own draws.
 **Prices.** By default, prices go from 0 to 100 in steps of 1. Results depend on this range and this step, because
-tactics start from the ends of the range. If the value exceeds the cost but no default price lies between them, the
-prices go from the cost to the value instead. A range that you give with `low` or `high` never changes.
+tactics start from the ends of the range. With a `capacity`, the haggled price also depends on the deadline and on an
+end of the range that binds nobody. The procedure `deferred-acceptance` gives stable prices. If the value exceeds the
+cost but no default price lies between them, the prices go from the cost to the value instead. A range that you give
+with `low` or `high` never changes.
 **Known.** If the value exceeds the cost, trade is efficient at any price between them. If both are drawn from [0, 1],
 the two parties can together gain at most 1/6 on average. If participation is voluntary and there is no subsidy, no
 mechanism can realise more than 27/32 of this gain [1]_.

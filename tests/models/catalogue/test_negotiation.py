@@ -413,5 +413,6 @@ def test_parties_are_recorded_at_the_first_and_the_last_step() -> None:
     ],
 )
 def test_the_headlines_show_who_gains(columns: dict[str, Any], shown: set[str]) -> None:
-    always = {"realised_efficiency", "deal_share", "traitor_gain"}
+    deals = {"possible_deal_share", "blocking_pairs"} if "capacity" in columns else {"deal_share"}
+    always = {"realised_efficiency", "traitor_gain", *deals}
     assert set(Negotiation.headlines_of(pd.DataFrame(columns))) == always | shown

@@ -32,7 +32,7 @@ class Generating(AlternatingOffers):
 @pytest.mark.parametrize(
     "settings",
     [
-        *({"procedure": each} for each in procedures if each != "single-text"),
+        *({"procedure": each} for each in procedures if each not in ("single-text", "deferred-acceptance")),
         {"procedure": "single-text", "tactic": "annealing", "rivals": "annealing"},
         {"network": "star(n=4)", "capacity": 1, "rival_offers": "told", "rivals": "micro"},
         {"domain": "random(parties=3)", "network": "complete(n=3)"},

@@ -1,0 +1,89 @@
+"""One side of a market proposes, and the other side holds its best offers until no better ones come.
+
+**Procedure.** The nodes need `roles` that form two sides. For each free place of its `capacity`, a proposer makes its
+best offer that has not been rejected. A receiver holds its best offers, up to its capacity, and rejects the others.
+When nobody offers, the held offers become deals. Offers follow the claimed preferences, so tactics have no effect.
+**Guarantee.** By the claimed preferences, no two neighbours could both gain from another deal. Lots break ties between
+partners. Stable deals need not have the greatest total gain. A receiver can gain by a false claim.
+**Cost.** One step, with at most one offer for each link and outcome. Only the signed offers are recorded.
+**Names.** Gale-Shapley algorithm, salary adjustment process, matching with contracts.
+"""
+
+from collections.abc import Sequence
+from typing import Any, Literal
+
+from pydantic import Field
+
+from ....agents.conducts.inventing import Inventing
+from ....agents.conducts.silent import Silent
+from ....agents.errors import InputError
+from ....agents.parameters import changed
+from ...deals.deal import Ending
+from ..liars import Lying
+from ..session import Table
+from ..stable_deals import drawn_lots, efficient, has_two_sides, stable_deals
+from . import Stepwise
+
+__all__ = ["DeferredAcceptance"]
+
+_IDLE = {"tactic", "rivals", "tactics", "information", "deadline", "break_off", "discounting", "rival_offers"}
+
+
+class DeferredAcceptance(Stepwise):
+    """Deferred acceptance, which reaches stable deals."""
+
+    proposers: Literal["first", "second"] = Field(
+        "first", description="side that proposes, in the order of the domain; in trade, the buyers are first"
+    )
+
+    def check_market(self, scenario: Any, seating: Any) -> None:
+        """Raise InputError unless the market has two sides, and traitors leave the offers to the procedure."""
+        if seating.roles is None:
+            first, second = (seating.whole.names or ("ROLE", "OTHER"))[:2]
+            raise InputError(f"procedure={self} needs two sides; add roles=\"{{0: {second}, '*': {first}}}\"")
+        is_sure = len(set(seating.roles)) == 2  # the example of a random network can lack sessions
+        if not is_sure and (len(seating.meetings[0]) > 2 or not has_two_sides(seating.seats)):
+            raise InputError(
+                f"procedure={self} needs two sides, but a party of domain={scenario.domain} can meet both an earlier "
+                "and a later one; remove the links within each side, and list one side first in the domain"
+            )
+        for lie in scenario.conduct.singles if scenario.traitors else ():
+            if isinstance(lie, Inventing) or (lie.lies and lie.quotes and type(lie) is not Silent):
+                raise InputError(f"conduct={lie} changes offers, but procedure={self} makes them; use bluff")
+
+    def idle_settings(self, scenario: Any, seating: Any) -> list[str]:
+        """Return a sentence for each setting that matters only if parties haggle."""
+        idle = [f"{name}={getattr(scenario, name)}" for name in sorted(changed(scenario) & _IDLE)]
+        if any(profile.discount < 1 for profile in seating.whole.profiles):
+            idle.append("the discount of the domain")
+        reason = f"procedure={self} makes all offers in one step; omit it, or use alternating-offers"
+        return [f"{setting} has no effect, because {reason}" for setting in idle]
+
+    def play(self, table: Table) -> None:
+        """Close a session that has no rivals."""
+        self._close([table], [1] * (max(table.nodes) + 1), [0])
+
+    def clear(self, model: Any) -> Sequence[Table]:
+        """Close all sessions of a `Negotiation` together, and return them."""
+        self.check_market(model.scenario, model.seating)  # a random network can lack two sides in some runs
+        tables: Sequence[Table] = model.tables
+        self._close(tables, model.scenario.capacities(model.network), drawn_lots(model.seed, len(tables)))
+        return tables
+
+    def _close(self, tables: Sequence[Table], capacities: Sequence[float], lots: Sequence[int]) -> None:
+        seat = 0 if self.proposers == "first" else 1
+        outcomes, gains = map(list, zip(*(efficient(*table.profiles) for table in tables), strict=True))
+        for link, table in enumerate(tables):
+            for side, tactic in enumerate(table.tactics):
+                if isinstance(tactic, Lying) and Silent in map(type, tactic.conduct.singles):
+                    table.answered(side, "leave")
+                    gains[link] = gains[link][:, :0]
+        deals = stable_deals([table.nodes for table in tables], gains, capacities, lots, seat)
+        for link, table in enumerate(tables):
+            if link in deals:
+                outcome = int(outcomes[link][deals[link]])
+                table.offered(0, seat, outcome)
+                table.answered(1 - seat, "accept", outcome)
+                table.closed(Ending.AGREED, 0, outcome)
+            else:
+                table.closed(Ending.OUTBID if gains[link].size else Ending.LEFT, 0)

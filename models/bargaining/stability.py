@@ -1,0 +1,114 @@
+"""Stability: the columns that compare the true, undiscounted gains of signed deals with the best and stable deals."""
+
+from collections import Counter
+from collections.abc import Sequence
+from math import nan
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ..records import Column
+from .deal_quality import best_choice, best_gains, standing
+from .session import Table
+from .stable_deals import drawn_lots, efficient, has_two_sides, stable_deals
+
+__all__ = ["PARTY_RANGE", "STABILITY", "stability", "stable_range"]
+
+_MOST, _MOST_EACH = 1_000_000, 1_000  # efficient outcomes; a price war can visit all of them
+_MISSING = "missing without a capacity, or if a session is still open"
+_NO_BEST = f"{_MISSING}, or if the market is too large for `realised_efficiency`"
+_RANGE = (
+    "true gain from all deals if either side proposes in `deferred-acceptance` and nobody lies; with ties, other "
+    f"stable results can lie outside; {_MISSING}, or without two sides, or above {_MOST:,} efficient outcomes "
+    f"without a loss, or above a mean of {_MOST_EACH:,} for each session"
+)
+_ENDS = {"stable_low": "lower", "stable_high": "higher"}
+
+PARTY_RANGE = {name: Column("float64", "value", f"the party's {end} {_RANGE}") for name, end in _ENDS.items()}
+STABILITY = {
+    "best_gain": Column("float64", "value", f"greatest total gain that the capacities permit; {_NO_BEST}"),
+    "possible_deal_share": Column(
+        "float64",
+        "1",
+        "unbroken deals, as a share of the greatest number that the capacities permit; only sessions with a zone of "
+        f"agreement count; {_NO_BEST}, or if no deal is possible",
+    ),
+    "blocking_pairs": Column(
+        "float64",
+        "sessions",
+        "sessions with an outcome that gives both parties more than their worst deal, or than 0 for a free place; "
+        f"parties that have a deal with each other compare with this deal; 0 if the deals are stable; {_MISSING}",
+    ),
+    "blocking_gain": Column("float64", "value", f"the most that such parties could each add; {_MISSING}"),
+    **{name: Column("float64", "value", f"first role's mean {end} {_RANGE}") for name, end in _ENDS.items()},
+}
+
+
+def stability(model: Any) -> dict[str, float]:
+    """Return the values of `STABILITY` for a `Negotiation`."""
+    tables = model.tables
+    if not _applies(model):
+        return dict.fromkeys(STABILITY, nan)
+    capacities, roles = model.scenario.capacities(model.network), np.array(model.seating.roles or 0)
+    gains, added = best_gains(tables), _blocking(tables, capacities)
+    possible = [table for table in tables if standing(table.bargain).zone]
+    made = sum(table.agreed is not None for table in possible)
+    # most runs fill one side, and then need no search for the greatest number of deals
+    sides = [Counter(table.nodes[seat] for table in possible) for seat in (0, 1)]
+    most = min(sum(min(count, capacities[node]) for node, count in side.items()) for side in sides)
+    most = most if made == most else best_choice(possible, np.ones(len(possible)), capacities)
+    return {
+        "best_gain": best_choice(tables, gains, capacities),
+        "possible_deal_share": made / most if most else nan,
+        "blocking_pairs": float(len(added)),
+        "blocking_gain": max(added, default=0.0),
+        **{name: float(ends[roles == roles.min()].mean()) for name, ends in stable_range(model).items()},
+    }
+
+
+def _applies(model: Any) -> bool:
+    return model.scenario.capacity is not None and all(table.deal for table in model.tables)
+
+
+def _blocking(tables: Sequence[Table], capacities: Sequence[float]) -> list[float]:
+    """Return, for each session that blocks, the most that both parties could each add."""
+    signed: list[dict[Table, float]] = [{} for _ in capacities]
+    for table in tables:
+        if table.deal is not None and table.deal.outcome is not None:
+            for node, profile in zip(table.nodes, table.bargain.profiles, strict=True):
+                signed[node][table] = profile.utilities[table.deal.outcome] - profile.reservation
+    worst = [
+        min([*gains.values(), 0.0] if len(gains) < capacity else gains.values())
+        for gains, capacity in zip(signed, capacities, strict=True)
+    ]
+    added = []
+    for table in tables:
+        profiles, frontier = table.bargain.profiles, standing(table.bargain).frontier
+        first, second = (
+            frontier[:, seat] - (profiles[seat].reservation + signed[node].get(table, worst[node]))
+            for seat, node in enumerate(table.nodes)
+        )
+        if (blocks := (first > profiles[0].rounding) & (second > profiles[1].rounding)).any():
+            added.append(float(np.minimum(first, second)[blocks].max()))
+    return added
+
+
+def stable_range(model: Any) -> dict[str, NDArray[np.float64]]:
+    """Return the values of `PARTY_RANGE` for each node of a `Negotiation`."""
+    seats, unknown = model.seating.seats, dict.fromkeys(_ENDS, np.full(model.network.n, nan))
+    if not _applies(model) or model.seating.roles is None or not has_two_sides(seats):
+        return unknown
+    if model.seating.stable_range is None:
+        gains, left = [], min(_MOST, _MOST_EACH * len(seats))
+        for bargain in model.bargains:
+            gains.append(efficient(*bargain.profiles)[1])
+            if (left := left - gains[-1].shape[1]) < 0:
+                return unknown
+        capacities, lots = model.scenario.capacities(model.network), drawn_lots(model.seed, len(seats))
+        ends = np.zeros((2, model.network.n))
+        for seat in (0, 1):
+            for link, place in stable_deals(seats, gains, capacities, lots, seat).items():
+                ends[seat, list(seats[link])] += gains[link][:, place]
+        model.seating.stable_range = np.sort(ends, axis=0)
+    return dict(zip(_ENDS, model.seating.stable_range, strict=True))

@@ -1,0 +1,110 @@
+"""Deferred acceptance in whole runs: known prices, traitors, and the settings that it refuses or ignores."""
+
+import pickle
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+import pandas as pd
+import pytest
+from accord.agents.errors import InputError, NoEffectWarning
+from accord.models import Negotiation
+
+PEOPLE = pd.DataFrame({"name": [*"OABCD"], "limit": [900, 1200, 1150, 1100, 920]})
+JOBS = {"network": "complete-bipartite(a=3, b=5)", "roles": "{0: buyer, 1: buyer, 2: buyer, '*': seller}"}
+SECOND = "deferred-acceptance(proposers=second)"
+
+
+def cleared(**settings: Any) -> Negotiation:
+    usual = {"procedure": "deferred-acceptance", "capacity": 1, "rng": 1, "domain": "trade"}
+    return Negotiation(**{**usual, **settings}).run()
+
+
+def flat(low: int = 800, high: int = 1200, **settings: Any) -> Negotiation:
+    limit = "attribute(name=limit)"
+    domain = f"trade(low={low}, high={high}, steps={high - low}, value={limit}, cost={limit})"
+    return cleared(parties=PEOPLE, roles={"O": "seller", "*": "buyer"}, domain=domain, **settings)
+
+
+@pytest.mark.parametrize("ends", [(800, 1200), (0, 1200), (0, 5000), (1150, 1151)])
+def test_the_flat_goes_for_the_second_highest_rent_in_every_range(ends: tuple[int, int]) -> None:
+    models = [flat(*ends, rng=seed) for seed in range(6)]
+    assert {round(900 + model.gains()[0], 6) for model in models} == {1150, 1151}
+    assert all(model.outcome()["blocking_pairs"] == 0 and model.clock == 1 for model in models)
+
+
+def test_the_owner_proposes_the_highest_rent() -> None:
+    model = flat(procedure=SECOND)
+    assert round(model.gains()[0]) == 300
+    assert model.outcome()["offers"] == 1
+    assert pickle.loads(pickle.dumps(model)).deals == model.deals
+
+
+@pytest.mark.parametrize("procedure", ["deferred-acceptance", SECOND])
+def test_the_longer_side_gains_nothing(procedure: str) -> None:
+    model = cleared(**JOBS, domain="trade(value=80, cost=30)", procedure=procedure)
+    assert model.gains() == pytest.approx([50] * 3 + [0] * 5)
+    assert model.verdict.violated == ()
+
+
+@pytest.mark.parametrize("capacity", [1, 2, None])
+def test_several_issues(capacity: int | None) -> None:
+    first, second = Negotiation(domain="job-points").bargains[0].names
+    roles = {0: first, 1: first, 2: first, "*": second}
+    model = cleared(**JOBS | {"roles": roles}, domain="job-points", capacity=capacity)
+    assert model.outcome()["deals"] == 3 * (capacity or 5)
+    assert not model.outcome()["blocking_pairs"] > 0
+
+
+def test_a_bluff_can_pay_for_a_receiver_but_not_for_a_proposer() -> None:
+    changes = {}
+    for procedure in ("deferred-acceptance", SECOND):
+        settings = {**JOBS, "procedure": procedure, "traitors": 1, "placement": "first"}
+        gains = [
+            [cleared(**settings, conduct=conduct, rng=seed).gains()[0] for seed in range(25)]
+            for conduct in ("honest", "bluff(share=0.2)")
+        ]
+        changes[procedure] = np.diff(gains, axis=0).max()
+    assert changes["deferred-acceptance"] <= 1e-9 < 1 < changes[SECOND]
+
+
+@pytest.mark.parametrize(
+    ("conduct", "caught", "rent"),
+    [("silent", "silence", 200), ("breach(p=1)", "settlement", 0), ("bluff(share=1)", "", 200)],
+)
+def test_traitors(conduct: str, caught: str, rent: int) -> None:
+    model = flat(traitors=1, placement="given(nodes=[A])", conduct=conduct)
+    assert model.outcome()["caught_by"] == caught
+    assert model.gains()[0] == pytest.approx(rent, abs=1.01)
+
+
+@pytest.mark.parametrize(
+    ("settings", "message"),
+    [
+        ({"roles": None}, "needs two sides; add roles"),
+        ({"traitors": 1, "conduct": "inventing"}, "changes offers"),
+        ({"traitors": 1, "conduct": "drift"}, "changes offers"),
+        ({"tactic": "person"}, "needs a procedure in which parties make offers"),
+    ],
+)
+def test_refusals(settings: dict[str, Any], message: str) -> None:
+    with pytest.raises(InputError, match=message):
+        cleared(**JOBS | settings)
+
+
+@pytest.mark.parametrize(
+    "settings", [{"deadline": 5}, {"rivals": "micro"}, {"domain": "trade(discount=0.9)"}]
+)
+def test_settings_of_haggling_warn(settings: dict[str, Any]) -> None:
+    with pytest.warns(NoEffectWarning, match="makes all offers in one step"):
+        cleared(**JOBS | settings)
+
+
+@pytest.mark.parametrize("network", ["path(n=3)", "complete(n=3)"])
+def test_three_roles_need_two_sides(network: str, tmp_path: Path) -> None:
+    file = tmp_path / "three.toml"
+    parties = "".join(f'[parties.{name}]\nutility = "quasi-linear(side=buyer, worth=9)"\n' for name in "abc")
+    file.write_text(f"[issues]\nprice = {{ low = 1, high = 4 }}\n{parties}", encoding="utf-8")
+    assert cleared(network="star(n=3)", domain=str(file), roles="{0: a, 1: b, 2: c}").outcome()["deals"] == 1
+    with pytest.raises(InputError, match="needs two sides, but a party"):
+        cleared(network=network, domain=str(file), roles="{0: a, 1: b, 2: c}")

@@ -1,0 +1,78 @@
+"""The columns about stability, on markets with known answers."""
+
+from math import isnan
+
+import pandas as pd
+import pytest
+from accord.models import Negotiation
+from accord.models.bargaining import deal_quality
+from accord.models.bargaining.stability import STABILITY
+
+LIMITS = "value=attribute(name=limit), cost=attribute(name=limit)"
+STAR = {
+    "network": "star(n=4)",
+    "roles": "{0: seller, '*': buyer}",
+    "domain": "trade(value=80, cost=30)",
+    "rng": 1,
+}
+
+
+def test_the_haggled_rent_is_not_stable() -> None:
+    people = pd.DataFrame({"name": ["Owner", "Ann", "Bob", "Cy", "Dia", "Eli", "Fay", "Gus", "Hal"]})
+    people["limit"] = [900, 1200, 1150, 1100, 1050, 1000, 980, 950, 920]
+    roles, domain = {"Owner": "seller", "*": "buyer"}, f"trade(low=800, high=1200, {LIMITS})"
+    model = Negotiation(parties=people, roles=roles, domain=domain, capacity=1, rng=1).run()
+    found = [model.outcome()[name] for name in STABILITY]
+    assert found[:4] == pytest.approx([300, 1, 2, 32])
+    owner = pd.DataFrame(model.party_columns()).query("label == 'Owner'").iloc[-1]
+    assert [owner["stable_low"], owner["stable_high"]] == pytest.approx([248, 300])
+    assert found[4:] == pytest.approx([0, 52 / 8])
+
+
+def test_the_most_deals_are_not_those_with_the_greatest_gain() -> None:
+    people = pd.DataFrame(
+        {"name": [*"abcd"], "limit": [90, 30, 10, 80], "role": ["buyer"] * 2 + ["seller"] * 2}
+    )
+    settings = {
+        "parties": people,
+        "roles": "attribute(name=role)",
+        "domain": f"trade({LIMITS})",
+        "capacity": 1,
+    }
+    outcome = Negotiation(**settings, procedure="deferred-acceptance", rng=1).run().outcome()
+    assert [outcome[name] for name in ("best_gain", "deals", "possible_deal_share")] == pytest.approx(
+        [80, 1, 0.5]
+    )
+
+
+def test_all_sessions_block_without_a_deal_and_a_broken_deal_takes_a_place() -> None:
+    outcome = (
+        Negotiation(**STAR, capacity=2, tactic="stubborn", rivals="stubborn", deadline=4).run().outcome()
+    )
+    assert [outcome[name] for name in STABILITY][:4] == pytest.approx([100, 0, 3, 25])
+    broken = {
+        "traitors": 1,
+        "placement": "first",
+        "conduct": "breach(p=1)",
+        "procedure": "deferred-acceptance",
+    }
+    outcome = Negotiation(**STAR, **broken, capacity=1).run().outcome()
+    assert (outcome["blocking_pairs"], outcome["possible_deal_share"]) == (0, 0)
+
+
+def test_missing_values() -> None:
+    def missing(model: Negotiation) -> list[str]:
+        return [name for name in STABILITY if isnan(model.outcome()[name])]
+
+    assert missing(Negotiation(**STAR).run()) == missing(Negotiation(**STAR, capacity=1)) == [*STABILITY]
+    fine = Negotiation(**STAR | {"domain": "trade(value=80, cost=30, steps=3000)"}, capacity=1)
+    line = Negotiation(network="path(n=3)", domain="pie", capacity=1, rng=1)
+    assert missing(fine.run()) == missing(line.run()) == ["stable_low", "stable_high"]
+
+
+def test_two_sides_have_no_limit_of_sessions(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(deal_quality, "_MOST_SESSIONS", 2)
+    assert Negotiation(**STAR, capacity=2).run().outcome()["best_gain"] == pytest.approx(100)
+    assert isnan(
+        Negotiation(network="ring(n=5)", domain="pie", capacity=1, rng=1).run().outcome()["best_gain"]
+    )
