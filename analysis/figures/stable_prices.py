@@ -32,7 +32,11 @@ def _cases(result: Result) -> DataFrame:
 def stable_prices(runs: DataFrame, *, ax: Axes) -> None:
     """Mean price by the number of sellers. Each procedure has a line, and the grey bars cover the stable prices."""
     ends = runs.groupby("sellers")[["least_stable", "most_stable"]].mean()
-    ax.vlines(ends.index, *ends.to_numpy().T, GREY, lw=14, alpha=0.3, capstyle="projecting", label="Stable")
+    low, high = ends.to_numpy().T
+    ax.use_sticky_edges = False  # the margin and the edges keep a bar visible if only one price is stable
+    ax.bar(
+        ends.index, high - low, 0.7, low, color=GREY, edgecolor=GREY, linewidth=4, alpha=0.3, label="Stable"
+    )
     for kind, (name, label) in enumerate(level_labels(runs["procedure"]).items()):
         prices = runs[runs["procedure"] == name].groupby("sellers")["price"].mean()
         ax.plot(prices, color=colour_of(kind), marker=marker_of(kind), ms=7 - 2 * (kind % 3), label=label)

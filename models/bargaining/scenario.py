@@ -107,6 +107,7 @@ class NegotiationScenario(DealingScenario):
         "says (told), or what the other can prove (signed)",
     )
 
+    sometimes_idle: ClassVar[tuple[str, ...]] = DeferredAcceptance.unused
     sorts_nodes: ClassVar[bool] = True
     per_party: ClassVar[tuple[str, ...]] = ("conduct", "tactic", "domain.value", "domain.cost", "capacity")
     acting: ClassVar[tuple[str, ...]] = ("tactic", "rivals", "tactics", "conduct")

@@ -10,7 +10,7 @@ partners. Stable deals need not have the greatest total gain. A receiver can gai
 """
 
 from collections.abc import Sequence
-from typing import Any, Literal
+from typing import Any, ClassVar, Literal
 
 from pydantic import Field
 
@@ -26,11 +26,13 @@ from . import Stepwise
 
 __all__ = ["DeferredAcceptance"]
 
-_IDLE = {"tactic", "rivals", "tactics", "information", "deadline", "break_off", "discounting", "rival_offers"}
+_IDLE = ("tactic", "rivals", "tactics", "information", "deadline", "break_off", "discounting", "rival_offers")
 
 
 class DeferredAcceptance(Stepwise):
     """Deferred acceptance, which reaches stable deals."""
+
+    unused: ClassVar[tuple[str, ...]] = (*_IDLE, "discount")
 
     proposers: Literal["first", "second"] = Field(
         "first", description="side that proposes, in the order of the domain; in trade, the buyers are first"
@@ -53,9 +55,9 @@ class DeferredAcceptance(Stepwise):
 
     def idle_settings(self, scenario: Any, seating: Any) -> list[str]:
         """Return a sentence for each setting that matters only if parties haggle."""
-        idle = [f"{name}={getattr(scenario, name)}" for name in sorted(changed(scenario) & _IDLE)]
+        idle = [name for name in _IDLE if name in changed(scenario)]
         if any(profile.discount < 1 for profile in seating.whole.profiles):
-            idle.append("the discount of the domain")
+            idle.append("discount")
         reason = f"procedure={self} makes all offers in one step; omit it, or use alternating-offers"
         return [f"{setting} has no effect, because {reason}" for setting in idle]
 

@@ -10,4 +10,4 @@ def test_lines_and_bars() -> None:
     )
     ax = stable_prices(runs.assign(sellers=3, least_stable=30, most_stable=80))
     assert [list(line.get_ydata()) for line in ax.lines] == [[45], [30]]
-    assert ax.collections[0].get_segments()[0].tolist() == [[3, 30], [3, 80]]
+    assert [(bar.get_y(), bar.get_height()) for bar in ax.patches] == [(30, 50)]

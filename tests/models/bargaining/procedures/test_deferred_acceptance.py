@@ -7,6 +7,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 import pytest
+from accord import sweep
 from accord.agents.errors import InputError, NoEffectWarning
 from accord.models import Negotiation
 
@@ -108,3 +109,11 @@ def test_three_roles_need_two_sides(network: str, tmp_path: Path) -> None:
     assert cleared(network="star(n=3)", domain=str(file), roles="{0: a, 1: b, 2: c}").outcome()["deals"] == 1
     with pytest.raises(InputError, match="needs two sides, but a party"):
         cleared(network=network, domain=str(file), roles="{0: a, 1: b, 2: c}")
+
+
+def test_one_sweep_compares_it_with_haggling_without_a_warning() -> None:
+    haggling = {"deadline": 10, "rival_offers": "told", "domain": "trade(value=80, cost=30, discount=0.9)"}
+    procedures = ["alternating-offers", "deferred-acceptance"]
+    table = sweep("negotiation", {**JOBS, **haggling, "capacity": 1, "procedure": procedures}).summary()
+    assert (table["blocking_pairs"] > 0).tolist() == [True, False]
+    assert "deal_share" not in table
