@@ -5,7 +5,7 @@ from pandas import DataFrame
 
 from ...experiments.result import Result
 from ..drawing.labels import level_labels
-from ..drawing.style import GREY, colour_of, marker_of
+from ..drawing.style import colour_of, marker_of
 from ..runs.scenarios import finished_runs
 from ..subjects.negotiation import with_prices
 from . import figure
@@ -34,9 +34,7 @@ def stable_prices(runs: DataFrame, *, ax: Axes) -> None:
     ends = runs.groupby("sellers")[["least_stable", "most_stable"]].mean()
     low, high = ends.to_numpy().T
     ax.use_sticky_edges = False  # the margin and the edges keep a bar visible if only one price is stable
-    ax.bar(
-        ends.index, high - low, 0.7, low, color=GREY, edgecolor=GREY, linewidth=4, alpha=0.3, label="Stable"
-    )
+    ax.bar(ends.index, high - low, 0.6, low, color="0.86", edgecolor="0.86", linewidth=4, label="Stable")
     for kind, (name, label) in enumerate(level_labels(runs["procedure"]).items()):
         prices = runs[runs["procedure"] == name].groupby("sellers")["price"].mean()
         ax.plot(prices, color=colour_of(kind), marker=marker_of(kind), ms=7 - 2 * (kind % 3), label=label)

@@ -54,13 +54,17 @@ def stability(model: Any) -> dict[str, float]:
     gains, added = best_gains(tables), _blocking(tables, capacities)
     possible = [table for table in tables if standing(table.bargain).zone]
     made = sum(table.agreed is not None for table in possible)
-    # most runs fill one side, and then need no search for the greatest number of deals
+    best = best_choice(tables, gains, capacities)
+    # the greatest number of deals needs no second search if one side is full, or if all sessions are worth the same
     sides = [Counter(table.nodes[seat] for table in possible) for seat in (0, 1)]
-    most = min(sum(min(count, capacities[node]) for node, count in side.items()) for side in sides)
-    most = most if made == most else best_choice(possible, np.ones(len(possible)), capacities)
+    most: float = min(sum(min(count, capacities[node]) for node, count in side.items()) for side in sides)
+    if np.ptp(gains) < 1e-12 * gains[0]:
+        most = np.rint(best / gains[0])
+    elif made < most:
+        most = best_choice(possible, np.ones(len(possible)), capacities)
     return {
-        "best_gain": best_choice(tables, gains, capacities),
-        "possible_deal_share": made / most if most else nan,
+        "best_gain": best,
+        "possible_deal_share": float(made / most) if most else nan,
         "blocking_pairs": float(len(added)),
         "blocking_gain": max(added, default=0.0),
         **{name: float(ends[roles == roles.min()].mean()) for name, ends in stable_range(model).items()},
