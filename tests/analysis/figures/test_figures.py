@@ -8,7 +8,7 @@ from typing import Any
 import matplotlib as mpl
 import pandas as pd
 import pytest
-from accord import Result
+from accord import Result, sweep
 from accord.agents.errors import InputError
 from accord.analysis.figures import Figure, figures
 from accord.analysis.runs.frames import finished
@@ -99,6 +99,8 @@ def own(
     """Runs of a model that the figure applies to."""
     if figure is figures["alternatives"]:
         return rivalries
+    if figure is figures["stable-prices"]:
+        return jobs()
     if figure in (figures["reputation"], figures["collusion"]):
         return markets
     if figure is figures["clusters"]:
@@ -117,6 +119,18 @@ def own(
     return next(suited, agreements if "protocol" in figure.needs else result)
 
 
+@cache
+def jobs() -> Result:
+    factors = {
+        "network": ["star(n=2)", "star(n=3)"],
+        "roles": "{0: buyer, '*': seller}",
+        "domain": "trade(steps=10, value=80, cost=30)",
+        "capacity": 1,
+        "procedure": ["alternating-offers", "deferred-acceptance"],
+    }
+    return sweep("negotiation", factors, record=["parties"])
+
+
 def columns_of(figure: Figure, result: Result) -> set[str]:
     others = set() if figure.frame == "runs" else {*getattr(result, figure.frame), "conduct", "endowment"}
     return {*result.runs.columns, *others}
@@ -129,6 +143,7 @@ def frame_of(figure: Figure, result: Result, runs: int) -> pd.DataFrame:
         figures["voting-power"],
         figures["gini"],
         figures["alternatives"],
+        figures["stable-prices"],
         figures["language-models"],
     ):  # they have own columns
         return figure.cases(result.only(some["run"]))

@@ -16,6 +16,7 @@ from accord.agents.bargaining.view import Answer
 from accord.models import Negotiation
 from accord.models.bargaining.alternatives import Alternatives
 from accord.models.bargaining.session import Table
+from accord.models.bargaining.stability import STABILITY
 from accord.models.deals.deal import Ending
 
 LINEAR, STAR = "time-dependent(beta=1)", "star(n=9)"
@@ -41,7 +42,8 @@ def test_a_capacity_that_does_not_bind_changes_nothing(network, tactic):
     linked = run(network, tactic=tactic, capacity=8, rival_offers="told")
     alone = run(network, tactic=tactic, rivals=tactic, capacity=None)
     assert [table.offers for table in linked.tables] == [table.offers for table in alone.tables]
-    assert repr(linked.outcome()) == repr(alone.outcome())
+    unknown = dict.fromkeys(STABILITY)  # only runs with a capacity have these columns
+    assert repr(linked.outcome() | unknown) == repr(alone.outcome() | unknown)
 
 
 @pytest.mark.parametrize("seed", range(12))
