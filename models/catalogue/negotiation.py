@@ -317,7 +317,8 @@ class Negotiation(DealingModel[NegotiationScenario]):
         known = {
             name for name in ("first_role_gain", "advantage") if name in runs.columns and runs[name].count()
         }
-        usual, sides = cls.headlines, ("first_role_gain", "other_roles_gain")
+        usual: tuple[str, ...] = cls.headlines
+        sides = ("first_role_gain", "other_roles_gain")
         has_capacity = "capacity" in runs.columns and (runs["capacity"].dropna().astype(str) != "None").any()
         if has_capacity:  # a share of all sessions would count those that no capacity permits
             usual = ("possible_deal_share", "blocking_pairs", usual[0], *usual[2:])
