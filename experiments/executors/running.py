@@ -6,7 +6,7 @@ from contextlib import AbstractContextManager, closing, contextmanager, nullcont
 from dataclasses import replace
 from functools import partial
 from itertools import chain, takewhile
-from logging import getLogger
+from logging import INFO, getLogger
 from pathlib import Path
 from shutil import rmtree
 from tempfile import TemporaryDirectory, mkdtemp
@@ -93,12 +93,12 @@ def run_plan(
         plan, out = replace(plan, part=chosen), Path(out) / chosen.folder
     if out is not None:
         plan = _with_the_seeds_of(Path(out), _with_the_points_of(Path(out), plan))
-    notes = (*plan.design.notes, *plan.notes())
-    for line in plan.networks():
-        if f"notes on {line}" not in notes:
-            _LOG.info(line)
-    for line in notes:
-        _LOG.warning(line)
+    networks = plan.networks()
+    for line in networks:
+        _LOG.info(line)
+    for line in (*plan.design.notes, *plan.notes()):
+        if not (_LOG.isEnabledFor(INFO) and line.removeprefix("notes on ") in networks):  # as in the shell
+            _LOG.warning(line)
     plan.warn_of_settings()
     if note := plan.model.note_on(plan.record):
         _LOG.warning(note)

@@ -10,7 +10,7 @@ from accord.__main__ import _commands, main
 COMBINED = {
     "attack": "set",
     "explore": "inputs property",
-    "fit": "set against ignore",
+    "fit": "set against ignore where",
     "odd": "set",
     "play": "set",
     "plot": "measure figure set against",
@@ -99,6 +99,11 @@ def arguments_of(function: str, line: str, monkeypatch: pytest.MonkeyPatch) -> d
         (THRESHOLD, "threshold m --response a<1 --response b<2", {"response": "(a<1) and (b<2)"}),
         (THRESHOLD, "threshold m --response validity --response solved", {"response": "solved"}),
         ("experiments:explore", "explore minimum --inputs 0,1 --inputs 2", {2: [0, 1, 2]}),
+        (
+            "analysis.questions.fitting.fit:fit",
+            "fit m --data d.csv --where a<1 --where b<2",
+            {"where": "(a<1) and (b<2)"},
+        ),
         ("experiments:explore", "explore minimum --inputs all", {2: "all"}),
     ],
 )

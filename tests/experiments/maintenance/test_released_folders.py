@@ -297,7 +297,7 @@ def test_the_page_of_upgrades_names_714d4108_for_the_corrections_that_it_lacks(t
     assert [name for name in CORRECTIONS if not re.search("all|714d4108|c6e0ccd0", commits[name])] == included
     included = Result.open(released("pairs", tmp_path)).manifest["corrections"]
     assert [name for name in CORRECTIONS if "c6e0ccd0" not in commits[name]] == included
-    assert set(CORRECTIONS) - set(included) <= {*LATER, *OWN}
+    assert set(CORRECTIONS) - set(included) <= {*LATER, *OWN, "checked-tables"}  # see test_inputs.py
 
 
 @pytest.mark.slow
