@@ -41,7 +41,9 @@ class Run(NamedTuple):
         model, settings = models[name], self.settings(n)
 
         def run() -> float:
-            record = ("steps", "parties", *model.frame_outcomes)
+            # a market that records its offers cannot use the compiled loop
+            frames = [frame for frame in model.frame_outcomes if (name, frame) != ("market", "offers")]
+            record = ("steps", "parties", *frames)
             row = model(rng=1, record=record, **settings).run().recorded().run
             return row[self.column] if self.column else n
 

@@ -31,7 +31,7 @@ def fit(
         Path,
         typer.Option(
             metavar="FILE.csv",
-            help="The observed data: one row for each group, and columns with the names of the results, such as "
+            help="The observed data: rows for groups, deals or persons, and columns with the names of results, such as "
             "final_mean, or disagreement@4 for the value at step 4.",
         ),
     ],
@@ -45,6 +45,10 @@ def fit(
             "option.",
         ),
     ] = None,
+    columns: Annotated[
+        list[str] | None,
+        typer.Option(metavar="NAMES", help="Use only these columns of the data, such as alpha,price=paid."),
+    ] = None,
     ignore: Annotated[
         list[str] | None,
         typer.Option(
@@ -55,7 +59,7 @@ def fit(
     sheet: Annotated[
         str | None,
         typer.Option(
-            metavar="NAME", help="The sheet with the data, by its name or number, if the file is a workbook."
+            metavar="NAME", help="The sheet with the data, by its name or number, or the table of z-Tree."
         ),
     ] = None,
     where: Annotated[
@@ -96,6 +100,7 @@ def fit(
         against=[_ranges(_split(each), None) for each in against or ()],
         runs=runs,
         error=error,
+        columns=items_of(columns),
         ignore=items_of(ignore),
         sheet=sheet,
         where=condition_of(where),

@@ -291,7 +291,7 @@ class Result(Summarised):
 
     @cached_property
     def offers(self) -> "pd.DataFrame":
-        """The frame of offers and answers with their texts, sorted by run, session and time."""
+        """The frame of offers and answers with their texts, or of bids and asks, sorted by run, session and time."""
         return self._recorded("offers", {Detail.OFFERS})
 
     @cached_property

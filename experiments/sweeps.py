@@ -150,7 +150,7 @@ def sweep(
         each command of a client), and `Servers` also "leaders" (one row for each new leader). `Settlement` also records
         "evidence" (one row for each party that contradicted itself). Models with deals record "deals" (one row for each
         deal), `Negotiation` records "offers" (one row for each offer and answer, with its text), `Market` records
-        "accusations", and Mesa models the "tables" of their DataCollector.
+        "offers" (bids and asks) and "accusations", and Mesa models the "tables" of their DataCollector.
     time_limit
         Seconds after which a run is killed. This needs a worker process, even with ``workers=1``.
     progress

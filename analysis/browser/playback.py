@@ -228,12 +228,14 @@ class Playback:
         traced: dict[str, Any] = {}
         if issubclass(self.kind, MessageModel):
             traced = {"traced": True, "schedule": SITE.schedules.get(str(self.address.at(None)))}
+        # no view shows the many bids and asks of a market
+        offers = () if Detail.ACCUSATIONS in self.kind.frame_outcomes else (Detail.OFFERS,)
         with self._records():
             self.model: AgreementModel = self.kind(
                 self.scenario,
                 rng=self.address.seed,
                 replicate=self.address.replicate,
-                record=(Detail.STEPS, Detail.PARTIES, Detail.OPERATIONS, Detail.LEADERS, Detail.OFFERS),
+                record=(Detail.STEPS, Detail.PARTIES, Detail.OPERATIONS, Detail.LEADERS, *offers),
                 **traced,
             )
         self.trail = Trail()

@@ -38,7 +38,8 @@ python -m accord.experiments.frames.column_page docs
   statements that contradict each other. To record it, use `record=["evidence"]`.
 - Models with deals, such as `Market` and `Negotiation`, have the frame `result.deals`, with one row for each deal. To
   record it, use `record=["deals"]`. `Negotiation` also has `result.offers`, with one row for each offer and answer, and
-  its text. To record it, use `record=["offers"]`. `Market` has `result.accusations` with `record=["accusations"]`.
+  its text. To record it, use `record=["offers"]`. `Market` has its bids and asks in the same frame, and
+  `result.accusations` with `record=["accusations"]`.
 - The factors of a sweep are columns of `runs`, next to `replicate`. `accord show MODEL` explains them.
 - Numbers without a unit, and texts, have the unit 1. Opinions have the unit of the initial opinions. Money and value
   have the unit of the model's prices and preferences. A round is the time that a message takes by default.

@@ -32,7 +32,7 @@ from ..declarations import Theory
 from ..market import batch
 from ..market.acting import ActingSession
 from ..market.community import Community
-from ..market.frame import DEAL_OUTCOMES, transactions
+from ..market.frame import DEAL_OUTCOMES, OFFER_OUTCOMES, offer_columns, transactions
 from ..market.judge import PROPERTIES, Account, check, judge, kept
 from ..market.periods import Periods
 from ..market.results import OUTCOMES, STEP_OUTCOMES, STRETCH
@@ -107,6 +107,7 @@ class Market(DealingModel[MarketScenario]):
     frame_outcomes: ClassVar[dict[str, dict[str, Column]]] = {
         "deals": DEAL_OUTCOMES,
         "accusations": ACCUSATION_OUTCOMES,
+        "offers": OFFER_OUTCOMES,
     }
 
     def setup(self) -> None:
@@ -161,6 +162,7 @@ class Market(DealingModel[MarketScenario]):
             details=scenario.institution.details,
             pricing=self._rules.pricing(on_network=scenario.network is not None),
         )
+        self.session.offers = [] if Detail.OFFERS in self.record else None
         self.community: Community | None = None
         refuses = scenario.remembers or getattr(self.session, "choosers", False)
         if refuses or (len(self.liars) and scenario.conduct.schemes):
@@ -337,7 +339,9 @@ class Market(DealingModel[MarketScenario]):
         return self._periods.step_columns() | {"step": np.arange(self.clock + 1)}
 
     def frame_columns(self, frame: str) -> dict[str, NDArray[Any]]:
-        """Return the columns of the frame `deals` or `accusations`."""
+        """Return the columns of the frame `deals`, `offers` or `accusations`."""
+        if frame == Detail.OFFERS:
+            return offer_columns(self.session)
         if frame == Detail.ACCUSATIONS:
             return self._periods.thefts().accusation_columns()
         own = transactions(self._account(), self.types)

@@ -1,12 +1,13 @@
 """The trading floor: who can deal with whom, who hears a quote, and which price each listener hears."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from math import isnan
 
 import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts import Conduct, View
-from ..deals.deal import Catch
+from ..deals.deal import Catch, Deal
 from ..networks.network import Network
 from .interventions import Interventions
 
@@ -53,9 +54,12 @@ class Floor:
         The neighbours of each trader on the other side.
     reach : list of lists
         The traders with whom each trader can deal in this period: those of `opposite`, unless one refuses the other.
+    offers : list or None
+        The period, the number of earlier deals, the trader, the listener and the price of each offer, if recorded.
     """
 
     limits: NDArray[np.float64]
+    deals: list[Deal]
 
     def __init__(
         self,
@@ -78,6 +82,7 @@ class Floor:
         self._conduct, self._lies, self._catch = conduct, lies, catch
         self._is_whispered = not public or (bool(self._traitors) and conduct.quotes)
         self.period = 0
+        self.offers: list[tuple[int, int, int, int, float]] | None = None
         self._first: dict[int, float] = {}
         self._told: dict[int, Mapping[int, float]] = {}
         self._around, self.opposite = self._who_hears()
@@ -123,6 +128,12 @@ class Floor:
         """Whether listeners may receive different quotes."""
         return self._is_whispered
 
+    def note(self, nodes: Iterable[int], prices: Iterable[float], listener: int = -1) -> None:
+        """Record the bids or asks of traders, in ticks, if the run records offers. `tell` and `seal` call it."""
+        if self.offers is not None:
+            named = ((node, price) for node, price in zip(nodes, prices, strict=True) if not isnan(price))
+            self.offers += [(self.period, len(self.deals), node, listener, price) for node, price in named]
+
     def tell(self, node: int, price: float, *, aloud: bool = True) -> Mapping[int, float]:
         """Return the prices that a trader quotes, by listener.
 
@@ -137,6 +148,8 @@ class Floor:
         """
         if price != price:
             return {}
+        if self.offers is not None and not self.lies(node):
+            self.note([node], [price])
         if not self.is_whispered:
             return _Public(len(self.buys), price)
         if not self.lies(node):
@@ -145,6 +158,8 @@ class Floor:
             listeners = self.reach[node]
             prices = self._quoted(node, price, listeners)
             quotes = {each: one for each, one in zip(listeners, prices, strict=True) if one == one}
+            for listener in () if self.offers is None else quotes:
+                self.note([node], [quotes[listener]], listener)
             if aloud and self._differ(quotes):
                 self._catch(node, Catch.COMPARISON)
         self._told[node] = quotes
@@ -152,7 +167,10 @@ class Floor:
 
     def seal(self, node: int, price: float) -> float:
         """Return the price that a trader submits to an auctioneer in a sealed order; NaN if it submits no order."""
-        return self._quoted(node, price, [node])[0] if self.lies(node) and price == price else price
+        order = self._quoted(node, price, [node])[0] if self.lies(node) and price == price else price
+        if self.offers is not None:
+            self.note([node], [order])
+        return order
 
     def _quoted(self, node: int, price: float, listeners: list[int]) -> list[float]:
         """Return the prices that a traitor's conduct quotes instead of `price`, one for each listener, in ticks."""

@@ -1,4 +1,4 @@
-"""The columns that a market adds to the frame `deals`."""
+"""The columns that a market adds to the frame `deals`, and its frame `offers`."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -6,11 +6,13 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from ...agents.errors import InputError
 from ..deals.frame import deal_outcomes
 from ..records import Column
 from .judge import Account
+from .session import Session
 
-__all__ = ["DEAL_OUTCOMES", "transactions"]
+__all__ = ["DEAL_OUTCOMES", "OFFER_OUTCOMES", "offer_columns", "transactions"]
 
 DEAL_OUTCOMES: dict[str, Column] = {
     **deal_outcomes(Column("float64", "money", "price of the unit")),
@@ -33,6 +35,34 @@ DEAL_OUTCOMES: dict[str, Column] = {
     ),
 }
 """All columns of the frame `deals` of a market."""
+
+OFFER_OUTCOMES: dict[str, Column] = {
+    "period": DEAL_OUTCOMES["period"],
+    "deals_before": Column("int64", "deals", "number of the run's deals before this offer"),
+    "party": Column("int64", "1", "node id of the trader"),
+    "label": Column("str", "1", "name of the trader"),
+    "move": Column("str", "1", "bid or ask"),
+    "price": Column("float64", "money", "price that the trader quoted or submitted; it includes the tax"),
+    "listener": Column(
+        "int64", "1", "node id of the listener, if a traitor quotes to each one; otherwise -1"
+    ),
+}
+
+
+def offer_columns(session: Session) -> dict[str, NDArray[Any]]:
+    """Return the columns of `OFFER_OUTCOMES`, in the order of time."""
+    if session.offers is None:
+        raise InputError('this market does not record its offers; create it with record=["offers"]')
+    period, deals, party, listener, _ = np.array(session.offers).reshape(-1, 5).T.astype(np.int64)
+    return {
+        "period": period,
+        "deals_before": deals,
+        "party": party,
+        "label": np.array(session.network.node_labels, dtype=object)[party],
+        "move": np.where(session.buys[party], "bid", "ask").astype(object),
+        "price": np.array([session.accounts.amount(offer[-1]) for offer in session.offers], dtype=np.float64),
+        "listener": listener,
+    }
 
 
 def transactions(account: Account, types: Sequence[str]) -> dict[str, NDArray[Any]]:

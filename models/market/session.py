@@ -393,10 +393,11 @@ class Session(floor.Floor):
     def forms(self) -> tuple[Form, Form] | None:
         """Return the compiled forms of the buyers' and of the sellers' minds.
 
-        The result is None if `Minds.forms` has none, or with traitors, accidents, private quotes or price controls.
+        The result is None if `Minds.forms` has none, or with traitors, accidents, private quotes, price controls
+        or recorded offers.
         """
         is_plain = not (self._traitors or self.accidents or self.is_whispered or self._is_controlled)
-        return self.minds.forms() if is_plain else None
+        return self.minds.forms() if is_plain and self.offers is None else None
 
     def play(self, forms: tuple[Form, Form], *, clear: bool) -> None:
         """Run a period of the continuous double auction in a compiled loop. See `loops.period`."""

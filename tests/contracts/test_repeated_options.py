@@ -10,7 +10,7 @@ from accord.__main__ import _commands, main
 COMBINED = {
     "attack": "set",
     "explore": "inputs property",
-    "fit": "set against ignore where",
+    "fit": "set against columns ignore where",
     "odd": "set",
     "play": "set",
     "plot": "measure figure set against",

@@ -6,7 +6,7 @@ from typing import Any
 
 import numpy as np
 import pandas as pd
-from scipy.special import chdtrc
+from scipy.special import chdtrc, stdtr
 
 from ..ranges import Range
 from ..tally import has_gaps, remark_on
@@ -14,13 +14,16 @@ from .settings import Setting
 from .surface import Floats
 from .waves import Condition, Explored
 
-__all__ = ["FITS", "UNDETERMINED", "check_of", "p_value", "table_of", "warnings_of"]
+__all__ = ["FITS", "UNBIASED", "UNDETERMINED", "bias_of", "check_of", "p_value", "table_of", "warnings_of"]
 
 FITS = 0.01
-"""A setting fits if its p-value is at least this number."""
+"""A setting fits if its p-value is at least this number, and if it has no bias."""
+UNBIASED = 0.04
+"""The least p-value of a setting without bias. Both tests together reject up to about 5 % of the true models."""
 UNDETERMINED = 0.3
 """The data do not determine a parameter if its interval excludes less than this share of its range."""
 
+_FREEDOM = 40  # of the scatter of the runs near a place, which is an estimate
 _ENDS = (0.025, 0.975)
 _TRADE_OFF = 0.5  # least rank correlation of two parameters that trade off
 _EDGE = 0.025  # share of a range that counts as its end
@@ -88,6 +91,30 @@ def p_value(found: Explored) -> float:
     misfit = np.sum([each.misfit(best) for each in found.likelihoods], axis=0).min()
     means = sum(len(each.observed) for each in found.likelihoods)
     return float(chdtrc(max(means - len(found.setting.free), 1), misfit))
+
+
+def bias_of(found: Explored, names: Sequence[str]) -> tuple[float, str]:
+    """Return the p-value of the test whether the errors of a column share a sign, and the worst column.
+
+    `names` has the statistic of each observed mean. The test sums the errors of a column over its steps and conditions.
+    It allows for their correlations, because the steps of a true model often err in the same direction, too.
+    """
+    owners = [*map(_column, names)]
+    if not (columns := [column for column, count in Counter(owners).items() if count > 1]):
+        return 1.0, ""
+    members, best = np.array(columns)[:, None] == owners, found.setting.nearest(found.posterior.best[None])
+    sums, variances = np.zeros((2, len(columns)))
+    for likelihood in found.likelihoods:
+        (mean,), (variance,) = likelihood.marginals(best)
+        weights, members = members[:, : len(mean)] / np.sqrt(variance), members[:, len(mean) :]
+        sums += weights @ (likelihood.observed - mean)
+        variances += likelihood.sum_variances(best, weights)
+    p_values = 2 * stdtr(_FREEDOM, -np.abs(sums) / np.sqrt(variances))
+    return min(float(p_values.min()) * len(columns), 1), columns[int(p_values.argmin())]
+
+
+def _column(statistic: str) -> str:
+    return statistic.partition("@")[0].partition("[")[0]
 
 
 def warnings_of(
@@ -171,6 +198,15 @@ def _no_fit(found: Explored, rows: Sequence[Mapping[str, Any]]) -> Iterator[str]
         if found.setting.free
         else "This setting does not reproduce the data."
     )
+    p_bias, column = bias_of(found, [row["statistic"] for row in rows])
+    if p_bias < UNBIASED:
+        errors = np.array(
+            [at["observed"] - at["predicted"] for at in rows if _column(at["statistic"]) == column]
+        )
+        verdict += (
+            f" The errors of {column} share a sign: {(errors > 0).sum()} of {len(errors)} observed means are above "
+            f"the prediction, and the mean error is {errors.mean():+.3g}."
+        )
     yield (
         f"{verdict} The worst statistic is {_named(row)}: the observed mean is {row['observed']:.3g}, and the closest "
         f"prediction is {closest:.3g}."

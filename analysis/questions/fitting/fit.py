@@ -16,6 +16,7 @@ The method is Bayesian, with a synthetic likelihood. All values of a range are e
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
+from itertools import compress
 from numbers import Real
 from pathlib import Path
 from typing import Any
@@ -33,7 +34,7 @@ from ....experiments.user_code.loading import load_model
 from ..repeated_sweeps import claim, notes_once, resumable
 from ..response import needed_record, statistic_outcome, statistic_values
 from ..tally import marks_of, tally_of
-from .diagnosis import FITS, check_of, p_value, table_of, warnings_of
+from .diagnosis import FITS, UNBIASED, bias_of, check_of, p_value, table_of, warnings_of
 from .fit_answer import Fit
 from .observed import Observed, read_observed, reading
 from .own_statistics import OwnStatistics
@@ -58,6 +59,7 @@ def fit(
     against: Sequence[Mapping[str, Any]] = (),
     runs: int = 500,
     error: float | None = None,
+    columns: Iterable[str] = (),
     ignore: Iterable[str] = (),
     sheet: str | int | None = None,
     where: str | None = None,
@@ -81,8 +83,9 @@ def fit(
         The value or the range of each parameter, as in `sensitivity`. At most six parameters can have a range, such as
         "0.1..0.5", "0.01..10..log" or "0..6".
     data
-        A file or a DataFrame with one row for each observed group. Its columns are statistics, such as "final_mean"
+        A file or a DataFrame with the observed groups. Its columns are statistics, such as "final_mean"
         or "disagreement@4", and conditions, which have the names of parameters. Cells of statistics can be empty.
+        Rows that share a group and a step count as their mean.
     against
         For each competing setting, its changes to `parameters`. If it changes a part, such as "trader", it drops the
         parameters of this part, such as "trader.spread".
@@ -91,10 +94,12 @@ def fit(
     error
         The standard deviation of the error of measurement of one observed value, in the unit of the data. By default,
         the fit estimates it for panels, and for statistics whose runs hardly differ by chance.
+    columns
+        The statistics and conditions to use, such as ["efficiency", "price=player.price"]. Groups and steps stay.
     ignore
         Columns of the data that are neither statistics nor conditions.
     sheet
-        The name or the number of the sheet with the data, if the file is a workbook.
+        The name or the number of the sheet with the data, if the file is a workbook. For z-Tree, its table.
     where
         A condition that chooses rows of the data, such as "lab == 'Bonn'".
     statistics
@@ -130,8 +135,9 @@ def fit(
         )
     own = None if statistics is None else OwnStatistics.of(kind, parameters, statistics)
     ignore = [ignore] if isinstance(ignore, str) else list(ignore)
-    names = own.names if own else ()
-    asked: dict[str, Any] = {"ignore": ignore, "own": names, "sheet": sheet, "where": where}
+    columns = [columns] if isinstance(columns, str) else list(map(str, columns))
+    asked: dict[str, Any] = {"columns": columns, "ignore": ignore, "sheet": sheet, "where": where}
+    asked["own"] = own.names if own else ()
     with reading(data, sheet):
         observed = read_panel(data, kind, parameters, **asked) or read_observed(data, kind, **asked)
     conditions = _conditions(observed)
@@ -196,7 +202,7 @@ def fit(
             show({"ok": sum(done)})
 
         explored = [waves.explore(setting, finished) for setting in settings]
-    compared = _compared(explored)
+    compared = _compared(explored, waves)
     first, *rivals = (_answer(each, waves, observed, compared) for each in explored)
     return replace(first, runs=sum(done), rivals=tuple(rivals))
 
@@ -212,15 +218,18 @@ def _conditions(observed: Observed) -> list[Condition]:
     return [Condition(given[each[0]], values[each]) for each in rows.values()]
 
 
-def _compared(explored: Sequence[Explored]) -> pd.DataFrame:
+def _compared(explored: Sequence[Explored], waves: Waves) -> pd.DataFrame:
     """Return the probability of each setting, and whether it fits."""
     p_values = np.array([p_value(each) for each in explored])
+    names = [name for condition in waves.conditions for name in compress(waves.names, condition.known)]
+    p_biases = np.array([bias_of(found, names)[0] for found in explored])
     return pd.DataFrame(
         {
             "setting": [each.setting.name for each in explored],
             "probability": softmax([each.posterior.evidence for each in explored]),
-            "fits": p_values >= FITS,
+            "fits": (p_values >= FITS) & (p_biases >= UNBIASED),
             "p_value": p_values,
+            "p_bias": p_biases,
         }
     )
 

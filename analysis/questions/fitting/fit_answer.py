@@ -9,6 +9,7 @@ import pandas as pd
 
 from ..ranges import Range
 from .diagnosis import UNDETERMINED
+from .likelihood import rounding_of
 from .observed import Observed
 from .panel import errors_of, persons_of
 
@@ -44,7 +45,8 @@ class Fit:
     settings
         One row for each competing `setting`. Its `probability` assumes that one of the settings is true, and that all
         were equally likely before. `p_value` is the probability that data from the setting itself are at least as far
-        from their best prediction. A setting `fits` if this is at least 0.01.
+        from their best prediction. `p_bias` is the probability that their errors in a column share a sign as
+        clearly. A setting `fits` if the first is at least 0.01, and the second at least 0.04.
     warnings
         Sentences about the limits of this setting's fit.
     best
@@ -106,12 +108,17 @@ class Fit:
         best = self.settings.iloc[int(self.settings["probability"].argmax())]
         percent = "more than 99" if best["probability"] > 0.99 else f"{100 * best['probability']:.0f}"
         doubt = "" if best["fits"] else ", but it does not fit"
+        if best["fits"] and self.observed.panel is not None:
+            defeat = (self, *self.rivals)[int(self.settings["probability"].argmax())]._defeat
+            doubt = defeat and f", but it {defeat}"
         return f"The most probable of the {len(self.settings)} settings is {best['setting']} ({percent} %){doubt}."
 
     @property
     def conclusion(self) -> str:
         """Whether this setting reproduces the data, and with which values."""
         subject = f"The setting {self.setting}" if len(self.settings) > 1 else "The model"
+        if self._defeat:
+            return f"{subject} {'' if self.fits else 'does not reproduce the data, and '}{self._defeat}."
         if not self.fits:
             return f"{subject} does not reproduce the data."
         is_open = self.table["determined"] < UNDETERMINED
@@ -120,6 +127,19 @@ class Fit:
         text = f"{subject} reproduces the data{values and f' with {values}'}."
         unknown = ", ".join(self.table["parameter"][is_open])
         return f"{text} The data do not determine {unknown}." if unknown else text
+
+    @property
+    def _defeat(self) -> str:
+        """The words for a panel that a constant predicts clearly better; otherwise empty."""
+        if (persons := self.persons) is None:
+            return ""
+        observed = persons["observed"].to_numpy()
+        model, constant = ((persons["predicted"] - observed) ** 2).mean() ** 0.5, observed.std()
+        # the constant comes from these answers, so it beats a true model of consensus by a little
+        rounding = 2 * rounding_of(observed[:, None])[0] ** 0.5 + 1e-4 * abs(observed).max()
+        if model <= 1.05 * constant + rounding:
+            return ""
+        return f"predicts the answers worse than one constant for everybody (errors {model:.3g} and {constant:.3g})"
 
     @property
     def caveats(self) -> list[str]:

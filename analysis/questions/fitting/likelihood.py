@@ -136,6 +136,12 @@ class Likelihood:
         misfit: Floats = chdtri(size, np.maximum(beyond, 1e-300))
         return misfit
 
+    def sum_variances(self, place: Floats, weights: Floats) -> Floats:
+        """Return the variance of weighted sums of the means at one place. `weights` is (sums, statistics)."""
+        # equal values are rounded in the same direction
+        rounding = (weights @ np.sqrt(self._resolution)) ** 2 - weights**2 @ self._resolution
+        return np.asarray((weights @ self.predict(place).covariance[0] * weights).sum(axis=1) + rounding)
+
     def excess(self, places: Floats) -> Floats:
         """Return by which factor the groups differ at least more than the runs at some places, (statistics,)."""
         variance = self._scatter.variance(places).mean(axis=0) + self._resolution

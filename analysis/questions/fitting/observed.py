@@ -1,4 +1,4 @@
-"""Observed data: a user's table with one row for each group, such as a session of an experiment.
+"""Observed data: a user's table with the results of groups, such as the sessions of an experiment.
 
 The name of a column decides what it is:
 
@@ -10,8 +10,8 @@ The name of a column decides what it is:
   the same name, the column is the condition.
 * `step` makes the table a long one, with a row for each group and step. z-Tree calls this column `Period`, and oTree
   `round_number`.
-* `subject` means that a group has a row for each of its members. These rows must agree, and count as one row.
 
+Rows that share a group and a step, such as those of deals or persons, count as their mean.
 `docs/tables.md` has the rules for all tables.
 """
 
@@ -20,11 +20,12 @@ import json
 import math
 import os
 import re
-from collections.abc import Collection, Iterable
+from collections.abc import Iterable
 from contextlib import AbstractContextManager, nullcontext, suppress
 from dataclasses import dataclass, replace
 from difflib import get_close_matches
 from logging import getLogger
+from statistics import mean
 from typing import Any
 
 import pandas as pd
@@ -40,6 +41,7 @@ from ....models.spreadsheets.decimals import is_missing
 from ....models.spreadsheets.sources import refuse_sheet
 from ....models.spreadsheets.workbook import with_other_sheets
 from ..response import check_statistic, outcomes_of, step_outcomes_of
+from .exports import OTREE_GROUP, PERIOD, how_to_choose, with_columns, ztree_table
 
 __all__ = [
     "Observed",
@@ -57,7 +59,6 @@ __all__ = [
 _MOST_BYTES = 50_000_000
 _WORDS = {"true": 1.0, "yes": 1.0, "held": 1.0, "false": 0.0, "no": 0.0, "violated": 0.0}
 _UNDECIDED = ("inconclusive", "not tested")
-_PERIOD = re.compile(r"period|(?:subsession\.)?round(?:_number)?", re.IGNORECASE)
 _SUBJECT = re.compile(
     r"subject|participant(?:\.(?:code|id_in_session))?|player|(?:player\.)?id_in_group", re.IGNORECASE
 )
@@ -103,6 +104,7 @@ def read_observed(
     data: pd.DataFrame | str | os.PathLike[str],
     model: Any,
     *,
+    columns: Iterable[str] = (),
     ignore: Iterable[str] = (),
     own: Iterable[str] = (),
     sheet: str | int | None = None,
@@ -111,10 +113,10 @@ def read_observed(
     """Read observed data, and check them against the columns of a model.
 
     `data` is a DataFrame, the path of a table, or a form such as ``file(path=sessions.xlsx, sheet=2)``. The condition
-    `where` chooses rows, and `ignore` leaves out columns. `own` names the statistics that a function of the user
+    `where` chooses rows, and `columns` and `ignore` choose columns. `own` names the statistics that the user
     computes. A Mesa model declares no columns, so every unknown name counts as a statistic.
 
-    Raises InputError if a column is unknown, a cell is no number, a condition is empty, or a group occurs twice.
+    Raises InputError if a column is unknown, a cell is no number, or a condition is empty or differs within a group.
 
     Examples
     --------
@@ -130,40 +132,43 @@ def read_observed(
     parameters = list(model.Scenario.model_fields)
     of_runs, of_steps = [*outcomes_of(model), *own], step_outcomes_of(model)
     known = ["group", "step", *of_runs, *of_steps, *parameters]
-    table = table_of(data, known, None if sheet is None else str(sheet), where)
+    table = with_columns(table_of(data, known, None if sheet is None else str(sheet), where), columns, known)
     source = table.file.name
     cells, notes = cells_of(table, known, ignore, parameters, is_open=issubclass(model, MesaModel))
-    subject = next((name for name in table.columns if name not in known and _SUBJECT.fullmatch(name)), None)
-    if subject is None or issubclass(model, MesaModel) or not {"group", "step"} & set(cells):
-        subject = None
-    else:
-        cells.pop(subject, None)
-        notes = (*notes, f"the rows of a group that differ only in {subject} count as one row")
     is_long = "step" in cells
     conditions = [name for name in cells if name.partition(".")[0] in parameters and name not in own]
     conditions = [name for name in conditions if not (is_long and name in of_steps)]
     measured = [name for name in cells if name not in ("group", "step", *conditions)]
+    advice = how_to_choose([*cells], [*of_runs, *of_steps, *conditions])
     with files.at(source):
         for name in measured:
             if name not in of_runs and not (is_long and name in of_steps):
-                _check_column(model, name, of_runs, of_steps)
+                _check_column(model, name, of_runs, of_steps, advice)
     if issubclass(model, MesaModel):
         of_steps = [name for name in measured if name not in of_runs and "@" not in name]
 
     groups: dict[Any, dict[str, Any]] = {}
+    values: dict[tuple[str, int, str], list[float]] = {}  # by group, step and statistic
     steps: dict[str, tuple[int, int]] = {}  # the place of each statistic among the columns
     for row in range(len(next(iter(cells.values()), ()))):
         try:
             found = {name: condition_in(name, cells[name][row]) for name in conditions}
             step = step_in(cells["step"][row]) if is_long else 0
             group = group_in(cells, row, found)
+            _add(groups, group, found)
             for place, column in enumerate(measured):
                 name = f"{column}@{step}" if is_long and column in of_steps else column
                 if not math.isnan(value := number_in(column, cells[column][row])):
-                    found[name], steps[name] = value, (place, step)
-            _add(groups, group, found, is_long, of_steps, subject)
+                    steps[name] = place, step
+                    values.setdefault((group, step, name), []).append(value)
         except InputError as error:
             raise table.fault(row, str(error)) from None
+    with files.at(source):
+        for (group, _, name), shared in values.items():
+            _add(groups, group, {name: mean(shared)})  # this mean of equal values is exact
+    if (most := max(map(len, values.values()), default=1)) > 1:
+        unnamed = "" if "group" in cells else " (without a column group, equal conditions make one group)"
+        notes = (*notes, f"up to {most} rows of one group and step count as their mean{unnamed}")
     statistics = sorted(steps, key=steps.__getitem__)
     empty = [name for place, name in enumerate(measured) if all(place != each for each, _ in steps.values())]
     if not statistics:
@@ -200,10 +205,12 @@ def table_of(data: Any, known: list[str], sheet: str | None, where: str | None =
     """Return the table of a file or of a data frame. The index of a data frame can have the names of the groups."""
     if isinstance(data, pd.DataFrame):
         refuse_sheet("DataFrame", sheet)
-        is_used = any(str(each).lower() in known or _PERIOD.fullmatch(str(each)) for each in data.index.names)
+        is_used = any(str(each).lower() in known or PERIOD.fullmatch(str(each)) for each in data.index.names)
         frame = data.reset_index() if is_used else data
         is_arranged = any(
-            each.lower() in ("group", "step") or (each not in known and _PERIOD.fullmatch(each))
+            each.lower() in ("group", "step")
+            or (each not in known and PERIOD.fullmatch(each))
+            or OTREE_GROUP.fullmatch(each)
             for each in map(str, frame.columns)
         )
         if not is_arranged and frame.index.is_unique:
@@ -217,7 +224,9 @@ def table_of(data: Any, known: list[str], sheet: str | None, where: str | None =
         if len(given - {None}) > 1:
             raise InputError(f"the {what} is given twice; give it once")
     file = checked_table(path, _MOST_BYTES, "one row for each group")
-    return Spreadsheet.of(file, known, sheet=sheet or named, most=_MOST_BYTES).chosen(where or condition)
+    table = ztree_table(file, known, sheet or named, _MOST_BYTES)
+    table = table or Spreadsheet.of(file, known, sheet=sheet or named, most=_MOST_BYTES)
+    return table.chosen(where or condition)
 
 
 def cells_of(
@@ -226,17 +235,18 @@ def cells_of(
     """Return the texts in each column that is used, and notes. With `is_open`, any name can be that of a statistic."""
     kept = _kept(table.columns, ignore)
     for name in {*kept} & {*table.tested} - {*known}:  # a column such as lab or wave only chooses the rows
-        is_measured = is_open or "@" in name or _PERIOD.fullmatch(name)
+        is_measured = is_open or "@" in name or PERIOD.fullmatch(name)
         if not is_measured or (len({*table.entries(name)}) == 1 and "@" not in name):
             kept.remove(name)
     unknown = [name for name in kept if name not in known]
     unused = [
         name
         for name in unknown
-        if table.is_index(name) and not (is_open and name != "index" and name.isalpha())
+        if (table.is_index(name) and not (is_open and name != "index" and name.isalpha()))
+        or (_SUBJECT.fullmatch(name) and not is_open and "party" not in known)
     ]
     names = {name: name for name in kept if name not in unused}
-    periods = [name for name in unknown if _PERIOD.fullmatch(name) and "step" not in kept and not is_open]
+    periods = [name for name in unknown if PERIOD.fullmatch(name) and "step" not in kept and not is_open]
     names |= dict.fromkeys(periods[:1], "step")
     if "index" in unused and not {"group", "step"} & {
         *names.values()
@@ -266,7 +276,7 @@ def _kept(columns: list[str], ignore: list[str]) -> list[str]:
     return [column for column in columns if forms[column].isdisjoint(map(str.lower, ignore))]
 
 
-def _check_column(model: Any, name: str, of_runs: list[str], of_steps: list[str]) -> None:
+def _check_column(model: Any, name: str, of_runs: list[str], of_steps: list[str], advice: str) -> None:
     """Raise InputError unless a column that the runs do not declare is a value at a step, or belongs to Mesa."""
     if "@" in name:
         check_statistic(model, name)
@@ -279,7 +289,7 @@ def _check_column(model: Any, name: str, of_runs: list[str], of_steps: list[str]
         raise InputError(
             f"{name_of(model)} has no column or parameter {quoted(name)}; "
             + (f"did you mean {quoted(close[0])}? Otherwise " if close else "")
-            + f"{how_to_ignore(name)}. Names of groups belong in the column group. "
+            + f"{advice}, or {how_to_ignore(name)}. Names of groups belong in the column group. "
             + (
                 "A panel has the columns party, step and opinion. "
                 if "opinion" in model.party_outcomes
@@ -327,7 +337,7 @@ def step_in(text: str) -> int:
         if (step := float(text)).is_integer() and step >= 0:
             return int(step)
     raise InputError(
-        f"step is {quoted(text)}; give a whole number, where 0 is the state before the first step"
+        f"step is {quoted(text)}; give a whole number, where 0 is the start, or leave out such rows with --where"
     )
 
 
@@ -340,30 +350,11 @@ def group_in(cells: dict[str, list[str]], row: int, conditions: dict[str, Any]) 
     return cells["group"][row]
 
 
-def _add(
-    groups: dict[Any, dict[str, Any]],
-    group: str,
-    found: dict[str, Any],
-    is_long: bool,
-    of_steps: Collection[str],
-    subject: str | None,
-) -> None:
-    """Add the values of a row to its group. `subject` is the column of the members, if each one has a row."""
-    advice = "give each group its own name in the column group"
-    if group in groups and not is_long and subject is None:
-        raise InputError(f"the group {quoted(group)} occurs twice; {advice}, or add a column step")
+def _add(groups: dict[Any, dict[str, Any]], group: str, found: dict[str, Any]) -> None:
+    """Add values to a group. Raise InputError if it has other ones."""
     before = groups.setdefault(group, {})
     for name, value in found.items():
-        if subject is not None and before.get(name, value) != value:
+        if before.setdefault(name, value) != value:
             raise InputError(
-                f"the rows of the group {quoted(group)} differ in {name}, but the model has one value for a group, and "
-                f"not one for each {subject}; give each group one row for each period, such as their mean, or "
-                + how_to_ignore(name.partition("@")[0])
+                f"the group {quoted(group)} has two values of {name}; give each group its own name in the column group"
             )
-        if (
-            subject is None
-            and name in before
-            and (before[name] != value or name.rpartition("@")[0] in of_steps)
-        ):
-            raise InputError(f"the group {quoted(group)} has two values of {name}; {advice}")
-    before |= found

@@ -11,6 +11,7 @@ from ....agents.errors import InputError, quoted
 from ....experiments.result import Result
 from ....experiments.sweeps import sweep
 from ....models.agreement import AgreementModel
+from ....models.catalogue.market import Market
 from ....models.mesa_model import MesaModel
 from ....models.records import Detail
 from .settings import settings_of
@@ -40,7 +41,7 @@ class OwnStatistics:
         if not callable(function):
             raise InputError(
                 f"statistics={quoted(function)} must be a function that returns a DataFrame for a result; to choose "
-                "among the columns of the data, use `ignore`"
+                "among the columns of the data, use `columns` or `ignore`"
             )
         frames = [Detail.TABLES] if issubclass(model, MesaModel) else model.frame_outcomes  # few have deals
         details = [each for each in Detail if each in (Detail.STEPS, Detail.PARTIES, *frames)]
@@ -55,7 +56,10 @@ class OwnStatistics:
                 trial = sweep(model, replicates=2, record=own.record, progress=False)
             except InputError:
                 raise error from None
-        return replace(own, names=tuple(own.values(trial).columns))
+        own = replace(own, names=tuple(own.values(trial).columns))
+        if issubclass(model, Market) and "offers" not in vars(trial):  # they are many, and were not read
+            return replace(own, record=tuple(name for name in own.record if name != Detail.OFFERS))
+        return own
 
     def values(self, result: Result) -> pd.DataFrame:
         """Return the statistics of each run. They are NaN if the run failed, or if the function leaves it out."""

@@ -30,6 +30,7 @@ from ....models.parties.joining import innermost
 from ....models.parties.tables.given import Given as GivenParties
 from ....models.spreadsheets import Spreadsheet
 from ..response import outcomes_of
+from .exports import how_to_choose, with_columns
 from .observed import Observed, cells_of, condition_in, group_in, how_to_ignore, number_in, step_in, table_of
 from .settings import settings_of
 
@@ -46,6 +47,7 @@ def read_panel(
     model: Any,
     parameters: Mapping[str, Any],
     *,
+    columns: Iterable[str] = (),
     ignore: Iterable[str] = (),
     own: Iterable[str] = (),
     sheet: str | int | None = None,
@@ -65,7 +67,7 @@ def read_panel(
         return None
     fields = list(model.Scenario.model_fields)
     known = ["group", *_COLUMNS, *fields]
-    table = table_of(data, known, None if sheet is None else str(sheet), where)
+    table = with_columns(table_of(data, known, None if sheet is None else str(sheet), where), columns, known)
     ignore = [ignore] if isinstance(ignore, str) else list(ignore)
     if "opinion" not in table.columns or "opinion" in map(str.lower, ignore):
         return None
@@ -106,7 +108,7 @@ def _check_columns(model: Any, columns: list[str]) -> None:
     if others := [name for name in columns if name not in _COLUMNS]:
         raise InputError(
             f"the column {quoted(others[0])} is neither a parameter nor one of group, party, step and opinion; "
-            + how_to_ignore(others[0])
+            f"{how_to_choose(columns, ['opinion'])}, or {how_to_ignore(others[0])}"
         )
 
 

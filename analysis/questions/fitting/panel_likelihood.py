@@ -70,6 +70,9 @@ class PanelLikelihood:
         changes = values[:, 1:, columns] * filled
         pairs = np.maximum(filled.T.astype(float) @ filled, 1) * max(changes.shape[1], 1)
         self._carried = np.einsum("pkit,pkis->pts", changes, changes) / pairs
+        # the first wave adds this variance to the sum of all answers; at least as if each person kept its error
+        kept = (filled.sum(axis=1) ** 2).sum()
+        self._inherited = max((changes.sum(axis=(2, 3)) ** 2).mean(), kept) if changes.size else 0
         self._shares = _SHARES if changes.size else _SHARES[:1]
 
         best = np.array([self._best(share, places.shape[1]) for share in self._shares])
@@ -133,6 +136,12 @@ class PanelLikelihood:
         beyond = fdtrc(freedom, _GIVEN, distance / variance / freedom)
         size = max(len(self.observed) - places.shape[1], 1)
         return np.asarray(chdtri(size, np.maximum(beyond, 1e-300)))
+
+    def sum_variances(self, place: Floats, weights: Floats) -> Floats:
+        """Return the variance of weighted sums of the means at one place. `weights` is (sums, statistics)."""
+        shared = self._variance * self._inherited / self._size + self._surface.at(place)[1]
+        shared = shared / self._size + self._rounding
+        return np.asarray(weights**2 @ (self._variance / self.counts) + weights.sum(axis=1) ** 2 * shared)
 
     def excess(self, places: Floats) -> Floats:
         """Return zeros, because the error explains all differences between groups."""

@@ -15,7 +15,7 @@ from ...reports.first_screen import MOST_ROWS, FirstScreen
 from ...reports.plain_text import code, code_block, escaped
 from ...reports.tables import without_absolute_paths, write_csv
 from ..report_parts import figure_lines, range_lines, reproduction_lines, table_lines
-from .diagnosis import FITS
+from .diagnosis import FITS, UNBIASED
 from .figures import check_figure, persons_figure
 from .fit import Fit
 
@@ -23,7 +23,8 @@ __all__ = ["write_fit"]
 
 _SETTINGS = (
     "The probabilities assume that one of the settings is true. A setting fits if its p-value is at least "
-    f"{FITS:g}: the probability that its own data are at least as far from their best prediction."
+    f"{FITS:g}: the probability that its own data are at least as far from their best prediction. "
+    f"Also, `p_bias` must be at least {UNBIASED:g}: it tests whether the errors of a column share a sign."
 )
 
 

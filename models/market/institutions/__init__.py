@@ -134,6 +134,8 @@ class Lot:
             luck = np.array([own[each] for each in bidders])
         prices = self.session.prices(np.array(bidders, dtype=np.intp), luck).tolist()
         if (ask := self._ask) is not None:
+            if self.session.offers is not None:
+                self.session.note(bidders, prices)
             return {bidders[place]: bid for place, bid in enumerate(prices) if bid >= ask}
         bids = {
             buyer: self.session.tell(buyer, price, aloud=False).get(self.seller, np.nan)

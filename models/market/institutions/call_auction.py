@@ -106,7 +106,7 @@ class CallAuction(Institution):
         prices = np.asarray(session.prices(owners, limits=limits))
         lots = session.turns.permutation(len(owners))
         orders = [*zip(prices[lots].tolist(), owners[lots].tolist(), strict=True)]
-        if session.can_fail:  # only traitors change their orders
+        if session.can_fail or session.offers is not None:  # only traitors change their orders
             orders = [(session.seal(owner, price), owner) for price, owner in orders]
         orders = [order for order in orders if not isnan(order[0])]
         session.shouted += len(orders)

@@ -90,11 +90,14 @@ class ContinuousDoubleAuction(Institution):
             else OrderBook(buys, clear=self.clear)
         )
         session.book = book
+        notes = session.offers is not None and not session.is_whispered  # a local book tells its quotes
         session.last_shout = end = session.shouted + session.shouts
         while session.shouted < end and session.is_open:
             turns = _Turns(session, 1 if session.learns else min(BLOCK, end - session.shouted))
             at = 0
             while meeting := book.put(turns.parties, turns.prices, at):
+                if notes:
+                    session.note(turns.parties[at : meeting.at + 1], turns.prices[at : meeting.at + 1])
                 at, maker, price = meeting.at + 1, meeting.maker, meeting.price
                 taker = turns.parties[meeting.at]
                 session.deal(taker, maker, price, makers=(maker,), at=session.shouted + at)
@@ -103,6 +106,8 @@ class ContinuousDoubleAuction(Institution):
                 for party in (taker, maker):
                     turns.renew(party, at)
             else:
+                if notes:
+                    session.note(turns.parties[at:], turns.prices[at:])
                 if session.learns and not at:
                     session.announce(turns.parties[0], turns.prices[0])
                 at = len(turns.parties)
