@@ -11,7 +11,7 @@ held. A sweep repeats the runs for many settings, and returns tables and figures
 
 - `catalogue` lists what you can choose by name, and `show` explains one entry. `accord.models` has the models.
 - `sweep` computes runs, and `resume` continues them. `Result.open` opens stored results, and `plot` draws.
-- `sensitivity`, `threshold`, `attack` and `fit` answer questions that need many runs.
+- `sensitivity`, `threshold`, `attack` and `fit` answer questions that need many runs. `observed` measures real deals.
 - Derive your own agents from `Negotiator`, `Buyer`, `Seller`, `Traitor`, `Server`, `Client` or `General`, or train them
   in an `environment`. The agents of any Mesa model can `bargain` and `clear` a market, and `deals` lists the results.
 
@@ -42,6 +42,7 @@ if TYPE_CHECKING:
     from .agents import Server as Server
     from .agents import Traitor as Traitor
     from .agents import Votes as Votes
+    from .analysis.observed_deals import observed as observed
     from .analysis.pictures import plot as plot
     from .analysis.questions.attack import attack as attack
     from .analysis.questions.fitting.fit import fit as fit
@@ -86,6 +87,7 @@ __all__ = [
     "explore",
     "fit",
     "models",
+    "observed",
     "plot",
     "read_study",
     "resume",

@@ -62,6 +62,8 @@ def _check_knowledge(scenario: Any, seating: Seating, name: str, tactic: Tactic)
             f"{name}={tactic} needs the other party's preferences; use "
             "information='complete', or a tactic that does not need them"
         )
+    if tactic.needs_utilities and scenario.information == "private":
+        raise InputError(f"{name}={tactic} needs the other party's utilities; use information='utilities'")
     if tactic.needs_discounting and scenario.discounting != "all":
         raise InputError(
             f"{name}={tactic} assumes that no deal is discounted, too; use discounting='all', or another tactic"

@@ -12,6 +12,7 @@ from ...agents.bargaining import solutions
 from ..records import Column
 from .alternatives import binds
 from .bargain import Bargain
+from .history import RecordedSession
 from .session import Table
 from .stable_deals import has_two_sides
 
@@ -149,7 +150,7 @@ def _standing(bargain: Bargain) -> Standing:
 _KNOWN: WeakKeyDictionary[Bargain, Standing] = WeakKeyDictionary()
 
 
-def gained(table: Table) -> dict[str, float]:
+def gained(table: RecordedSession) -> dict[str, float]:
     """Return the utilities reached in a session, and the distances of its deal from the theoretical solutions.
 
     Utilities are discounted for each round before the end. Without a deal, they are the utilities of no deal.
@@ -180,7 +181,7 @@ def gained(table: Table) -> dict[str, float]:
     }
 
 
-def realised_efficiency(tables: Sequence[Table], possible: float | None = None) -> float:
+def realised_efficiency(tables: Sequence[RecordedSession], possible: float | None = None) -> float:
     """Return the gains of all sessions as a share of the `possible` gains; by default, the sum of `best_gains`."""
     realised = 0.0
     for table in tables:
@@ -192,7 +193,7 @@ def realised_efficiency(tables: Sequence[Table], possible: float | None = None) 
     return realised / possible if possible > 0 else nan
 
 
-def best_gains(tables: Sequence[Table]) -> NDArray[np.float64]:
+def best_gains(tables: Sequence[RecordedSession]) -> NDArray[np.float64]:
     """Return the greatest sum of gains that all parties of a session would accept, (sessions,)."""
     gains = (standing(table.bargain).frontier - table.bargain.disagreement for table in tables)
     return np.array([gain.sum(axis=1).max(initial=0.0, where=gain.min(axis=1) >= 0) for gain in gains])

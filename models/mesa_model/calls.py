@@ -204,7 +204,8 @@ def _units(orders: Any, low: float, high: float, *, buys: bool) -> dict[Any, lis
 
 def _tactic(agent: Any) -> Any:
     tactic = tactics.choose(choice) if (choice := _attribute(agent, "tactic")) else _USUAL
-    if {Agents, PerParty} & {*type(tactic).__mro__} or tactic.needs_rivals or tactic.speaks:
+    needs_knowledge = tactic.needs_rivals or tactic.needs_utilities
+    if {Agents, PerParty} & {*type(tactic).__mro__} or needs_knowledge or tactic.speaks:
         raise InputError(f"tactic={tactic} works only in the model negotiation; define answer_offer instead")
     return tactic
 

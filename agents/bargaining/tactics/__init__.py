@@ -45,6 +45,8 @@ class Tactic(Parameters, ABC):
     needs_rivals
         True if the tactic reads `View.rivals`. Such a tactic is made for one rival, and needs common knowledge of the
         preferences.
+    needs_utilities
+        True if the tactic reads `View.rival_utilities`.
     needs_price
         True if the tactic bids a price. Such a tactic needs a domain whose only issue is a price.
     needs_discounting
@@ -52,6 +54,7 @@ class Tactic(Parameters, ABC):
     """
 
     needs_rivals: ClassVar[bool] = False
+    needs_utilities: ClassVar[bool] = False
     needs_price: ClassVar[bool] = False
     needs_discounting: ClassVar[bool] = False
 

@@ -152,6 +152,7 @@ def test_a_removed_agent_cannot_deal_and_leaves_the_memory():
         ({"answer_offer": lambda self, turn: "accept"}, "before the first offer"),
         ({"answer_offer": lambda self, turn: 40}, "an offer such as"),
         ({"tactic": "zeuthen"}, "only in the model negotiation"),
+        ({"tactic": "fair"}, "only in the model negotiation"),
         ({"conduct": "slander"}, "only in accord's models"),
         ({"conduct": "blufff"}, "did you mean 'bluff'"),
     ],
