@@ -73,8 +73,8 @@ class DealingScenario(PartyScenario):
         return [part.agent_class for part in parts if Agents in type(part).__mro__]
 
     def check_seats(self, network: Network) -> None:
-        """Raise InputError unless the network has at least one honest party and the placement works on it."""
-        check_traitors(self.traitors, network.name, network.n, honest=1)
+        """Raise InputError unless the network has a node for each traitor, and the placement works on it."""
+        check_traitors(self.traitors, network.name, network.n, honest=0)
         if self.traitors:
             self.placement.check_fit(network, self.traitors)
 
@@ -211,7 +211,7 @@ class DealingModel(AgreementModel[_Scenario]):
         Raises
         ------
         InputError
-            If no party would be honest, or the placement does not work on the network.
+            If there are more traitors than nodes, or the placement does not work on the network.
         """
         self.network = network
         self.caught: dict[int, Catch] = {}

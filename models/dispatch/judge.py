@@ -122,6 +122,8 @@ def judge(account: Account) -> list[Judgement]:
 
 def _agreement(account: Account) -> Judgement:
     (low, high), honest = account.units.believed, account.honest
+    if not len(honest):
+        return Judgement(Status.HELD, vacuous=True)
     allowed, now = account.tolerance * (high - low), account.prices[-1]
     spread = np.ptp(now[honest])
     if not spread <= allowed:  # also true for NaN, after an overflow of prices

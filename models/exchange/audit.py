@@ -76,7 +76,7 @@ class Audit:
         if not self._priced:
             return np.empty(0)
         logs = np.log(units)
-        utility: Values = (logs[1] + self._terms.exponents * (logs[0] - logs[1]))[self._terms.honest]
+        utility: Values = (logs[1] + self._terms.exponents * (logs[0] - logs[1]))[~self._terms.lies]
         return utility
 
     def _disagreement(self, units: Units) -> float:

@@ -135,7 +135,7 @@ class Terms:
     any_lie : bool
         Whether there are traitors.
     honest
-        Index that selects the honest parties in an array.
+        Index that selects the honest parties in an array, or all parties if none is honest.
     """
 
     def __init__(
@@ -149,7 +149,7 @@ class Terms:
     ) -> None:
         self.rule, self.conduct, self.pairs, self.exponents = rule, conduct, pairs, exponents
         self.lies = np.isin(np.arange(len(exponents)), traitors)
-        self.honest: Any = ~self.lies if len(traitors) else slice(None)
+        self.honest: Any = ~self.lies if 0 < len(traitors) < len(exponents) else slice(None)
         self.any_lie = bool(len(traitors))
         self._quotes = self.any_lie and conduct.quotes
         self._true_odds = exponents / (1 - exponents)

@@ -143,6 +143,5 @@ def check_traitors(traitors: int, network: str, nodes: int, honest: int = 2) -> 
         raise InputError(f"{network} has one node, but agreement needs at least two; use a larger network")
     if traitors > nodes - honest:
         needed = "agreement needs two honest parties" if honest == 2 else f"at least {honest} must be honest"
-        raise InputError(
-            f"traitors={traitors}, but {network} has {nodes} nodes and {needed}; use traitors <= {nodes - honest}"
-        )
+        size = f"{nodes} nodes and {needed}" if honest else f"only {nodes} nodes"
+        raise InputError(f"traitors={traitors}, but {network} has {size}; use traitors <= {nodes - honest}")
