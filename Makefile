@@ -1,4 +1,4 @@
-# make run    install accord in .venv, run the studies traitors and reputation (small version), and write results/
+# make run    install accord in .venv, run the studies bluffs, traitors and reputation (small version), and write results/
 # make watch  install the packages for the browser, and open the page with all models
 # make quick  install the packages for the tests, and run those without the marker `slow` (at most four minutes)
 # make test   run all tests
@@ -23,6 +23,9 @@ INSTALL = $(VENV)/bin/python -m pip install --quiet --no-compile --constraint co
 
 .PHONY: run watch quick test lint bench mutations clean
 run: $(VENV)/with-run
+ifeq ($(origin STUDY) $(origin OUT),file file) # neither was given
+	$(VENV)/bin/accord run bluffs --out results/bluffs --workers $(WORKERS) $(ARGS)
+endif
 	$(VENV)/bin/accord run $(STUDY) --out $(OUT) --workers $(WORKERS) $(ARGS)
 ifeq ($(origin STUDY) $(origin OUT),file file) # neither was given
 	$(VENV)/bin/accord run reputation --small --out results/reputation --workers $(WORKERS) $(ARGS)

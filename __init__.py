@@ -11,7 +11,7 @@ held. A sweep repeats the runs for many settings, and returns tables and figures
 
 - `catalogue` lists what you can choose by name, and `show` explains one entry. `accord.models` has the models.
 - `sweep` computes runs, and `resume` continues them. `Result.open` opens stored results, and `plot` draws.
-- `sensitivity`, `threshold`, `attack` and `fit` answer questions that need many runs.
+- `sensitivity`, `threshold`, `attack`, `incentives` and `fit` answer questions that need many runs.
 - Derive your own agents from `Negotiator`, `Buyer`, `Seller`, `Traitor`, `Server`, `Client` or `General`, or train them
   in an `environment`. The agents of any Mesa model can `bargain` and `clear` a market, and `deals` lists the results.
 
@@ -45,6 +45,7 @@ if TYPE_CHECKING:
     from .analysis.pictures import plot as plot
     from .analysis.questions.attack import attack as attack
     from .analysis.questions.fitting.fit import fit as fit
+    from .analysis.questions.incentives import incentives as incentives
     from .analysis.questions.sensitivity import sensitivity as sensitivity
     from .analysis.questions.threshold import threshold as threshold
     from .analysis.reports.explaining import catalogue as catalogue
@@ -85,6 +86,7 @@ __all__ = [
     "experiments",
     "explore",
     "fit",
+    "incentives",
     "models",
     "plot",
     "read_study",

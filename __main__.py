@@ -20,6 +20,7 @@ from accord.commands.error_places import place_in
 from accord.commands.exploring import check, explore
 from accord.commands.fit import fit
 from accord.commands.folders import bundle, compare, merge, verify
+from accord.commands.incentives import incentives
 from accord.commands.listing import list_, show
 from accord.commands.memory import cause
 from accord.commands.playing import play
@@ -43,7 +44,7 @@ TASKS: dict[str, tuple[Callable[..., None], ...]] = {
     "Look around": (list_, show, watch, play),
     "Run experiments": (run, sweep, resume),
     "Read results": (plot, replay, odd),
-    "Answer a question": (sensitivity, threshold, attack, fit),
+    "Answer a question": (sensitivity, threshold, attack, incentives, fit),
     "Check a protocol": (explore, shrink, check),
     "Keep and share results": (verify, compare, merge, bundle),
 }

@@ -18,17 +18,29 @@ from accord.commands.options import (
 from accord.commands.reports import show_report
 from accord.models.files.safe_names import file_name
 
-__all__ = ["attack"]
+__all__ = ["Budget", "Checks", "Replicates", "TraitorModel", "attack"]
+
+TraitorModel = Annotated[
+    str,
+    typer.Argument(
+        help="Name of a model with traitors, or FILE.py:CLASS for your own model.",
+        autocompletion=completing("model"),
+    ),
+]
+Budget = Annotated[
+    int,
+    typer.Option(
+        metavar="N", help="Number of strategies to try, in addition to each conduct with its defaults."
+    ),
+]
+Replicates = Annotated[int, typer.Option(metavar="N", help="Number of runs with each strategy.")]
+Checks = Annotated[
+    int, typer.Option(metavar="N", help="Number of runs with new random numbers for the best strategies.")
+]
 
 
 def attack(
-    model: Annotated[
-        str,
-        typer.Argument(
-            help="Name of a model with traitors, or FILE.py:CLASS for your own model.",
-            autocompletion=completing("model"),
-        ),
-    ],
+    model: TraitorModel,
     more: MoreSettings = None,
     settings: Settings = None,
     response: Annotated[
@@ -42,16 +54,9 @@ def attack(
     smallest: Annotated[
         bool, typer.Option("--smallest", help="The traitors want the smallest value, and not the greatest.")
     ] = False,
-    budget: Annotated[
-        int,
-        typer.Option(
-            metavar="N", help="Number of strategies to try, in addition to each conduct with its defaults."
-        ),
-    ] = 100,
-    replicates: Annotated[int, typer.Option(metavar="N", help="Number of runs with each strategy.")] = 5,
-    checks: Annotated[
-        int, typer.Option(metavar="N", help="Number of runs with new random numbers for the best strategies.")
-    ] = 50,
+    budget: Budget = 100,
+    replicates: Replicates = 5,
+    checks: Checks = 50,
     seed: SeedOption = 0,
     workers: Workers = 1,
     out: Out = None,

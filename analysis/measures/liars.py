@@ -41,8 +41,10 @@ def _digest(table: DataFrame) -> DataFrame:
     digest=_digest,
 )
 def liars(runs: DataFrame) -> DataFrame:
-    """Effect of lies on the gains of a liar and an honest party, at up to 12 settings from best to worst for the liar.
+    """Effect of lies on the gains of a liar and an honest party, compared with all liars being honest at once.
 
+    The table shows up to 12 settings, from best to worst for the liar. One more liar can gain although the liars lose
+    together; the measure `incentives` shows this.
     The effect is known only with control runs (`--control conduct=honest`); otherwise, the report shows the gains.
     Gains are measured by the parties' true values. `honest_due` and `traitor_due` are the benchmarks, which are the
     theoretical gains if no party lies. `honest_change` and `traitor_change` are the mean changes that lies cause for

@@ -17,37 +17,26 @@ from dataclasses import dataclass, field
 from operator import is_
 from pathlib import Path
 from typing import Any, NamedTuple
-from warnings import warn
 
 import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
 from ...agents.conducts.honest import Honest
-from ...agents.errors import InputError, SettingWarning
-from ...agents.parameters import name_of
-from ...experiments.designs.design import paired
+from ...agents.errors import InputError
 from ...experiments.designs.levels import label
-from ...experiments.designs.plan import check_integer, check_seed
-from ...experiments.executors.progress import bar
 from ...experiments.result import Result
-from ...experiments.sweeps import sweep
 from ...experiments.user_code.loading import load_model
 from ...models.catalogue.market import Market
 from ..statistics.intervals import mean_interval
 from ..subjects.guarantees import guaranteed
-from .optimiser import Optimiser
 from .repeated_sweeps import claim, notes_once
 from .response import Response
+from .stages import FINALISTS, Stages, check_sizes, warn_of_settings
 from .strategies import Strategies, Strategy
 from .tally import marks_of, tally_of, undecided
 
 __all__ = ["Attack", "attack"]
-
-_TOGETHER = 10  # strategies that are proposed at once, whatever the number of workers
-_FINALISTS = 3  # strategies of the search, and conducts with default parameters, that compete again
-_APART = 1_000_000  # difference between the seeds of the stages, so that searches with seeds 0, 1, 2 ... share no runs
-_START = 20.0  # seconds; shorter computations use one process, because others take time to start
 
 
 @dataclass(frozen=True)
@@ -130,7 +119,8 @@ def attack(
     response
         A column of the frame of runs with numbers or booleans, or a property, which the traitors want to violate.
         Its share is that among the runs that decided it. With None, the traitors of a market want the smallest
-        `honest_gain`. The efficiency would hide theft, because a stolen unit still counts.
+        `honest_gain`. The efficiency would hide theft, because a stolen unit still counts. The greatest
+        `traitor_gain` is that of the richest party, even if its lie gains nothing; see `accord.incentives`.
     smallest
         Whether the traitors want the smallest value of the response. By default, they want the greatest.
     budget
@@ -158,47 +148,40 @@ def attack(
     >>> bool(answer.table["mean"][0] == 1), answer.proven  # all runs violate the property, and no proof forbids it
     (True, ())
     """
-    check_integer("budget", budget, 1)
-    check_integer("replicates", replicates, 1)
-    check_integer("checks", checks, 2)
-    check_seed(seed)
+    check_sizes(budget, replicates, checks, seed)
     kind: Any = load_model(model)
     if response is None and issubclass(kind, Market):
         response, smallest = "honest_gain", True
     sign = -1.0 if smallest else 1.0
     space, folder = Strategies.of(kind, factors), None if out is None else Path(out)
-    runs = _Runs(space, Response.of(kind, response), seed, folder, workers, time_limit)
-    optimiser, tried = Optimiser(space, seed), list[_Tried]()
+    target = Response.of(kind, response)
+    stages = Stages(space, seed, folder, workers, time_limit)
+    runs, tried = _Runs(stages, target), list[_Tried]()
     if folder is not None:
         claim(folder, {"response": runs.response.name, "smallest": smallest})
-    _warn_of_settings(space)
+    warn_of_settings(space)
     try:
         with notes_once():
             known = runs.simulate(space.defaults, "catalogue", replicates)
-            with bar(f"attack {name_of(kind)}", budget, 0, progress) as show:
-                for first in range(0, budget, _TOGETHER):
-                    size = min(_TOGETHER, budget - first)
-                    name = f"search/{first + 1:04}-{first + size:04}"
-                    strategies = optimiser.propose(size, None if folder is None else folder / f"{name}.json")
-                    found = runs.simulate(strategies, name, replicates)
-                    optimiser.learn(sign * each.mean for each in found)
-                    if not tried:
-                        _check_influence(runs.response, [*known, *found])
-                    tried += found
-                    show({"ok": len(tried)})
+            for name, strategies in stages.batches(budget, "attack", progress):
+                found = runs.simulate(strategies, name, replicates)
+                stages.optimiser.learn(sign * each.mean for each in found)
+                if not tried:
+                    _check_influence(runs.response, [*known, *found])
+                tried += found
             last = f"{budget}-{checks}"  # with a larger budget, others can win
             # earlier versions counted undecided runs and could choose other winners, whose runs stay in the folder
             last += "-decided" * any(undecided(each.tally) for each in (*known, *tried))
             doubts = runs.response.is_property and not smallest
             best, earlier = (
-                [one for some in (known, tried) for one in _worst_first(some, sign, each)[:_FINALISTS]]
+                [one for some in (known, tried) for one in _worst_first(some, sign, each)[:FINALISTS]]
                 for each in (doubts, False)
             )
             ties = not all(map(is_, best, earlier))  # earlier versions did not break ties
             name = f"selection-{last}{'-ties' * ties}"
             again = runs.simulate([each.strategy for each in best], name, checks, stage=1)
             (winner, usual), earlier = (
-                [_worst_first(some, sign, each)[0] for some in (again, again[: min(_FINALISTS, len(known))])]
+                [_worst_first(some, sign, each)[0] for some in (again, again[: min(FINALISTS, len(known))])]
                 for each in (doubts, False)
             )
             ties = ties or not all(map(is_, (winner, usual), earlier))
@@ -259,42 +242,19 @@ class _Runs:
         The first violation of each guaranteed property.
     """
 
-    space: Strategies
+    stages: Stages
     response: Response
-    seed: int
-    folder: Path | None
-    workers: int
-    time_limit: float | None
     last: Result = field(init=False)
     proven: Sequence[str] | None = None
     unproven: str = ""
     broken: dict[str, str] = field(default_factory=dict)
-    _seconds: float = np.inf  # for one run
 
     def simulate(
         self, strategies: Sequence[Strategy], name: str, replicates: int, stage: int = 0
     ) -> list[_Tried]:
-        """Simulate strategies, or read their runs from the folder with this name.
-
-        Within a stage, all strategies get the same random numbers.
-        """
-        factors = {factor: [each[factor] for each in strategies] for factor in strategies[0]}
-        is_short = self._seconds * len(strategies) * replicates < _START
-        self.last = sweep(
-            self.space.model,
-            paired({**self.space.settings, **factors}),
-            replicates=replicates,
-            seed=self.seed + stage * _APART,
-            out=None if self.folder is None else self.folder / name,
-            workers=1 if is_short else self.workers,
-            time_limit=self.time_limit,
-            record=(),
-            progress=False,
-        )
+        """Return the response in the runs of strategies; see `Stages.sweep`."""
+        self.last = self.stages.sweep(strategies, name, replicates, stage)
         runs = self.last.runs
-        self._seconds = float(runs["seconds"].mean())
-        if not (runs["status"] == "ok").any():
-            raise InputError(f"all {len(runs)} runs failed; the first error is: {runs['error'].iloc[0]}")
         self._compare(runs[runs["status"] == "ok"], name)
         outcome = self.response.outcome(runs)
         values, marks = np.asarray(outcome.values, dtype=np.float64), marks_of(runs, outcome)
@@ -314,20 +274,6 @@ class _Runs:
                 wrong = runs.loc[(proofs == proof) & (runs[each] == "violated"), "run"]
                 if len(wrong):
                     self.broken.setdefault(each, f"{each} in run {wrong.iloc[0]} of {name}")
-
-
-def _warn_of_settings(space: Strategies) -> None:
-    """Warn of settings. If the search chooses among conducts, it can pass over those that cannot act."""
-    first, *others = (
-        space.model.Scenario(**space.settings, **each).setting_warnings() for each in space.defaults
-    )
-    for warning in first:
-        if all(str(warning) in map(str, other) for other in others):
-            warn(warning, stacklevel=3)
-    control = space.model.Scenario(**space.settings, **{**space.defaults[0], "conduct": Honest()})
-    for sentence in control.cautions():
-        if sentence not in map(str, first):
-            warn(f"in the control runs, {sentence}", SettingWarning, stacklevel=3)
 
 
 def _check_influence(response: Response, tried: Sequence[_Tried]) -> None:

@@ -1,4 +1,4 @@
-"""Folders of questions: `attack`, `fit` and `threshold` store their many sweeps in subfolders of one folder."""
+"""Folders of questions: `attack`, `incentives`, `fit` and `threshold` store their sweeps in subfolders of a folder."""
 
 import json
 import re
@@ -15,7 +15,7 @@ QUESTION: Final = "search.json"
 
 SWEEP: Final = re.compile(
     r"rounds/\d+(?:-decided|-[0-9a-f]{8})?|catalogue|search/\d+-\d+"
-    r"|(?:selection|check)(?:-\d+)*(?:-decided)?(?:-ties)?"
+    r"|(?:selection|check|curve)(?:-\d+)*(?:-decided)?(?:-ties)?"
 )
 """The path of a sweep in the folder of a question. Other names, such as those of copies, do not belong to it."""
 

@@ -62,7 +62,7 @@ __all__ = [
 ]
 
 _LOG = getLogger(__name__)
-_STAGES = ("catalogue", "search", "selection", "check")  # of an attack
+_STAGES = ("catalogue", "search", "selection", "check", "curve")  # only `incentives` has the last one
 
 
 @dataclass(frozen=True)

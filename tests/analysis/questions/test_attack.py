@@ -9,6 +9,7 @@ import pytest
 from accord.agents import SettingWarning
 from accord.agents.errors import InputError
 from accord.analysis.questions import attack as module
+from accord.analysis.questions import stages
 from accord.analysis.questions.attack import Attack, attack
 from accord.models import Averaging
 
@@ -55,11 +56,11 @@ def test_an_interrupted_search_continues_with_the_same_strategies(
             raise KeyboardInterrupt
         return computed(*given, **options)  # in this process, which is faster
 
-    computed = module.sweep
-    monkeypatch.setattr(module, "sweep", sweep)
+    computed = stages.sweep
+    monkeypatch.setattr(stages, "sweep", sweep)
     with pytest.raises(KeyboardInterrupt, match="stopped after 10 of 23 strategies; the same call continues"):
         searched(budget=23, out=tmp_path)
-    monkeypatch.setattr(module, "_START", 0.0)  # use several processes, even if the runs are short
+    monkeypatch.setattr(stages, "_START", 0.0)  # use several processes, even if the runs are short
     again = searched(budget=23, out=tmp_path, workers=2)
     assert again.strategies.equals(found.strategies)
     assert again.table.equals(found.table)

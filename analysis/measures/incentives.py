@@ -1,0 +1,87 @@
+"""The gain of one more liar, and the stable shares of liars, in every model with deals."""
+
+from typing import Any
+
+from pandas import DataFrame
+
+from ..runs.frames import group_numbers
+from ..statistics.digests import digest_of
+from ..statistics.summary import keys
+from ..subjects.incentives import (
+    MEASURED,
+    by_role,
+    equilibria,
+    estimate,
+    game_settings,
+    temptations,
+    with_pairs,
+)
+from . import measure
+
+__all__ = ["incentives"]
+
+_EQUILIBRIA = ["share", "share_low", "share_high", "welfare", "welfare_low", "welfare_high", "certainty"]
+
+
+def _digest(table: DataFrame) -> DataFrame:
+    """Return all equilibria. Their settings keep only the gain of the first liar."""
+    is_measured = table["kind"] == MEASURED
+    has_no_equilibria = is_measured.groupby(group_numbers(table, keys(table)[:-2])).transform("all")
+    rows = table[~is_measured | has_no_equilibria | (table["others"] == 0)]
+    gains = [
+        name for name in table.columns if name.startswith("temptation") and f"{name}_low" in table.columns
+    ]
+    return digest_of(rows, *gains, "share", "welfare", "certainty", keep="others").dropna(axis=1, how="all")
+
+
+@measure(
+    features=("deals",),
+    needs=("conduct", "traitors", "nodes", "traitor_gain"),
+    needs_parties=("step", "party", "traitor", "gain"),
+    digest=_digest,
+)
+def incentives(runs: DataFrame, parties: DataFrame) -> DataFrame:
+    """Gain of one more liar from its own lie, and the shares of liars at which no party wants to change.
+
+    `temptation` is a party's gain if it lies, minus its gain if it is honest, while `others` lie in both runs. Liars
+    that form a gang favour each other, so this can be the gain from joining the gang. Equilibria need placement=random
+    and all numbers of traitors, from none to all. They assume that each party chooses between honesty and this one lie,
+    before it knows its place. The share of liars moves towards a stable share, and away from a tipping point. `welfare`
+    is the gain of all parties there, as a share of their gain without liars. `certainty` is the share of resamples with
+    the same pattern of equilibria; below 95 %, the pattern is uncertain.
+
+    Returns
+    -------
+    DataFrame
+        The table has rows for each `conduct` and the other settings that vary. Their `kind` is "one more liar", with a
+        row for each number of `others`, or that of an equilibrium: "stable", "tipping point" or "no effect". `runs` and
+        `failed` count pairs of runs. `temptation` is a mean with an interval, and columns such as
+        "temptation_of_buyer" have it for each role. An equilibrium has the `share` of liars and the `welfare` with
+        intervals, the `certainty`, and the expected number of `others`.
+    """
+    pairs = temptations(with_pairs(runs), parties)
+    by, rows = game_settings(pairs), []
+    for _, game in pairs.groupby(group_numbers(pairs, by)):
+        settings, roles = game[by].iloc[0].to_dict(), by_role(game)
+        for traitors in sorted({*game["traitors"]}):
+            own = game[game["traitors"] == traitors]
+            row = {**settings, "kind": MEASURED, "others": traitors - 1, **_counts(own), **estimate(own)}
+            for role, part in roles.items():
+                row |= estimate(part[part["traitors"] == traitors], f"temptation_of_{role}")
+            rows.append(row)
+        rows += [
+            {**settings, "others": point["share"] * (traitors - 1), **_counts(game), **point}
+            for point in equilibria(game)
+        ]
+    table = DataFrame(rows)
+    unused = [name for name in ("cut", "temptation_missing") if not table[name].any()]
+    return table.reindex(
+        columns=[*table.columns.drop([*unused, *_EQUILIBRIA], errors="ignore"), *_EQUILIBRIA]
+    )
+
+
+def _counts(pairs: DataFrame) -> dict[str, Any]:
+    """Return the numbers of pairs that finished, failed, were cut, or have no gain."""
+    done = pairs[pairs["is_paired"]]
+    gaps = {"cut": done["is_cut"].sum(), "temptation_missing": done["temptation"].isna().sum()}
+    return {"runs": len(done), "failed": len(pairs) - len(done), **gaps}
