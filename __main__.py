@@ -15,12 +15,11 @@ from typing import Annotated, Any
 import typer
 from accord import __version__
 from accord.agents.errors import InputError, SettingWarning
-from accord.commands.attack import attack
+from accord.commands.attack import attack, incentives
 from accord.commands.error_places import place_in
 from accord.commands.exploring import check, explore
 from accord.commands.fit import fit
 from accord.commands.folders import bundle, compare, merge, verify
-from accord.commands.incentives import incentives
 from accord.commands.listing import list_, show
 from accord.commands.memory import cause
 from accord.commands.playing import play

@@ -1,7 +1,7 @@
-"""The command that searches for the worst strategy of traitors."""
+"""The commands that search strategies of traitors: the most harmful one, and the most profitable one."""
 
 from pathlib import Path
-from typing import Annotated
+from typing import Annotated, Any
 
 import typer
 from accord.commands.options import (
@@ -18,7 +18,7 @@ from accord.commands.options import (
 from accord.commands.reports import show_report
 from accord.models.files.safe_names import file_name
 
-__all__ = ["Budget", "Checks", "Replicates", "TraitorModel", "attack"]
+__all__ = ["attack", "incentives"]
 
 TraitorModel = Annotated[
     str,
@@ -95,3 +95,35 @@ def attack(
     report, worst = write_attack(found, folder)
     show_report(report)
     typer.echo(f"next     accord replay {worst}")
+
+
+def incentives(
+    model: TraitorModel,
+    more: MoreSettings = None,
+    settings: Settings = None,
+    budget: Budget = 100,
+    replicates: Replicates = 30,
+    checks: Checks = 200,
+    seed: SeedOption = 0,
+    workers: Workers = 1,
+    out: Out = None,
+    time_limit: TimeLimit = None,
+) -> None:
+    """Search for the lie that pays most for one party, and find how many will tell it.
+
+    The model must have deals. The command searches the conduct and the node of one liar among honest parties. It then
+    runs this conduct with all numbers of liars. It writes a report to results/incentives-MODEL, or to the folder given
+    with --out. If the search is interrupted, the same command continues it.
+
+    \b
+    accord incentives market institution=call-auction trader=truthful periods=1
+    accord incentives dispatch 'conduct=misreport(factor=1..2)' --budget 20 --replicates 10 --checks 20
+    """
+    from accord.analysis.questions.incentives import incentives as search
+    from accord.analysis.questions.incentives_report import write_incentives
+
+    folder = out or Path("results") / file_name(f"incentives-{model.rpartition(':')[2].lower()}")
+    factors = with_own_parts(levels_of(settings, more) or {})
+    sizes: dict[str, Any] = {"budget": budget, "replicates": replicates, "checks": checks, "seed": seed or 0}
+    found = search(model, factors, **sizes, workers=workers, out=folder, time_limit=time_limit)
+    show_report(write_incentives(found, folder))

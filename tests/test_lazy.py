@@ -98,7 +98,17 @@ def test_star_imports_give_the_daily_names_and_all_models_without_any_extra() ->
 
 def test_help_lists_the_functions() -> None:
     functions = pydoc.render_doc(accord, renderer=pydoc.plaintext).partition("\nFUNCTIONS\n")[2]
-    daily = ("sweep", "resume", "plot", "sensitivity", "threshold", "attack", "fit", "environment")
+    daily = (
+        "sweep",
+        "resume",
+        "plot",
+        "sensitivity",
+        "threshold",
+        "attack",
+        "incentives",
+        "fit",
+        "environment",
+    )
     assert [name for name in daily if f"\n    {name}(" not in f"\n{functions}"] == []
 
 

@@ -21,7 +21,7 @@ __all__ = ["FIRST", "Scene", "Side", "named", "scenes", "scenes_of", "side_of", 
 
 FIRST = (
     "patience-pays",
-    "stubborn-pair",
+    "two-bluffers",
     "middle-takes-all",
     "random-traders",
     "broken-deals",

@@ -1,36 +1,25 @@
 """The gain of one more liar, and the stable shares of liars, in every model with deals."""
 
-from typing import Any
-
 from pandas import DataFrame
 
 from ..runs.frames import group_numbers
 from ..statistics.digests import digest_of
 from ..statistics.summary import keys
-from ..subjects.incentives import (
-    MEASURED,
-    by_role,
-    equilibria,
-    estimate,
-    game_settings,
-    temptations,
-    with_pairs,
-)
+from ..subjects.incentives import by_role, equilibria, estimate, pairs_of, settings_of
 from . import measure
 
 __all__ = ["incentives"]
 
+_MEASURED = "one more liar"
 _EQUILIBRIA = ["share", "share_low", "share_high", "welfare", "welfare_low", "welfare_high", "certainty"]
 
 
 def _digest(table: DataFrame) -> DataFrame:
     """Return all equilibria. Their settings keep only the gain of the first liar."""
-    is_measured = table["kind"] == MEASURED
+    is_measured = table["kind"] == _MEASURED
     has_no_equilibria = is_measured.groupby(group_numbers(table, keys(table)[:-2])).transform("all")
     rows = table[~is_measured | has_no_equilibria | (table["others"] == 0)]
-    gains = [
-        name for name in table.columns if name.startswith("temptation") and f"{name}_low" in table.columns
-    ]
+    gains = [name.removesuffix("_low") for name in table.filter(regex="^temptation.*_low$").columns]
     return digest_of(rows, *gains, "share", "welfare", "certainty", keep="others").dropna(axis=1, how="all")
 
 
@@ -59,28 +48,25 @@ def incentives(runs: DataFrame, parties: DataFrame) -> DataFrame:
         "temptation_of_buyer" have it for each role. An equilibrium has the `share` of liars and the `welfare` with
         intervals, the `certainty`, and the expected number of `others`.
     """
-    pairs = temptations(with_pairs(runs), parties)
-    by, rows = game_settings(pairs), []
+    pairs = pairs_of(runs, parties)
+    by, rows = settings_of(pairs), []
     for _, game in pairs.groupby(group_numbers(pairs, by)):
         settings, roles = game[by].iloc[0].to_dict(), by_role(game)
         for traitors in sorted({*game["traitors"]}):
             own = game[game["traitors"] == traitors]
-            row = {**settings, "kind": MEASURED, "others": traitors - 1, **_counts(own), **estimate(own)}
+            row = {**settings, "kind": _MEASURED, "others": traitors - 1, **_counts(own), **estimate(own)}
             for role, part in roles.items():
                 row |= estimate(part[part["traitors"] == traitors], f"temptation_of_{role}")
             rows.append(row)
-        rows += [
-            {**settings, "others": point["share"] * (traitors - 1), **_counts(game), **point}
-            for point in equilibria(game)
-        ]
+        points = [{"others": point["share"] * (traitors - 1), **point} for point in equilibria(game)]
+        rows += [{**settings, **_counts(game), **point} for point in points]
     table = DataFrame(rows)
     unused = [name for name in ("cut", "temptation_missing") if not table[name].any()]
-    return table.reindex(
-        columns=[*table.columns.drop([*unused, *_EQUILIBRIA], errors="ignore"), *_EQUILIBRIA]
-    )
+    first = table.columns.drop([*unused, *_EQUILIBRIA], errors="ignore")
+    return table.reindex(columns=[*first, *_EQUILIBRIA])
 
 
-def _counts(pairs: DataFrame) -> dict[str, Any]:
+def _counts(pairs: DataFrame) -> dict[str, int]:
     """Return the numbers of pairs that finished, failed, were cut, or have no gain."""
     done = pairs[pairs["is_paired"]]
     gaps = {"cut": done["is_cut"].sum(), "temptation_missing": done["temptation"].isna().sum()}

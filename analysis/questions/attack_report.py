@@ -73,9 +73,7 @@ def answer(found: Attack) -> list[str]:
     is_proven = found.response.name in found.proven and not found.smallest
     caveats = [theory(found) if found.broken or is_proven else "A better attack can exist."]
     if found.response.name == "traitor_gain" and not found.smallest:
-        caveats.append(
-            "These traitors may gain as much without a lie. `accord incentives` finds lies that pay."
-        )
+        caveats.append("These traitors may gain as much without lies; see `accord incentives`.")
     wider = [code(f"conduct={written(conduct)}") for conduct in found.beyond]
     caveats += [f"A wider range may do more damage: {setting}." for setting in wider]
     caveats += [f"{stage}: {text}" for stage, text in counts.items() if text]

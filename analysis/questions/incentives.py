@@ -1,12 +1,10 @@
 """Incentives: search for the lie that pays most for one party among honest ones, and find how many will tell it.
 
-The search, the selection and the check are those of `attack`. They score a conduct and a node by the liar's gain minus
-its gain without the lie, in its best role. Only the winner is checked. A last sweep has all numbers of traitors with
-this conduct, at random nodes. `accord.analysis.subjects.incentives` defines its curve and its equilibria.
+The stages are those of `attack`. They score a conduct and a node by the liar's gain from its lie, in its best role.
+Only the winner is checked. A last sweep has all numbers of traitors with this conduct, at random nodes.
 """
 
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
@@ -16,14 +14,16 @@ import pandas as pd
 
 from ...agents.errors import InputError
 from ...agents.parameters import owner_of
-from ...experiments.designs.levels import label, levels
+from ...experiments.designs.levels import label
 from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model
+from ...models.deals.base import DealingModel
+from ...models.market.scenario import MarketScenario
+from ..drawing.labels import number, plural
 from ..measures.incentives import incentives as measure
 from ..reports.catalogue_entries import models_with
 from ..runs.verdicts import ATTACK
-from ..subjects.incentives import MEASURED, by_role, estimate, temptations, with_pairs
-from .incentives_answer import sentences
+from ..subjects.incentives import by_role, estimate, pairs_of
 from .repeated_sweeps import claim, notes_once, resumable
 from .stages import FINALISTS, Stages, check_sizes, warn_of_settings
 from .strategies import Strategies, Strategy
@@ -33,21 +33,12 @@ __all__ = ["Incentives", "incentives"]
 
 @dataclass(frozen=True)
 class Incentives:
-    """The answer to the question whether a lie pays. `print` shows it in words.
+    """The answer to the question whether a lie pays. `print` shows it, but never calls honesty an equilibrium.
 
-    Attributes
-    ----------
-    best : Series
-        The `conduct`, `placement` and `role` of the best lie. Its `temptation` is the gain from the lie among honest
-        parties, in new runs. It surely pays if `temptation_low`, the lower end of the 95 % interval, is positive.
-    curve, equilibria : DataFrame
-        The rows of the measure `incentives` for this conduct: by the number of other liars, and for the equilibria.
-    strategies : DataFrame
-        The columns of `best` for each lie that was tried, from the runs of the search.
-    check, sweep : Result
-        The runs of `best`, and those of `curve`.
-    beyond : tuple of str
-        Conducts with a wider range that may pay more.
+    `best` has the `conduct`, `placement` and `role` of the best lie, and its `temptation` in the new runs `check`. The
+    lie surely pays if `temptation_low` is positive. `strategies` has the same columns for all lies of the search.
+    `curve` and `equilibria` are the rows of the measure `incentives` for the runs `sweep`. `beyond` is as in `Attack`.
+    `is_gang` says that the liars of the curve favour each other.
     """
 
     best: "pd.Series[Any]"
@@ -57,9 +48,22 @@ class Incentives:
     check: Result
     sweep: Result
     beyond: tuple[str, ...]
+    is_gang: bool
 
     def __str__(self) -> str:
-        return sentences(self.best, self.strategies, self.curve, self.equilibria).replace("`", "")
+        best, first = self.best, self.curve.iloc[0]
+        who = f"the role `{best['role']}`" if best["role"] else "a party"
+        lie = f"`{best['conduct']}` for {who} at `placement={best['placement']}`"
+        text = f"Among honest parties, a lie pays: {lie} gains {_gain(best)}."
+        if not best["temptation_low"] > 0:
+            tried = plural(len(self.strategies.drop_duplicates([*ATTACK])), "lie")
+            text = f"None of the {tried} tried surely paid; others may. The best, {lie}, gains {_gain(best)}."
+        for role in self.curve.columns.str.extract("^temptation_of_(.*)_high$", expand=False).dropna():
+            if first[f"temptation_of_{role}_high"] < 0:
+                text += (
+                    f" At a random node, the role `{role}` loses: {_gain(first, f'temptation_of_{role}')}."
+                )
+        return f"{text} {_outlook(self.equilibria, 'joining the gang' if self.is_gang else 'this lie')}"
 
 
 def incentives(
@@ -77,22 +81,8 @@ def incentives(
 ) -> Incentives:
     """Search for the most profitable lie of one party, and find the shares of parties that will tell it.
 
-    Parameters
-    ----------
-    model
-        A model with deals: its name, its class, or "file.py:Class".
-    factors
-        The parameters of the model, without `traitors`. Only `conduct` and `placement` can have several levels, among
-        which the liar chooses. A conduct can have ranges, as in "bluff(share=0..0.5)". By default, all are searched.
-    budget, checks, seed, workers, out, time_limit, progress
-        As in `accord.attack`.
-    replicates
-        Number of runs with each lie of the search, and with each number of liars in the curve.
-
-    Raises
-    ------
-    InputError
-        If an argument is invalid, or if all runs of a stage fail. All finished runs are kept.
+    The arguments are those of `accord.attack`, for a model with deals. `factors` has no `traitors`, and only `conduct`
+    and `placement` can have several levels. `replicates` also applies to each number of liars in the curve.
     """
     check_sizes(budget, replicates, checks, seed)
     space, folder = _lies(load_model(model), factors), None if out is None else Path(out)
@@ -111,36 +101,31 @@ def incentives(
         winner = _best_first(_scored(stages, finalists, f"selection-{sizes}", checks, stage=1)[0])[0]
         strategy = winner["strategy"]
         (best,), check = _scored(stages, [strategy], f"check-{sizes}", checks, stage=2, role=winner["role"])
-        points = _curve_points(space, strategy["conduct"], int(check.runs["nodes"].max()))
+        lie = {"conduct": strategy["conduct"], "placement": "random"}
+        points = [{**lie, "traitors": count} for count in range(int(check.runs["nodes"].max()) + 1)]
         sweep = stages.sweep(points, f"curve-{sizes}", replicates, stage=3)
     table, lies = measure.of(sweep), pd.DataFrame([*known, *tried]).drop(columns="strategy")
-    is_measured = table["kind"] == MEASURED
-    return Incentives(
-        best=pd.Series(best).drop("strategy"),
-        curve=table[is_measured].loc[:, :"share"].drop(columns=["kind", "share"]).astype({"others": int}),
-        equilibria=table[~is_measured].filter(regex="^(kind|share|welfare|certainty)").reset_index(drop=True),
-        strategies=lies,
-        check=check,
-        sweep=sweep,
-        beyond=space.beyond(strategy),
-    )
+    is_measured = table["kind"] == "one more liar"
+    curve = table[is_measured].filter(regex="^(others|runs|failed|cut|temptation)").astype({"others": int})
+    equilibria = table[~is_measured].filter(regex="^(kind|share|welfare|certainty)").reset_index(drop=True)
+    scenario = space.model.Scenario(**{**space.settings, **strategy})
+    is_gang = isinstance(scenario, MarketScenario) and scenario.gang
+    is_gang = is_gang and (scenario.remembers or not scenario.escrow)
+    is_gang = is_gang and any(map(lie["conduct"].defines, ("honours", "accuses")))
+    checked = pd.Series(best).drop("strategy")
+    return Incentives(checked, curve, equilibria, lies, check, sweep, space.beyond(strategy), is_gang)
 
 
 def _lies(model: Any, factors: Mapping[str, Any]) -> Strategies:
     """Return the conducts and the nodes among which one liar chooses."""
-    if "traitor_gain" not in model.outcomes:
+    if not issubclass(model, DealingModel):
         known = ", ".join(models_with("conduct", "bluff"))
-        raise InputError(f"{owner_of(model.Scenario)} has no traitors with gains; use one of {known}")
-    if levels(factors.get("traitors", 1), "traitors") not in ([1], (1,), ["1"], ("1",)):
-        raise InputError(
-            f"traitors={factors['traitors']}: incentives tries all numbers of liars; remove this setting"
-        )
+        raise InputError(f"{owner_of(model.Scenario)} has no liars that make deals; use one of {known}")
+    if str(traitors := factors.get("traitors", 1)) not in ("1", "[1]"):
+        raise InputError(f"traitors={traitors}: incentives tries all numbers of liars; remove this setting")
     space = Strategies.of(model, {**factors, "traitors": 1})
-    for name in sorted(space.levels.keys() - {"placement"}):
-        raise InputError(
-            f"{name} has {len(space.levels[name])} levels, but a liar cannot choose it; ask once for each level, or "
-            "sweep them with traitors=0,1 and use the measure incentives"
-        )
+    if several := sorted(space.levels.keys() - {"placement"}):
+        raise InputError(f"{several[0]} has several levels, but a liar cannot choose it; ask once for each")
     scenario = model.Scenario(**space.settings, **space.defaults[0])
     if "placement" in factors or space.network is not None or scenario.network is not None:
         return space
@@ -149,21 +134,14 @@ def _lies(model: Any, factors: Mapping[str, Any]) -> Strategies:
 
 
 def _scored(
-    stages: Stages,
-    strategies: Sequence[Strategy],
-    name: str,
-    replicates: int,
-    stage: int = 0,
-    role: str | None = None,
+    stages: Stages, strategies: list[Strategy], name: str, size: int, stage: int = 0, role: str | None = None
 ) -> tuple[list[dict[str, Any]], Result]:
     """Return the temptation of each strategy in the given role, or else in its best role, and the runs."""
     points = [{**strategies[0], "traitors": 0}, *({**strategy, "traitors": 1} for strategy in strategies)]
-    result = stages.sweep(points, name, replicates, stage)
-    pairs = with_pairs(result.runs)
+    result = stages.sweep(points, name, size, stage)
+    pairs, lies = pairs_of(result.runs, result.parties), []
     if not pairs["is_paired"].any():
-        errors = result.runs["error"].dropna()
-        raise InputError(f"no lie of {name} has finished runs; the first error is: {errors.iloc[0]}")
-    pairs, lies = temptations(pairs, result.parties), []
+        raise InputError(f"all lies failed; the first error is: {result.runs['error'].dropna().iloc[0]}")
     for point, strategy in enumerate(strategies, 1):
         own = pairs[pairs["run"] // result.replicates == point]
         roles = by_role(own) or {"": own}
@@ -171,11 +149,7 @@ def _scored(
             roles = {role: own[own["liar_role"] == role] if role else own}
         chosen = {**stages.space.settings, **strategy}
         lie = {"strategy": strategy, **{factor: label(chosen[factor]) for factor in ATTACK}}
-        scores = [
-            {**lie, "role": side, "runs": part["temptation"].count(), **estimate(part)}
-            for side, part in roles.items()
-        ]
-        lies.append(_best_first(scores)[0])
+        lies.append(_best_first([{**lie, "role": side, **estimate(part)} for side, part in roles.items()])[0])
     return lies, result
 
 
@@ -185,12 +159,29 @@ def _best_first(lies: Sequence[dict[str, Any]]) -> list[dict[str, Any]]:
     return sorted(distinct.values(), key=lambda lie: np.nan_to_num(-lie["temptation"], nan=np.inf))
 
 
-def _curve_points(space: Strategies, conduct: Any, parties: int) -> list[Strategy]:
-    """Return a conduct at random nodes with each number of traitors, until the model refuses one."""
-    points = []
-    with suppress(InputError):
-        for traitors in range(parties + 1):
-            point = {"conduct": conduct, "placement": "random", "traitors": traitors}
-            space.model.Scenario(**{**space.settings, **point})
-            points.append(point)
-    return points
+def _outlook(equilibria: pd.DataFrame, choice: str) -> str:
+    if equilibria.empty:
+        return "The share of liars is unknown, because no replicate has runs with all numbers of liars."
+    if equilibria["kind"][0] == "no effect":
+        return "At random nodes, this lie had no effect on the liar's gain, with any number of other liars."
+    stable, tipping = (equilibria[equilibria["kind"] == kind] for kind in ("stable", "tipping point"))
+    text = f"If each party chooses between honesty and {choice} before it knows its place, {_shares(stable)} lie."
+    if len(tipping):
+        text += f" The tipping point between them is {_shares(tipping)}."
+    if stable["welfare"].notna().all():
+        text += f" Together, the parties then gain {_shares(stable, 'welfare')} of what honest parties do."
+    if (certainty := equilibria["certainty"][0]) < 0.95:
+        text += f" This pattern is uncertain: only {int(100 * certainty)} % of the resamples have it."
+    return f"{text} One replicate cannot show how certain this is." if np.isnan(certainty) else text
+
+
+def _gain(row: "pd.Series[Any]", name: str = "temptation") -> str:
+    mean, low, high = (number(float(f"{row[name + end]:.3g}")) for end in ("", "_low", "_high"))
+    sign = "+" if row[name] > 0 else ""
+    return f"{sign}{mean} ({low} to {high})" if low else f"{sign}{mean or 'no value'} (no interval)"
+
+
+def _shares(rows: pd.DataFrame, name: str = "share") -> str:
+    ends = 100 * rows[[name, f"{name}_low", f"{name}_high"]].to_numpy(dtype=float)
+    spans = (f" ({low:z.0f} to {high:z.0f})" if high - low > 0.5 else "" for _, low, high in ends)
+    return " or ".join(f"{mean:z.0f} %{span}" for mean, span in zip(ends[:, 0], spans, strict=True))

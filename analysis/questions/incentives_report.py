@@ -1,9 +1,9 @@
 """Report of a search for the most profitable lie: the answer, the curve of this lie, and its equilibria."""
 
+from dataclasses import replace
 from pathlib import Path
 
 from ...agents.parameters import owner_of, written
-from ...models.market.scenario import MarketScenario
 from ..drawing.style import style
 from ..figures.incentives import incentives as figure
 from ..measures.incentives import incentives as measure
@@ -12,7 +12,6 @@ from ..reports.first_screen import FirstScreen, caveats_of
 from ..reports.plain_text import code
 from ..reports.tables import without_absolute_paths, write_csv
 from .incentives import Incentives
-from .incentives_answer import sentences
 from .report_parts import figure_lines, reproduction_lines, table_lines
 
 __all__ = ["write_incentives"]
@@ -21,37 +20,22 @@ __all__ = ["write_incentives"]
 def write_incentives(found: Incentives, folder: Path) -> Report:
     """Write the report of a search, with its figure and its tables, and return its path."""
     scenario = found.check.replay(0).scenario
-    best, lies, curve = without_absolute_paths(
-        found.best.to_frame().T.infer_objects(), found.strategies, found.curve
-    )
-    write_csv(lies, folder / "strategies.csv")
+    best, lies = without_absolute_paths(found.best.to_frame().T.infer_objects(), found.strategies)
     with style():
-        drawn = figure_lines(
-            figure.page(found.sweep), "Gain of one more liar", folder, "incentives", figure.caption
-        )
+        drawn = figure_lines(figure.page(found.sweep), "Incentives", folder, "incentives", figure.caption)
     caveats = ["A more profitable lie can exist."]
     caveats += [f"A wider range may pay more: {code(f'conduct={written(wider)}')}." for wider in found.beyond]
-    if isinstance(scenario, MarketScenario) and scenario.gang and (scenario.remembers or not scenario.escrow):
+    if found.is_gang:
         caveats.append("The curve shows the gain from joining a gang; `gang=false` makes thieves strangers.")
     for stage, result in (("Final check", found.check), ("Curve", found.sweep)):
         caveats += [f"{stage}: {text}" for text in caveats_of(result.runs)]
     if unknown := int(lies["temptation"].isna().sum()):
         caveats.append(f"Search: {unknown:,} of {len(lies):,} lies have no result.")
-    answer = sentences(best.iloc[0], lies, curve, found.equilibria)
-    title = "The best lie of one party, and its gain from this lie in new runs, with a 95 % interval."
-    first = FirstScreen(
-        f"Does a lie pay in {owner_of(type(scenario))}?", [answer], drawn, best, title, caveats
-    )
-    lines = [
-        "## The curve",
-        "",
-        *table_lines(curve.drop(columns="conduct"), measure.caption, folder, "curve"),
-    ]
-    if len(found.equilibria):
-        lines += table_lines(found.equilibria, "The equilibria of this lie.", folder, "equilibria")
-    lines += [
-        "[strategies.csv](strategies.csv) lists all lies that were tried.",
-        "",
-        *reproduction_lines(found.check),
-    ]
+    question, answer = f"Does a lie pay in {owner_of(type(scenario))}?", replace(found, best=best.iloc[0])
+    title = f"The gain of one party from the best lie in {found.check.replicates:,} new runs."
+    table = measure.of(found.sweep.without_absolute_paths())
+    write_csv(lies, folder / "strategies.csv")
+    lines = ["## The curve", "", *table_lines(table, measure.caption, folder, "incentives")]
+    lines += ["[strategies.csv](strategies.csv) lists all lies.", "", *reproduction_lines(found.check)]
+    first = FirstScreen(question, [str(answer)], drawn, best, title, caveats)
     return write_document(first, lines, folder / "report.md")

@@ -133,6 +133,7 @@ FACTORS: dict[str, dict[str, tuple[Any, Any]]] = {
         "tax": (0.0, 0.5),
         "escrow": (True, False),
         "accidents": (0.0, 0.2),
+        "gang": (True, True),  # another level needs a network
         "reputation": (
             "none",
             "none",
@@ -374,6 +375,7 @@ SHOWN: dict[str, tuple[str, dict[str, tuple[Any, Any]]]] = {
             "traitors": (0, 1),
         },
     ),
+    "incentives": ("market", {"traitors": (0, 1)}),
     "locks": ("locks", {}),
     "flock-order": ("swarm", {}),
     "lorenz": ("exchange", {}),
@@ -392,6 +394,7 @@ SHOWN: dict[str, tuple[str, dict[str, tuple[Any, Any]]]] = {
     "ratification": ("treaty", {}),
     "recovery": ("deadlock", {}),
     "reputation": ("market", {}),
+    "deterrence": ("market", {"traitors": (1, 2)}),
     "consensus-rounds": ("generals", {"protocol": ("ben-or", "bracha"), "traitors": (0, 1)}),
     "stability-region": ("biased-averaging", {}),
     "supply-demand": ("market", {}),

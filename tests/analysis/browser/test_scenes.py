@@ -215,6 +215,10 @@ CHECKS = {
         lambda r: r["utility"] > 0.85,
         lambda c, r: 0.35 < c["utility"] < 0.65,
     ),
+    "two-bluffers": (
+        lambda r: r["ended"] == "deadline" and r["traitor_gain"] == 0,
+        lambda c, r: (c["traitor_gain"], c["honest_gain"]) == (17, 7),
+    ),
     "stubborn-pair": (
         lambda r: r["ended"] == "deadline",
         lambda c, r: c["ended"] == "agreed" and (c["rival_utility"], r["rival_utility"]) == (-200, -900),

@@ -23,6 +23,7 @@ PANELS: dict[str | None, set[str]] = {
     "network": {"Complete", "Petersen"},
     "rule": {"Linear", "W-MSR", "Median"},
     "protocol": {"Ben-Or", "Bracha"},
+    "game": {"Bluff (share=0.4)", "Bluff (share=0.6)"},
     "nodes": {"n = 6", "n = 7"},
     "traitors": {"0 traitors", "1 traitor"},
     "cost": {"Messages per command", "Rounds to the answer", "Bytes per command"},
@@ -94,12 +95,15 @@ def own(
     talks: Result,
     rivalries: Result,
     markets: Result,
+    bluffers: Result,
     sweeps: tuple[Result, ...],
 ) -> Result:
     """Runs of a model that the figure applies to."""
     if figure is figures["alternatives"]:
         return rivalries
-    if figure in (figures["reputation"], figures["collusion"]):
+    if figure is figures["incentives"]:
+        return bluffers
+    if figure in (figures["reputation"], figures["deterrence"], figures["collusion"]):
         return markets
     if figure is figures["clusters"]:
         return bounded
@@ -125,6 +129,8 @@ def columns_of(figure: Figure, result: Result) -> set[str]:
 @cache
 def frame_of(figure: Figure, result: Result, runs: int) -> pd.DataFrame:
     some = finished(result.runs).iloc[:runs]
+    if figure is figures["incentives"]:  # its rows are pairs of runs
+        return figure.cases(result).iloc[:runs]
     if figure in (
         figures["voting-power"],
         figures["gini"],

@@ -1,0 +1,56 @@
+"""The search for the most profitable lie, in markets with known answers."""
+
+from dataclasses import replace
+
+import accord
+import pytest
+from accord.agents.errors import InputError
+from accord.analysis.questions.attack_report import answer
+from accord.models.market.valuations.given import Given, Schedules
+
+TRUTHFUL = {"trader": "truthful", "periods": 1}
+VALUES = Given(Schedules(values=((20,), (8,), (8,)), costs=((4,),) * 3, low=0, high=20))
+CALL = {**TRUTHFUL, "valuation": VALUES, "institution": "call-auction", "conduct": "misreport(factor=1.9)"}
+BIDDERS = {**TRUTHFUL, "valuation": "private-values(buyers=3)", "placement": "first"}
+
+
+@pytest.mark.slow
+def test_a_weak_buyer_gains_most_although_the_strong_one_is_richest():
+    found = accord.incentives("market", CALL, budget=10, replicates=2, checks=2)
+    assert found.best["temptation"] == pytest.approx(1.9)
+    assert found.best["role"] == "buyer"
+    assert "buyer 1" not in found.best["placement"]
+    assert "gains +1.9 (1.9 to 1.9)" in str(found)
+    assert found.curve["others"].tolist() == [*range(6)]
+    assert found.check.runs["seed"][0] != found.sweep.runs["seed"][0] != 0
+    losing = replace(found, curve=found.curve.assign(temptation_of_seller_high=-1.0), is_gang=True)
+    assert "the role `seller` loses" in str(losing)
+    assert "joining the gang" in str(losing)
+    richest = accord.attack(
+        "market", {**CALL, "traitors": 1}, "traitor_gain", budget=3, replicates=1, checks=2
+    )
+    assert "`accord incentives`" in " ".join(answer(richest))
+
+
+@pytest.mark.slow
+def test_a_bidder_gains_under_the_first_price_but_not_under_the_second():
+    factors, sizes = {**BIDDERS, "conduct": "misreport(factor=1.5)"}, {"budget": 1, "replicates": 2}
+    first = accord.incentives("market", {**factors, "institution": "first-price"}, **sizes, checks=60)
+    assert 0 < first.best["temptation_low"] < 3.70 < first.best["temptation_high"]
+    second = accord.incentives("market", {**factors, "institution": "second-price"}, **sizes, checks=10)
+    assert second.best["temptation"] <= 0
+    assert str(second).startswith("None of the 1 lie tried surely paid; others may.")
+    assert "equilibrium" not in str(second)
+
+
+@pytest.mark.parametrize(
+    ("model", "factors", "message"),
+    [
+        ("averaging", {}, "no liars that make deals; use one of dispatch, "),
+        ("market", {"traitors": 4}, "remove this setting"),
+        ("market", {"periods": [1, 2]}, "periods has several levels"),
+    ],
+)
+def test_invalid_questions_are_refused(model, factors, message):
+    with pytest.raises(InputError, match=message):
+        accord.incentives(model, factors)
