@@ -25,7 +25,7 @@ def verify(folder: Annotated[Path, typer.Argument(help="A folder of results.")])
     language models, and the copies of your own files.
     It lists those that are damaged, missing or duplicated. accord resume repairs them, and repeats lost runs. Files of
     earlier versions of accord have no checksums. The command then only checks that it can read them, and says so.
-    In the folder of accord attack, fit or threshold, it checks all sweeps.
+    In the folder of accord attack, incentives, fit or threshold, it checks all sweeps.
 
     The command also lists what the folder contains besides results: code, links, and files of other programs. accord
     runs this code only if you name it or have run it before, and follows no links.

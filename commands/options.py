@@ -311,7 +311,7 @@ def check_sweep(folder: Path) -> None:
     if (folder / "search.json").exists():
         sweeps = sorted(each.parent for each in folder.rglob("manifest.json"))
         raise InputError(
-            f"{folder} belongs to accord attack, fit or threshold, which need many sweeps; repeat that command to "
+            f"{folder} belongs to accord attack, incentives, fit or threshold; repeat that command to "
             "continue it and to write its report"
             + (f", or give one sweep, such as {sweeps[0]}" if sweeps else "")
         )

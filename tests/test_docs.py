@@ -34,6 +34,7 @@ SMALLER = {
     "README.md": {"replicates=30": "replicates=3"},
     "docs/agents.md": {"replicates=8": "replicates=2", "replicates=20": "replicates=2"},
     "docs/economy.md": {"replicates=30": "replicates=2"},
+    "docs/incentives.md": {"replicates=20": "replicates=2"},
     "docs/learning.md": {"range(1500)": "range(100)", "replicates=60": "replicates=2"},
     "docs/legislatures.md": {"replicates=100": "replicates=5"},
     "docs/sensitivity.md": {"replicates=5": "replicates=2"},

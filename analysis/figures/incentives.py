@@ -69,6 +69,7 @@ def incentives(runs: DataFrame, *, ax: Axes) -> None:
         place = {"ha": "right" if side < 0 else "left", "va": "center", "fontsize": font_size(7.5)}
         ax.annotate(text, (share, 0), shift, textcoords="offset points", **place)
     ax.margins(y=0.2)
+    ax.set_xlim(-0.05, 1.05)
     ax.xaxis.set_major_formatter(PercentFormatter(1, decimals=0))
     ax.set_xlabel("Other parties that lie")
     ax.set_ylabel("Gain from the own lie")

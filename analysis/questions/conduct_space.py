@@ -37,7 +37,7 @@ class ConductSpace:
     Parameters
     ----------
     level
-        A conduct or its text form. The given parameters are fixed, and those with a range are searched in this range.
+        A conduct, its class or its text. The given parameters are fixed, and those with a range are searched in it.
         All others are free. A text can join conducts, as in "bluff + breach".
 
     Raises
@@ -47,6 +47,7 @@ class ConductSpace:
     """
 
     def __init__(self, level: Any) -> None:
+        level = conducts.choose(level) if isinstance(level, type) else level
         joined = level.joined if isinstance(level, Parameters) else split(str(level), "+")
         self._parts = [_Part.read(each) for each in joined]
         self.default: Conduct = reduce(add, [part.made() for part in self._parts])

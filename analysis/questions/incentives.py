@@ -6,6 +6,7 @@ Only the winner is checked. A last sweep has all numbers of traitors with this c
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from itertools import product
 from pathlib import Path
 from typing import Any
 
@@ -14,7 +15,7 @@ import pandas as pd
 
 from ...agents.errors import InputError
 from ...agents.parameters import owner_of
-from ...experiments.designs.levels import label
+from ...experiments.designs.levels import label, levels
 from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model
 from ...models.deals.base import DealingModel
@@ -123,6 +124,11 @@ def _lies(model: Any, factors: Mapping[str, Any]) -> Strategies:
         raise InputError(f"{owner_of(model.Scenario)} has no liars that make deals; use one of {known}")
     if str(traitors := factors.get("traitors", 1)) not in ("1", "[1]"):
         raise InputError(f"traitors={traitors}: incentives tries all numbers of liars; remove this setting")
+    own = {name: levels(given, name) for name, given in factors.items() if name.split(".")[0] == "conduct"}
+    factors = {name: given for name, given in factors.items() if name not in own}
+    if own:  # a factor such as "conduct.share" would replace the values that the search proposes
+        points = (dict(zip(own, point, strict=True)) for point in product(*own.values()))
+        factors["conduct"] = [model.Scenario.undotted(point)["conduct"] for point in points]
     space = Strategies.of(model, {**factors, "traitors": 1})
     if several := sorted(space.levels.keys() - {"placement"}):
         raise InputError(f"{several[0]} has several levels, but a liar cannot choose it; ask once for each")

@@ -2,8 +2,8 @@
 
 **Question.** A bluffer gets more from an honest neighbour, but two bluffers can fail to agree. Which share of the
 parties bluffs if each of them chooses for itself, and what does this cost?
-**Design.** Ten parties on a ring divide a pie of 24 with each neighbour. All concede at a constant rate, and a coin
-decides who opens. Bluffers refuse less than 40, 60 or 75 % of the pie. None to all of the parties bluff.
+**Design.** Ten parties on a ring divide a pie of 24 with each neighbour. The earlier node of a link opens and concedes
+at a constant rate, and the other one concedes late. None to all of them refuse less than 40, 60 or 75 % of the pie.
 **Theory.** The sessions are independent, so the game of two parties gives the exact curve. The stable shares are 1,
 1/2 and 2/3, and the parties then keep 1, 3/4 and 5/9 of their gains.
 """

@@ -43,6 +43,22 @@ def test_a_bidder_gains_under_the_first_price_but_not_under_the_second():
     assert "equilibrium" not in str(second)
 
 
+@pytest.mark.slow
+def test_it_chooses_among_the_parameters_of_an_own_traitor():
+    class Thief(accord.Traitor):
+        def __init__(self, model, kind="honest"):
+            super().__init__(model)
+            self.kind = kind
+
+        def honours(self, deal):
+            return self.kind != "greedy"
+
+    factors = {**CALL, "escrow": False, "conduct": Thief, "conduct.kind": ["shy", "greedy"]}
+    found = accord.incentives("market", {**factors, "placement": "first"}, budget=1, replicates=2, checks=2)
+    assert "greedy" in found.best["conduct"]
+    assert found.best["temptation"] > 0
+
+
 @pytest.mark.parametrize(
     ("model", "factors", "message"),
     [

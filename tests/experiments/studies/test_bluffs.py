@@ -15,7 +15,7 @@ def test_the_game_of_two_parties():
     factors = {**STUDY.factors, "network": "path(n=2)", "traitors": [0, 1, 2]}
     result = accord.sweep("negotiation", factors, replicates=6, record=["parties"])
     rows = result.parties.query("step > 0").merge(result.runs[["run", "conduct", "traitors"]])
-    # a coin decides who opens, so both seats are equally likely
+    # a random party has both seats equally often
     gains = rows.groupby(["conduct", "traitors", "traitor", "side"])["gain"].agg(["mean", "nunique"])
     assert (gains["nunique"] == 1).all()
     for conduct, game in GAMES.items():
