@@ -16,7 +16,7 @@ conduct.
 """
 
 from abc import ABC
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, ClassVar, Literal
 
@@ -437,4 +437,17 @@ def _parts(conduct: Conduct) -> tuple[Conduct, ...]:
     return conduct.parts if isinstance(conduct, Joined) else (conduct,)
 
 
-conducts: Catalogue[type[Conduct]] = Catalogue(__name__, "conduct", unlisted=("attribute",))
+class _Conducts(Catalogue[type[Conduct]]):
+    def choose(self, choice: Any) -> Any:
+        """Return the conduct that a choice stands for. A mapping can name parties or roles, and their conducts."""
+        is_named = isinstance(choice, str) and choice.lstrip().startswith("{")
+        if isinstance(choice, Mapping) and not any(isinstance(kind, type) for kind in choice.values()):
+            is_named = choice.get("name", "conduct") == "conduct"
+        if not is_named:
+            return super().choose(choice)
+        from .named import Named  # it imports this module
+
+        return Named.given(choice)
+
+
+conducts: Catalogue[type[Conduct]] = _Conducts(__name__, "conduct", unlisted=("attribute", "named"))

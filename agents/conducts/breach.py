@@ -13,6 +13,8 @@ References
        doi:10.2307/3003374.
 """
 
+from collections.abc import Sequence
+from math import inf
 from typing import ClassVar
 
 import numpy as np
@@ -56,8 +58,19 @@ class Breach(Conduct):
         le=1,
         description="share of the traitors that break deals: the first ones, rounded up; only in markets",
     )
+    careful: bool = Field(
+        False, description="whether it avoids the breach that would ban it, even at the end; only in markets"
+    )
+    defenceless: bool = Field(
+        False, description="whether it robs only traders without accusations left; only in markets"
+    )
+    drain: bool = Field(
+        False, description="whether thieves deal only to use up victims' accusations; only in markets"
+    )
 
-    in_markets_only: ClassVar[tuple[str, ...]] = ("start", "above", "prey", "rename", "lure", "share")
+    in_markets_only: ClassVar[tuple[str, ...]] = (
+        "start", "above", "prey", "rename", "lure", "share", "careful", "defenceless", "drain",
+    )  # fmt: skip
 
     @property
     def schemes(self) -> bool:
@@ -75,13 +88,15 @@ class Breach(Conduct):
 
     def plan(self, outlook: Outlook, plan: Plan) -> Plan:
         """Choose the victims and the price, or leave for a new name."""
+        if self.drain and plan.partners is None and _has_quota(outlook):
+            plan = plan._replace(partners=[])
         if not self._steals(outlook):
             return plan
         if self.rename is not None and outlook.has_broken and not (self.rename and outlook.willing != []):
             return plan._replace(away=self.rename)
-        if self.prey and (prey := [each for each in outlook.willing or () if _is_defenceless(outlook, each)]):
-            return plan._replace(partners=prey, lures=plan.lures or self.lure)
-        if self.lure and not (self.prey and _risks_ban(outlook)):
+        if victims := self._victims(outlook):
+            return plan._replace(partners=victims, lures=plan.lures or self.lure)
+        if self.lure and not self._is_choosy(outlook):
             partners = outlook.willing if plan.partners is None else plan.partners
             return plan._replace(partners=partners, lures=True)
         return plan
@@ -90,9 +105,23 @@ class Breach(Conduct):
         """Return whether a deal of a market is honoured."""
         if not self._steals(outlook) or (self.above is not None and price < self.above):
             return True
-        if self.prey and _risks_ban(outlook) and not _is_defenceless(outlook, partner):
+        if self._is_choosy(outlook) and partner not in self._victims(outlook, [partner]):
             return True
         return super().keeps(outlook, partner, price, luck)
+
+    def _victims(self, outlook: Outlook, partners: Sequence[int] = ()) -> Sequence[int]:
+        """Return the traders that the thief seeks, among the willing ones and these partners."""
+        willing = (*(outlook.willing or ()), *partners) if self.prey or self.defenceless or self.drain else ()
+        prey = [trader for trader in willing if _is_defenceless(outlook, trader)]
+        if prey or not self.drain or self.defenceless or (self.careful and _is_near_ban(outlook)):
+            return prey
+        return _drained(outlook)
+
+    def _is_choosy(self, outlook: Outlook) -> bool:
+        """Return whether the thief now robs only the traders that it seeks."""
+        avoids_ban = self.careful or (self.prey and outlook.period < outlook.periods)
+        is_draining = self.drain and _has_quota(outlook)
+        return self.defenceless or is_draining or (avoids_ban and _is_near_ban(outlook))
 
     def _steals(self, outlook: Outlook) -> bool:
         is_thief = self.share == 1 or outlook.node in outlook.traitors[: outlook.members(self.share)]
@@ -109,7 +138,30 @@ def _is_defenceless(outlook: Outlook, trader: int) -> bool:
     return outlook.tally is not None and not outlook.tally.left(trader)
 
 
-def _risks_ban(outlook: Outlook) -> bool:
-    """Return whether one more accusation would ban the traitor while periods remain."""
-    is_last = outlook.period == outlook.periods
-    return outlook.tally is not None and outlook.tally.missing(outlook.name) <= 1 and not is_last
+def _is_near_ban(outlook: Outlook) -> bool:
+    """Return whether one more accusation would ban the traitor."""
+    return outlook.tally is not None and outlook.tally.missing(outlook.name) <= 1
+
+
+def _has_quota(outlook: Outlook) -> bool:
+    return outlook.tally is not None and outlook.tally.quota < inf
+
+
+def _drained(outlook: Outlook) -> Sequence[int]:
+    """Return the victims whose accusations a thief uses up. As many thieves as the quota choose the same one."""
+    tally, willing = outlook.tally, outlook.willing or ()
+    if tally is None or tally.quota == inf:
+        return ()
+    free = [thief for thief in outlook.traitors if thief not in tally.banned]
+    spare = [thief for thief in free if tally.missing(thief) > 1]
+    if outlook.node in spare:
+        first = spare.index(outlook.node) // int(tally.quota)
+    elif outlook.period == outlook.periods:
+        return willing
+    elif not spare and free[:1] == [outlook.node] and outlook.period > outlook.periods / 2:
+        first = 0  # one thief accepts its ban, so that the others get a further victim
+    else:
+        return ()
+    able = (trader for trader in outlook.honest_partners[outlook.node] if trader not in tally.banned)
+    ranked = sorted(filter(tally.left, able), key=tally.left)
+    return [trader for trader in ranked[first:] + ranked[:first] if trader in willing][:1]

@@ -28,11 +28,15 @@ class Slander(Conduct):
     share: float = Field(
         1.0, gt=0, le=1, description="share of the traitors that slander: the last ones, rounded up"
     )
+    quiet: bool = Field(
+        False, description="whether it bids honestly, and accuses only the partners that it gets"
+    )
+    start: int = Field(1, ge=1, description="first period in which it accuses falsely")
 
     def plan(self, outlook: Outlook, plan: Plan) -> Plan:
         """Seek a deal with the victims, if an accusation needs one."""
         tally = outlook.tallies.get(None)
-        if tally is None or not self._slanders(outlook) or not tally.left(outlook.name):
+        if tally is None or self.quiet or not self._slanders(outlook) or not tally.left(outlook.name):
             return plan
         reachable = [each for each in outlook.willing or () if plan.partners is None or each in plan.partners]
         members = outlook.members(self.share)
@@ -61,7 +65,8 @@ class Slander(Conduct):
         return [*true, *self._victims(outlook, tally, others)[: max(int(room), 0)]]
 
     def _slanders(self, outlook: Outlook) -> bool:
-        return self.share == 1 or outlook.node in outlook.traitors[-outlook.members(self.share) :]
+        is_slanderer = self.share == 1 or outlook.node in outlook.traitors[-outlook.members(self.share) :]
+        return is_slanderer and outlook.period >= self.start
 
     def _victims(self, outlook: Outlook, tally: Tally, honest: Iterable[int]) -> list[int]:
         """Return the traders that are worth an accusation, the closest to a ban first."""

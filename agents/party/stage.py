@@ -79,7 +79,7 @@ class Stage:
             for node, part in enumerate(honest.of_parties(labels)):
                 self.followers[node] = self._made(part, node)
         for node in model.traitors.tolist():
-            for single in model.scenario.conduct.of(node, labels[node]).singles:
+            for single in getattr(model, "conduct", model.scenario.conduct).of(node, labels[node]).singles:
                 if isinstance(single, Agents):
                     liar = self.liars[node] = self._made(single.of_parties(labels)[node], node)
                     if liar.defines("step"):

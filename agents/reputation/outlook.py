@@ -34,6 +34,8 @@ class Plan(NamedTuple):
 class Outlook:
     """The knowledge of one traitor in one period. The name of an honest trader is its node.
 
+    With ``gang=false``, the other traitors count as honest in `willing`, `dealt` and `honest_partners`.
+
     Parameters
     ----------
     period, periods

@@ -45,7 +45,7 @@ def reputation(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `market`, `rule`, `traitors` and the other settings that vary.
-        `gain`, `banned_honest` and `banned_traitors` (numbers of banned traders) are means with intervals. The measure
-        `reputation-limits` compares the markets after the first one.
+        `gain`, `banned_honest`, `banned_traitors` (numbers of banned traders) and `traitor_gain` (money for each
+        traitor) are means with intervals. The measure `reputation-limits` compares the markets after the first one.
     """
     return table_of(runs)

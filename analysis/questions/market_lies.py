@@ -25,6 +25,9 @@ STARTS: tuple[Mapping[str, float], ...] = (
     {"lure": 0, "prey": 0},
     {"lure": 0, "start": 0.5},
     {"lure": 0, "prey": 0, "share": 0.5},
+    {"lure": 0, "drain": 0},
+    {"lure": 0, "careful": 0, "quiet": 0, "start": 0.8},
+    {"lure": 0, "defenceless": 0},
 )
 """The attacks with which a search begins: the parameters that are set, and their places in `Options`, from 0 to 1.
 
@@ -52,6 +55,7 @@ def market_options(scenario: Any, conduct: Conduct) -> Options:
     # conducts round their share of the traitors up, so these short numbers are rounded down
     shares = [1000 * part // traitors / 1000 for part in range(1, traitors) if len(conduct.joined) > 1]
     has_tallies = takes_accusations(scenario)
+    has_quota = has_tallies and getattr(scenario.reputation, "quota", None) is not None
     return {
         (Breach, "p"): [part / _STEPS for part in range(1, _STEPS)],
         (Breach, "start"): range(2, periods + 1),
@@ -60,6 +64,11 @@ def market_options(scenario: Any, conduct: Conduct) -> Options:
         (Breach, "rename"): range(periods - 1) if scenario.remembers else [],
         (Breach, "lure"): [True],
         (Breach, "share"): shares,
+        (Breach, "careful"): [True] * has_tallies,
+        (Breach, "defenceless"): [True] * has_quota,
+        (Breach, "drain"): [True] * (has_quota and traitors > 1),
+        (Slander, "quiet"): [True] * has_tallies,
+        (Slander, "start"): range(2, periods + 1),
         (Slander, "patient"): [True] * has_tallies,
         (Slander, "share"): shares,
     }

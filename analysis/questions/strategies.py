@@ -182,7 +182,7 @@ def _candidates(
     if not scenario.traitors:
         raise InputError("traitors=0: nobody attacks; use traitors=1 or more")
     if given is None and takes_accusations(scenario):
-        valid |= _candidates(model, settings, [*accusing, "breach + slander"])[1]
+        valid |= _candidates(model, settings, [*accusing, "breach + slander", "slander + breach"])[1]
     return scenario, valid
 
 

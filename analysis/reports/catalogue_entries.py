@@ -173,9 +173,10 @@ def explain(kind: str, name: str) -> Iterator[str]:
             fields["factors"] = entry.factors | {
                 name: [*dict.fromkeys(map(str, lists[name]))] for name in lists
             }
-            fields["design"] = (
-                f"{max(map(len, lists.values()), default=1)} chosen combinations of these levels"
-            )
+            count = max(map(len, lists.values()), default=1)
+            fields["design"] = f"{count} chosen combinations of these levels"
+            if lists and lists.keys() <= small.keys():
+                fields["small"] = {"replicates": small["replicates"], "points": len(small[min(lists)])}
         for field, value in fields.items():
             first, *others = _written(value)
             yield f"{field:<11} {first}"

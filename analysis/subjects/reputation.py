@@ -10,7 +10,7 @@ from pandas import DataFrame, isna
 from ...agents.errors import InputError
 from ...agents.parameters import name_of
 from ...agents.reputation.rules import Reputation
-from ...experiments.frames.controls import differences
+from ...experiments.frames.controls import differences, honest_gains
 from ...models.declarations import Theory
 from ...models.market.valuations import Valuation
 from ..drawing.labels import plural
@@ -26,6 +26,7 @@ __all__ = [
     "rule_names",
     "settings_of",
     "table_of",
+    "with_profits",
     "with_rules",
     "worst",
 ]
@@ -55,6 +56,7 @@ def _rule_name(rule: Any, text: str, escrow: bool) -> str:
         name = f"Ban by {plural(rule.q, 'accuser')}{limit}"
         name += "" if rule.record else ", no record"
         name += "" if rule.forget is None else f", forgotten after {plural(rule.forget, 'period')}"
+        name += f", {rule.deposit_wording}" if rule.deposit else ""
     return f"{name}, with escrow" if escrow else name
 
 
@@ -99,11 +101,22 @@ def with_rules(runs: DataFrame) -> DataFrame:
     )
 
 
+def with_profits(runs: DataFrame) -> DataFrame:
+    """Return the runs with `rule`, `profit` and `peace`, which the measure `deterrence` explains, without controls."""
+    runs = described(runs)
+    runs = runs.assign(rule=rule_names(runs), profit=runs["traitor_gain"] - honest_gains(runs))
+    if "control" in runs.columns:
+        before = runs["honest_gain"] - differences(runs, ["honest_gain"])["honest_gain"]
+        runs = runs.assign(peace=before / runs["honest_due"])[runs["run"] != runs["control"]]
+    return runs
+
+
 def kept_gains(runs: DataFrame, by: Sequence[str], *counts: str) -> DataFrame:
-    """Return `gain`, the ratio of the means of `honest_gain` and `honest_due`, and the means of some counts."""
+    """Return `gain`, the ratio of the means of `honest_gain` and `honest_due`, some counts, and other gains."""
     part, whole = runs["honest_gain"].astype(float), runs["honest_due"].astype(float)
     gain = ratio_terms(part, whole.where(part.notna()), [runs[each] for each in by])
     means = {"gain": gain, **{each: runs[each].astype(float) for each in counts}}
+    means |= {name: runs[name].astype(float) for name in ("traitor_gain", "profit", "peace") if name in runs}
     return summarise(runs, by, means=means, ranges=dict.fromkeys(counts, (0, np.inf)))
 
 

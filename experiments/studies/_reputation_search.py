@@ -47,6 +47,9 @@ def attacks(market: str, rule: str, traitors: int) -> list[Attack]:
         slanders = ("slander", "slander(patient=true)")
         conducts += [f"{theft} + {slander}" for theft, slander in product(thefts, slanders)]
         conducts += () if name else slanders
+        conducts += [f"{_breach(starts[1], 'careful=true', name)} + slander(quiet=true)"]
+        drains = [_breach(f"start={periods * fifths // 5}", "drain=true", name) for fifths in (1, 2, 3)]
+        conducts += [f"slander + {drain}" for drain in drains if len(preys) > 1]
         # roles: only some traitors steal, or only some slander
         shares = [share for share in (0.25, 0.5, 0.75) if 1 <= share * traitors <= traitors - 1]
         for prey, share in product(preys, shares):

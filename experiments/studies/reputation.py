@@ -26,12 +26,12 @@ from ..study import Answer, Small, Study, cell
 __all__ = ["reputation"]
 
 
-def _market(sellers: int = 20, periods: int = 50) -> dict[str, Any]:
-    """Return a market with new values. The 20 buyers have the first nodes, so that a placement can choose a side."""
-    network = nx.complete_graph(20 + sellers)
+def _market(sellers: int = 20, periods: int = 50, buyers: int = 20) -> dict[str, Any]:
+    """Return a market with new values. The buyers have the first nodes, so that a placement can choose a side."""
+    network = nx.complete_graph(buyers + sellers)
     network.name = f"complete-{len(network)}"
-    nx.set_node_attributes(network, {node: "buyer" if node < 20 else "seller" for node in network}, "role")
-    valuation = f"uniform(buyers=20, sellers={sellers}, low=0.75, high=3.25, redraw=true)"
+    nx.set_node_attributes(network, dict(enumerate(["buyer"] * buyers + ["seller"] * sellers)), "role")
+    valuation = f"uniform(buyers={buyers}, sellers={sellers}, low=0.75, high=3.25, redraw=true)"
     return {"valuation": valuation, "network": network, "roles": "role", "periods": periods, **_COMMON}
 
 
@@ -42,6 +42,10 @@ def _ranked_market() -> dict[str, Any]:
     path = str(Path(__file__).with_name("_reputation_values.csv"))
     valuation = f"file(path={written(path)}, low=0.75, high=3.25)"
     return {**_market(), "valuation": valuation, "network": network, "roles": None}
+
+
+def _paired(points: list[dict[str, Any]]) -> dict[str, Any]:
+    return {name: [point[name] for point in points] for name in points[0]}
 
 
 _COMMON = {"institution": "call-auction(price_rule=pairs)", "trader": "truthful", "accidents": 0.01}
@@ -67,11 +71,9 @@ _CONTROL: dict[str, Any] = {"conduct": "honest", **_RULES["none"]}
 # market, rule, numbers of traitors, and the conduct and placement that `_reputation_search.py` found
 _FOUND = [
     ("usual", "quota", [0, 1], "breach(start=40, lure=true) + slander(patient=true)", "last"),
-    ("usual", "quota", [2], "breach(start=25, prey=true, lure=true) + slander(patient=true)", "random"),
-    ("usual", "quota", [3], "breach(prey=true, lure=true) + slander", "first"),
-    ("usual", "quota", [4], "breach(prey=true, lure=true) + slander(share=0.75)", "first"),
-    ("usual", "quota", [5], "breach(start=40, prey=true, lure=true) + slander", "first"),
-    ("usual", "quota", [6, 7, 8], "breach(start=25, prey=true, lure=true) + slander", "first"),
+    ("usual", "quota", [2], "slander + breach(start=20, lure=true, drain=true)", "first"),
+    ("usual", "quota", [3, 4, 5], "slander + breach(start=30, lure=true, drain=true)", "first"),
+    ("usual", "quota", [6, 7, 8], "slander + breach(start=10, lure=true, drain=true)", "first"),
     ("usual", "nine", [0, 1], "breach(start=25, lure=true)", "last"),
     ("usual", "nine", [2, 3, 4, 5, 6, 7], "breach(lure=true)", "last"),
     ("usual", "nine", [8], "breach", "last"),
@@ -90,7 +92,7 @@ _FOUND = [
     ("usual", "none", [0, 1, 2, 3, 4, 5, 6, 7, 8], "breach(lure=true)", "last"),
     ("usual", "escrow", [0, 1, 2], "breach(lure=true)", "random"),
     ("usual", "escrow", [3, 4, 5, 6, 7, 8], "breach(lure=true)", "first"),
-    ("fixed values", "quota", [4], "breach(lure=true) + slander(share=0.75)", "first(after=20)"),
+    ("fixed values", "quota", [4], "slander + breach(start=30, lure=true, drain=true)", "first(after=20)"),
     ("fixed values", "own", [4], "breach(lure=true)", "first"),
     ("fixed values", "escrow", [4], "breach(lure=true)", "first(after=20)"),
     ("one seller", "quota", [4], "breach(lure=true) + slander(share=0.75)", "first"),
@@ -102,27 +104,28 @@ _FOUND = [
     ("long", "quota", [0, 4], "breach(start=320, lure=true) + slander(patient=true)", "first"),
     ("long", "own", [0, 4], "breach(lure=true)", "last"),
     ("long", "escrow", [4], "breach(lure=true)", "first"),
-    ("long", "forgetful", [0, 4], "breach(lure=true) + slander", "first"),
+    ("long", "forgetful", [0, 4], "slander + breach(start=80, lure=true, drain=true)", "first"),
 ]
 _POINTS = [
     {**_MARKETS[market], **_RULES[rule], "traitors": traitors, "conduct": conduct, "placement": placement}
     for market, rule, counts, conduct, placement in _FOUND
     for traitors in counts
 ]
+_FEW = [row for row in _POINTS if row["network"] is _POINTS[0]["network"] and row["traitors"] in (4, 8)]
 
 reputation = Study(
     name="reputation",
     question="Does reputation keep a market working if traitors steal and slander?",
     model="market",
-    factors={name: [point[name] for point in _POINTS] for name in _POINTS[0]} | _COMMON,
+    factors=_paired(_POINTS) | _COMMON,
     design="paired",
     control=_CONTROL,
-    replicates=30,
+    replicates=10,
     seed=1,
     record=(),
     measures=("reputation", "reputation-limits"),
     figures=("reputation",),
-    small=Small(replicates=2),
+    small=Small(factors=_paired(_FEW) | _COMMON, replicates=2),
     answer=Answer(
         "Partly. Against 8 traitors, honest traders keep at most {escrow:.0%} of their gains with escrow, and "
         "{limited:.0%} with bans and limited accusations. The limit helps if the number of slanderers is unknown: "

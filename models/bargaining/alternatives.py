@@ -6,10 +6,11 @@ this is the k-th best gain among the latest offers in its other open sessions, a
 
 from bisect import bisect_left, insort
 from collections import Counter
-from collections.abc import Collection, Sequence
+from collections.abc import Mapping, Sequence
 from itertools import chain
 from typing import Literal
 
+from ...agents.conducts import Conduct
 from ...agents.conducts.inventing import Inventing
 from ..deals.deal import Deal, Ending
 from .session import Table
@@ -44,8 +45,8 @@ class Alternatives:
         The greatest number of deals of each party, by node.
     rival_offers
         What a party learns about the outside option of the other one.
-    liars, lies
-        The nodes that invent offers, and their conducts in the order in which they apply.
+    lies
+        For each traitor, its conducts in the order in which they apply.
     """
 
     def __init__(
@@ -53,11 +54,10 @@ class Alternatives:
         tables: Sequence[Table],
         capacities: Sequence[float],
         rival_offers: RivalOffers,
-        liars: Collection[int] = (),
-        lies: Sequence[Inventing] = (),
+        lies: Mapping[int, Sequence[Conduct]] | None = None,
     ) -> None:
         self._tables, self._free = tables, list(capacities)
-        self._rival_offers, self._liars, self._lies = rival_offers, frozenset(liars), lies
+        self._rival_offers, self._lies = rival_offers, lies or {}
         is_limited = binds([table.nodes for table in tables], capacities)
         self._sessions: list[list[int]] = [[] for _ in capacities]
         # The gains of the latest offers to each party in its open sessions. They are sorted, so that the time for an
@@ -76,7 +76,7 @@ class Alternatives:
         table = self._tables[index]
         (first, second), (one, other) = table.nodes, self._latest[index]
         own = told = self._outside(first, one), self._outside(second, other)
-        if first in self._liars or second in self._liars:
+        if first in self._lies or second in self._lies:
             told = self._told(table, 0, own[0]), self._told(table, 1, own[1])
         if self._rival_offers == "signed":
             table.consider(own, own)
@@ -93,9 +93,9 @@ class Alternatives:
         return offers[place - 1] if here >= offers[place] else offers[place]
 
     def _told(self, table: Table, seat: int, option: float) -> float:
-        if table.nodes[seat] in self._liars:
-            profile = table.profiles[seat]
-            for lie in self._lies:
+        profile = table.profiles[seat]
+        for lie in self._lies.get(table.nodes[seat], ()):
+            if isinstance(lie, Inventing):
                 option = lie.tells(option, profile.best - profile.reservation)
         return option
 

@@ -170,7 +170,7 @@ class Rounds:
             for node in liars:
                 agent = stage.liars.get(node) if stage else None
                 keeps = agent is None or call(agent, "honours", _own_deal(table, node), otherwise=True)
-                if not (self._model.scenario.conduct.honours(luck.random(1))[0] and keeps):
+                if not (self._model.conduct.of(node, None).honours(luck.random(1))[0] and keeps):
                     broken_by.append(node)
                     self._model.catch(node, Catch.SETTLEMENT)
                     # the decisions about a deal that is already broken take no numbers from later sessions
@@ -198,7 +198,8 @@ class Rounds:
     def _was_silent(self, table: Table, seat: int) -> bool:
         """Return whether a traitor left without any offer, or never voted on the texts of a mediator."""
         if isinstance(self._procedure, SingleText):
-            return any(isinstance(single, Silent) for single in self._model.scenario.conduct.singles)
+            conduct = self._model.conduct.of(table.nodes[seat], None)
+            return any(isinstance(single, Silent) for single in conduct.singles)
         return not table.mine[seat] and any(
             move.party == seat and move.kind == "leave" for move in table.transcript
         )

@@ -1,5 +1,6 @@
 """The parameters of the model `Negotiation`, and its warnings. `checks.py` checks that they fit together."""
 
+from collections.abc import Sequence
 from math import inf
 from typing import Annotated, Any, ClassVar, Literal, Self
 
@@ -121,6 +122,10 @@ class NegotiationScenario(DealingScenario):
     def _plain(self, value: Any, usual: Any) -> Any:
         return serialised(value, usual)
 
+    def _cast(self) -> tuple[Network, Sequence[str]]:
+        seating = Seating(self)
+        return seating.network, seating.node_roles
+
     def capacities(self, network: Network) -> list[float]:
         """Return the greatest number of deals of each party of a named network; infinite without a limit."""
         given: Any = self.capacity
@@ -144,8 +149,7 @@ class NegotiationScenario(DealingScenario):
     @model_validator(mode="after")
     def _lies_about_deals(self) -> Self:
         conduct = self.conduct
-        differ = isinstance(conduct, PerParty) and len({*conduct.by_node} - {None}) > 1
-        for each in conduct.singles if self.inventions and not differ else (conduct,):
+        for each in conduct.singles if self.inventions else (conduct,):
             if self.traitors and not isinstance(each, Inventing):
                 each.check_dealing()
         return self

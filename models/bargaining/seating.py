@@ -103,6 +103,13 @@ class Seating:
         return domain.party_names if self.roles is None else names_of(self._scenario.roles, domain)
 
     @property
+    def node_roles(self) -> list[str]:
+        """The name of the role of each node; empty if the nodes have no named roles."""
+        has_seats = self.network.n == 2 and self._scenario.capacity is None  # a capacity draws the seats
+        names = self.role_names or self._domain.role_names
+        return [names[role] for role in self.roles or range(2 * has_seats)] if names else []
+
+    @property
     def _has_own_limits(self) -> bool:
         """Whether each node has its own value or cost in the domain `trade`."""
         domain = self._domain

@@ -9,6 +9,7 @@ import numpy as np
 from ...agents.bargaining.profile import Profile
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.tactics.negmas import Negmas
+from ...agents.conducts import Conduct
 from ..seeds import Purpose, Seed
 from .bargain import Bargain
 from .liars import lies
@@ -25,7 +26,8 @@ def opened(
     tactics: Sequence[Sequence[Tactic]],
     traitors: Collection[int],
     luck: Callable[[], float],
-    seed: Seed | None = None,
+    seed: Seed | None,
+    conduct: Conduct,
 ) -> tuple[Table, ...]:
     """Open all sessions of a negotiation.
 
@@ -41,12 +43,16 @@ def opened(
         Function that returns a new uniform random number in [0, 1).
     seed
         The seed that breaks ties between outcomes. Without it, their order does.
+    conduct
+        The conduct in the order of the run's nodes.
     """
     for guest in {each for using in tactics for each in using if isinstance(each, Negmas)}:
         guest.negotiator()  # a guest that cannot be loaded stops the run here
     claimed: Sequence[Sequence[Profile]] = [bargain.profiles for bargain in bargains]
-    if traitors:
-        tactics, claimed = lies(scenario.conduct, traitors, seats, tactics, claimed, scenario.domain)
+    conducts = {node: conduct.of(node, None) for node in sorted(traitors)}
+    for own in {id(own): own for own in conducts.values()}.values():
+        gang = {node for node in traitors if conducts[node] is own}
+        tactics, claimed = lies(own, gang, seats, tactics, claimed, scenario.domain)
     if seed is not None:
         claimed = with_lots(claimed, seats, seed)
     return tuple(

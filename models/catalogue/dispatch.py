@@ -26,6 +26,7 @@ from numpy.typing import NDArray
 from scipy.sparse import csr_array
 
 from ...agents.conducts import Claims
+from ...agents.conducts._several import claims_of, honoured_by
 from ...agents.opinions.rules import Rule
 from ..agreement import AnyScenario
 from ..deals.base import DealingModel
@@ -186,9 +187,7 @@ class Dispatch(DealingModel):
         """Use the network of a situation."""
         scenario: DispatchScenario = self.scenario
         self.network = network
-        self._quotes = Quotes(
-            network, self.liars, scenario.conduct, self.course[0].units.believed, self._luck
-        )
+        self._quotes = Quotes(network, self.liars, self.conduct, self.course[0].units.believed, self._luck)
         self._matrix: csr_array = scenario.weights.matrix(network)
         weights = csr_array(self._matrix[np.arange(network.n), self._quotes.neighbours]).toarray()
         self._heeded = np.where(self._quotes.silent, 0.0, weights)
@@ -283,7 +282,7 @@ class Dispatch(DealingModel):
     def _sign(self) -> None:
         """Sign the schedule, and catch the traitors that do not deliver, contradict themselves or stay silent."""
         signed = self.powers[-1]
-        broken = self.liars[~self.scenario.conduct.honours(self._fate)]
+        broken = self.liars[~honoured_by(self.conduct, self.liars, self._fate)]
         self._kept[broken] = False
         ending = Ending.BREACHED if len(broken) else Ending.AGREED
         self.deals.append(Deal(tuple(range(self.units.n)), tuple(signed.tolist()), self.clock, ending))
@@ -301,7 +300,7 @@ class Dispatch(DealingModel):
         truth = units.marginal(np.array([units.low, units.high])).T[self.liars]
         low, high = (np.full(truth.size, end) for end in units.believed)
         asked = Claims(truth.ravel(), np.zeros(truth.size, dtype=np.bool_), low, high)
-        claimed = self.scenario.conduct.claim(asked).reshape(truth.shape)
+        claimed = claims_of(self.conduct, self.liars.repeat(2), asked).reshape(truth.shape)
         return dict(zip(self.liars.tolist(), claimed.tolist(), strict=True))
 
     def _as_claimed(self, units: Units) -> Units:
@@ -396,7 +395,7 @@ class Dispatch(DealingModel):
             start = stop
         return {
             "step": np.arange(self.clock + 1),
-            "disagreement": np.ptp(prices[:, self.honest], axis=1),
+            "disagreement": np.ptp(prices[:, self.compared], axis=1),
             "price": np.median(prices, axis=1),
             "mismatch": powers.sum(axis=1) - demand,
             "cost": np.concatenate(costs),

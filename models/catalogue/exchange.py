@@ -165,7 +165,7 @@ class Exchange(DealingModel):
         self.units += self.credit
         self.exponents = self.rule.exponents(n, initial)
         self._first_holdings = self.holdings
-        self.terms = Terms(self.rule, scenario.conduct, self.liars, self.pairs, self.units, self.exponents)
+        self.terms = Terms(self.rule, self.conduct, self.liars, self.pairs, self.units, self.exponents)
         self.population = Population(self.units, self.terms)
         self.audit = Audit(self.terms, scenario.tolerance, self.units)
         self._lots, self._luck, self._draws = (

@@ -122,8 +122,8 @@ class Market(DealingModel[MarketScenario]):
         else:
             network = build_undirected(scenario.topology, self.seed.stream(Purpose.NETWORK))
             network, self.seats = seated(network, self.schedules, scenario, initial)
-        self.place(network)
         self._traders = np.argsort(self.seats)  # the trader at each node
+        self.place(network, self.schedules.sides(self._traders))
         buys = self._traders < self.schedules.buyers
         names = network.node_labels if scenario.disturbed else ()
         own = scenario.own_strategies(names)
@@ -146,7 +146,7 @@ class Market(DealingModel[MarketScenario]):
             prices=(self.schedules.low, self.schedules.high, scenario.tick),
             traders=self._playing,
             traitors=self.liars,
-            conduct=scenario.conduct,
+            conduct=self.conduct,
             shouts=scenario.shouts,
             seed=self.seed,
             catch=self.catch,
@@ -171,11 +171,12 @@ class Market(DealingModel[MarketScenario]):
             self.community = Community(
                 self.session,
                 rule=scenario.reputation,
-                conduct=scenario.conduct,
+                conduct=self.conduct,
                 liars=self.liars.tolist(),
                 periods=scenario.held_periods,
                 rng=rng,
                 secret=rng.bytes(16),
+                gang=scenario.gang,
             )
         self.deals = self.session.deals
         changes = self.schedules.changes

@@ -22,6 +22,7 @@ from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
 from ...agents.conducts import Claims, Conduct
+from ...agents.conducts._several import claims_of, honoured_by
 from ...agents.conducts.stubborn import Stubborn
 from ...agents.errors import InputError
 from ...agents.party import Negotiator
@@ -176,7 +177,8 @@ class Matching(DealingModel):
         self.claimed = self.links.but(brought + brought[self.links.reverse])
         self.play = scenario.matching.begin(self.claimed, self.seed.stream(Purpose.SCHEDULE))
         self._opening: Values | None = None
-        self._lies = Lies(self.network, self.liars, scenario.conduct, self._luck)
+        self._lies = Lies(self.network, self.liars, self.conduct, self._luck)
+        self._quoting = self._lying[np.isin(self.links.sources[self._lying], self._lies.speakers)]
         self._steps = [(nan, 0)]
         self._snapshots = [self._snapshot()] if self.record & {Detail.PARTIES, Detail.TRAJECTORIES} else []
         self.running = not self.play.over
@@ -193,7 +195,7 @@ class Matching(DealingModel):
                 np.full(len(truth), self.links.top),
             )
             brought = brought.copy()
-            brought[self._lying] = self.scenario.conduct.claim(claims)
+            brought[self._lying] = claims_of(self.conduct, self.links.sources[self._lying], claims)
         return brought
 
     def advance(self) -> None:
@@ -215,9 +217,9 @@ class Matching(DealingModel):
         In a statement, a party tells a neighbour how much it could get without this neighbour. The array `own` has the
         statements that the parties would make if they were honest.
         """
-        lying, links = self._lying, self.links
         if not len(self._lies.speakers):
             return own
+        lying, links = self._quoting, self.links
         if self._opening is None:
             self._opening = own[lying].copy()
         quotes = self._lies.tell(
@@ -226,7 +228,7 @@ class Matching(DealingModel):
             opening=self._opening,
             listener=own[links.reverse[lying]],
             believed=(0.0, self.claimed.worths[lying]),
-            honest=np.delete(own, lying),
+            honest=np.delete(own, self._lying),
             seen=_ROUNDING * links.top,
         )
         if self.scenario.matching.same_to_all:
@@ -249,7 +251,7 @@ class Matching(DealingModel):
         kept = np.ones(len(ends), dtype=bool)
         lies = np.isin(ends, self.liars)
         if lies.any():
-            broken = lies & ~self.scenario.conduct.honours(self._luck.random(ends.shape))
+            broken = lies & ~honoured_by(self.conduct, ends, self._luck.random(ends.shape))
             kept = ~broken.any(axis=1)
             for node in np.unique(ends[broken & ~lies[:, ::-1]]).tolist():
                 self.catch(node, Catch.SETTLEMENT)

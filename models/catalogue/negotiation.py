@@ -92,7 +92,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
         scenario = self.scenario
         seating = self.seating = Seating(scenario, self.seed)
         seating.check_tactics()
-        self.place(seating.network)
+        self.place(seating.network, seating.node_roles)
         self.deals = []
         seats, self.bargains = seating.seats, seating.bargains
         capacities = scenario.capacities(self.network)
@@ -103,16 +103,16 @@ class Negotiation(DealingModel[NegotiationScenario]):
             seats = [nodes[::-1] if head else nodes for nodes, head in zip(seats, heads, strict=True)]
         self._tactics = seating.tactics(seats)
         liars = set(self.liars.tolist())
+        luck = Luck(self.seed).draw
         self.tables = opened(
-            scenario, seats, self.bargains, self._tactics, liars, Luck(self.seed).draw, self.seed
+            scenario, seats, self.bargains, self._tactics, liars, luck, self.seed, self.conduct
         )
         if scenario.agent_classes:
             self._seat_agents()
         alternatives = None
         if self._capacities or scenario.inventions:
-            alternatives = Alternatives(
-                self.tables, capacities, scenario.rival_offers, liars, scenario.inventions
-            )
+            lies = {node: self.conduct.of(node, None).singles for node in liars}
+            alternatives = Alternatives(self.tables, capacities, scenario.rival_offers, lies)
         self._rounds = Rounds(self, self.tables, alternatives, order)
         self._awaited: Collection[int] = ()
 

@@ -25,6 +25,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts import Claims
+from ...agents.conducts._several import claims_of, honoured_by
 from ...agents.opinions.rules import Rule
 from ...agents.party import Buyer, Seller
 from ...agents.settlement.evidence import Evidence
@@ -215,7 +216,7 @@ class Settlement(DealingModel):
         self.schedules: Schedules = build(scenario.valuation, initial)
         self.equilibrium = equilibrium(self.schedules)
         network, traders = scenario.seat(self.schedules, self.seed.stream(Purpose.NETWORK), initial)
-        self.place(network)
+        self.place(network, self.schedules.sides(traders))
         self.deals = []
         worths = (*self.schedules.values, *self.schedules.costs)
         buys = traders < self.schedules.buyers
@@ -227,7 +228,7 @@ class Settlement(DealingModel):
         }
         self._luck = self.seed.stream(Purpose.CONDUCT)
         ends = self.schedules.low, self.schedules.high
-        forwarding = Forwarding(network, self.liars, scenario.conduct, ends, self._luck, scenario.proofs)
+        forwarding = Forwarding(network, self.liars, self.conduct, ends, self._luck, scenario.proofs)
         self._rule: Rule = scenario.rule.facing(tolerated(network.n))
         self.search = PriceSearch(
             buys,
@@ -295,7 +296,7 @@ class Settlement(DealingModel):
             truth = owned[liars].astype(float)
             # a trader can leave units out of its bids, and needs no claim for it
             claims = Claims(truth, np.zeros(len(liars), dtype=np.bool_), truth, 2 * truth)
-            claimed[liars] = np.ceil(np.maximum(self.scenario.conduct.claim(claims), truth))
+            claimed[liars] = np.ceil(np.maximum(claims_of(self.conduct, liars, claims), truth))
         false = np.flatnonzero(claimed > owned).tolist()
         if self.scenario.proofs:
             proven = self.book.proven(claimed, self.network.degrees)
@@ -321,7 +322,7 @@ class Settlement(DealingModel):
             owners = np.repeat(liars, [len(offered[node]) for node in liars])
             low, high = (np.full(len(truth), end) for end in (self.schedules.low, self.schedules.high))
             claims = Claims(truth, self.endowments.buys[owners], low, high)
-            claimed = np.clip(self.scenario.conduct.claim(claims), low, high)
+            claimed = np.clip(claims_of(self.conduct, owners, claims), low, high)
             for node in liars:
                 bids[node] = tuple(claimed[owners == node].tolist())
         return bids
@@ -332,7 +333,8 @@ class Settlement(DealingModel):
         worths = [[each / tick for each in units] for units in offered]
         prices, error = (self.search.prices / tick).tolist(), self._tolerance / tick
         agreed = strike(self._sellers, worths, prices, self.clearing.apart, error)
-        honours = self.scenario.conduct.honours(self._luck.random((len(agreed), 2))).tolist()
+        ends = np.array([(deal.buyer, deal.seller) for deal in agreed], dtype=np.intp).reshape(-1, 2)
+        honours = honoured_by(self.conduct, ends, self._luck.random(ends.shape)).tolist()
         kept, broken = dict[int, Agreed](), list[Broken]()  # the keys are indices of `self.deals`
         liars = set(self.liars.tolist())
         for deal, honoured in zip(agreed, honours, strict=True):
@@ -452,7 +454,7 @@ class Settlement(DealingModel):
             "price": price,
             "equilibrium_price": self.equilibrium.price,
             "price_bias": price - float(np.clip(price, self.equilibrium.low, self.equilibrium.high)),
-            "price_range": float(np.ptp(self._prices[-1][self.honest])),
+            "price_range": float(np.ptp(self._prices[-1][self.compared])),
             "imbalance": max(self._imbalances, default=0),
             "imbalance_bound": None if self._unbounded else self._lying_units,
             "trades": clearing.trades,
@@ -477,7 +479,7 @@ class Settlement(DealingModel):
         surplus = np.sum(self._gained, axis=1)
         return {
             "step": np.arange(self.clock + 1),
-            "disagreement": np.ptp(prices[:, self.honest], axis=1),
+            "disagreement": np.ptp(prices[:, self.compared], axis=1),
             "price": np.median(prices, axis=1),
             "efficiency": np.array([nan, *(surplus[1:] / greatest if greatest else surplus[1:] * nan)]),
             "stolen": np.array([0, *self.clearing.stolen]),

@@ -7,7 +7,7 @@ reports how traitors were caught.
 """
 
 from abc import abstractmethod
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Sequence
 from math import inf
 from typing import Annotated, Any, ClassVar, Self
 
@@ -17,6 +17,8 @@ from pydantic import Field, model_validator
 from typing_extensions import TypeVar
 
 from ...agents.conducts import Conduct, conducts
+from ...agents.conducts._several import Several
+from ...agents.conducts.named import Named
 from ...agents.conducts.ring import Ring
 from ...agents.errors import InputError
 from ...agents.parameters import has_own_code, is_of_accord
@@ -129,6 +131,8 @@ class DealingModel(AgreementModel[_Scenario]):
         The network of the parties. Neighbours can make deals.
     traitors : (k,) array
         The traitors' nodes, ascending.
+    conduct : Conduct
+        The conduct of the scenario. If it differs between parties, it has the order of this run's nodes.
     deals : list of Deal
         The signed deals in order of time, including deals that a party broke. `Exchange` keeps only the deals of the
         latest step, and `Negotiation` also lists sessions that ended without a deal.
@@ -202,8 +206,8 @@ class DealingModel(AgreementModel[_Scenario]):
 
     # Common parts -------------------------------------------------------------------------------
 
-    def place(self, network: Network) -> None:
-        """Store the network and place the traitors on it.
+    def place(self, network: Network, roles: Sequence[str] = ()) -> None:
+        """Store the network and place the traitors on it. `roles` has the role of each node, if any.
 
         If the placement returns several sets of nodes, the model uses the set that minimises the total gain of the
         honest parties.
@@ -216,10 +220,15 @@ class DealingModel(AgreementModel[_Scenario]):
         self.network = network
         self.caught: dict[int, Catch] = {}
         self.scenario.check_seats(network)
+        self.conduct: Conduct = self.scenario.conduct
+        if isinstance(self.conduct, Several):
+            self.conduct = self.conduct.seated(network.node_labels, roles)
         self.traitors = self._placed() if self.scenario.traitors else np.empty(0, dtype=np.intp)
 
     def _placed(self) -> NDArray[np.intp]:
         """Return the traitors' nodes."""
+        if isinstance(self.conduct, Named):  # the nodes of a role can differ between runs
+            return np.flatnonzero([own is not None for own in self.conduct.by_node])[: self.scenario.traitors]
         luck = self.seed.stream(Purpose.PLACEMENT)
         candidates = self.scenario.placement.candidates(self.network, self.scenario.traitors, luck)
         chosen = candidates[0] if len(candidates) == 1 else min(candidates, key=self._left_to_honest)
@@ -240,6 +249,11 @@ class DealingModel(AgreementModel[_Scenario]):
     def honest(self) -> NDArray[np.intp]:
         """The nodes of the honest parties, ascending."""
         return np.delete(np.arange(self.network.n), self.traitors)
+
+    @property
+    def compared(self) -> NDArray[np.intp]:
+        """The nodes whose disagreement is reported: the honest parties, or all parties if none is honest."""
+        return self.honest if len(self.honest) else self.traitors
 
     @property
     def breached(self) -> int:

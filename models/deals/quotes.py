@@ -8,6 +8,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts import Conduct, View
+from ...agents.conducts._several import quoters, quotes_of
 from ..networks.network import Network
 
 __all__ = ["Lies", "Quotes", "mean_quoted", "quoted"]
@@ -50,6 +51,7 @@ def quoted(
     luck: np.random.Generator,
     step: int,
     *,
+    speakers: Nodes,
     own: Values,
     opening: Values,
     listener: Values,
@@ -72,7 +74,7 @@ def quoted(
         _believed=believed,
         _honest=honest,
     )
-    return conduct.quote(view)
+    return quotes_of(conduct, speakers, view)
 
 
 def mean_quoted(own: Values, speakers: Nodes, quotes: Values) -> Values:
@@ -119,7 +121,7 @@ class Lies:
         self, network: Network, traitors: Nodes, conduct: Conduct, luck: np.random.Generator
     ) -> None:
         self._network, self._conduct, self._luck = network, conduct, luck
-        lying = np.flatnonzero(np.isin(network.rows, traitors) & conduct.quotes)
+        lying = np.flatnonzero(np.isin(network.rows, quoters(conduct, traitors)))
         self.speakers: Nodes = network.rows[lying].astype(np.intp)
         self.listeners: Nodes = network.indices[lying].astype(np.intp)
         rank = lying - network.indptr[self.speakers]
@@ -181,6 +183,7 @@ class Lies:
             self._conduct,
             self._luck,
             step,
+            speakers=self.speakers,
             own=own,
             opening=opening,
             listener=listener,
@@ -204,6 +207,7 @@ class Lies:
             self._conduct,
             self._luck,
             column,
+            speakers=self.speakers,
             own=unknown,
             opening=np.broadcast_to(opening, shape),
             listener=unknown,
@@ -286,7 +290,7 @@ class Quotes:
         )
         self.lies, self._believed = Lies(network, traitors, conduct, luck), believed
         self._honest = np.setdiff1d(np.arange(n), traitors)
-        slots, listeners = np.nonzero(np.isin(self.neighbours, traitors) & ~self.silent & conduct.quotes)
+        slots, listeners = np.nonzero(np.isin(self.neighbours, self.lies.speakers) & ~self.silent)
         order = np.lexsort((listeners, self.neighbours[slots, listeners]))  # the same order as in `lies`
         self._places = slots[order], listeners[order]
         self._is_padded = bool(self.silent.any())

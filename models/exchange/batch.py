@@ -11,6 +11,7 @@ from typing import Any, Protocol
 import numpy as np
 from numpy.typing import NDArray
 
+from ...agents.conducts._several import Several
 from ...agents.exchange.exchanges import ExchangeRule, Values
 from ..deals.inequality import gini
 from ..records import Detail
@@ -50,7 +51,7 @@ def fits(scenario: Any, record: Collection[str]) -> bool:
     return (
         not rule.priced
         and type(rule).wealth is ExchangeRule.wealth
-        and not (scenario.traitors and scenario.conduct.quotes)
+        and not (scenario.traitors and (scenario.conduct.quotes or isinstance(scenario.conduct, Several)))
         and Detail.TRAJECTORIES not in record
         and Detail.DEALS not in record
     )

@@ -17,6 +17,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts import Claims, Conduct, View
+from ...agents.conducts._several import claims_of, honoured_by, quoters, quotes_of
 from ...agents.exchange.edgeworth import walras_price
 from ...agents.exchange.exchanges import ExchangeRule, Held, TradingPairs, Units, Values
 from .pairs import Nodes, Pairs
@@ -152,6 +153,7 @@ class Terms:
         self.honest: Any = ~self.lies if 0 < len(traitors) < len(exponents) else slice(None)
         self.any_lie = bool(len(traitors))
         self._quotes = self.any_lie and conduct.quotes
+        self._quoting = np.isin(np.arange(len(exponents)), quoters(conduct, traitors))
         self._true_odds = exponents / (1 - exponents)
         self.odds, rates = self._true_odds, self.rates(units)
         self._hull = self.honest_rates(units)[:2]
@@ -159,7 +161,7 @@ class Terms:
             truth = rates[traitors]
             price = walras_price(units.T.astype(np.float64), exponents)
             low, high = (np.full(len(truth), end) for end in (rates.min(), rates.max()))
-            claimed = conduct.claim(Claims(truth, truth > price, low, high))
+            claimed = claims_of(conduct, traitors, Claims(truth, truth > price, low, high))
             self.odds = self.odds.copy()
             self.odds[traitors] *= claimed / truth
         self._opening = rates * self.odds / self._true_odds
@@ -219,7 +221,7 @@ class Terms:
                 moved[:, at[~better]] = 0
             for side, given in enumerate((moved, -moved)):
                 delivers = lies[side] & (given > 0).any(axis=0)
-                breaks[side] = delivers & ~self.conduct.honours(step.draws[side][wave])
+                breaks[side] = delivers & ~honoured_by(self.conduct, ends[side], step.draws[side][wave])
         return Outcome(ends, held, price, moved, breaks)
 
     def _insisted(
@@ -234,7 +236,7 @@ class Terms:
         """Return the price of each encounter if traitors insist on their own quotes; NaN if a party stays silent."""
         ends = step.first[wave], step.second[wave]
         asked = price.copy(), price.copy()
-        lies = self.lies[ends[0]], self.lies[ends[1]]
+        lies = self._quoting[ends[0]], self._quoting[ends[1]]
         for side, other in ((0, 1), (1, 0)):
             at = np.flatnonzero(lies[side])
             if not len(at):
@@ -256,7 +258,7 @@ class Terms:
                 turn=self.pairs.turn(speaker, listener),
                 luck=step.draws[2 + side][wave][at],
             )
-            asked[side][at] = self.conduct.quote(view)
+            asked[side][at] = quotes_of(self.conduct, speaker, view)
         for each in asked:
             if self.rule.priced:  # An impossible price prevents a deal, but it is not silence.
                 each[(each <= 0) | np.isinf(each)] = 0.0

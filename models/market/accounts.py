@@ -46,12 +46,15 @@ class Accounts:
         The money that the state has received, in ticks.
     payments : list of Payment
         The money that buyers paid without getting a unit.
+    fines : list of n
+        For each trader, the deposits lost minus those received, in ticks. The operator of the market has their sum.
     """
 
     def __init__(self, n: int, tick: float, tax: int = 0) -> None:
         self.money, self.goods, self.gains = [0] * n, [0] * n, np.zeros(n)
         self.tax, self.taxes = tax, 0
         self.payments: list[Payment] = []
+        self.fines = [0] * n
         self._tick, self._digits = tick, digits(tick)
         self.open()
 
@@ -88,6 +91,14 @@ class Accounts:
         for node, sign in ((buyer, -1), (seller, 1)):
             self.money[node] += sign * ticks
             self._gain(node, sign * self.amount(ticks))
+
+    def fine(self, trader: int, receiver: int | None, ticks: int) -> None:
+        """Move a trader's deposit to another trader, or to the operator of the market if `receiver` is None."""
+        for node, lost in ((trader, ticks), (receiver, -ticks)):
+            if node is not None:
+                self.fines[node] += lost
+                self.money[node] -= lost
+                self._gain(node, -self.amount(lost))
 
     def deliver(self, buyer: int, seller: int, value: float, cost: float) -> None:
         """Move a unit to a buyer who does not pay. There is no tax, because the seller receives no money."""

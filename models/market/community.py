@@ -1,7 +1,8 @@
 """The community of a market: it decides before each period who deals with whom, and collects accusations after it.
 
-Honest traders follow the rule of reputation. Traitors know each other, and never accuse each other unless their conduct
-does so. The conduct also chooses their partners, their breaches, their accusations and their names.
+Honest traders follow the rule of reputation. In a gang, traitors never accuse each other unless their conduct does so.
+Otherwise, they treat each other like honest traders. The conduct chooses their partners, their breaches, their
+accusations and their names.
 """
 
 from collections import defaultdict
@@ -16,6 +17,7 @@ from ...agents.errors import InputError
 from ...agents.parameters import is_of_accord
 from ...agents.reputation.outlook import Outlook, Plan
 from ...agents.reputation.rules import Reputation
+from ...agents.reputation.rules.accusers import Accusers
 from ...agents.reputation.tally import Accusation, Dealt
 from .acting import ActingSession
 from .bans import Ban, Refusals
@@ -49,6 +51,8 @@ class Community:
         The number of periods.
     rng, secret
         The random numbers of the traitors' plans, and the secret of the signatures.
+    gang
+        Whether the liars spare each other.
 
     Attributes
     ----------
@@ -68,6 +72,7 @@ class Community:
         periods: int,
         rng: np.random.Generator,
         secret: bytes,
+        gang: bool = True,
     ) -> None:
         n = len(session.buys)
         self.rule = rule.model_copy(deep=True)
@@ -83,7 +88,10 @@ class Community:
         self._shunned: set[int] = set()  # the names to which such a ban applies now
         self._session, self._conduct, self._periods, self._rng = session, conduct, periods, rng
         self._liars, self._is_liar = tuple(liars), frozenset(liars)
-        self._honest_partners = [] if session.public else [self._honest(each) for each in session.opposite]
+        self._gang = self._is_liar if gang else frozenset[int]()
+        opposite = () if session.public else session.opposite
+        self._honest_partners = [[*filterfalse(self._gang.__contains__, nodes)] for nodes in opposite]
+        self._deposit, self._forfeit = (rule.deposit, rule.forfeit) if isinstance(rule, Accusers) else (0, "")
         self._failed: set[tuple[int, int]] = (
             set()
         )  # the names of each victim and of the partner that failed it
@@ -127,6 +135,8 @@ class Community:
             self._find_bans(self._refusals, refused)
         if leaving := {node: plan.away for node, plan in plans.items() if plan.away is not None}:
             for node, away in leaving.items():
+                if self._forfeit != "ban" or node not in absent:  # a ban has already taken the deposit
+                    self._fine(node)
                 self.names[node], self._returns[node] = len(self.nodes), session.period + away
                 self.nodes.append(node)
             absent, refused, plans = self._planned()
@@ -188,6 +198,9 @@ class Community:
             if not session.public:
                 near = () if node in absent else self._honest_partners[node]
                 willing = [each for each in near if name not in refused[each] and each not in absent]
+                if not self._gang:  # a stranger remembers the traitors who have robbed it
+                    known = {self.nodes[other] for other in refused[node]} & self._is_liar
+                    willing = [partner for partner in willing if partner not in known]
             self._outlooks[node] = outlook = Outlook(
                 period=session.period,
                 periods=self._periods,
@@ -202,11 +215,11 @@ class Community:
                 rng=self._rng,
             )
             if self._returns.get(node, 0) <= session.period:
-                plans[node] = self._conduct.plan(outlook, Plan())
+                plans[node] = self._conduct.of(node, None).plan(outlook, Plan())
         return absent, refused, plans
 
     def _keeps(self, node: int, partner: int, price: float, luck: float) -> bool:
-        return self._conduct.keeps(self._outlooks[node], partner, price, luck)
+        return self._conduct.of(node, None).keeps(self._outlooks[node], partner, price, luck)
 
     # After a period -----------------------------------------------------------------------------
 
@@ -219,7 +232,14 @@ class Community:
                 if self._returns.get(node, 0) <= session.period:
                     self._accuse(node, failed[node])
         bans = {(listener, self.nodes[name]) for listener, name in self.rule.close(session.period) or ()}
+        for _, node in bans if self._forfeit == "ban" else ():
+            self._fine(node)
         self._mark(session.period, bans)
+
+    def _fine(self, node: int, receiver: int | None = None) -> None:
+        """Take a deposit from a trader, for another trader or for the operator of the market."""
+        if self._deposit:
+            self._session.accounts.fine(node, receiver, round(self._deposit / self._session.tick))
 
     def _mark(self, period: int, bans: set[tuple[int | None, int]]) -> None:
         """Mark the last counted accusation of the latest period for each pair of a listener and a banned node."""
@@ -246,9 +266,9 @@ class Community:
                 if partner in broken_by:
                     self._failed.add((names[node], names[partner]))
                     self._broke.add(names[partner])
-                    if not (node in liars and partner in liars) and partner not in failed[node]:
+                    if not self._gang.issuperset((node, partner)) and partner not in failed[node]:
                         failed[node].append(partner)
-                if node in liars and partner not in liars:
+                if node in liars and partner not in self._gang:
                     self._outlooks[node].dealt.append(partner)
         return failed
 
@@ -256,7 +276,8 @@ class Community:
         """Let a trader tell its accusations to everybody, or to each of its neighbours."""
         session, names, outlook = self._session, self.names, self._outlooks.get(node)
         for listener in [None] if self.rule.is_public else session.network.neighbours(node).tolist():
-            for accused in true if outlook is None else self._conduct.accuses(outlook, true, listener):
+            told = true if outlook is None else self._conduct.of(node, None).accuses(outlook, true, listener)
+            for accused in told:
                 if not 0 <= accused < len(names):
                     raise InputError(
                         f"conduct={self._conduct} accused {accused}; accuse nodes from 0 to {len(names) - 1}"
@@ -265,6 +286,8 @@ class Community:
                 if self._refusals is not None:
                     self._refusals.accuse(*pair)
                 counted = bool(self.rule.take(Accusation(session.period, *pair, listener)))
+                if counted and self._forfeit != "ban":
+                    self._fine(accused, node if self._forfeit == "accuser" else None)
                 self.accusations.append(
                     Complaint(session.period, node, int(accused), listener, pair in self._failed, counted)
                 )

@@ -116,7 +116,7 @@ class Floor:
 
     def lies(self, node: int) -> bool:
         """Return whether a trader may quote false prices."""
-        return node in self._traitors and self._conduct.quotes
+        return node in self._traitors and self._conduct.of(node, None).quotes
 
     @property
     def is_whispered(self) -> bool:
@@ -160,6 +160,7 @@ class Floor:
         if not count:
             return []
         limits = self.limits[self._honest & ~np.isnan(self.limits)] * self.tick
+        conduct = self._conduct.of(node, None)
         low, high = self._believed
         opening = self._first.setdefault(node, price)
         heard = np.nan_to_num(self.limits[listeners] * self.tick, nan=low)
@@ -174,9 +175,9 @@ class Floor:
             honest_high=np.full(count, limits.max(initial=low)),
             honest_mean=np.full(count, limits.mean() if len(limits) else (low + high) / 2),
             turn=np.linspace(0, 1, count) if count > 1 else np.zeros(1),
-            luck=self._lies.random(count) if self._conduct.needs_luck else np.zeros(count),
+            luck=self._lies.random(count) if conduct.needs_luck else np.zeros(count),
         )
-        quoted = np.round(np.clip(self._conduct.quote(view), low, high) / self.tick)
+        quoted = np.round(np.clip(conduct.quote(view), low, high) / self.tick)
         quoted = np.clip(quoted, self.low if self.buys[node] else self.reserve, self.high)
         if np.isnan(quoted).all():
             self._catch(node, Catch.SILENCE)

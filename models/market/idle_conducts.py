@@ -15,6 +15,7 @@ from ...agents.market.traders.shaded import Shaded
 from ...agents.market.traders.truthful import Truthful
 from ...agents.market.traders.zero_intelligence import ZeroIntelligence
 from ...agents.parameters import is_of_accord
+from ...agents.reputation.rules.accusers import Accusers
 from ..networks.built import build
 from .institutions import Auction
 from .institutions.call_auction import CallAuction
@@ -37,7 +38,7 @@ def hinders(scenario: Any, conduct: Conduct) -> str:
             return "it multiplies the traitors' values or costs, which are 0; use conduct=bluff"
     if isinstance(conduct, Stubborn) and conduct.value is None and _repeats_its_quote(scenario):
         return "it repeats the first quote, as an honest trader does here; use conduct=extreme, or give it a value"
-    if isinstance(conduct, Breach) and conduct.start > min(scenario.periods, scenario.max_steps):
+    if isinstance(conduct, Breach | Slander) and conduct.start > min(scenario.periods, scenario.max_steps):
         return "the run ends before the period `start`; lower it, or add periods"
     if (
         isinstance(conduct, Breach)
@@ -60,11 +61,19 @@ def idle_defences(scenario: Any) -> Iterator[str]:
         is_known = scenario.remembers and is_of_accord(type(rule))  # a user's rule can refuse for any reason
         if is_known and not any(each.defines("accuses") for each in active):
             yield f"reputation has no effect if nobody breaks a deal; {fix}"
-    if not rule.takes_accusations:
-        if any(isinstance(each, Slander) for each in singles):
-            yield "conduct=slander has no effect without accusations; use reputation=accusers or conduct=breach"
-        if any(isinstance(each, Breach) and each.prey for each in singles):
-            yield "prey has no effect without accusations; use reputation=accusers, or omit prey"
+    if not rule.takes_accusations and any(isinstance(each, Slander) for each in singles):
+        yield "conduct=slander has no effect without accusations; use reputation=accusers or conduct=breach"
+    is_unlimited = isinstance(rule, Accusers) and rule.quota is None
+    for option in ("prey", "careful", "defenceless", "drain"):
+        if any(isinstance(single, Breach) and getattr(single, option) for single in singles):
+            if not rule.takes_accusations:
+                yield f"{option} has no effect without accusations; use reputation=accusers, or omit {option}"
+            elif is_unlimited and option in ("defenceless", "drain"):
+                yield f"{option} finds no victim without a quota; give accusers a quota, or omit {option}"
+    if isinstance(rule, Accusers) and rule.forfeit != "ban" and not rule.deposit:
+        yield f"forfeit has no effect without a deposit; add one, as in accusers(deposit=2, forfeit={rule.forfeit})"
+    if not (scenario.gang or scenario.remembers or scenario.conduct.schemes):
+        yield "gang has no effect if traitors choose no partners and nobody remembers; add a reputation, or omit gang"
     remembers = scenario.remembers or scenario.agent_classes
     if not remembers and any(isinstance(each, Breach) and each.rename is not None for each in singles):
         yield "rename has no effect if traders remember nothing; use reputation=own, or omit rename"

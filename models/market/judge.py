@@ -389,7 +389,9 @@ def _balances(account: Account) -> tuple[list[int], list[int]]:
 
 def _budget(account: Account, checked: Checked) -> Judgement:
     session, money, goods = account.session, checked.money, checked.goods
-    n, taxes = session.network.n, session.accounts.taxes
+    fines = session.accounts.fines
+    n, taxes = session.network.n, session.accounts.taxes + sum(fines)
+    money = [balance - fine for balance, fine in zip(money, fines, strict=True)]
     wrong = [
         node for node in range(n) if (money[node], goods[node]) != (session.money[node], session.goods[node])
     ]

@@ -147,12 +147,12 @@ class Periods:
 
     def _results(self, summed: _Summed) -> Results:
         """Return the results of the periods after those that are summed."""
-        first = summed.periods - self.forgotten.periods
+        session, first = self.session, summed.periods - self.forgotten.periods
         closes = np.array([0, *self.closes][first:])
         deals = self.session.deals[closes[0] : closes[-1]]
         honoured = np.cumsum([0, *(deal.ending is Ending.AGREED for deal in deals)], dtype=np.intp)
         trades = np.diff(honoured[closes - closes[0]])
-        received = np.array(self.session.money)[~self.session.buys].sum(keepdims=True)
+        received = np.add(session.money, session.accounts.fines)[~session.buys].sum(keepdims=True)
         return Results(
             paid=prices(deals),
             trades=trades[None],

@@ -16,6 +16,7 @@ from ...agents.market.traders import traders as strategies
 from ...agents.parameters import changed, is_of_accord
 from ...agents.party import Buyer, Seller
 from ...agents.reputation.rules import Reputation, reputations
+from ...agents.reputation.rules.accusers import Accusers
 from ...agents.reputation.rules.none import NoMemory
 from ..deals.base import DealingScenario
 from ..limits import PARTIES, UNITS, Sizes
@@ -127,6 +128,9 @@ class MarketScenario(DealingScenario):
     reputation: Annotated[Reputation, *reputations.choice] = reputations.option(
         "none", "rule by which traders refuse partners after broken deals; it needs a network"
     )
+    gang: bool = Field(
+        True, description="whether traitors spare each other; false: they rob and accuse each other"
+    )
 
     _has_implied_network: bool = PrivateAttr(False)
 
@@ -135,11 +139,8 @@ class MarketScenario(DealingScenario):
     acting: ClassVar[tuple[str, ...]] = ("trader", "sellers", "traders", "mix", "conduct")
     sometimes_idle: ClassVar[tuple[str, ...]] = ("shouts", "tolerance", "trader", "sellers", "mix_side")
     idle_in_baselines: ClassVar[tuple[str, ...]] = (
-        "escrow",
-        "reputation",
-        "conduct=slander",
-        "prey",
-        "rename",
+        *("escrow", "reputation", "forfeit", "gang", "conduct=slander"),
+        *("prey", "rename", "careful", "defenceless", "drain"),
     )
 
     @classmethod
@@ -189,6 +190,8 @@ class MarketScenario(DealingScenario):
             raise InputError(
                 f"reputation={self.reputation} is no rule of reputation; derive it from accord.agents.Reputation"
             )
+        if isinstance(self.reputation, Accusers) and self.reputation.deposit and not self.reputation.record:
+            raise InputError(f"reputation={self.reputation}: a deposit needs the record; use record=true")
         choosers = [
             f"{kind.__name__}.deals_with" for kind in self.agent_classes if kind.defines("deals_with")
         ]
@@ -251,6 +254,14 @@ class MarketScenario(DealingScenario):
             network: Network = build(self.topology, np.random.default_rng(0), changing=True)
             return network
         return self.everybody(build(self.valuation, np.random.default_rng(0)))
+
+    def _cast(self) -> tuple[Network, Sequence[str]]:
+        rng = np.random.default_rng(0)
+        schedules = build(self.valuation, rng)
+        if self.topology is None:
+            return self.everybody(schedules), schedules.sides(np.arange(schedules.n))
+        network, seats = seated(build_undirected(self.topology, rng), schedules, self, rng)
+        return network, schedules.sides(np.argsort(seats))
 
     def _read_attributes(self) -> Iterator[tuple[str, str]]:
         yield from super()._read_attributes()

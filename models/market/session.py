@@ -17,6 +17,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts import Claims, Conduct
+from ...agents.conducts._several import Several, claims_of
 from ...agents.errors import InputError
 from ...agents.market.stream import read, write
 from ...agents.market.traders import Form, OwnDeal, Seats, Shout, Trader
@@ -200,8 +201,8 @@ class Session(floor.Floor):
             low, high = (np.full(len(owners), bound) for bound in self._believed)
             truth = np.array([worth for node in traitors for worth in claimed[node]])
             asked = Claims(truth, self.buys[owners], low, high)
-            if self._briefing is None:
-                claims = iter(self._conduct.claim(asked).tolist())
+            if self._briefing is None or isinstance(self._conduct, Several):
+                claims = iter(claims_of(self._conduct, owners, asked).tolist())
             else:
                 claims = iter(self._conduct.claim_by(np.array(owners), asked, self._briefing).tolist())
             for node in traitors:
@@ -379,13 +380,14 @@ class Session(floor.Floor):
         """Return whether a trader refuses to deliver or to pay what it owes. It is then caught."""
         if node not in self._traitors:
             return False
-        if self.keeps is not None and not self._conduct.needs_briefing:
+        conduct = self._conduct.of(node, None)
+        if self.keeps is not None and not conduct.needs_briefing:
             refuses = not self.keeps(node, partner, self.accounts.amount(price), self._lies.random())
         elif self._briefing is None:
-            refuses = not self._conduct.honours(self._lies.random(1))[0]
+            refuses = not conduct.honours(self._lies.random(1))[0]
         else:
             deal = self._briefing.promise(node, price, self._traded[node] if gets_unit else None)
-            refuses = not self._conduct.honours_by(node, deal, self._briefing)
+            refuses = not conduct.honours_by(node, deal, self._briefing)
         if refuses:
             self._catch(node, Catch.SETTLEMENT)
         return refuses

@@ -161,6 +161,10 @@ class Schedules:
         """Number of sellers."""
         return len(self.costs)
 
+    def sides(self, traders: NDArray[np.intp]) -> list[str]:
+        """Return "buyer" or "seller" for each of these traders. The buyers have the first numbers."""
+        return ["buyer" if trader < self.buyers else "seller" for trader in traders]
+
     @property
     def summary(self) -> str:
         """One line with the name of the market, the traders and their units."""

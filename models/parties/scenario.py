@@ -12,6 +12,7 @@ import numpy as np
 from pydantic import PrivateAttr
 
 from ...agents.by_party import FromAttribute, GivenNumbers, PerParty, parts_of
+from ...agents.conducts.named import Named
 from ...agents.errors import InputError, quoted
 from ...agents.parameters import Parameters, has_own_code
 from ..limits import PLACED, Sizes
@@ -169,6 +170,10 @@ class PartyScenario(Scenario):
         network: Network = build(self.topology, np.random.default_rng(0), changing=True)
         return network
 
+    def _cast(self) -> tuple[Network, Sequence[str]]:
+        """Return the network of a run, with the names that the model gives, and the role of each node, if any."""
+        return self._nodes(), ()
+
     def _with_parties(self) -> None:
         """Join the table, and give each parameter that differs between parties its values."""
         if (usual := self._usual_network()) is not None:
@@ -177,6 +182,11 @@ class PartyScenario(Scenario):
         self._size_network()
         self._check_columns()
         own = self._per_party()
+        if isinstance(named := own.get("conduct"), Named):
+            network, roles = self._cast()
+            self.__dict__["conduct"] = named.seated(network.node_labels, roles)
+            self._count_traitors(network, self.__dict__["conduct"])
+            del own["conduct"]
         if self.table is None and not own:
             return
         network = self._nodes()

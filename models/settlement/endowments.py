@@ -80,7 +80,7 @@ class Endowments:
             for buys in (True, False)
         )
         found = 0
-        for price in (prices.min(), prices.max()):  # between them, the difference is not greater
+        for price in (prices.min(), prices.max()) if len(prices) else ():  # no price between is worse
             wanted = (values > price + error).sum(), (values >= price - error).sum()  # least and most
             offered = (costs < price - error).sum(), (costs <= price + error).sum()
             found = max(found, int(wanted[0] - offered[1]), int(offered[0] - wanted[1]))

@@ -16,6 +16,7 @@ from scipy.sparse import csr_array
 from scipy.sparse.csgraph import connected_components, shortest_path
 
 from ...agents.conducts import Conduct
+from ...agents.conducts._several import quoters
 from ..deals.quotes import quoted
 from ..networks.network import Network
 
@@ -56,7 +57,7 @@ class Forwarding:
         signed: bool,
     ) -> None:
         self._conduct, self._believed, self._luck, self.signed = conduct, believed, luck, signed
-        self.liars: Nodes = traitors if conduct.quotes else traitors[:0]
+        self.liars: Nodes = quoters(conduct, traitors)
         self._honest = np.delete(np.arange(network.n), traitors)
         self.camp = np.zeros(network.n, dtype=np.intp)
         # whose words arrive as those of each trader, (speaker, listener); -1 for nobody. The first entry has priority
@@ -106,6 +107,7 @@ class Forwarding:
                 self._conduct,
                 self._luck,
                 step,
+                speakers=self.liars[:, None],
                 own=np.broadcast_to(said[self.liars, None], shape),
                 opening=np.broadcast_to(opening[self.liars, None], shape),
                 listener=np.broadcast_to(said, shape),

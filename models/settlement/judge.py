@@ -168,6 +168,8 @@ def _final(account: Account, holds: bool, vacuous: bool, witnesses: Sequence[int
 
 
 def _agreement(account: Account) -> Judgement:
+    if not len(account.honest):
+        return Judgement(Status.HELD, vacuous=True)
     first, now = (account.prices[place][account.honest] for place in (0, -1))
     spread, allowed = float(np.ptp(now)), 2 * account.tolerance
     away = account.honest[np.abs(now - np.median(now)) > account.tolerance].tolist()

@@ -1,5 +1,6 @@
 """The parameters of the model `Settlement`, and the checks that they fit together."""
 
+from collections.abc import Sequence
 from functools import cached_property
 from typing import Annotated, ClassVar
 from warnings import warn
@@ -287,13 +288,19 @@ class SettlementScenario(DealingScenario):
         traders = order.permutation(n)
         return with_names(network, [names[each] for each in traders] if names else (), source), traders
 
+    def _cast(self) -> tuple[Network, Sequence[str]]:
+        rng = np.random.default_rng(0)
+        schedules = build(self.valuation, rng)
+        network, traders = self.seat(schedules, rng, rng)
+        return network, schedules.sides(traders)
+
     @cached_property
     def voting(self) -> ServersScenario:
         """The scenario of the model `servers` in which the servers vote on blocks."""
         faulty = self.faulty_servers
         if faulty is None:
             traders = build(self.valuation, np.random.default_rng(0)).n
-            faulty = self.traitors * self.servers // traders
+            faulty = min(self.traitors * self.servers // traders, self.servers - 1)
         return ServersScenario(
             network=f"complete(n={self.servers})",
             protocol=self.protocol,

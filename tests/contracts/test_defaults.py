@@ -60,7 +60,7 @@ RELEASED = {
     "market.GjerstadDickhaut": "memory=5 >=1",
     "market.GodeSunder": "market=1 >=1 <=5",
     "market.MarketScenario": "periods=5 >=1; shouts=200 >=1; tick=0.01 >0; tolerance=0.05 >=0; tax=0.0 >=0; "
-    "escrow=True; accidents=0.0 >=0 <=1",
+    "escrow=True; accidents=0.0 >=0 <=1; gang=True",
     "market.Mix": "strategies=(); shares=()",
     "market.PrivateValues": "buyers=6 >=2 <=1e+06; units=1 >=1; low=0.0 >=0; high=100.0; cost=0.0 >=0; "
     "redraw=False",
@@ -75,7 +75,7 @@ RELEASED = {
     "market.ZeroIntelligence": "constrained=True",
     "market.Zip": "rate=(0.1, 0.5); momentum=(0.0, 0.1); margin=(0.05, 0.35); spread=0.05 >=0 <1; "
     "nudge=0.05 >=0",
-    "reputation.Accusers": "q=3 >=1; quota=2 >=1; record=True; forget=None >=1",
+    "reputation.Accusers": "q=3 >=1; quota=2 >=1; record=True; forget=None >=1; deposit=0.0 >=0",
     "settlement.SettlementScenario": "quorum=True; proofs=True; servers=4 >=2 <=1000; "
     "faulty_servers=None >=0; periods=5 >=1 <=100000; patience=50 >=1; tick=0.01 >0; "
     "tolerance=0.001 >0 <=0.1; ranked=False",

@@ -43,6 +43,10 @@ SPECIAL: dict[tuple[str, str], tuple[dict[str, Any], Any]] = {
     ("legislature", "weights"): ({}, "[2, 1, 1]"),
     ("market", "escrow"): ({"accidents": 0.3}, False),
     ("market", "reputation"): ({"accidents": 0.3, "network": "complete(n=22)"}, "own"),
+    ("market", "gang"): (
+        {"network": "complete(n=22)", "traitors": 12, "conduct": "breach(lure=true)", "reputation": "own"},
+        False,
+    ),
     ("market", "mix"): ({}, "{zip: 0.5}"),
     ("market", "mix_side"): ({"mix": "{zip: 0.5}"}, "buyers"),
     ("market", "traders"): ({}, "{'buyer 1': truthful}"),

@@ -4,7 +4,8 @@
 trader. Only `quota` accusations of each trader can stand at the same time. With the `record`, an accusation needs a
 deal of this period that both traders signed. A ban then excludes the trader from the market, after its `q` Merkle
 proofs were checked, and nobody deals with its accuser again. Without the record, each trader counts what its neighbours
-tell it, and a traitor can tell each of them something else.
+tell it, and a traitor can tell each of them something else. A trader can lose a `deposit` at a ban, or at each
+accusation that counts. A traitor also loses the deposit of a name that it abandons.
 **Known.** Assume the record, one unit for each trader and no forgetting. There are f names of traitors, and a accidents
 of honest traders. Then at most (f quota + a) / q honest traders are banned, and none if f < q and a = 0. Traitors break
 at most f q deals with honest traders, and a quota adds at most f floor((f q + a) / quota). Without a quota, q
@@ -19,6 +20,7 @@ Examples
 
 from collections.abc import Iterable, Mapping, Sequence
 from math import inf
+from typing import Literal
 
 from pydantic import Field
 
@@ -27,6 +29,8 @@ from ..tally import Accusation, Dealt, Tally
 from .own import Own
 
 __all__ = ["Accusers"]
+
+_LOSSES = {"ban": "lost at a ban", "accusation": "lost at each accusation", "accuser": "paid to each accuser"}
 
 
 class Accusers(Own):
@@ -42,6 +46,10 @@ class Accusers(Own):
     )
     forget: int | None = Field(
         None, ge=1, description="number of periods for which an accusation stands; none: for ever"
+    )
+    deposit: float = Field(0.0, ge=0, description="money that each name pledges, rounded to the tick")
+    forfeit: Literal["ban", "accusation", "accuser"] = Field(
+        "ban", description="loss of a deposit: at a ban, at each accusation, or to each accuser"
     )
 
     def begin(self, n: int, secret: bytes) -> None:
@@ -93,7 +101,13 @@ class Accusers(Own):
         quota = f" Only {self.quota} accusations of each trader can stand at once." if self.quota else ""
         lapse = f" An accusation lapses after {self.forget} periods." if self.forget else ""
         ban = f"It also accuses this partner. {by} refuses a trader with {self.q} accusers."
-        return f"{super().wording} {ban}{quota}{lapse}"
+        deposit = f" Each trader has a {self.deposit_wording}." if self.deposit else ""
+        return f"{super().wording} {ban}{quota}{lapse}{deposit}"
+
+    @property
+    def deposit_wording(self) -> str:
+        """The deposit and its loss in words."""
+        return f"deposit of {self.deposit:g} {_LOSSES[self.forfeit]}"
 
     @property
     def is_public(self) -> bool:

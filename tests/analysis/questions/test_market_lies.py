@@ -30,7 +30,15 @@ def space(**factors: Any) -> Strategies:
         ({}, "breach"),
         ({"escrow": False}, "breach(p=0.95, start=12, above=29.0, lure=True)"),
         ({"reputation": "own"}, "breach(p=0.95, start=12, above=29.0, rename=10, lure=True)"),
-        ({"reputation": "accusers"}, "breach(p=0.95, start=12, above=29.0, prey=True, rename=10, lure=True)"),
+        (
+            {"reputation": "accusers"},
+            "breach(p=0.95, start=12, above=29.0, prey=True, rename=10, lure=True, careful=True, defenceless=True, "
+            "drain=True)",
+        ),
+        (
+            {"reputation": "accusers(quota=none)"},
+            "breach(p=0.95, start=12, above=29.0, prey=True, rename=10, lure=True, careful=True)",
+        ),
     ],
 )
 def test_only_options_that_can_act_are_searched(factors: dict[str, Any], highest: str, last: Any) -> None:

@@ -464,7 +464,7 @@ def test_100000_parties_need_no_links_written_down() -> None:
             {"network": {"name": "given", "network": nx.empty_graph(3), "connected": "any"}},
             "node 0 has no neighbour, so it cannot meet anybody",
         ),
-        ({"traitors": 50}, "1 must be honest"),
+        ({"traitors": 51}, "only 50 nodes"),
         ({"traitors": 1, "conduct": "forging"}, "makes no deals"),
         ({"traitors": 1, "placement": "given(nodes=[60])"}, "60"),
     ],

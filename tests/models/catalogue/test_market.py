@@ -185,7 +185,7 @@ def test_replicates_differ() -> None:
             r"network=ring has 20 nodes for 11 buyers and 11 sellers; choose a network with 22",
         ),
         ({"network": "ring(n=30)"}, "has 30 nodes"),
-        ({"traitors": 22}, "1 must be honest; use traitors <= 21"),
+        ({"traitors": 23}, "only 22 nodes; use traitors <= 22"),
         ({"traitors": 1, "conduct": "forging"}, "makes no deals"),
         ({"trader": "zipp"}, "did you mean 'zip'"),
         ({"sellers": "zipp"}, "did you mean 'zip'"),

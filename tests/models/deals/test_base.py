@@ -11,13 +11,13 @@ SOME = {"network": "path(n=4)", "domain": "pie(steps=10)"}
 
 
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
-def test_somebody_must_be_honest() -> None:
+def test_all_parties_can_be_traitors() -> None:
     with pytest.raises(
         InputError,
-        match=r"traitors=4, but path\(n=4\) has 4 nodes and at least 1 must be honest; use traitors <= 3",
+        match=r"traitors=5, but path\(n=4\) has only 4 nodes; use traitors <= 4",
     ):
-        Negotiation(**SOME, traitors=4, rng=1)
-    assert Negotiation(**SOME, traitors=3, rng=1).honest.size == 1
+        Negotiation(**SOME, traitors=5, rng=1)
+    assert Negotiation(**SOME, traitors=4, rng=1).honest.size == 0
 
 
 def test_conducts_for_messages_are_refused_for_deals() -> None:

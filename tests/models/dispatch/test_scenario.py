@@ -26,7 +26,7 @@ def test_units_sit_in_a_ring_unless_told_otherwise() -> None:
         ({"case": "ieee(case31)"}, "unknown case of pypower"),
         ({"case": "wodd-wollenberg"}, "did you mean 'wood-wollenberg'"),
         ({"leader": 6}, "leader=6, but ring.n=6. has 6 nodes; use 0..5, or none"),
-        ({"traitors": 6}, "traitors=6, .* must be honest"),
+        ({"traitors": 7}, "traitors=7, .* has only"),
         ({"traitors": 1, "conduct": "forging"}, "makes no deals"),
         (
             {
@@ -52,7 +52,7 @@ def test_invalid_input_is_refused(parameters: dict[str, Any], told: str) -> None
             {"case": "given(units=[[0.01, 2, 0, 10, 90]], demand=50)"},
             "has one unit, but agreement needs at least two",
         ),
-        ({"case": "wood-wollenberg", "traitors": 3}, "1 must be honest; use traitors <= 2"),
+        ({"case": "wood-wollenberg", "traitors": 4}, "only 3 nodes; use traitors <= 3"),
     ],
 )
 def test_invalid_input_is_refused_with_a_suggestion(settings: dict[str, Any], message: str) -> None:

@@ -1,0 +1,139 @@
+"""Several conducts in one run: each traitor has its own."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import fields
+from typing import Any, Self
+
+import numpy as np
+from numpy.typing import ArrayLike, NDArray
+
+from ..by_party import PerParty
+from ..errors import InputError
+from ..messages.base import Faults
+from . import Claims, Conduct, Values, View, conducts
+
+__all__ = ["Several", "claims_of", "honoured_by", "quoters", "quotes_of"]
+
+
+class Several(PerParty, Conduct):
+    """Base of the conducts that differ between parties. Only traitors with the same conduct lie together."""
+
+    _kinds: tuple[Conduct, ...] = ()  # the different conducts
+    _places: Any = None  # for each node, the place of its conduct among them
+
+    def value(self, entry: Any) -> Conduct | None:
+        """Return the conduct of a party; None if it is honest."""
+        if not isinstance(entry, Conduct):
+            entry = conducts.choose(("" if entry is None else str(entry).strip().lower()) or "honest")
+        conduct: Conduct = entry
+        if conduct.adaptive or isinstance(conduct, Several):
+            raise InputError(f"{conduct} chooses the traitors itself; use the conduct of a single traitor")
+        return conduct if conduct.lies else None
+
+    def among(self, names: Any, entries: Any) -> Self:
+        copy = super().among(names, entries)
+        kinds: dict[Conduct, int] = {}
+        places = [-1 if each is None else kinds.setdefault(each, len(kinds)) for each in copy.by_node]
+        copy._kinds, copy._places = tuple(kinds), np.array(places)
+        copy._values = tuple(None if place < 0 else copy._kinds[place] for place in places)  # shared objects
+        return copy
+
+    def seated(self, names: Sequence[str], roles: Sequence[str]) -> Self:
+        """Return a copy for the nodes of a run. Their names count first, because some models sort the nodes."""
+        by_name = self.by_name
+        return self.among(names, [by_name.get(*party) for party in zip(names, self.by_node, strict=False)])
+
+    def of(self, node: int, name: str | None) -> Conduct:
+        """Return the conduct of a traitor. Its name counts first, because some models sort the nodes."""
+        place = self._names.index(name) if name in self._names else node
+        conduct: Conduct = self.by_node[place] or self.by_node[node]
+        return conduct
+
+    def parts_for(self, nodes: ArrayLike, shape: tuple[int, ...]) -> Iterator[tuple[Conduct, Any]]:
+        """Yield each conduct of these nodes, with the mask of its entries in an array of this shape."""
+        places = np.broadcast_to(self._places[nodes], shape)
+        return ((self._kinds[place], places == place) for place in np.unique(places[places >= 0]))
+
+    @property
+    def singles(self) -> tuple[Conduct, ...]:
+        """The single conducts of all traitors."""
+        return tuple(single for each in self._kinds for single in each.singles)
+
+    @property
+    def needs_luck(self) -> bool:  # type: ignore[override]  # it depends on the parties
+        return any(each.needs_luck for each in self._kinds)
+
+    @property
+    def is_constant(self) -> bool:  # type: ignore[override]
+        return all(each.is_constant for each in self._kinds)
+
+    @property
+    def faults(self) -> Faults:
+        """The worst kind of fault among the conducts."""
+        return max((each.faults for each in self._kinds), default=Faults.BYZANTINE)
+
+    @property
+    def passes(self) -> bool:
+        return bool(self._kinds) and all(each.passes for each in self._kinds)
+
+    @property
+    def quotes(self) -> bool:
+        return not self._kinds or any(each.quotes for each in self._kinds)
+
+    def quote_by(self, speakers: NDArray[np.intp], view: View) -> Values:
+        """Return the quotes of all traitors. Each conduct sees only the entries of its own traitors."""
+        quotes = np.empty(view.own.shape)
+        for conduct, own in self.parts_for(speakers, quotes.shape):
+            quotes[own] = conduct.quote(View(**_entries(view, own), step=view.step))
+        return quotes
+
+    def check(self, *, opinions: bool, n: int | None = None) -> None:
+        for each in self._kinds:
+            each.check(opinions=opinions, n=n)
+
+    def check_dealing(self) -> None:
+        for each in self._kinds:
+            each.check_dealing()
+
+    def check_trading(self) -> None:
+        for each in self._kinds:
+            each.check_trading()
+
+    @property
+    def schemes(self) -> bool:
+        return any(each.schemes for each in self._kinds)
+
+
+def _entries(arrays: View | Claims, own: NDArray[np.bool_]) -> dict[str, Any]:
+    names = (field.name for field in fields(arrays) if field.name != "step")
+    return {name: np.broadcast_to(getattr(arrays, name), own.shape)[own] for name in names}
+
+
+def quoters(conduct: Conduct, traitors: NDArray[np.intp]) -> NDArray[np.intp]:
+    """Return the traitors whose conduct changes quotes."""
+    return traitors[[conduct.of(node, None).quotes for node in traitors.tolist()]]
+
+
+def quotes_of(conduct: Conduct, speakers: NDArray[np.intp], view: View) -> Values:
+    """Return the quotes of traitors in deals. `speakers` has the node of each entry."""
+    return conduct.quote_by(speakers, view) if isinstance(conduct, Several) else conduct.quote(view)
+
+
+def claims_of(conduct: Conduct, owners: ArrayLike, claims: Claims) -> Values:
+    """Return the values and costs that traitors claim. `owners` has the node of each entry."""
+    if not isinstance(conduct, Several):
+        return conduct.claim(claims)
+    claimed = claims.truth.astype(np.float64)
+    for part, own in conduct.parts_for(owners, claimed.shape):
+        claimed[own] = part.claim(Claims(**_entries(claims, own)))
+    return claimed
+
+
+def honoured_by(conduct: Conduct, nodes: ArrayLike, luck: Values) -> NDArray[np.bool_]:
+    """Return whether these nodes would honour their deals. The entries of honest nodes have no meaning."""
+    if not isinstance(conduct, Several):
+        return conduct.honours(luck)
+    honoured = np.ones(luck.shape, dtype=np.bool_)
+    for part, own in conduct.parts_for(nodes, luck.shape):
+        honoured[own] = part.honours(luck[own])
+    return honoured

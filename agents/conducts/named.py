@@ -1,0 +1,31 @@
+"""Conducts by the names or roles of parties, as in ``{ann: bluff, seller: breach}``. All other parties are honest."""
+
+from collections.abc import Sequence
+from itertools import zip_longest
+from typing import Annotated, Self
+
+from ..by_party import ByParty
+from . import Conduct, conducts
+from ._several import Several
+
+__all__ = ["Named"]
+
+
+class Named(ByParty, Several):
+    """The conducts of single parties and of roles. A name counts before a role."""
+
+    __pydantic_extra__: dict[str, Annotated[Conduct, *conducts.choice]]
+    model_config = ByParty.model_config
+    _parameter = "conduct"
+    _pairs = "parties and their conducts"
+    _example = "bluff"
+
+    def seated(self, names: Sequence[str], roles: Sequence[str]) -> Self:
+        self.require([*names, *dict.fromkeys(roles)])
+        given = self.by_name
+        return self.among(
+            names, [given.get(name, given.get(role)) for name, role in zip_longest(names, roles)]
+        )
+
+    require = ByParty.check
+    check = Several.check  # type: ignore[assignment]  # both bases have a method of this name

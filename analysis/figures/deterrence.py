@@ -1,0 +1,32 @@
+"""For each rule of reputation, what a lie gains and what honest traders keep."""
+
+from matplotlib.axes import Axes
+from pandas import DataFrame
+
+from ..subjects.reputation import kept_gains, with_profits
+from . import figure
+
+__all__ = ["deterrence"]
+
+_KINDS = ["rule", "conduct", "placement", "institution"]
+
+
+@figure(
+    features=("deals",), theory=("market",), needs=("reputation", "escrow", "traitors", "traitor_gain"),
+    cases=lambda result: with_profits(result.runs), separates=("reputation", "escrow", *_KINDS),
+    columns="traitors", shared="y", aspect=1.5, wide=True,
+)  # fmt: skip
+def deterrence(runs: DataFrame, *, ax: Axes) -> None:
+    """Gain of one traitor by its lie, or gains that honest traders keep against several, with 95 % intervals."""
+    table = kept_gains(runs if "profit" in runs.columns else with_profits(runs), _KINDS)
+    name = "profit" if (runs["traitors"] == 1).all() else "gain"
+    rules, kinds = [*dict.fromkeys(table["rule"])], table.groupby(_KINDS[2:], sort=False, observed=True)
+    for place, ((nodes, institution), rows) in enumerate(kinds):
+        heights = rows["rule"].map(rules.index) + 0.7 * ((place + 0.5) / len(kinds) - 0.5)
+        label = f"placement={nodes}\n{str(institution).replace('call-auction(', '(')}"
+        ax.hlines(heights, rows[f"{name}_low"], rows[f"{name}_high"], color=f"C{place % 2}", linewidth=0.8)
+        ax.plot(rows[name], heights, "osD^v<"[place % 6], color=f"C{place % 2}", markersize=3, label=label)
+    ax.axvline(0, color="grey", linewidth=0.5, zorder=0)
+    ax.set_yticks(range(len(rules)), [rule.replace(", deposit", ",\ndeposit") for rule in rules])
+    ax.set_xlabel("Gain by the lie" if name == "profit" else "Share of gains that honest traders keep")
+    ax.set_ylim(len(rules) - 0.5, -0.5)

@@ -1,0 +1,52 @@
+"""The search for the points of the study `deterrence`. ``python -m`` runs it, and prints `_deterrence_points.csv`."""
+
+import csv
+import sys
+from functools import cache, partial
+from itertools import product
+from typing import Any
+
+from ...models.catalogue.market import Market
+from .deterrence import _MARKET
+
+_COLUMNS = "reputation", "escrow", "institution", "placement", "traitors", "conduct"
+_LIES = [f"breach(start={start}, lure=true)" for start in (1, 21, 26, 28, 29, 30)]
+_LIES += [f"breach(start={start}, lure=true, careful=true)" for start in (26, 28)]
+_LIES += ["breach(lure=true, defenceless=true)", "slander(quiet=true, start=24)"]
+_ATTACKS = [f"breach(start={start}, prey=true, lure=true) + slander" for start in (1, 15)]
+_ATTACKS += [*_LIES[:2], "breach(lure=true) + slander", "slander + breach(start=6, lure=true, drain=true)"]
+_RULES = [[f"accusers(q={q}, quota={quota})" for quota in (1, 2, "none")] for q in (1, 2, 3, 5)]
+_SIZES = [f"quota={quota}, deposit={money}" for quota, money in product((1, 2, "none"), (1.6, 3.25, 6.5))]
+_LOSSES = (3, "ban"), (1, "ban"), (3, "accusation"), (3, "accuser")
+_RULES += [[f"accusers(q={q}, {sizes}, forfeit={loss})" for sizes in _SIZES] for q, loss in _LOSSES]
+_CELLS = [*product(map("call-auction(price_rule={})".format, ("pairs", "competitive")), ("first", "last"))]
+
+
+@cache
+def _gain(point: tuple[Any, ...], seed: int) -> float:
+    """Return the gain of a single traitor, or minus the mean gain of honest traders against several."""
+    model = Market(**_MARKET | dict(zip(_COLUMNS, point, strict=True)), rng=seed).run()
+    return float(model.gains()[model.traitors[0]] if point[4] == 1 else -model.gains()[model.honest].mean())
+
+
+def _harm(point: tuple[Any, ...], runs: int, conduct: str) -> float:
+    seeds = range(100, 100 + runs)
+    honest = sum(_gain((*point, "honest"), seed) for seed in seeds) if point[4] == 1 else 0
+    return (sum(_gain((*point, conduct), seed) for seed in seeds) - honest) / runs
+
+
+def worst(*point: Any) -> tuple[float, str]:
+    """Return the harm and the conduct of the best lie of one or attack of four, at a point without its conduct."""
+    scenario = partial(Market.Scenario, **_MARKET | dict(zip(_COLUMNS, point, strict=False)))
+    lies, finalists, runs = (_LIES, 3, 6) if point[4] == 1 else (_ATTACKS, 2, 4)
+    tried = [lie for lie in lies if not scenario(conduct=lie).idle_settings()]
+    tried.sort(key=partial(_harm, point, 2))
+    return max((_harm(point, runs, lie), lie) for lie in tried[-finalists:])
+
+
+if __name__ == "__main__":
+    harms = [{rule: [worst(rule, False, *_CELLS[0], k)[0] for k in (1, 4)] for rule in row} for row in _RULES]
+    best = [(min(row, key=lambda rule: sum(row[rule])), False) for row in harms]
+    points = product([("own", False), *best, ("own", True)], _CELLS, (1, 4))
+    rows = [(*rule, *cell, k, worst(*rule, *cell, k)[1]) for rule, cell, k in points]
+    csv.writer(sys.stdout, lineterminator="\n").writerows([_COLUMNS, *rows])

@@ -1,0 +1,47 @@
+"""Deterrence: which rule of reputation makes honesty pay, and what it costs if traitors want to do harm.
+
+**Design.** The market of the study `reputation` has 10 buyers, 10 sellers and 30 periods. One traitor tells its most
+profitable lie, or four make their most harmful attack. They are buyers (placement first) or sellers (last). In the
+control runs, they are honest under the same rule. `_deterrence_search.py` chose the quotas, the deposits and the
+conducts with other seeds. A better lie or attack can exist.
+"""
+
+import csv
+from pathlib import Path
+
+from ..study import Answer, Small, Study, cell
+from .reputation import _market, _paired
+
+__all__ = ["deterrence"]
+
+_MARKET = _market(buyers=10, sellers=10, periods=30)
+_LINES = Path(__file__).with_name("_deterrence_points.csv").read_text(encoding="utf-8").splitlines()
+_ROWS = csv.DictReader(_LINES)
+_POINTS = [{**row, "escrow": row["escrow"] == "True", "traitors": int(row["traitors"])} for row in _ROWS]
+_FEW = [point for point in _POINTS if point["placement"] == "first" and "pairs" in point["institution"]]
+_BAN = "Ban by 3 accusers, 2 accusations each"
+_DEPOSIT = f"{_BAN}, deposit of 1.6 lost at each accusation"
+
+deterrence = Study(
+    name="deterrence",
+    question="Do bans and deposits make honesty pay?",
+    model="market",
+    factors=_MARKET | _paired(_POINTS),
+    design="paired",
+    control={"conduct": "honest"},
+    replicates=16,
+    seed=1,
+    record=(),
+    measures=("deterrence",),
+    figures=("deterrence",),
+    small=Small(factors=_paired(_FEW), replicates=2),
+    answer=Answer(
+        "Partly. The best lie tried gains up to {own:.1f} if traders only remember, {ban:.1f} with a ban by 3 "
+        "accusers, and {deposit:.1f} if each accusation also costs a deposit. With escrow, it gains {escrow:.1f}.",
+        own=cell("profit", rule="Own experience", traitors=1, of_rows="greatest"),
+        ban=cell("profit", rule=_BAN, traitors=1, of_rows="greatest"),
+        deposit=cell("profit", rule=_DEPOSIT, traitors=1, of_rows="greatest"),
+        escrow=cell("profit", rule="Own experience, with escrow", traitors=1, of_rows="greatest"),
+        holds="own > ban > 2 > deposit and escrow < 0.5",
+    ),
+)
