@@ -66,8 +66,8 @@ def incentives(runs: DataFrame, *, ax: Axes) -> None:
             text += f"\nwelfare {100 * point['welfare']:.0f} %"
         side = -1 if share > 0.5 else 1  # the text is where the curve leaves room
         shift = (2 * side, 13 * (side if is_stable else -side))
-        place = {"ha": "right" if side < 0 else "left", "va": "center", "fontsize": font_size(7.5)}
-        ax.annotate(text, (share, 0), shift, textcoords="offset points", **place)
+        note = ax.annotate(text, (share, 0), shift, textcoords="offset points", fontsize=font_size(7.5))
+        note.set(ha="right" if side < 0 else "left", va="center")
     ax.margins(y=0.2)
     ax.set_xlim(-0.05, 1.05)
     ax.xaxis.set_major_formatter(PercentFormatter(1, decimals=0))

@@ -1,5 +1,7 @@
 """The gain of one more liar, and the stable shares of liars, in every model with deals."""
 
+from typing import Any
+
 from pandas import DataFrame
 
 from ..runs.frames import group_numbers
@@ -51,7 +53,8 @@ def incentives(runs: DataFrame, parties: DataFrame) -> DataFrame:
     pairs = pairs_of(runs, parties)
     by, rows = settings_of(pairs), []
     for _, game in pairs.groupby(group_numbers(pairs, by)):
-        settings, roles = game[by].iloc[0].to_dict(), by_role(game)
+        settings: dict[Any, Any] = game[by].iloc[0].to_dict()
+        roles = by_role(game)
         for traitors in sorted({*game["traitors"]}):
             own = game[game["traitors"] == traitors]
             row = {**settings, "kind": _MEASURED, "others": traitors - 1, **_counts(own), **estimate(own)}
@@ -66,7 +69,7 @@ def incentives(runs: DataFrame, parties: DataFrame) -> DataFrame:
     return table.reindex(columns=[*first, *_EQUILIBRIA])
 
 
-def _counts(pairs: DataFrame) -> dict[str, int]:
+def _counts(pairs: DataFrame) -> dict[str, Any]:
     """Return the numbers of pairs that finished, failed, were cut, or have no gain."""
     done = pairs[pairs["is_paired"]]
     gaps = {"cut": done["is_cut"].sum(), "temptation_missing": done["temptation"].isna().sum()}

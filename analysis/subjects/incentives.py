@@ -80,7 +80,7 @@ def _accounts(parties: pd.DataFrame) -> tuple[pd.DataFrame, pd.DataFrame, pd.Dat
     rows = at_the_end(parties)
     sides = rows["buys"].map({True: "buyer", False: "seller"}) if "buys" in rows else rows.get("side", "")
     own = rows.assign(side=sides, is_lost=rows["gain"].isna()).groupby(["run", "party"])
-    gains = own["gain"].sum().mask(own["is_lost"].any()).unstack(fill_value=0.0)
+    gains = own["gain"].sum().mask(own["is_lost"].any()).unstack(fill_value=0)
     is_mixed = (own["side"].nunique() > 1).groupby("run").transform("any")
     roles = own["side"].first().astype(object).mask(is_mixed, None).unstack()
     return gains.astype(float), own["traitor"].any().astype(bool).unstack(fill_value=False), roles
@@ -111,8 +111,9 @@ def equilibria(pairs: pd.DataFrame) -> list[dict[str, Any]]:
     if {*pairs["placement"]} != {"random"} or pairs["nodes"].nunique() > 1:
         return []
     means = pairs.groupby(["traitors", "seed", "replicate"])[["temptation", "total", "total_before"]].mean()
-    whole = means.unstack(["seed", "replicate"]).reindex(range(1, int(pairs["nodes"].max()) + 1))
-    if (whole := whole.dropna(axis=1)).empty:
+    counts = range(1, int(pairs["nodes"].max()) + 1)
+    whole = pd.DataFrame(means.unstack(["seed", "replicate"])).reindex(counts).dropna(axis=1)
+    if whole.empty:
         return []
     totals = np.vstack([whole["total_before"].to_numpy()[:1], whole["total"]])
     size = totals.shape[1]
@@ -125,7 +126,7 @@ def equilibria(pairs: pd.DataFrame) -> list[dict[str, Any]]:
     tail = norm.cdf(t.ppf(0.025, size - 1) * np.sqrt(size / (size - 1))) if size > 1 else 0.0
     totals, rows = totals @ weights[:, alike], list[dict[str, Any]]()
     for place, kind in enumerate(kinds[0]):
-        shares, row = np.array([found[draw][place][1] for draw in alike]), {"kind": kind}
+        shares, row = np.array([found[draw][place][1] for draw in alike]), dict[str, Any](kind=kind)
         welfare = expected(totals, shares).diagonal() / np.where(totals[0] > 0, totals[0], np.nan)
         for name, values in (("share", shares), ("welfare", welfare)):
             low, high = np.quantile(values, [tail, 1 - tail]) if size > 1 else (np.nan, np.nan)
