@@ -21,11 +21,10 @@ class Named(ByParty, Several):
     _example = "bluff"
 
     def seated(self, names: Sequence[str], roles: Sequence[str]) -> Self:
-        self.require([*names, *dict.fromkeys(roles)])
+        ByParty.check(self, [*names, *dict.fromkeys(roles)])
         given = self.by_name
         return self.among(
             names, [given.get(name, given.get(role)) for name, role in zip_longest(names, roles)]
         )
 
-    require = ByParty.check
-    check = Several.check  # type: ignore[assignment]  # both bases have a method of this name
+    check = Several.check  # type: ignore[assignment, pydantic-field]  # both bases have this method

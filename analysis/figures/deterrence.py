@@ -8,13 +8,13 @@ from . import figure
 
 __all__ = ["deterrence"]
 
+_NEEDS = "reputation", "escrow", "traitors", "honest_gain", "honest_due", "traitor_gain", "traitor_due"
 _KINDS = ["rule", "conduct", "placement", "institution"]
 
 
 @figure(
-    features=("deals",), theory=("market",), needs=("reputation", "escrow", "traitors", "traitor_gain"),
-    cases=lambda result: with_profits(result.runs), separates=("reputation", "escrow", *_KINDS),
-    columns="traitors", shared="y", aspect=1.5, wide=True,
+    features=("deals",), theory=("market",), needs=_NEEDS, cases=lambda result: with_profits(result.runs),
+    separates=("reputation", "escrow", *_KINDS), columns="traitors", shared="y", aspect=1.5, wide=True,
 )  # fmt: skip
 def deterrence(runs: DataFrame, *, ax: Axes) -> None:
     """Gain of one traitor by its lie, or gains that honest traders keep against several, with 95 % intervals."""
@@ -26,7 +26,7 @@ def deterrence(runs: DataFrame, *, ax: Axes) -> None:
         label = f"placement={nodes}\n{str(institution).replace('call-auction(', '(')}"
         ax.hlines(heights, rows[f"{name}_low"], rows[f"{name}_high"], color=f"C{place % 2}", linewidth=0.8)
         ax.plot(rows[name], heights, "osD^v<"[place % 6], color=f"C{place % 2}", markersize=3, label=label)
-    ax.axvline(0, color="grey", linewidth=0.5, zorder=0)
+    ax.axvline(0, color="grey", linestyle=":", linewidth=0.8, zorder=0)
     ax.set_yticks(range(len(rules)), [rule.replace(", deposit", ",\ndeposit") for rule in rules])
     ax.set_xlabel("Gain by the lie" if name == "profit" else "Share of gains that honest traders keep")
     ax.set_ylim(len(rules) - 0.5, -0.5)

@@ -170,7 +170,7 @@ class Rounds:
             for node in liars:
                 agent = stage.liars.get(node) if stage else None
                 keeps = agent is None or call(agent, "honours", _own_deal(table, node), otherwise=True)
-                if not (self._model.conduct.of(node, None).honours(luck.random(1))[0] and keeps):
+                if not (self._model.conducts[node].honours(luck.random(1))[0] and keeps):
                     broken_by.append(node)
                     self._model.catch(node, Catch.SETTLEMENT)
                     # the decisions about a deal that is already broken take no numbers from later sessions
@@ -198,8 +198,7 @@ class Rounds:
     def _was_silent(self, table: Table, seat: int) -> bool:
         """Return whether a traitor left without any offer, or never voted on the texts of a mediator."""
         if isinstance(self._procedure, SingleText):
-            conduct = self._model.conduct.of(table.nodes[seat], None)
-            return any(isinstance(single, Silent) for single in conduct.singles)
+            return any(isinstance(part, Silent) for part in self._model.conducts[table.nodes[seat]].singles)
         return not table.mine[seat] and any(
             move.party == seat and move.kind == "leave" for move in table.transcript
         )

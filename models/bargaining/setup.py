@@ -1,6 +1,6 @@
 """Setup: opens the sessions of a negotiation."""
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import cached_property
 from typing import Any
 
@@ -24,10 +24,9 @@ def opened(
     seats: Sequence[Sequence[int]],
     bargains: Sequence[Bargain],
     tactics: Sequence[Sequence[Tactic]],
-    traitors: Collection[int],
+    traitors: Mapping[int, Conduct],
     luck: Callable[[], float],
-    seed: Seed | None,
-    conduct: Conduct,
+    seed: Seed | None = None,
 ) -> tuple[Table, ...]:
     """Open all sessions of a negotiation.
 
@@ -38,20 +37,17 @@ def opened(
     seats, bargains, tactics
         For each session, the nodes of its parties, its outcomes and preferences, and the parties' honest tactics.
     traitors
-        The nodes of the traitors. They use false bids and claim false profiles.
+        The conduct of each traitor, by node. They use false bids and claim false profiles.
     luck
         Function that returns a new uniform random number in [0, 1).
     seed
         The seed that breaks ties between outcomes. Without it, their order does.
-    conduct
-        The conduct in the order of the run's nodes.
     """
     for guest in {each for using in tactics for each in using if isinstance(each, Negmas)}:
         guest.negotiator()  # a guest that cannot be loaded stops the run here
     claimed: Sequence[Sequence[Profile]] = [bargain.profiles for bargain in bargains]
-    conducts = {node: conduct.of(node, None) for node in sorted(traitors)}
-    for own in {id(own): own for own in conducts.values()}.values():
-        gang = {node for node in traitors if conducts[node] is own}
+    for own in {id(own): own for own in traitors.values()}.values():
+        gang = {node for node in traitors if traitors[node] is own}
         tactics, claimed = lies(own, gang, seats, tactics, claimed, scenario.domain)
     if seed is not None:
         claimed = with_lots(claimed, seats, seed)

@@ -300,7 +300,7 @@ class Dispatch(DealingModel):
         truth = units.marginal(np.array([units.low, units.high])).T[self.liars]
         low, high = (np.full(truth.size, end) for end in units.believed)
         asked = Claims(truth.ravel(), np.zeros(truth.size, dtype=np.bool_), low, high)
-        claimed = claims_of(self.conduct, self.liars.repeat(2), asked).reshape(truth.shape)
+        claimed: Any = claims_of(self.conduct, self.liars.repeat(2), asked).reshape(truth.shape)
         return dict(zip(self.liars.tolist(), claimed.tolist(), strict=True))
 
     def _as_claimed(self, units: Units) -> Units:

@@ -252,7 +252,7 @@ class Matching(DealingModel):
         lies = np.isin(ends, self.liars)
         if lies.any():
             broken = lies & ~honoured_by(self.conduct, ends, self._luck.random(ends.shape))
-            kept = ~broken.any(axis=1)
+            kept[broken.any(axis=1)] = False
             for node in np.unique(ends[broken & ~lies[:, ::-1]]).tolist():
                 self.catch(node, Catch.SETTLEMENT)
             amounts[~kept] = 0.0

@@ -27,6 +27,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.bargaining.view import Act
+from ...agents.conducts._several import conducts_of
 from ...agents.errors import InputError, quoted
 from ...agents.party import Bargainer
 from ...agents.party.deal_stage import DealStage
@@ -102,16 +103,14 @@ class Negotiation(DealingModel[NegotiationScenario]):
             heads = order.random(len(seats)) < 0.5
             seats = [nodes[::-1] if head else nodes for nodes, head in zip(seats, heads, strict=True)]
         self._tactics = seating.tactics(seats)
-        liars = set(self.liars.tolist())
+        liars = self.conducts = conducts_of(self.conduct, self.liars)
         luck = Luck(self.seed).draw
-        self.tables = opened(
-            scenario, seats, self.bargains, self._tactics, liars, luck, self.seed, self.conduct
-        )
+        self.tables = opened(scenario, seats, self.bargains, self._tactics, liars, luck, self.seed)
         if scenario.agent_classes:
             self._seat_agents()
         alternatives = None
         if self._capacities or scenario.inventions:
-            lies = {node: self.conduct.of(node, None).singles for node in liars}
+            lies = {node: own.singles for node, own in liars.items()}
             alternatives = Alternatives(self.tables, capacities, scenario.rival_offers, lies)
         self._rounds = Rounds(self, self.tables, alternatives, order)
         self._awaited: Collection[int] = ()

@@ -91,7 +91,8 @@ class Community:
         self._gang = self._is_liar if gang else frozenset[int]()
         opposite = () if session.public else session.opposite
         self._honest_partners = [[*filterfalse(self._gang.__contains__, nodes)] for nodes in opposite]
-        self._deposit, self._forfeit = (rule.deposit, rule.forfeit) if isinstance(rule, Accusers) else (0, "")
+        self._deposit: float = rule.deposit if isinstance(rule, Accusers) else 0
+        self._forfeit: str = rule.forfeit if isinstance(rule, Accusers) else ""
         self._failed: set[tuple[int, int]] = (
             set()
         )  # the names of each victim and of the partner that failed it
@@ -215,11 +216,11 @@ class Community:
                 rng=self._rng,
             )
             if self._returns.get(node, 0) <= session.period:
-                plans[node] = self._conduct.of(node, None).plan(outlook, Plan())
+                plans[node] = session.conducts[node].plan(outlook, Plan())
         return absent, refused, plans
 
     def _keeps(self, node: int, partner: int, price: float, luck: float) -> bool:
-        return self._conduct.of(node, None).keeps(self._outlooks[node], partner, price, luck)
+        return self._session.conducts[node].keeps(self._outlooks[node], partner, price, luck)
 
     # After a period -----------------------------------------------------------------------------
 
@@ -276,7 +277,7 @@ class Community:
         """Let a trader tell its accusations to everybody, or to each of its neighbours."""
         session, names, outlook = self._session, self.names, self._outlooks.get(node)
         for listener in [None] if self.rule.is_public else session.network.neighbours(node).tolist():
-            told = true if outlook is None else self._conduct.of(node, None).accuses(outlook, true, listener)
+            told = true if outlook is None else session.conducts[node].accuses(outlook, true, listener)
             for accused in told:
                 if not 0 <= accused < len(names):
                     raise InputError(

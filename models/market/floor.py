@@ -6,6 +6,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts import Conduct, View
+from ...agents.conducts._several import conducts_of
 from ..deals.deal import Catch
 from ..networks.network import Network
 from .interventions import Interventions
@@ -76,6 +77,7 @@ class Floor:
         self._honest = np.ones(len(buys), dtype=bool)
         self._honest[traitors] = False
         self._conduct, self._lies, self._catch = conduct, lies, catch
+        self.conducts = conducts_of(conduct, traitors)
         self._is_whispered = not public or (bool(self._traitors) and conduct.quotes)
         self.period = 0
         self._first: dict[int, float] = {}
@@ -116,7 +118,7 @@ class Floor:
 
     def lies(self, node: int) -> bool:
         """Return whether a trader may quote false prices."""
-        return node in self._traitors and self._conduct.of(node, None).quotes
+        return node in self._traitors and self.conducts[node].quotes
 
     @property
     def is_whispered(self) -> bool:
@@ -160,7 +162,7 @@ class Floor:
         if not count:
             return []
         limits = self.limits[self._honest & ~np.isnan(self.limits)] * self.tick
-        conduct = self._conduct.of(node, None)
+        conduct = self.conducts[node]
         low, high = self._believed
         opening = self._first.setdefault(node, price)
         heard = np.nan_to_num(self.limits[listeners] * self.tick, nan=low)

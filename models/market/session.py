@@ -380,14 +380,13 @@ class Session(floor.Floor):
         """Return whether a trader refuses to deliver or to pay what it owes. It is then caught."""
         if node not in self._traitors:
             return False
-        conduct = self._conduct.of(node, None)
-        if self.keeps is not None and not conduct.needs_briefing:
+        if self.keeps is not None and not self.conducts[node].needs_briefing:
             refuses = not self.keeps(node, partner, self.accounts.amount(price), self._lies.random())
         elif self._briefing is None:
-            refuses = not conduct.honours(self._lies.random(1))[0]
+            refuses = not self.conducts[node].honours(self._lies.random(1))[0]
         else:
             deal = self._briefing.promise(node, price, self._traded[node] if gets_unit else None)
-            refuses = not conduct.honours_by(node, deal, self._briefing)
+            refuses = not self.conducts[node].honours_by(node, deal, self._briefing)
         if refuses:
             self._catch(node, Catch.SETTLEMENT)
         return refuses

@@ -480,7 +480,11 @@ def marks(page: Page, name: str) -> Counter[float]:
             for each in ax.lines
             if each.get_linestyle() in ("-", "None") and str(each.get_color()) != GREY
         ]
-        values += [each.get_xdata() if name == "nemesis" else each.get_ydata() for each in lines]
+        values += [
+            each.get_xdata() if name in ("nemesis", "deterrence") else each.get_ydata() for each in lines
+        ]
+        if name == "deterrence":  # its segments are horizontal error bars
+            continue
         many = [each for each in ax.collections if isinstance(each, LineCollection)]
         segments = [line for each in many for line in each.get_segments()]
         # vertical segments are error bars

@@ -8,7 +8,7 @@ from typing import Any
 import matplotlib as mpl
 import pandas as pd
 import pytest
-from accord import Result
+from accord import Result, sweep
 from accord.agents.errors import InputError
 from accord.analysis.figures import Figure, figures
 from accord.analysis.runs.frames import finished
@@ -103,8 +103,10 @@ def own(
         return rivalries
     if figure is figures["incentives"]:
         return bluffers
-    if figure in (figures["reputation"], figures["deterrence"], figures["collusion"]):
+    if figure in (figures["reputation"], figures["collusion"]):
         return markets
+    if figure is figures["deterrence"]:
+        return sweep("market", {"traitors": [0, 1], "periods": 1, "conduct": "breach"}, replicates=2)
     if figure is figures["clusters"]:
         return bounded
     if figure is figures["offered-load"]:
