@@ -159,7 +159,7 @@ def with_seller(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
 
 
 def with_prices(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
-    """Return the runs with one value and one higher cost, with their number of `sellers`, mean and stable prices."""
+    """Return the runs with one value and one lower cost, with their number of `sellers`, mean and stable prices."""
     limits = [
         (domain.cost, domain.value) if isinstance(domain, Trade) and domain.discount == 1 else (None, None)
         for domain in values(runs, "domain")

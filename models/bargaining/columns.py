@@ -14,11 +14,11 @@ from ..deals.base import DealingModel
 from ..deals.deal import Ending
 from ..deals.frame import deal_columns, deal_outcomes
 from ..records import Column
-from .deal_quality import GAINED, REALISED, gained, realised_efficiency, standing
+from .deal_quality import GAINED, gained, standing
 from .history import HISTORY
 from .offers import OFFERS, values_text
 from .session import Table
-from .stability import PARTY_RANGE, STABILITY, stability, stable_range
+from .stability import PARTY_RANGE, REALISED, STABILITY, realised_efficiency, stability, stable_range
 
 __all__ = [
     "FRAME_OUTCOMES",

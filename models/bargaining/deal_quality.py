@@ -1,8 +1,7 @@
 """Deal quality: the theoretical solutions of a bargain, and the distance of actual deals from them."""
 
-from collections.abc import Sequence
 from math import nan, sqrt
-from typing import Any, NamedTuple
+from typing import NamedTuple
 from weakref import WeakKeyDictionary
 
 import numpy as np
@@ -10,26 +9,11 @@ from numpy.typing import NDArray
 
 from ...agents.bargaining import solutions
 from ..records import Column
-from .alternatives import binds
 from .bargain import Bargain
 from .session import Table
-from .stable_deals import has_two_sides
 
-__all__ = [
-    "GAINED",
-    "POINTS",
-    "REALISED",
-    "Standing",
-    "best_choice",
-    "best_gains",
-    "gained",
-    "realised_efficiency",
-    "standing",
-]
+__all__ = ["GAINED", "POINTS", "Standing", "gained", "standing"]
 
-_MOST_SESSIONS = (
-    2_000  # the best choice of partners is an integer program, which takes some seconds at this size
-)
 POINTS = ("nash", "kalai_smorodinsky", "egalitarian", "utilitarian")
 _DISTANCES = tuple(f"{name}_distance" for name in POINTS)
 
@@ -89,17 +73,6 @@ GAINED = {
     },
 }
 """The columns of a run. Each column is the mean, over all sessions, of one value that `gained` returns."""
-
-
-REALISED = Column(
-    "float64",
-    "1",
-    "undiscounted gains of all sessions as a share of their greatest possible gains; a session without a deal, or with "
-    "a broken one, gains nothing; with a capacity, the greatest gains are those of the best choice of partners; "
-    "missing if no gain is possible, if a session is still open, or if a capacity binds among more than "
-    f"{_MOST_SESSIONS:,} sessions that do not form two sides",
-)
-"""The column that `realised_efficiency` computes."""
 
 
 class Standing(NamedTuple):
@@ -178,48 +151,6 @@ def gained(table: Table) -> dict[str, float]:
         "efficiency": float(utilities.sum()) / best if best > 0 else nan,
         **distances,
     }
-
-
-def realised_efficiency(tables: Sequence[Table], possible: float | None = None) -> float:
-    """Return the gains of all sessions as a share of the `possible` gains; by default, the sum of `best_gains`."""
-    realised = 0.0
-    for table in tables:
-        if table.deal is None:
-            return nan
-        if table.agreed is not None:
-            realised += float((table.bargain.utilities[table.agreed] - table.bargain.disagreement).sum())
-    possible = sum(best_gains(tables).tolist()) if possible is None else possible
-    return realised / possible if possible > 0 else nan
-
-
-def best_gains(tables: Sequence[Table]) -> NDArray[np.float64]:
-    """Return the greatest sum of gains that all parties of a session would accept, (sessions,)."""
-    gains = (standing(table.bargain).frontier - table.bargain.disagreement for table in tables)
-    return np.array([gain.sum(axis=1).max(initial=0.0, where=gain.min(axis=1) >= 0) for gain in gains])
-
-
-def best_choice(tables: Sequence[Table], gains: NDArray[np.float64], capacities: Sequence[float]) -> float:
-    """Return the greatest sum of gains of sessions that all parties can sign together; NaN if there are too many."""
-    pairs = [table.nodes for table in tables]
-    if not gains.any() or not binds(pairs, capacities):
-        return float(sum(gains.tolist()))
-    from scipy.optimize import Bounds, LinearConstraint, milp  # its import takes long
-    from scipy.sparse import csr_array
-
-    is_linear = has_two_sides(pairs)  # the linear program then has a solution in whole numbers
-    if len(tables) > _MOST_SESSIONS and not is_linear:
-        return nan
-    nodes = np.ravel(pairs)
-    seats = csr_array(
-        (np.ones(len(nodes)), (nodes, np.arange(len(nodes)) // 2)), (len(capacities), len(tables))
-    )
-    limits = LinearConstraint(seats, ub=np.array(capacities))
-    whole = np.full(len(gains), 0 if is_linear else 1)
-    exact: Any = {"mip_rel_gap": 0.0}
-    signed: Any = milp(
-        -gains / gains.max(), integrality=whole, bounds=Bounds(0, 1), constraints=limits, options=exact
-    ).x
-    return float(gains[signed > 0.5].sum())
 
 
 def _worth(got: NDArray[np.float64], none: NDArray[np.float64], bargain: Bargain) -> dict[str, float]:

@@ -240,6 +240,8 @@ class NegotiationScenario(DealingScenario):
         called += agent_calls(self.agent_classes, "answer_offer")
         if not is_of_accord(type(procedure)):
             return called
+        if isinstance(procedure, DeferredAcceptance):  # it makes all offers itself
+            return [(kind, hook) for kind, hook in called if hook != "quote"]
         seated, votes = self._seated_tactics(), isinstance(procedure, SingleText)
         can_plan = self._has_plain_rounds() and not any(
             is_overruled

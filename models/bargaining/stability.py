@@ -9,13 +9,15 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ..records import Column
-from .deal_quality import best_choice, best_gains, standing
+from .alternatives import binds
+from .deal_quality import standing
 from .session import Table
 from .stable_deals import drawn_lots, efficient, has_two_sides, stable_deals
 
-__all__ = ["PARTY_RANGE", "STABILITY", "stability", "stable_range"]
+__all__ = ["PARTY_RANGE", "REALISED", "STABILITY", "realised_efficiency", "stability", "stable_range"]
 
 _MOST, _MOST_EACH = 1_000_000, 1_000  # efficient outcomes; a price war can visit all of them
+_MOST_SESSIONS = 2_000  # the integer program for the best choice of partners then takes some seconds
 _MISSING = "missing without a capacity, or if a session is still open"
 _NO_BEST = f"{_MISSING}, or if the market is too large for `realised_efficiency`"
 _RANGE = (
@@ -25,6 +27,14 @@ _RANGE = (
 )
 _ENDS = {"stable_low": "lower", "stable_high": "higher"}
 
+REALISED = Column(
+    "float64",
+    "1",
+    "undiscounted gains of all sessions as a share of their greatest possible gains; a session without a deal, or with "
+    "a broken one, gains nothing; with a capacity, the greatest gains are those of the best choice of partners; "
+    "missing if no gain is possible, if a session is still open, or if a capacity binds among more than "
+    f"{_MOST_SESSIONS:,} sessions that do not form two sides",
+)
 PARTY_RANGE = {name: Column("float64", "value", f"the party's {end} {_RANGE}") for name, end in _ENDS.items()}
 STABILITY = {
     "best_gain": Column("float64", "value", f"greatest total gain that the capacities permit; {_NO_BEST}"),
@@ -51,17 +61,17 @@ def stability(model: Any) -> dict[str, float]:
     if not _applies(model):
         return dict.fromkeys(STABILITY, nan)
     capacities, roles = model.scenario.capacities(model.network), np.array(model.seating.roles or 0)
-    gains, added = best_gains(tables), _blocking(tables, capacities)
+    gains, added = _best_gains(tables), _blocking(tables, capacities)
     possible = [table for table in tables if standing(table.bargain).zone]
     made = sum(table.agreed is not None for table in possible)
-    best = best_choice(tables, gains, capacities)
+    best = _best_choice(tables, gains, capacities)
     # the greatest number of deals needs no second search if one side is full, or if all sessions are worth the same
     sides = [Counter(table.nodes[seat] for table in possible) for seat in (0, 1)]
     most: float = min(sum(min(count, capacities[node]) for node, count in side.items()) for side in sides)
     if np.ptp(gains) < 1e-12 * gains[0]:
         most = np.rint(best / gains[0])
     elif made < most:
-        most = best_choice(possible, np.ones(len(possible)), capacities)
+        most = _best_choice(possible, np.ones(len(possible)), capacities)
     return {
         "best_gain": best,
         "possible_deal_share": float(made / most) if most else nan,
@@ -73,6 +83,49 @@ def stability(model: Any) -> dict[str, float]:
 
 def _applies(model: Any) -> bool:
     return model.scenario.capacity is not None and all(table.deal for table in model.tables)
+
+
+def realised_efficiency(tables: Sequence[Table], possible: float | None = None) -> float:
+    """Return the gains of all sessions as a share of the `possible` gains; by default, the greatest of all sessions."""
+    realised = 0.0
+    for table in tables:
+        if table.deal is None:
+            return nan
+        if table.agreed is not None:
+            realised += float((table.bargain.utilities[table.agreed] - table.bargain.disagreement).sum())
+    possible = sum(_best_gains(tables).tolist()) if possible is None else possible
+    return realised / possible if possible > 0 else nan
+
+
+def _best_gains(tables: Sequence[Table]) -> NDArray[np.float64]:
+    """Return the greatest sum of gains that all parties of a session would accept, (sessions,)."""
+    # NumPy reduces a few long rows much faster than many short ones
+    gains = ((standing(table.bargain).frontier - table.bargain.disagreement).T.copy() for table in tables)
+    return np.array([gain.sum(axis=0).max(initial=0.0, where=gain.min(axis=0) >= 0) for gain in gains])
+
+
+def _best_choice(tables: Sequence[Table], gains: NDArray[np.float64], capacities: Sequence[float]) -> float:
+    """Return the greatest sum of gains of sessions that all parties can sign together; NaN if there are too many."""
+    pairs = [table.nodes for table in tables]
+    if not gains.any() or not binds(pairs, capacities):
+        return float(sum(gains.tolist()))
+    from scipy.optimize import Bounds, LinearConstraint, milp  # its import takes long
+    from scipy.sparse import csr_array
+
+    is_linear = has_two_sides(pairs)  # the linear program then has a solution in whole numbers
+    if len(tables) > _MOST_SESSIONS and not is_linear:
+        return nan
+    nodes = np.ravel(pairs)
+    seats = csr_array(
+        (np.ones(len(nodes)), (nodes, np.arange(len(nodes)) // 2)), (len(capacities), len(tables))
+    )
+    limits = LinearConstraint(seats, ub=np.array(capacities))
+    whole = np.full(len(gains), 0 if is_linear else 1)
+    exact: Any = {"mip_rel_gap": 0.0}
+    signed: Any = milp(
+        -gains / gains.max(), integrality=whole, bounds=Bounds(0, 1), constraints=limits, options=exact
+    ).x
+    return float(gains[signed > 0.5].sum())
 
 
 def _blocking(tables: Sequence[Table], capacities: Sequence[float]) -> list[float]:

@@ -52,29 +52,33 @@ def stable_deals(
     """
     step = -1 if seat else 1  # from the proposer's best outcome; a memoryview gives single numbers faster
     asked, given = ([pair[side, ::step].data for pair in gains] for side in (seat, 1 - seat))
+    proposers, receivers = ([nodes[side] for nodes in seats] for side in (seat, 1 - seat))
     free, places = list(capacities), [0] * len(seats)
     # heaps, which begin with the best offer that a proposer can still make, and the worst one that a receiver holds
     untried: list[list[tuple[float, int, int]]] = [[] for _ in free]
     held: list[list[tuple[float, int, int]]] = [[] for _ in free]
-    for link, nodes in enumerate(seats):
+    for link, proposer in enumerate(proposers):
         if len(asked[link]):
-            heappush(untried[nodes[seat]], (-asked[link][0], -lots[link], link))
-    waiting = list({nodes[seat] for nodes in seats})
+            heappush(untried[proposer], (-asked[link][0], -lots[link], link))
+    waiting = list(set(proposers))
     while waiting:
         proposer = waiting.pop()
         while free[proposer] and untried[proposer]:
             link = heappop(untried[proposer])[2]
-            receiver = seats[link][1 - seat]
-            offer, offers = (given[link][places[link]], lots[link], link), held[receiver]
+            offer, offers = (given[link][places[link]], lots[link], link), held[receivers[link]]
             free[proposer] -= 1
-            if len(offers) < capacities[receiver]:
+            if len(offers) < capacities[receivers[link]]:
                 heappush(offers, offer)
                 continue
             _, lot, link = heappushpop(offers, offer)
-            rejected, (worst, worst_lot, _) = seats[link][seat], offers[0]
+            rejected, (worst, worst_lot, _) = proposers[link], offers[0]
             free[rejected] += 1
-            waiting.append(rejected)
-            place = places[link] = (bisect_left if lot > worst_lot else bisect_right)(given[link], worst)
-            if place < len(asked[link]):
+            if rejected != proposer:
+                waiting.append(rejected)
+            place, row = places[link] + 1, given[link]
+            if place < len(row) and (row[place], lot) < (worst, worst_lot):  # one step is often enough
+                place = (bisect_left if lot > worst_lot else bisect_right)(row, worst, place)
+            places[link] = place
+            if place < len(row):
                 heappush(untried[rejected], (-asked[link][place], -lot, link))
     return {link: range(len(asked[link]))[::step][places[link]] for offers in held for *_, link in offers}

@@ -10,8 +10,9 @@ from accord.agents.bargaining.profile import Profile
 from accord.agents.bargaining.tactics.stubborn import Stubborn
 from accord.models import Negotiation
 from accord.models.bargaining.bargain import Bargain
-from accord.models.bargaining.deal_quality import POINTS, gained, realised_efficiency, standing
+from accord.models.bargaining.deal_quality import POINTS, gained, standing
 from accord.models.bargaining.session import Table
+from accord.models.bargaining.stability import realised_efficiency
 from accord.models.deals.deal import Ending
 
 # Nash 1 (product .42), Kalai-Smorodinsky and egalitarian 2 (least .5), utilitarian 0 (sum 1.35)

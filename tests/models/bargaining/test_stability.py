@@ -2,10 +2,11 @@
 
 from math import isnan
 
+import numpy as np
 import pandas as pd
 import pytest
 from accord.models import Negotiation
-from accord.models.bargaining import deal_quality
+from accord.models.bargaining import stability
 from accord.models.bargaining.stability import STABILITY
 
 LIMITS = "value=attribute(name=limit), cost=attribute(name=limit)"
@@ -71,8 +72,36 @@ def test_missing_values() -> None:
 
 
 def test_two_sides_have_no_limit_of_sessions(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(deal_quality, "_MOST_SESSIONS", 2)
+    monkeypatch.setattr(stability, "_MOST_SESSIONS", 2)
     assert Negotiation(**STAR, capacity=2).run().outcome()["best_gain"] == pytest.approx(100)
     assert isnan(
         Negotiation(network="ring(n=5)", domain="pie", capacity=1, rng=1).run().outcome()["best_gain"]
     )
+
+
+@pytest.mark.parametrize("procedure", ["alternating-offers", "deferred-acceptance"])
+@pytest.mark.parametrize("conduct", ["bluff(share=0.5)", "silent", "breach"])
+def test_blocking_pairs_equal_a_search_of_all_outcomes(procedure: str, conduct: str) -> None:
+    roles = Negotiation(domain="job-points").bargains[0].names
+    settings = {"roles": "attribute(name=role)", "capacity": "attribute(name=places)", "domain": "job-points"}
+    settings |= {"procedure": procedure, "conduct": conduct}
+    for seed in range(3):
+        places = np.random.default_rng(seed).integers(1, 3, 5)
+        people = pd.DataFrame({"name": [*"abcde"], "role": (roles * 3)[:5], "places": places})
+        model = Negotiation(**settings, parties=people, traitors=1, rng=seed).run()
+        gains = {table: table.bargain.utilities - table.bargain.disagreement for table in model.tables}
+        signed = {
+            table: gains[table][table.deal.outcome] for table in gains if table.deal.outcome is not None
+        }
+        own = [
+            [gain[table.nodes.index(node)] for table, gain in signed.items() if node in table.nodes]
+            for node in range(5)
+        ]
+        worst = np.array(
+            [min(deals + [0] * (most - len(deals))) for deals, most in zip(own, places, strict=True)]
+        )
+        added = [
+            (gains[table] - signed.get(table, worst[list(table.nodes)])).min(axis=1).max() for table in gains
+        ]
+        found = [model.outcome()[name] for name in ("blocking_pairs", "blocking_gain")]
+        assert found == pytest.approx([sum(gain > 1e-9 for gain in added), max(0, *added)])

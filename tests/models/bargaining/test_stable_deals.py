@@ -6,6 +6,7 @@ import numpy as np
 import pytest
 from accord.agents.bargaining.profile import Profile
 from accord.models.bargaining.stable_deals import efficient, has_two_sides, stable_deals
+from scipy.optimize import linear_sum_assignment, linprog
 
 SEATS = [(0, 2), (0, 3), (0, 4), (1, 2), (1, 3)]
 
@@ -72,3 +73,49 @@ def test_the_partner_breaks_ties_and_rounding_does_not() -> None:
     assert outcomes.tolist() == [1, 2]
     assert has_two_sides(SEATS)
     assert not has_two_sides([(0, 1), (1, 2)])
+
+
+def gale_shapley(own: np.ndarray, other: np.ndarray) -> set[tuple[int, int]]:
+    """Return the pairs of the textbook algorithm. Both tables have a row for each proposer."""
+    lists, held, single = np.argsort(own).tolist(), {}, list(range(len(own)))
+    while single:
+        if lists[proposer := single.pop()]:
+            receiver = lists[proposer].pop()
+            suitors = [proposer, held[receiver]] if receiver in held else [proposer]
+            *rejected, held[receiver] = sorted(suitors, key=other[:, receiver].__getitem__)
+            single += rejected
+    return {(proposer, receiver) for receiver, proposer in held.items()}
+
+
+def test_random_marriages_equal_those_of_the_textbook_algorithm() -> None:
+    rng = np.random.default_rng(1)
+    for men, women in rng.integers(1, 7, (100, 2)).tolist():
+        likes, pairs = rng.random((2, men, women)), list(product(range(men), range(women)))
+        seats, gains = (
+            [(man, men + woman) for man, woman in pairs],
+            [likes[:, man, woman, None] for man, woman in pairs],
+        )
+        first, second = (
+            {pairs[link] for link in stable_deals(seats, gains, [1] * (men + women), range(len(pairs)), seat)}
+            for seat in (0, 1)
+        )
+        assert first == gale_shapley(*likes)
+        assert {pair[::-1] for pair in second} == gale_shapley(likes[1].T, likes[0].T)
+
+
+def test_proposing_buyers_get_their_best_point_of_the_core() -> None:
+    """The error is at most one step of the prices for each party of the smaller side."""
+    rng, prices = np.random.default_rng(1), np.arange(101.0)
+    for buyers, sellers in rng.integers(1, 6, (40, 2)).tolist():
+        values, costs = rng.uniform(30, 100, (buyers, sellers)), rng.uniform(0, 60, sellers)
+        seats = list(product(range(buyers), range(buyers, buyers + sellers)))
+        limits = zip(values.ravel(), np.tile(costs, buyers), strict=True)
+        gains = [efficient(Profile(value - prices), Profile(prices - cost))[1] for value, cost in limits]
+        found, surplus = np.zeros(buyers + sellers), np.maximum(values - costs, 0)
+        for link, place in stable_deals(seats, gains, [1] * len(found), range(len(seats)), 0).items():
+            found[list(seats[link])] += gains[link][:, place]
+        # in the core, the parties share the greatest total gain, and each pair gets at least its surplus
+        pairs, total = np.eye(len(found))[seats].sum(axis=1), surplus[linear_sum_assignment(-surplus)].sum()
+        is_buyer = np.arange(len(found)) < buyers
+        core = linprog(-1.0 * is_buyer, -pairs, -surplus.ravel(), np.ones((1, len(found))), [total]).x
+        assert found[is_buyer] == pytest.approx(core[is_buyer], abs=min(buyers, sellers))

@@ -7,7 +7,9 @@ from typing import Any
 import numpy as np
 import pandas as pd
 import pytest
-from accord import sweep
+from accord import Negotiator, Traitor, sweep
+from accord.agents.bargaining.tactics import Tactic
+from accord.agents.conducts import Conduct
 from accord.agents.errors import InputError, NoEffectWarning
 from accord.models import Negotiation
 
@@ -117,3 +119,52 @@ def test_one_sweep_compares_it_with_haggling_without_a_warning() -> None:
     table = sweep("negotiation", {**JOBS, **haggling, "capacity": 1, "procedure": procedures}).summary()
     assert (table["blocking_pairs"] > 0).tolist() == [True, False]
     assert "deal_share" not in table
+
+
+@pytest.mark.parametrize(("places", "honest", "bluffing"), [(1, 90, 90), (2, 20, 80)])
+def test_a_bluff_can_pay_for_a_proposer_with_two_places(places: int, honest: int, bluffing: int) -> None:
+    """The liar claims the value 20, so its bids for a second deal raise the price only to 20, and not to 90."""
+    people = pd.DataFrame({"name": [*"LRab"], "limit": [100, 90, 10, 10], "places": [places, 1, 1, 1]})
+    market = {
+        "parties": people,
+        "roles": {"L": "buyer", "R": "buyer", "*": "seller"},
+        "domain": "trade(value=attribute(name=limit), cost=attribute(name=limit))",
+        "capacity": "attribute(name=places)",
+        "traitors": 1,
+        "placement": "given(nodes=[L])",
+    }
+    gains = [cleared(**market, conduct=conduct).gains()[0] for conduct in ("honest", "bluff(share=0.8)")]
+    assert gains == pytest.approx([honest, bluffing], abs=2.01)
+
+
+class Yielding(Negotiator):
+    def answer_offer(self, turn: Any) -> str:
+        return "accept"
+
+
+class Thief(Traitor):
+    def honours(self, deal: Any) -> bool:
+        return False
+
+
+class Answering(Tactic):
+    def respond(self, view: Any, offer: Any) -> int:
+        return 0
+
+
+class Breaking(Conduct):
+    def honours(self, luck: Any) -> Any:
+        return luck < 0
+
+
+@pytest.mark.parametrize("settings", [{"rivals": Yielding}, {"conduct": Thief, "traitors": 1}])
+def test_acting_agents_are_refused(settings: dict[str, Any]) -> None:
+    with pytest.raises(InputError, match="needs alternating offers"):
+        cleared(**JOBS | settings)
+
+
+def test_it_calls_the_hooks_of_a_conduct_and_none_of_a_tactic() -> None:
+    assert cleared(**JOBS, conduct=Breaking(), traitors=7).outcome()["caught_by"] == "settlement"
+    with pytest.warns(NoEffectWarning, match="tactic has no effect"):
+        model = cleared(**JOBS, tactic=Answering(), conduct=Breaking(), traitors=1)
+    assert {hook for _, hook in model.scenario.called_hooks()} == {"check_dealing", "claim", "honours"}
