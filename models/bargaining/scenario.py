@@ -30,6 +30,7 @@ from .domains import Domain, domains
 from .domains.trade import Trade
 from .procedures import Procedure, procedures
 from .procedures.alternating_offers import AlternatingOffers
+from .procedures.deferred_acceptance import DeferredAcceptance
 from .procedures.sealed_offers import SealedOffers
 from .procedures.single_text import SingleText
 from .roles import Roles, unclear_roles
@@ -98,7 +99,8 @@ class NegotiationScenario(DealingScenario):
         None,
         ge=1,
         description="greatest number of deals of a party, or of each party as attribute(name=...); its best offers in "
-        "other sessions are its outside option; none: no limit",
+        "other sessions are its outside option; haggled deals need not be stable, and depend on the deadline and the "
+        "range of prices; none: no limit",
     )
     rival_offers: RivalOffers = Field(
         "hidden",
@@ -106,6 +108,7 @@ class NegotiationScenario(DealingScenario):
         "says (told), or what the other can prove (signed)",
     )
 
+    sometimes_idle: ClassVar[tuple[str, ...]] = DeferredAcceptance.unused
     sorts_nodes: ClassVar[bool] = True
     per_party: ClassVar[tuple[str, ...]] = ("conduct", "tactic", "domain.value", "domain.cost", "capacity")
     acting: ClassVar[tuple[str, ...]] = ("tactic", "rivals", "tactics", "conduct")
@@ -202,10 +205,9 @@ class NegotiationScenario(DealingScenario):
         return given | {"rivals": self._replaced_rivals or self.rivals} if "rivals" in given else given
 
     def planned_steps(self) -> dict[str, int]:
-        """Return one step for each round before the deadline. Sealed offers have only one round."""
-        return (
-            {"deadline": self.deadline} if self.deadline and type(self.procedure) is not SealedOffers else {}
-        )
+        """Return one step for each round before the deadline. Two procedures have only one round."""
+        has_rounds = type(self.procedure) not in (SealedOffers, DeferredAcceptance)
+        return {"deadline": self.deadline} if self.deadline and has_rounds else {}
 
     def price_ranges(self) -> list[str]:
         """Return the range and the step of the domain's prices in words."""
@@ -242,6 +244,8 @@ class NegotiationScenario(DealingScenario):
         called += agent_calls(self.agent_classes, "answer_offer")
         if not is_of_accord(type(procedure)):
             return called
+        if isinstance(procedure, DeferredAcceptance):  # it makes all offers itself
+            return [(kind, hook) for kind, hook in called if hook != "quote"]
         seated, votes = self._seated_tactics(), isinstance(procedure, SingleText)
         can_plan = self._has_plain_rounds() and not any(
             is_overruled
@@ -291,7 +295,9 @@ class NegotiationScenario(DealingScenario):
     def idle_settings(self) -> list[str]:
         """Return a sentence for each conduct that cannot act, and for tactics that the procedure does not use."""
         sentences, seating = super().idle_settings(), Seating(self)
-        if self.rival_offers != "hidden" and self.capacity is None and not self.inventions:
+        if isinstance(self.procedure, DeferredAcceptance):
+            sentences += self.procedure.idle_settings(self, seating)
+        elif self.rival_offers != "hidden" and self.capacity is None and not self.inventions:
             sentences.append(
                 f"rival_offers={self.rival_offers} has no effect, because a party that can sign all its deals has no "
                 "rival offers; use capacity=1"

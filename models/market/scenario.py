@@ -192,9 +192,7 @@ class MarketScenario(DealingScenario):
             )
         if isinstance(self.reputation, Accusers) and self.reputation.deposit and not self.reputation.record:
             raise InputError(f"reputation={self.reputation}: a deposit needs the record; use record=true")
-        choosers = [
-            f"{kind.__name__}.deals_with" for kind in self.agent_classes if kind.defines("deals_with")
-        ]
+        choosers = [f"{own.__name__}.deals_with" for own in self.agent_classes if own.defines("deals_with")]
         refuser = f"reputation={self.reputation}" if self.remembers else next(iter(choosers), "")
         if refuser and not self.institution.respects_refusals:
             raise InputError(

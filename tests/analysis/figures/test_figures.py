@@ -101,6 +101,8 @@ def own(
     """Runs of a model that the figure applies to."""
     if figure is figures["alternatives"]:
         return rivalries
+    if figure is figures["stable-prices"]:
+        return jobs()
     if figure is figures["incentives"]:
         return bluffers
     if figure in (figures["reputation"], figures["collusion"]):
@@ -123,6 +125,18 @@ def own(
     return next(suited, agreements if "protocol" in figure.needs else result)
 
 
+@cache
+def jobs() -> Result:
+    factors = {
+        "network": ["star(n=2)", "star(n=3)"],
+        "roles": "{0: buyer, '*': seller}",
+        "domain": "trade(steps=10, value=80, cost=30)",
+        "capacity": 1,
+        "procedure": ["alternating-offers", "deferred-acceptance"],
+    }
+    return sweep("negotiation", factors, record=["parties"])
+
+
 def columns_of(figure: Figure, result: Result) -> set[str]:
     others = set() if figure.frame == "runs" else {*getattr(result, figure.frame), "conduct", "endowment"}
     return {*result.runs.columns, *others}
@@ -137,6 +151,7 @@ def frame_of(figure: Figure, result: Result, runs: int) -> pd.DataFrame:
         figures["voting-power"],
         figures["gini"],
         figures["alternatives"],
+        figures["stable-prices"],
         figures["language-models"],
     ):  # they have own columns
         return figure.cases(result.only(some["run"]))
