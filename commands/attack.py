@@ -116,7 +116,7 @@ def incentives(
     with --out. If the search is interrupted, the same command continues it.
 
     \b
-    accord incentives market institution=call-auction trader=truthful periods=1
+    accord incentives market 'valuation=private-values(buyers=3)' institution=first-price trader=truthful periods=1
     accord incentives dispatch 'conduct=misreport(factor=1..2)' --budget 20 --replicates 10 --checks 20
     """
     from accord.analysis.questions.incentives import incentives as search

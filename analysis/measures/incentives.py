@@ -1,7 +1,5 @@
 """The gain of one more liar, and the stable shares of liars, in every model with deals."""
 
-from typing import Any
-
 from pandas import DataFrame
 
 from ..runs.frames import group_numbers
@@ -38,8 +36,8 @@ def incentives(runs: DataFrame, parties: DataFrame) -> DataFrame:
     that form a gang favour each other, so this can be the gain from joining the gang. Equilibria need placement=random
     and all numbers of traitors, from none to all. They assume that each party chooses between honesty and this one lie,
     before it knows its place. The share of liars moves towards a stable share, and away from a tipping point. `welfare`
-    is the gain of all parties there, as a share of their gain without liars. `certainty` is the share of resamples with
-    the same pattern of equilibria; below 95 %, the pattern is uncertain.
+    is the gain of all parties there, as a share of their gain without liars; it is empty if parties are replaced after
+    a deal. `certainty` is the share of resamples with the same pattern of equilibria; below 95 %, it is uncertain.
 
     Returns
     -------
@@ -53,8 +51,7 @@ def incentives(runs: DataFrame, parties: DataFrame) -> DataFrame:
     pairs = pairs_of(runs, parties)
     by, rows = settings_of(pairs), []
     for _, game in pairs.groupby(group_numbers(pairs, by)):
-        settings: dict[Any, Any] = game[by].iloc[0].to_dict()
-        roles = by_role(game)
+        settings, roles = {name: game[name].iloc[0] for name in by}, by_role(game)
         for traitors in sorted({*game["traitors"]}):
             own = game[game["traitors"] == traitors]
             row = {**settings, "kind": _MEASURED, "others": traitors - 1, **_counts(own), **estimate(own)}
@@ -69,7 +66,7 @@ def incentives(runs: DataFrame, parties: DataFrame) -> DataFrame:
     return table.reindex(columns=[*first, *_EQUILIBRIA])
 
 
-def _counts(pairs: DataFrame) -> dict[str, Any]:
+def _counts(pairs: DataFrame) -> dict[str, float]:
     """Return the numbers of pairs that finished, failed, were cut, or have no gain."""
     done = pairs[pairs["is_paired"]]
     gaps = {"cut": done["is_cut"].sum(), "temptation_missing": done["temptation"].isna().sum()}

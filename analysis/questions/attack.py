@@ -192,9 +192,7 @@ def attack(
                 [winner.strategy, usual.strategy, control], f"check-{last}{'-ties' * ties}", checks, stage=2
             )
     except KeyboardInterrupt:
-        way_out = (
-            "to keep runs, give a folder" if out is None else f"the same call continues the search in {out}"
-        )
+        way_out = f"the same call continues the search in {out}" if folder else "to keep runs, give a folder"
         raise KeyboardInterrupt(f"stopped after {len(tried)} of {budget} strategies; {way_out}") from None
     return Attack(
         response=runs.response,

@@ -48,6 +48,8 @@ class ConductSpace:
 
     def __init__(self, level: Any) -> None:
         level = conducts.choose(level) if isinstance(level, type) else level
+        if isinstance(level, Mapping) and "name" in level:  # a factor such as "conduct.share" changed a text
+            level = f"{level['name']}({', '.join(f'{key}={level[key]}' for key in level if key != 'name')})"
         joined = level.joined if isinstance(level, Parameters) else split(str(level), "+")
         self._parts = [_Part.read(each) for each in joined]
         self.default: Conduct = reduce(add, [part.made() for part in self._parts])

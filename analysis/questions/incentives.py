@@ -6,7 +6,6 @@ Only the winner is checked. A last sweep has all numbers of traitors with this c
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from itertools import product
 from pathlib import Path
 from typing import Any
 
@@ -15,7 +14,7 @@ import pandas as pd
 
 from ...agents.errors import InputError
 from ...agents.parameters import owner_of
-from ...experiments.designs.levels import label, levels
+from ...experiments.designs.levels import label
 from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model
 from ...models.deals.base import DealingModel
@@ -60,10 +59,9 @@ class Incentives:
             tried = plural(len(self.strategies.drop_duplicates([*ATTACK])), "lie")
             text = f"None of the {tried} tried surely paid; others may. The best, {lie}, gains {_gain(best)}."
         for role in self.curve.columns.str.extract("^temptation_of_(.*)_high$", expand=False).dropna():
-            if first[f"temptation_of_{role}_high"] < 0:
-                text += (
-                    f" At a random node, the role `{role}` loses: {_gain(first, f'temptation_of_{role}')}."
-                )
+            name = f"temptation_of_{role}"
+            if first[f"{name}_high"] < 0:
+                text += f" At a random node, the role `{role}` loses: {_gain(first, name)}."
         return f"{text} {_outlook(self.equilibria, 'joining the gang' if self.is_gang else 'this lie')}"
 
 
@@ -109,7 +107,7 @@ def incentives(
     is_measured = table["kind"] == "one more liar"
     curve = table[is_measured].filter(regex="^(others|runs|failed|cut|temptation)").astype({"others": int})
     equilibria = table[~is_measured].filter(regex="^(kind|share|welfare|certainty)").reset_index(drop=True)
-    scenario = space.model.Scenario(**{**space.settings, **strategy})
+    scenario = space.check(strategy)
     is_gang = isinstance(scenario, MarketScenario) and scenario.gang
     is_gang = is_gang and (scenario.remembers or not scenario.escrow)
     is_gang = is_gang and any(map(lie["conduct"].defines, ("honours", "accuses")))
@@ -124,15 +122,10 @@ def _lies(model: Any, factors: Mapping[str, Any]) -> Strategies:
         raise InputError(f"{owner_of(model.Scenario)} has no liars that make deals; use one of {known}")
     if str(traitors := factors.get("traitors", 1)) not in ("1", "[1]"):
         raise InputError(f"traitors={traitors}: incentives tries all numbers of liars; remove this setting")
-    own = {name: levels(given, name) for name, given in factors.items() if name.split(".")[0] == "conduct"}
-    factors = {name: given for name, given in factors.items() if name not in own}
-    if own:  # a factor such as "conduct.share" would replace the values that the search proposes
-        points = (dict(zip(own, point, strict=True)) for point in product(*own.values()))
-        factors["conduct"] = [model.Scenario.undotted(point)["conduct"] for point in points]
     space = Strategies.of(model, {**factors, "traitors": 1})
     if several := sorted(space.levels.keys() - {"placement"}):
         raise InputError(f"{several[0]} has several levels, but a liar cannot choose it; ask once for each")
-    scenario = model.Scenario(**space.settings, **space.defaults[0])
+    scenario = space.check(space.defaults[0])
     if "placement" in factors or space.network is not None or scenario.network is not None:
         return space
     network = model(scenario, rng=0).network  # parties differ in their values, also without a network

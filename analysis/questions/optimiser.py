@@ -70,7 +70,9 @@ class Optimiser:
         )
         planned = self._space.starts[self._proposed : self._proposed + size]
         if file is not None and file.exists():
-            planned = read_search_file(file)
+            # an option that an earlier version did not search keeps its default
+            unset = {key: False for start in self._space.starts for key in start if key.endswith(" is set")}
+            planned = [unset | stored for stored in read_search_file(file)]
         tried: list[Any] = []
         with self._quiet():
             for each in planned:

@@ -91,13 +91,10 @@ def check_sizes(budget: int, replicates: int, checks: int, seed: int) -> None:
 
 def warn_of_settings(space: Strategies) -> None:
     """Warn of settings. If the search chooses among conducts, it can pass over those that cannot act."""
-    first, *others = (
-        space.model.Scenario(**space.settings, **each).setting_warnings() for each in space.defaults
-    )
+    first, *others = (space.check(strategy).setting_warnings() for strategy in space.defaults)
     for warning in first:
         if all(str(warning) in map(str, other) for other in others):
             warn(warning, stacklevel=3)
-    control = space.model.Scenario(**space.settings, **{**space.defaults[0], "conduct": Honest()})
-    for sentence in control.cautions():
+    for sentence in space.check({**space.defaults[0], "conduct": Honest()}).cautions():
         if sentence not in map(str, first):
             warn(f"in the control runs, {sentence}", SettingWarning, stacklevel=3)

@@ -6,6 +6,7 @@ traitors choose the level of any other factor.
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from itertools import product
 from typing import Any, Self
 
 import numpy as np
@@ -28,6 +29,8 @@ __all__ = ["Strategies", "Strategy"]
 
 Strategy = dict[str, Any]
 """The level of each factor that the traitors choose, such as their conduct and their placement."""
+
+_REVERSED = "slanderers first"  # with default parameters, this candidate repeats "breach + slander"
 
 
 @dataclass(frozen=True)
@@ -77,26 +80,25 @@ class Strategies:
                 f"{', '.join(models_with('conduct', 'silent'))}"
             )
         given = {factor: levels(each, factor) for factor, each in factors.items()}
-        if len(given.get("traitors", ())) > 1:
-            raise InputError(
-                f"traitors has {len(given['traitors'])} levels, but the number of traitors is no part of a strategy; "
-                "give one level"
-            )
-        settings = {
-            factor: each[0] for factor, each in given.items() if len(each) == 1 and factor != "conduct"
-        }
+        if (count := len(given.get("traitors", ()))) > 1:
+            problem = f"traitors has {count} levels, but the number of traitors is no part of a strategy"
+            raise InputError(f"{problem}; give one level")
+        # a factor such as "conduct.share" is part of the conducts, because the search replaces the whole conduct
+        own = {factor: given.pop(factor) for factor in [*given] if factor.partition(".")[0] == "conduct"}
+        points = (dict(zip(own, point, strict=True)) for point in product(*own.values()))
+        lies = [model.Scenario.undotted(point)["conduct"] for point in points] if own else None
+        settings = {factor: values[0] for factor, values in given.items() if len(values) == 1}
         chosen = {
             factor: dict(zip(map(str, labels(each)), each, strict=True))
             for factor, each in given.items()
-            if len(each) > 1 and factor != "conduct"
+            if len(each) > 1
         }
         first = {factor: next(iter(each.values())) for factor, each in chosen.items()}
-        scenario, candidates = _candidates(model, {**settings, **first}, given.get("conduct"))
+        scenario, candidates = _candidates(model, {**settings, **first}, lies)
         nodes, network = np.empty(0, dtype=np.intp), None
         if "placement" in fields and "placement" not in given:
-            part = getattr(
-                scenario, "topology", getattr(scenario, "network", None)
-            )  # with a table of parties
+            # a table of parties can change the network
+            part = getattr(scenario, "topology", getattr(scenario, "network", None))
             if part is not None and not part.is_random:
                 network = build(part, np.random.default_rng(0), changing=True)
                 nodes = np.argsort(-network.out_degrees, kind="stable")
@@ -115,7 +117,8 @@ class Strategies:
         others = {factor: next(iter(each.values())) for factor, each in self.levels.items()}
         if "placement" in self.model.Scenario.model_fields and "placement" not in self.settings:
             others.setdefault("placement", self.model.Scenario.model_fields["placement"].default)
-        return [{"conduct": each.default, **others} for each in self.candidates.values()]
+        lies = (space for name, space in self.candidates.items() if name != _REVERSED)
+        return [{"conduct": lie.default, **others} for lie in lies]
 
     @property
     def starts(self) -> list[dict[str, Any]]:
@@ -147,9 +150,9 @@ class Strategies:
         found = (wider for each in self.candidates.values() for wider in each.beyond(strategy["conduct"]))
         return tuple(dict.fromkeys(found))
 
-    def check(self, strategy: Strategy) -> None:
-        """Raise InputError if the model refuses a strategy."""
-        self.model.Scenario(**self.settings, **strategy)
+    def check(self, strategy: Strategy) -> Any:
+        """Return the scenario of a strategy. Raise InputError if the model refuses it."""
+        return self.model.Scenario(**self.settings, **strategy)
 
 
 def _candidates(
@@ -183,6 +186,7 @@ def _candidates(
         raise InputError("traitors=0: nobody attacks; use traitors=1 or more")
     if given is None and takes_accusations(scenario):
         valid |= _candidates(model, settings, [*accusing, "breach + slander", "slander + breach"])[1]
+        valid[_REVERSED] = valid.pop("slander + breach")
     return scenario, valid
 
 

@@ -39,7 +39,7 @@ def pairs_of(runs: pd.DataFrame, parties: pd.DataFrame) -> pd.DataFrame:
     """Return the runs that have a `control` run with one traitor fewer, and with the same random numbers.
 
     Finished pairs (`is_paired`) have the `temptation` and the `liar_role` of the additional liar, and the gains of all
-    parties in both runs (`total` and `total_before`).
+    parties in both runs (`total` and `total_before`). Welfare needs a positive `total_before`.
     """
     pairs, (gains, lies, roles) = _paired(runs), _accounts(parties)
     done = pairs[pairs["is_paired"]]
@@ -54,6 +54,8 @@ def pairs_of(runs: pd.DataFrame, parties: pd.DataFrame) -> pd.DataFrame:
     role = roles.reindex(done["run"]).to_numpy()[np.arange(len(done)), is_new.argmax(axis=1)]
     columns = {"temptation": change, "total": after.sum(axis=1), "total_before": before.sum(axis=1)}
     found = pd.DataFrame(columns, index=done.index).replace([np.inf, -np.inf], np.nan)
+    if "matching" in done:  # mean gains of nodes with different numbers of parties add up to no welfare
+        found.loc[done["matching"].astype(str).str.match("replacement"), "total_before"] = 0.0
     found["liar_role"] = np.where(is_new.any(axis=1), role, "")
     return pairs.drop(columns=[*found], errors="ignore").join(found)
 

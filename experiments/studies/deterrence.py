@@ -18,7 +18,8 @@ _MARKET = _market(buyers=10, sellers=10, periods=30)
 _LINES = Path(__file__).with_name("_deterrence_points.csv").read_text(encoding="utf-8").splitlines()
 _ROWS = csv.DictReader(_LINES)
 _POINTS = [{**row, "escrow": row["escrow"] == "True", "traitors": int(row["traitors"])} for row in _ROWS]
-_FEW = [point for point in _POINTS if point["placement"] == "first" and "pairs" in str(point["institution"])]
+_BUYERS = [row for row in _POINTS if row["placement"] == "first" and "pairs" in str(row["institution"])]
+_FEW = [row for row in _BUYERS if row["traitors"] == 1]
 _BAN = "Ban by 3 accusers, 2 accusations each"
 _DEPOSIT = f"{_BAN}, deposit of 1.6 lost at each accusation"
 

@@ -20,8 +20,8 @@ QUESTIONS = {
     "attack": "attack generals traitors=1 allow_below_bound=true f=0 --response agreement --budget 2 --replicates 1 "
     "--checks 2",
     "fit": "fit averaging rule=deffuant rule.epsilon=0.1..0.9 max_steps=3 --data observed.csv --runs 100",
-    "incentives": "incentives negotiation domain=pie(steps=4) deadline=4 conduct=bluff --budget 1 --replicates 2 "
-    "--checks 2",
+    "incentives": "incentives negotiation domain=pie(steps=4) deadline=4 conduct=bluff placement=first --budget 1 "
+    "--replicates 1 --checks 2",
     "threshold": "threshold averaging traitors=0,1 max_steps=50 --factor traitors --response validity "
     "--runs 4 --confidence 0.7",
     "sensitivity": "sensitivity averaging rule=deffuant rule.epsilon=0.1..0.9 rule.mu=0.1..0.5 max_steps=3 "

@@ -118,3 +118,17 @@ def test_a_model_without_traitors() -> None:
 def test_the_control_of_a_settlement_warns_of_lying_servers() -> None:
     with pytest.raises(SettingWarning, match="in the control runs, servers still lie"):
         attack("settlement", {"traitors": 6}, "honest_gain")
+
+
+@pytest.mark.parametrize("shares", [0.6, [0.6, 0.7]])
+def test_a_parameter_of_the_conduct_can_be_a_factor(shares: Any) -> None:
+    factors = {
+        "domain": "pie(steps=10)",
+        "deadline": 10,
+        "traitors": 1,
+        "conduct": "bluff",
+        "conduct.share": shares,
+    }
+    found = attack("negotiation", factors, "honest_gain", smallest=True, budget=2, replicates=1, checks=2)
+    assert {*found.strategies["conduct"]} == {f"bluff(share={share})" for share in np.atleast_1d(shares)}
+    assert str(found.check.replay(0).scenario.conduct) == found.table["conduct"][0]

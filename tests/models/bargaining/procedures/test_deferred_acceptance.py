@@ -11,6 +11,7 @@ from accord import Negotiator, Traitor, sweep
 from accord.agents.bargaining.tactics import Tactic
 from accord.agents.conducts import Conduct
 from accord.agents.errors import InputError, NoEffectWarning
+from accord.analysis.measures.incentives import incentives
 from accord.models import Negotiation
 
 PEOPLE = pd.DataFrame({"name": [*"OABCD"], "limit": [900, 1200, 1150, 1100, 920]})
@@ -69,6 +70,29 @@ def test_a_bluff_can_pay_for_a_receiver_but_not_for_a_proposer() -> None:
         ]
         changes[procedure] = np.diff(gains, axis=0).max()
     assert changes["deferred-acceptance"] <= 1e-9 < 1 < changes[SECOND]
+
+
+def test_the_temptation_is_positive_only_for_a_receiver() -> None:
+    factors = {"parties": PEOPLE, "roles": {"O": "seller", "*": "buyer"}, "procedure": "deferred-acceptance"}
+    limit = "attribute(name=limit)"
+    factors |= {"domain": f"trade(low=800, high=1200, steps=40, value={limit}, cost={limit})", "capacity": 1}
+    factors |= {"conduct": "bluff(share=0.9)", "traitors": [*range(6)]}
+    table = incentives.of(sweep("negotiation", factors, replicates=5, seed=1, record=["parties"]))
+    assert table["others"][:5].tolist() == [*range(5)]
+    assert table["temptation_of_buyer"].max() <= 0 < table["temptation_of_seller"].max()
+
+
+def test_all_parties_can_be_traitors_with_different_conducts() -> None:
+    model = flat(conduct={"A": "silent", "B": "silent", "buyer": "bluff(share=0.01)", "O": "breach"})
+    assert len(model.traitors) == 5
+    assert {node: str(way) for node, way in model.caught.items()} == {
+        0: "settlement",
+        1: "silence",
+        2: "silence",
+    }
+    assert flat(conduct={"A": "silent"}).gains()[2] >= 49  # B pays the limit of C, or one more
+    with pytest.raises(InputError, match="conduct=stubborn changes offers"):
+        flat(conduct={"A": "bluff", "seller": "stubborn"})
 
 
 @pytest.mark.parametrize(
