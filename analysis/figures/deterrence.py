@@ -20,13 +20,14 @@ def deterrence(runs: DataFrame, *, ax: Axes) -> None:
     """Gain of one traitor by its lie, or gains that honest traders keep against several, with 95 % intervals."""
     table = kept_gains(runs if "profit" in runs.columns else with_profits(runs), _KINDS)
     name = "profit" if (runs["traitors"] == 1).all() else "gain"
-    rules, kinds = [*dict.fromkeys(table["rule"])], table.groupby(_KINDS[2:], sort=False, observed=True)
+    rules = [rule.replace(", deposit", ",\ndeposit") for rule in table["rule"]]
+    ax.yaxis.update_units(rules)  # the panels share these categories, although they can have other rules
+    kinds = table.assign(row=ax.yaxis.convert_units(rules)).groupby(_KINDS[2:], sort=False, observed=True)
     for place, ((nodes, institution), rows) in enumerate(kinds):
-        heights = rows["rule"].map(rules.index) + 0.7 * ((place + 0.5) / len(kinds) - 0.5)
+        heights = rows["row"] + 0.7 * ((place + 0.5) / len(kinds) - 0.5)
         label = f"placement={nodes}\n{str(institution).replace('call-auction(', '(')}"
         ax.hlines(heights, rows[f"{name}_low"], rows[f"{name}_high"], color=f"C{place % 2}", linewidth=0.8)
         ax.plot(rows[name], heights, "osD^v<"[place % 6], color=f"C{place % 2}", markersize=3, label=label)
     ax.axvline(0, color="grey", linestyle=":", linewidth=0.8, zorder=0)
-    ax.set_yticks(range(len(rules)), [rule.replace(", deposit", ",\ndeposit") for rule in rules])
     ax.set_xlabel("Gain by the lie" if name == "profit" else "Share of gains that honest traders keep")
-    ax.set_ylim(len(rules) - 0.5, -0.5)
+    ax.yaxis.set_inverted(True)
