@@ -15,7 +15,7 @@ from typing import Annotated, Any
 import typer
 from accord import __version__
 from accord.agents.errors import InputError, SettingWarning
-from accord.commands.attack import attack
+from accord.commands.attack import attack, incentives
 from accord.commands.error_places import place_in
 from accord.commands.exploring import check, explore
 from accord.commands.fit import fit
@@ -43,7 +43,7 @@ TASKS: dict[str, tuple[Callable[..., None], ...]] = {
     "Look around": (list_, show, watch, play),
     "Run experiments": (run, sweep, resume),
     "Read results": (plot, replay, odd),
-    "Answer a question": (sensitivity, threshold, attack, fit),
+    "Answer a question": (sensitivity, threshold, attack, incentives, fit),
     "Check a protocol": (explore, shrink, check),
     "Keep and share results": (verify, compare, merge, bundle),
 }

@@ -9,9 +9,10 @@ import pandas as pd
 
 from ..agents.bargaining.outcomes import Issue
 from ..agents.errors import InputError, SettingWarning, UnknownNameError, quoted
-from ..models.bargaining.deal_quality import gained, realised_efficiency
+from ..models.bargaining.deal_quality import gained
 from ..models.bargaining.history import RecordedSession
 from ..models.bargaining.scenario import NegotiationScenario
+from ..models.bargaining.stability import realised_efficiency
 from ..models.deals.deal import Deal, Ending
 from ..models.market.results import Benchmark, Results, early_periods
 from ..models.market.scenario import MarketScenario

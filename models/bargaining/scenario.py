@@ -1,5 +1,6 @@
 """The parameters of the model `Negotiation`, and its warnings. `checks.py` checks that they fit together."""
 
+from collections.abc import Sequence
 from math import inf
 from typing import Annotated, Any, ClassVar, Literal, Self
 
@@ -124,6 +125,10 @@ class NegotiationScenario(DealingScenario):
     def _plain(self, value: Any, usual: Any) -> Any:
         return serialised(value, usual)
 
+    def _cast(self) -> tuple[Network, Sequence[str]]:
+        seating = Seating(self)
+        return seating.network, seating.node_roles
+
     def capacities(self, network: Network) -> list[float]:
         """Return the greatest number of deals of each party of a named network; infinite without a limit."""
         given: Any = self.capacity
@@ -147,8 +152,7 @@ class NegotiationScenario(DealingScenario):
     @model_validator(mode="after")
     def _lies_about_deals(self) -> Self:
         conduct = self.conduct
-        differ = isinstance(conduct, PerParty) and len({*conduct.by_node} - {None}) > 1
-        for each in conduct.singles if self.inventions and not differ else (conduct,):
+        for each in conduct.singles if self.inventions else (conduct,):
             if self.traitors and not isinstance(each, Inventing):
                 each.check_dealing()
         return self
@@ -240,6 +244,8 @@ class NegotiationScenario(DealingScenario):
         called += agent_calls(self.agent_classes, "answer_offer")
         if not is_of_accord(type(procedure)):
             return called
+        if isinstance(procedure, DeferredAcceptance):  # it makes all offers itself
+            return [(kind, hook) for kind, hook in called if hook != "quote"]
         seated, votes = self._seated_tactics(), isinstance(procedure, SingleText)
         can_plan = self._has_plain_rounds() and not any(
             is_overruled

@@ -1,6 +1,6 @@
 """Setup: opens the sessions of a negotiation."""
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import cached_property
 from typing import Any
 
@@ -9,6 +9,7 @@ import numpy as np
 from ...agents.bargaining.profile import Profile
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.tactics.negmas import Negmas
+from ...agents.conducts import Conduct
 from ..seeds import Purpose, Seed
 from .bargain import Bargain
 from .liars import lies
@@ -23,7 +24,7 @@ def opened(
     seats: Sequence[Sequence[int]],
     bargains: Sequence[Bargain],
     tactics: Sequence[Sequence[Tactic]],
-    traitors: Collection[int],
+    traitors: Mapping[int, Conduct],
     luck: Callable[[], float],
     seed: Seed | None = None,
 ) -> tuple[Table, ...]:
@@ -36,7 +37,7 @@ def opened(
     seats, bargains, tactics
         For each session, the nodes of its parties, its outcomes and preferences, and the parties' honest tactics.
     traitors
-        The nodes of the traitors. They use false bids and claim false profiles.
+        The conduct of each traitor, by node. They use false bids and claim false profiles.
     luck
         Function that returns a new uniform random number in [0, 1).
     seed
@@ -45,8 +46,9 @@ def opened(
     for guest in {each for using in tactics for each in using if isinstance(each, Negmas)}:
         guest.negotiator()  # a guest that cannot be loaded stops the run here
     claimed: Sequence[Sequence[Profile]] = [bargain.profiles for bargain in bargains]
-    if traitors:
-        tactics, claimed = lies(scenario.conduct, traitors, seats, tactics, claimed, scenario.domain)
+    for own in {id(own): own for own in traitors.values()}.values():
+        gang = {node for node in traitors if traitors[node] is own}
+        tactics, claimed = lies(own, gang, seats, tactics, claimed, scenario.domain)
     if seed is not None:
         claimed = with_lots(claimed, seats, seed)
     return tuple(

@@ -7,6 +7,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts import Conduct, View
+from ...agents.conducts._several import conducts_of
 from ..deals.deal import Catch, Deal
 from ..networks.network import Network
 from .interventions import Interventions
@@ -80,6 +81,7 @@ class Floor:
         self._honest = np.ones(len(buys), dtype=bool)
         self._honest[traitors] = False
         self._conduct, self._lies, self._catch = conduct, lies, catch
+        self.conducts = conducts_of(conduct, traitors)
         self._is_whispered = not public or (bool(self._traitors) and conduct.quotes)
         self.period = 0
         self.offers: list[tuple[int, int, int, int, float]] | None = None
@@ -121,7 +123,7 @@ class Floor:
 
     def lies(self, node: int) -> bool:
         """Return whether a trader may quote false prices."""
-        return node in self._traitors and self._conduct.quotes
+        return node in self._traitors and self.conducts[node].quotes
 
     @property
     def is_whispered(self) -> bool:
@@ -178,6 +180,7 @@ class Floor:
         if not count:
             return []
         limits = self.limits[self._honest & ~np.isnan(self.limits)] * self.tick
+        conduct = self.conducts[node]
         low, high = self._believed
         opening = self._first.setdefault(node, price)
         heard = np.nan_to_num(self.limits[listeners] * self.tick, nan=low)
@@ -192,9 +195,9 @@ class Floor:
             honest_high=np.full(count, limits.max(initial=low)),
             honest_mean=np.full(count, limits.mean() if len(limits) else (low + high) / 2),
             turn=np.linspace(0, 1, count) if count > 1 else np.zeros(1),
-            luck=self._lies.random(count) if self._conduct.needs_luck else np.zeros(count),
+            luck=self._lies.random(count) if conduct.needs_luck else np.zeros(count),
         )
-        quoted = np.round(np.clip(self._conduct.quote(view), low, high) / self.tick)
+        quoted = np.round(np.clip(conduct.quote(view), low, high) / self.tick)
         quoted = np.clip(quoted, self.low if self.buys[node] else self.reserve, self.high)
         if np.isnan(quoted).all():
             self._catch(node, Catch.SILENCE)

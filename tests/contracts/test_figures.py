@@ -133,6 +133,7 @@ FACTORS: dict[str, dict[str, tuple[Any, Any]]] = {
         "tax": (0.0, 0.5),
         "escrow": (True, False),
         "accidents": (0.0, 0.2),
+        "gang": (True, True),  # another level needs a network
         "reputation": (
             "none",
             "none",
@@ -385,6 +386,7 @@ SHOWN: dict[str, tuple[str, dict[str, tuple[Any, Any]]]] = {
             "traitors": (0, 1),
         },
     ),
+    "incentives": ("market", {"traitors": (0, 1)}),
     "locks": ("locks", {}),
     "flock-order": ("swarm", {}),
     "lorenz": ("exchange", {}),
@@ -403,6 +405,7 @@ SHOWN: dict[str, tuple[str, dict[str, tuple[Any, Any]]]] = {
     "ratification": ("treaty", {}),
     "recovery": ("deadlock", {}),
     "reputation": ("market", {}),
+    "deterrence": ("market", {"traitors": (1, 2)}),
     "consensus-rounds": ("generals", {"protocol": ("ben-or", "bracha"), "traitors": (0, 1)}),
     "stability-region": ("biased-averaging", {}),
     "supply-demand": ("market", {}),
@@ -488,7 +491,11 @@ def marks(page: Page, name: str) -> Counter[float]:
             for each in ax.lines
             if each.get_linestyle() in ("-", "None") and str(each.get_color()) != GREY
         ]
-        values += [each.get_xdata() if name == "nemesis" else each.get_ydata() for each in lines]
+        values += [
+            each.get_xdata() if name in ("nemesis", "deterrence") else each.get_ydata() for each in lines
+        ]
+        if name == "deterrence":  # its segments are horizontal error bars
+            continue
         many = [each for each in ax.collections if isinstance(each, LineCollection)]
         segments = [line for each in many for line in each.get_segments()]
         # vertical segments are error bars

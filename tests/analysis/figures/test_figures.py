@@ -23,6 +23,7 @@ PANELS: dict[str | None, set[str]] = {
     "network": {"Complete", "Petersen"},
     "rule": {"Linear", "W-MSR", "Median"},
     "protocol": {"Ben-Or", "Bracha"},
+    "game": {"Bluff (share=0.4)", "Bluff (share=0.6)"},
     "nodes": {"n = 6", "n = 7"},
     "traitors": {"0 traitors", "1 traitor"},
     "cost": {"Messages per command", "Rounds to the answer", "Bytes per command"},
@@ -94,6 +95,7 @@ def own(
     talks: Result,
     rivalries: Result,
     markets: Result,
+    bluffers: Result,
     sweeps: tuple[Result, ...],
 ) -> Result:
     """Runs of a model that the figure applies to."""
@@ -101,8 +103,12 @@ def own(
         return rivalries
     if figure is figures["stable-prices"]:
         return jobs()
+    if figure is figures["incentives"]:
+        return bluffers
     if figure in (figures["reputation"], figures["collusion"]):
         return markets
+    if figure is figures["deterrence"]:
+        return sweep("market", {"traitors": [0, 1], "periods": 1, "conduct": "breach"}, replicates=2)
     if figure is figures["clusters"]:
         return bounded
     if figure is figures["offered-load"]:
@@ -139,6 +145,8 @@ def columns_of(figure: Figure, result: Result) -> set[str]:
 @cache
 def frame_of(figure: Figure, result: Result, runs: int) -> pd.DataFrame:
     some = finished(result.runs).iloc[:runs]
+    if figure is figures["incentives"]:  # its rows are pairs of runs
+        return figure.cases(result).iloc[:runs]
     if figure in (
         figures["voting-power"],
         figures["gini"],

@@ -9,6 +9,7 @@ import pytest
 from accord.agents import SettingWarning
 from accord.agents.errors import InputError
 from accord.analysis.questions import attack as module
+from accord.analysis.questions import stages
 from accord.analysis.questions.attack import Attack, attack
 from accord.models import Averaging
 
@@ -55,11 +56,11 @@ def test_an_interrupted_search_continues_with_the_same_strategies(
             raise KeyboardInterrupt
         return computed(*given, **options)  # in this process, which is faster
 
-    computed = module.sweep
-    monkeypatch.setattr(module, "sweep", sweep)
+    computed = stages.sweep
+    monkeypatch.setattr(stages, "sweep", sweep)
     with pytest.raises(KeyboardInterrupt, match="stopped after 10 of 23 strategies; the same call continues"):
         searched(budget=23, out=tmp_path)
-    monkeypatch.setattr(module, "_START", 0.0)  # use several processes, even if the runs are short
+    monkeypatch.setattr(stages, "_START", 0.0)  # use several processes, even if the runs are short
     again = searched(budget=23, out=tmp_path, workers=2)
     assert again.strategies.equals(found.strategies)
     assert again.table.equals(found.table)
@@ -117,3 +118,17 @@ def test_a_model_without_traitors() -> None:
 def test_the_control_of_a_settlement_warns_of_lying_servers() -> None:
     with pytest.raises(SettingWarning, match="in the control runs, servers still lie"):
         attack("settlement", {"traitors": 6}, "honest_gain")
+
+
+@pytest.mark.parametrize("shares", [0.6, [0.6, 0.7]])
+def test_a_parameter_of_the_conduct_can_be_a_factor(shares: Any) -> None:
+    factors = {
+        "domain": "pie(steps=10)",
+        "deadline": 10,
+        "traitors": 1,
+        "conduct": "bluff",
+        "conduct.share": shares,
+    }
+    found = attack("negotiation", factors, "honest_gain", smallest=True, budget=2, replicates=1, checks=2)
+    assert {*found.strategies["conduct"]} == {f"bluff(share={share})" for share in np.atleast_1d(shares)}
+    assert str(found.check.replay(0).scenario.conduct) == found.table["conduct"][0]

@@ -7,8 +7,11 @@ from typing import Any
 import numpy as np
 import pandas as pd
 import pytest
-from accord import sweep
+from accord import Negotiator, Traitor, sweep
+from accord.agents.bargaining.tactics import Tactic
+from accord.agents.conducts import Conduct
 from accord.agents.errors import InputError, NoEffectWarning
+from accord.analysis.measures.incentives import incentives
 from accord.models import Negotiation
 
 PEOPLE = pd.DataFrame({"name": [*"OABCD"], "limit": [900, 1200, 1150, 1100, 920]})
@@ -69,6 +72,29 @@ def test_a_bluff_can_pay_for_a_receiver_but_not_for_a_proposer() -> None:
     assert changes["deferred-acceptance"] <= 1e-9 < 1 < changes[SECOND]
 
 
+def test_the_temptation_is_positive_only_for_a_receiver() -> None:
+    factors = {"parties": PEOPLE, "roles": {"O": "seller", "*": "buyer"}, "procedure": "deferred-acceptance"}
+    limit = "attribute(name=limit)"
+    factors |= {"domain": f"trade(low=800, high=1200, steps=40, value={limit}, cost={limit})", "capacity": 1}
+    factors |= {"conduct": "bluff(share=0.9)", "traitors": [*range(6)]}
+    table = incentives.of(sweep("negotiation", factors, replicates=5, seed=1, record=["parties"]))
+    assert table["others"][:5].tolist() == [*range(5)]
+    assert table["temptation_of_buyer"].max() <= 0 < table["temptation_of_seller"].max()
+
+
+def test_all_parties_can_be_traitors_with_different_conducts() -> None:
+    model = flat(conduct={"A": "silent", "B": "silent", "buyer": "bluff(share=0.01)", "O": "breach"})
+    assert len(model.traitors) == 5
+    assert {node: str(way) for node, way in model.caught.items()} == {
+        0: "settlement",
+        1: "silence",
+        2: "silence",
+    }
+    assert flat(conduct={"A": "silent"}).gains()[2] >= 49  # B pays the limit of C, or one more
+    with pytest.raises(InputError, match="conduct=stubborn changes offers"):
+        flat(conduct={"A": "bluff", "seller": "stubborn"})
+
+
 @pytest.mark.parametrize(
     ("conduct", "caught", "rent"),
     [("silent", "silence", 200), ("breach(p=1)", "settlement", 0), ("bluff(share=1)", "", 200)],
@@ -117,3 +143,52 @@ def test_one_sweep_compares_it_with_haggling_without_a_warning() -> None:
     table = sweep("negotiation", {**JOBS, **haggling, "capacity": 1, "procedure": procedures}).summary()
     assert (table["blocking_pairs"] > 0).tolist() == [True, False]
     assert "deal_share" not in table
+
+
+@pytest.mark.parametrize(("places", "honest", "bluffing"), [(1, 90, 90), (2, 20, 80)])
+def test_a_bluff_can_pay_for_a_proposer_with_two_places(places: int, honest: int, bluffing: int) -> None:
+    """The liar claims the value 20, so its bids for a second deal raise the price only to 20, and not to 90."""
+    people = pd.DataFrame({"name": [*"LRab"], "limit": [100, 90, 10, 10], "places": [places, 1, 1, 1]})
+    market = {
+        "parties": people,
+        "roles": {"L": "buyer", "R": "buyer", "*": "seller"},
+        "domain": "trade(value=attribute(name=limit), cost=attribute(name=limit))",
+        "capacity": "attribute(name=places)",
+        "traitors": 1,
+        "placement": "given(nodes=[L])",
+    }
+    gains = [cleared(**market, conduct=conduct).gains()[0] for conduct in ("honest", "bluff(share=0.8)")]
+    assert gains == pytest.approx([honest, bluffing], abs=2.01)
+
+
+class Yielding(Negotiator):
+    def answer_offer(self, turn: Any) -> str:
+        return "accept"
+
+
+class Thief(Traitor):
+    def honours(self, deal: Any) -> bool:
+        return False
+
+
+class Answering(Tactic):
+    def respond(self, view: Any, offer: Any) -> int:
+        return 0
+
+
+class Breaking(Conduct):
+    def honours(self, luck: Any) -> Any:
+        return luck < 0
+
+
+@pytest.mark.parametrize("settings", [{"rivals": Yielding}, {"conduct": Thief, "traitors": 1}])
+def test_acting_agents_are_refused(settings: dict[str, Any]) -> None:
+    with pytest.raises(InputError, match="needs alternating offers"):
+        cleared(**JOBS | settings)
+
+
+def test_it_calls_the_hooks_of_a_conduct_and_none_of_a_tactic() -> None:
+    assert cleared(**JOBS, conduct=Breaking(), traitors=7).outcome()["caught_by"] == "settlement"
+    with pytest.warns(NoEffectWarning, match="tactic has no effect"):
+        model = cleared(**JOBS, tactic=Answering(), conduct=Breaking(), traitors=1)
+    assert {hook for _, hook in model.scenario.called_hooks()} == {"check_dealing", "claim", "honours"}

@@ -1,0 +1,73 @@
+"""The gain of one more liar, and the stable shares of liars, in every model with deals."""
+
+from pandas import DataFrame
+
+from ..runs.frames import group_numbers
+from ..statistics.digests import digest_of
+from ..statistics.summary import keys
+from ..subjects.incentives import by_role, equilibria, estimate, pairs_of, settings_of
+from . import measure
+
+__all__ = ["incentives"]
+
+_MEASURED = "one more liar"
+_EQUILIBRIA = ["share", "share_low", "share_high", "welfare", "welfare_low", "welfare_high", "certainty"]
+
+
+def _digest(table: DataFrame) -> DataFrame:
+    """Return all equilibria. Their settings keep only the gain of the first liar."""
+    is_measured = table["kind"] == _MEASURED
+    has_no_equilibria = is_measured.groupby(group_numbers(table, keys(table)[:-2])).transform("all")
+    rows = table[~is_measured | has_no_equilibria | (table["others"] == 0)]
+    gains = [name.removesuffix("_low") for name in table.filter(regex="^temptation.*_low$").columns]
+    return digest_of(rows, *gains, "share", "welfare", "certainty", keep="others").dropna(axis=1, how="all")
+
+
+@measure(
+    features=("deals",),
+    needs=("conduct", "traitors", "nodes", "traitor_gain"),
+    needs_parties=("step", "party", "traitor", "gain"),
+    digest=_digest,
+)
+def incentives(runs: DataFrame, parties: DataFrame) -> DataFrame:
+    """Gain of one more liar from its own lie, and the shares of liars at which no party wants to change.
+
+    `temptation` is a party's gain if it lies, minus its gain if it is honest, while `others` lie in both runs. Liars
+    that form a gang favour each other, so this can be the gain from joining the gang. Equilibria need placement=random
+    and all numbers of traitors, from none to all. They assume that each party chooses between honesty and this one lie,
+    before it knows its place. The share of liars moves towards a stable share, and away from a tipping point. `welfare`
+    is the gain of all parties there, as a share of their gain without liars; it is empty if parties are replaced after
+    a deal. `certainty` is the share of resamples with the same pattern of equilibria; below 95 %, it is uncertain.
+
+    Returns
+    -------
+    DataFrame
+        The table has rows for each `conduct` and the other settings that vary. Their `kind` is "one more liar", with a
+        row for each number of `others`, or that of an equilibrium: "stable", "tipping point" or "no effect". `runs` and
+        `failed` count pairs of runs. `temptation` is a mean with an interval, and columns such as
+        "temptation_of_buyer" have it for each role. An equilibrium has the `share` of liars and the `welfare` with
+        intervals, the `certainty`, and the expected number of `others`.
+    """
+    pairs = pairs_of(runs, parties)
+    by, rows = settings_of(pairs), []
+    for _, game in pairs.groupby(group_numbers(pairs, by)):
+        settings, roles = {name: game[name].iloc[0] for name in by}, by_role(game)
+        for traitors in sorted({*game["traitors"]}):
+            own = game[game["traitors"] == traitors]
+            row = {**settings, "kind": _MEASURED, "others": traitors - 1, **_counts(own), **estimate(own)}
+            for role, part in roles.items():
+                row |= estimate(part[part["traitors"] == traitors], f"temptation_of_{role}")
+            rows.append(row)
+        points = [{"others": point["share"] * (traitors - 1), **point} for point in equilibria(game)]
+        rows += [{**settings, **_counts(game), **point} for point in points]
+    table = DataFrame(rows)
+    unused = [name for name in ("cut", "temptation_missing") if not table[name].any()]
+    first = table.columns.drop([*unused, *_EQUILIBRIA], errors="ignore")
+    return table.reindex(columns=[*first, *_EQUILIBRIA])
+
+
+def _counts(pairs: DataFrame) -> dict[str, float]:
+    """Return the numbers of pairs that finished, failed, were cut, or have no gain."""
+    done = pairs[pairs["is_paired"]]
+    gaps = {"cut": done["is_cut"].sum(), "temptation_missing": done["temptation"].isna().sum()}
+    return {"runs": len(done), "failed": len(pairs) - len(done), **gaps}

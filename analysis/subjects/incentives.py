@@ -1,0 +1,148 @@
+"""Incentives: what one more liar gains, and the shares of liars at which no party wants to change.
+
+The temptation T(k) is a party's gain as one of k + 1 liars, minus its gain if only the other k parties lie. If each of
+n parties lies with the probability p, a party expects g(p) from its own lie: the mean of T(k) for a binomial number k
+of the n - 1 others (Peña, Lehmann and Nöldeke, arXiv:1310.0498). A share p is stable if g falls through zero there, and
+a tipping point if g rises. The share 0 is stable if g starts negative, and the share 1 if g ends positive.
+"""
+
+from typing import Any
+
+import numpy as np
+import pandas as pd
+from numpy.typing import NDArray
+from scipy.stats import binom, norm, t
+
+from ...agents.errors import InputError
+from ..runs.frames import at_the_end
+from ..runs.scenarios import described
+from ..runs.verdicts import ATTACK
+from ..statistics.endings import is_cut
+from ..statistics.intervals import mean_interval
+from ..statistics.summary import factors
+
+__all__ = ["by_role", "equilibria", "estimate", "expected", "pairs_of", "settings_of"]
+
+Floats = NDArray[np.float64]
+
+_SHARES = np.linspace(0, 1, 1001)
+_RESAMPLES = 1_000
+_ROUNDING = 1e-6  # smaller changes of a gain, as a share of the run's greatest gain, are numerical errors
+
+
+def settings_of(runs: pd.DataFrame) -> list[str]:
+    """Return the conduct and the other settings that vary, apart from the number of traitors."""
+    return factors(runs, "conduct", pooled=["traitors"])
+
+
+def pairs_of(runs: pd.DataFrame, parties: pd.DataFrame) -> pd.DataFrame:
+    """Return the runs that have a `control` run with one traitor fewer, and with the same random numbers.
+
+    Finished pairs (`is_paired`) have the `temptation` and the `liar_role` of the additional liar, and the gains of all
+    parties in both runs (`total` and `total_before`). Welfare needs a positive `total_before`.
+    """
+    pairs, (gains, lies, roles) = _paired(runs), _accounts(parties)
+    done = pairs[pairs["is_paired"]]
+    after, before = (gains.reindex(done[name]).to_numpy() for name in ("run", "control"))
+    lying, lied = (lies.reindex(done[name], fill_value=False).to_numpy() for name in ("run", "control"))
+    is_new = lying & ~lied
+    if (is_wrong := (lied & ~lying).any(axis=1) | (is_new.sum(axis=1) > 1)).any():
+        placement = done["placement"][is_wrong].iloc[0]
+        raise InputError(f"placement={placement} moves other traitors when it adds one; use placement=random")
+    change = np.where(is_new, after - before, 0).sum(axis=1)  # a party without sessions has no rows
+    change[np.abs(change) <= _ROUNDING * np.abs(before).max(axis=1, initial=0)] = 0
+    role = roles.reindex(done["run"]).to_numpy()[np.arange(len(done)), is_new.argmax(axis=1)]
+    columns = {"temptation": change, "total": after.sum(axis=1), "total_before": before.sum(axis=1)}
+    found = pd.DataFrame(columns, index=done.index).replace([np.inf, -np.inf], np.nan)
+    if "matching" in done:  # mean gains of nodes with different numbers of parties add up to no welfare
+        found.loc[done["matching"].astype(str).str.match("replacement"), "total_before"] = 0.0
+    found["liar_role"] = np.where(is_new.any(axis=1), role, "")
+    return pairs.drop(columns=[*found], errors="ignore").join(found)
+
+
+def _paired(runs: pd.DataFrame) -> pd.DataFrame:
+    runs = described(runs).assign(is_paired=runs["status"] == "ok", is_cut=is_cut(runs))
+    same = [*settings_of(runs), "seed", "replicate", "traitors"]
+    # without traitors, one run can serve all conducts and placements
+    fewer = [name for name in same if name.partition(".")[0] not in ATTACK]
+    earlier, parts = runs.assign(traitors=runs["traitors"] + 1), []
+    for later, names in ((runs[runs["traitors"] == 1], fewer), (runs[runs["traitors"] > 1], same)):
+        controls = earlier.drop_duplicates(names)[[*names, "run", "is_paired", "is_cut"]]
+        parts.append(later.merge(controls, on=names, suffixes=("", "_before")))
+    pairs = pd.concat(parts).sort_values("run", ignore_index=True)
+    if pairs.empty:
+        raise InputError("incentives need runs that differ only by one traitor; sweep traitors=0..4")
+    pairs["is_paired"] &= pairs["is_paired_before"]
+    pairs["is_cut"] |= pairs["is_cut_before"]
+    return pairs.assign(control=pairs["run_before"])
+
+
+def _accounts(parties: pd.DataFrame) -> tuple[pd.DataFrame, pd.DataFrame, pd.DataFrame]:
+    """Return the last gain, the lying and the role, by run and party. A run with changing sides has no roles."""
+    rows = at_the_end(parties)
+    sides = rows["buys"].map({True: "buyer", False: "seller"}) if "buys" in rows else rows.get("side", "")
+    own = rows.assign(side=sides, is_lost=rows["gain"].isna()).groupby(["run", "party"])
+    gains = own["gain"].sum().mask(own["is_lost"].any()).unstack(fill_value=0)
+    is_mixed = (own["side"].nunique() > 1).groupby("run").transform("any")
+    roles = own["side"].first().astype(object).mask(is_mixed, None).unstack()
+    return gains.astype(float), own["traitor"].any().astype(bool).unstack(fill_value=False), roles
+
+
+def by_role(pairs: pd.DataFrame) -> dict[str, pd.DataFrame]:
+    """Return the pairs of one setting by the role of the additional liar; none if parties have no single role."""
+    roles = pairs.loc[pairs["is_paired"], "liar_role"]
+    names = [] if roles.isna().any() else sorted({*roles} - {""})
+    return {role: pairs[pairs["liar_role"] == role] for role in names}
+
+
+def estimate(pairs: pd.DataFrame, name: str = "temptation") -> dict[str, float]:
+    """Return the mean temptation with Student's interval. Several equal values count as exact."""
+    values = pairs.groupby(["seed", "replicate"])["temptation"].mean().dropna()
+    low, high = np.nan_to_num(mean_interval(values), nan=values.mean() if len(values) > 1 else np.nan)
+    return {name: values.mean(), f"{name}_low": low, f"{name}_high": high}
+
+
+def expected(values: Floats, shares: Floats = _SHARES) -> Floats:
+    """Return the mean of the values for 0, 1, 2 ... liars, if each party lies with each of some probabilities."""
+    return np.asarray(binom.pmf(np.arange(len(values)), len(values) - 1, shares[:, None]) @ values)
+
+
+def equilibria(pairs: pd.DataFrame) -> list[dict[str, Any]]:
+    """Return the equilibria of one setting, from the replicates with all numbers of traitors at random nodes."""
+    pairs = pairs.dropna(subset=["temptation", "total", "total_before"])
+    if {*pairs["placement"]} != {"random"} or pairs["nodes"].nunique() > 1:
+        return []
+    means = pairs.groupby(["traitors", "seed", "replicate"])[["temptation", "total", "total_before"]].mean()
+    counts = range(1, int(pairs["nodes"].max()) + 1)
+    whole = pd.DataFrame(means.unstack(["seed", "replicate"])).reindex(counts).dropna(axis=1)
+    if whole.empty:
+        return []
+    totals = np.vstack([whole["total_before"].to_numpy()[:1], whole["total"]])
+    size = totals.shape[1]
+    resamples = np.random.default_rng(0).multinomial(size, [1 / size] * size, _RESAMPLES)
+    weights = np.vstack([np.ones(size), resamples]).T / size  # the first column is the sample itself
+    found = [_rest_points(curve) for curve in expected(whole["temptation"].to_numpy() @ weights).T]
+    kinds = [[kind for kind, _ in points] for points in found]
+    alike = [draw for draw, pattern in enumerate(kinds) if pattern == kinds[0]]
+    # plain percentiles would be too close together with few replicates
+    tail = norm.cdf(t.ppf(0.025, size - 1) * np.sqrt(size / (size - 1))) if size > 1 else 0.0
+    totals, rows = totals @ weights[:, alike], list[dict[str, Any]]()
+    for place, kind in enumerate(kinds[0]):
+        shares, row = np.array([found[draw][place][1] for draw in alike]), dict[str, Any](kind=kind)
+        welfare = expected(totals, shares).diagonal() / np.where(totals[0] > 0, totals[0], np.nan)
+        for name, values in (("share", shares), ("welfare", welfare)):
+            low, high = np.quantile(values, [tail, 1 - tail]) if size > 1 else (np.nan, np.nan)
+            row |= {name: values[0], f"{name}_low": low, f"{name}_high": high}
+        rows.append({**row, "certainty": (len(alike) - 1) / _RESAMPLES if size > 1 else np.nan})
+    return rows
+
+
+def _rest_points(curve: Floats) -> list[tuple[str, float]]:
+    shares, gains = _SHARES[curve != 0], curve[curve != 0]
+    if not len(gains):
+        return [("no effect", np.nan)]
+    points = [("stable", 0.0)] if gains[0] < 0 else []
+    for left in np.flatnonzero(np.diff(gains > 0)):
+        share = np.average(shares[left : left + 2], weights=np.abs(gains[[left + 1, left]]))
+        points.append(("stable" if gains[left] > 0 else "tipping point", float(share)))
+    return [*points, ("stable", 1.0)] if gains[-1] > 0 else points
