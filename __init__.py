@@ -12,7 +12,7 @@ held. A sweep repeats the runs for many settings, and returns tables and figures
 - `catalogue` lists what you can choose by name, and `show` explains one entry. `accord.models` has the models.
 - `sweep` computes runs, and `resume` continues them. `Result.open` opens stored results, and `plot` draws.
 - `sensitivity`, `threshold`, `attack`, `incentives` and `fit` answer questions that need many runs.
-- `observed` gives real deals the columns of simulated ones.
+- `observed_deals` gives real deals the columns of simulated ones.
 - Derive your own agents from `Negotiator`, `Buyer`, `Seller`, `Traitor`, `Server`, `Client` or `General`, or train them
   in an `environment`. The agents of any Mesa model can `bargain` and `clear` a market, and `deals` lists the results.
 
@@ -43,7 +43,7 @@ if TYPE_CHECKING:
     from .agents import Server as Server
     from .agents import Traitor as Traitor
     from .agents import Votes as Votes
-    from .analysis.observed_deals import observed as observed
+    from .analysis.laboratory import observed_deals as observed_deals
     from .analysis.pictures import plot as plot
     from .analysis.questions.attack import attack as attack
     from .analysis.questions.fitting.fit import fit as fit
@@ -90,7 +90,7 @@ __all__ = [
     "fit",
     "incentives",
     "models",
-    "observed",
+    "observed_deals",
     "plot",
     "read_study",
     "resume",

@@ -43,7 +43,7 @@ def _odd_games(page: dict[str, Any], setting: dict[str, str] | None = None) -> p
         if setting is None:
             deals = rows.query("side == 'Buyer' and price.notna()")
             deals = deals.assign(buyer=deals.trader, seller=deals.match_id)
-            parts.append(accord.observed("market", deals, valuation=values, periods=periods).steps)
+            parts.append(accord.observed_deals("market", deals, valuation=values, periods=periods).steps)
         else:
             factors = {**page["rules"], **setting, "valuation": values, "shouts": round(len(rows) / periods)}
             parts.append(accord.sweep("market", factors, replicates=12, seed=market, workers=1).steps)
@@ -70,7 +70,9 @@ def _markets(page: dict[str, Any]) -> pd.DataFrame:
 
 
 def _observed(talks: pd.DataFrame) -> pd.DataFrame:
-    parts = [accord.observed("negotiation", own, domain=name).runs for name, own in talks.groupby("domain")]
+    parts = [
+        accord.observed_deals("negotiation", own, domain=name).runs for name, own in talks.groupby("domain")
+    ]
     return pd.concat(parts).sort_index()
 
 

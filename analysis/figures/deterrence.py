@@ -21,8 +21,10 @@ def deterrence(runs: DataFrame, *, ax: Axes) -> None:
     table = kept_gains(runs if "profit" in runs.columns else with_profits(runs), _KINDS)
     name = "profit" if (runs["traitors"] == 1).all() else "gain"
     rules = [rule.replace(", deposit", ",\ndeposit") for rule in table["rule"]]
-    ax.yaxis.update_units(rules)  # the panels share these categories, although they can have other rules
-    kinds = table.assign(row=ax.yaxis.convert_units(rules)).groupby(_KINDS[2:], sort=False, observed=True)
+    # the panels share these categories, although they can have other rules
+    ax.yaxis.update_units(rules)  # type: ignore[no-untyped-call]
+    table = table.assign(row=ax.yaxis.convert_units(rules))  # type: ignore[no-untyped-call]
+    kinds = table.groupby(_KINDS[2:], sort=False, observed=True)
     for place, ((nodes, institution), rows) in enumerate(kinds):
         heights = rows["row"] + 0.7 * ((place + 0.5) / len(kinds) - 0.5)
         label = f"placement={nodes}\n{str(institution).replace('call-auction(', '(')}"

@@ -200,12 +200,11 @@ def _no_fit(found: Explored, rows: Sequence[Mapping[str, Any]]) -> Iterator[str]
     )
     p_bias, column = bias_of(found, [row["statistic"] for row in rows])
     if p_bias < UNBIASED:
-        errors = np.array(
-            [at["observed"] - at["predicted"] for at in rows if _column(at["statistic"]) == column]
-        )
+        errors = [at["observed"] - at["predicted"] for at in rows if _column(at["statistic"]) == column]
+        side, sign = ("above", 1) if sum(errors) > 0 else ("below", -1)
         verdict += (
-            f" The errors of {column} share a sign: {(errors > 0).sum()} of {len(errors)} observed means are above "
-            f"the prediction, and the mean error is {errors.mean():+.3g}."
+            f" The errors of {column} share a sign: {sum(np.sign(errors) == sign)} of {len(errors)} observed means "
+            f"are {side} the prediction, and the mean error is {np.mean(errors):+.3g}."
         )
     yield (
         f"{verdict} The worst statistic is {_named(row)}: the observed mean is {row['observed']:.3g}, and the closest "

@@ -105,12 +105,10 @@ class Fit:
             return ""
         if not self.settings["fits"].any():
             return f"None of the {len(self.settings)} settings reproduces the data, so their probabilities mean little."
-        best = self.settings.iloc[int(self.settings["probability"].argmax())]
+        place = int(self.settings["probability"].argmax())
+        best, defeat = self.settings.iloc[place], (self, *self.rivals)[place]._defeat
         percent = "more than 99" if best["probability"] > 0.99 else f"{100 * best['probability']:.0f}"
-        doubt = "" if best["fits"] else ", but it does not fit"
-        if best["fits"] and self.observed.panel is not None:
-            defeat = (self, *self.rivals)[int(self.settings["probability"].argmax())]._defeat
-            doubt = defeat and f", but it {defeat}"
+        doubt = (defeat and f", but it {defeat}") if best["fits"] else ", but it does not fit"
         return f"The most probable of the {len(self.settings)} settings is {best['setting']} ({percent} %){doubt}."
 
     @property

@@ -235,8 +235,8 @@ def cells_of(
     """Return the texts in each column that is used, and notes. With `is_open`, any name can be that of a statistic."""
     kept = _kept(table.columns, ignore)
     for name in {*kept} & {*table.tested} - {*known}:  # a column such as lab or wave only chooses the rows
-        is_measured = is_open or "@" in name or PERIOD.fullmatch(name)
-        if not is_measured or (len({*table.entries(name)}) == 1 and "@" not in name):
+        is_measured = (is_open or PERIOD.fullmatch(name)) and len({*table.entries(name)}) > 1
+        if not (is_measured or "@" in name or name.partition(".")[0] in parameters):
             kept.remove(name)
     unknown = [name for name in kept if name not in known]
     unused = [
@@ -248,9 +248,7 @@ def cells_of(
     names = {name: name for name in kept if name not in unused}
     periods = [name for name in unknown if PERIOD.fullmatch(name) and "step" not in kept and not is_open]
     names |= dict.fromkeys(periods[:1], "step")
-    if "index" in unused and not {"group", "step"} & {
-        *names.values()
-    }:  # the names of the rows, as R writes them
+    if "index" in unused and not {"group", "step"} & {*names.values()}:  # R's names of the rows
         unused.remove("index")
         names["index"] = "group"
     cells = {

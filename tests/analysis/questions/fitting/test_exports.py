@@ -103,3 +103,11 @@ def test_a_panel_can_have_other_names() -> None:
 def test_wrong_choices_are_refused(columns: list[str], message: str) -> None:
     with pytest.raises(InputError, match=message):
         read(OTREE, columns=columns)
+
+
+@pytest.mark.parametrize(("where", "sizes"), [("`network.n` > 10", [20, 40]), ("`network.n` == 20", [20])])
+def test_a_condition_stays_if_it_also_chooses_rows(where: str, sizes: list[int]) -> None:
+    data = pd.DataFrame({"network.n": [10, 20, 40], "final_mean": [0.1, 0.2, 0.3]})
+    found = read_observed(data, Averaging, where=where)
+    assert found.conditions == ("network.n",)
+    assert found.frame["network.n"].tolist() == sizes

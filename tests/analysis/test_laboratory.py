@@ -31,7 +31,7 @@ def assert_equal(found: pd.DataFrame, own: pd.DataFrame) -> None:
 def test_the_deals_of_a_market_get_the_columns_of_their_run(setting: dict[str, Any]) -> None:
     run = Market(**setting, periods=5, shouts=60, rng=2).run()
     deals = pd.DataFrame(run.frame_columns("deals"))
-    found = accord.observed("market", deals[::-1], **setting, periods=5)
+    found = accord.observed_deals("market", deals[::-1], **setting, periods=5)
     assert len(deals) > 3
     assert_equal(found.steps, pd.DataFrame(run.step_columns())[1:])
     assert_equal(found.runs, pd.DataFrame([run.outcome()]))
@@ -40,14 +40,16 @@ def test_the_deals_of_a_market_get_the_columns_of_their_run(setting: dict[str, A
 
 def test_a_known_market_in_a_file_with_an_empty_period_and_a_loss(tmp_path: Path) -> None:
     DEALS.to_csv(tmp_path / "deals.csv", index=False)
-    runs, steps = accord.observed("market", tmp_path / "deals.csv", valuation=VALUES)
+    runs, steps = accord.observed_deals("market", tmp_path / "deals.csv", valuation=VALUES)
     assert steps.efficiency.tolist() == pytest.approx([108 / 137, 0, 29 / 137])
     assert steps.alpha[2] == pytest.approx(100 * 16.5 / 53.5)
     assert (runs.buyer_surplus[0], runs.seller_surplus[0]) == (57, 80)
 
 
 def test_a_market_without_deals() -> None:
-    assert accord.observed("market", DEALS[:0], valuation=VALUES, periods=2).steps.efficiency.tolist() == [
+    assert accord.observed_deals(
+        "market", DEALS[:0], valuation=VALUES, periods=2
+    ).steps.efficiency.tolist() == [
         0,
         0,
     ]
@@ -56,7 +58,7 @@ def test_a_market_without_deals() -> None:
 def test_a_row_that_is_left_out_is_named() -> None:
     deals = pd.concat([DEALS, pd.DataFrame({"period": ["Total"], "price": [170]})], ignore_index=True)
     with pytest.warns(SettingWarning, match="total at the end left out"):
-        accord.observed("market", deals, valuation=VALUES)
+        accord.observed_deals("market", deals, valuation=VALUES)
 
 
 @pytest.mark.parametrize(
@@ -78,7 +80,7 @@ def test_a_row_that_is_left_out_is_named() -> None:
 )
 def test_wrong_markets_are_refused(deals: pd.DataFrame, setting: dict[str, Any], message: str) -> None:
     with pytest.raises(accord.InputError, match=message):
-        accord.observed("market", deals, **{"valuation": VALUES, **setting})
+        accord.observed_deals("market", deals, **{"valuation": VALUES, **setting})
 
 
 @pytest.mark.parametrize(
@@ -93,7 +95,7 @@ def test_negotiations_get_the_columns_of_their_runs(setting: dict[str, Any]) -> 
     rules = {"tactic": "random", "rivals": "random", "deadline": 2}
     runs = [Negotiation(**setting, **rules, rng=seed).run() for seed in range(20)]
     deals = pd.concat([pd.DataFrame(run.frame_columns("deals")) for run in runs], ignore_index=True)
-    found = accord.observed("negotiation", deals.assign(round=deals.step - 1), **setting).runs
+    found = accord.observed_deals("negotiation", deals.assign(round=deals.step - 1), **setting).runs
     assert set(found.deals) == {0, 1}
     assert_equal(found, pd.DataFrame([run.outcome() for run in runs]))
 
@@ -102,7 +104,7 @@ def test_negotiations_keep_their_index_and_a_broken_deal_is_none() -> None:
     deals = pd.DataFrame(
         {"share": [0.7, 0.7, None], "ending": ["agreed", "breached", "left"]}, index=[8, 3, 5]
     )
-    runs = accord.observed("negotiation", deals, domain="pie(reservation=0.1)").runs
+    runs = accord.observed_deals("negotiation", deals, domain="pie(reservation=0.1)").runs
     assert runs.utility.to_dict() == pytest.approx({8: 0.7, 3: 0.1, 5: 0.1})
 
 
@@ -118,13 +120,13 @@ def test_negotiations_keep_their_index_and_a_broken_deal_is_none() -> None:
 )
 def test_wrong_negotiations_are_refused(domain: str, deals: dict[str, Any], message: str) -> None:
     with pytest.raises(accord.InputError, match=message):
-        accord.observed("negotiation", pd.DataFrame(deals), domain=domain)
+        accord.observed_deals("negotiation", pd.DataFrame(deals), domain=domain)
 
 
 def test_a_file_loses_no_negotiation_without_a_deal(tmp_path: Path) -> None:
     file = tmp_path / "talks.csv"
     file.write_text("share\n0.5\n\n0.7\n\n")
     with pytest.raises(accord.InputError, match="rows without a deal would be lost"):
-        accord.observed("negotiation", file, domain="pie")
+        accord.observed_deals("negotiation", file, domain="pie")
     file.write_text("talk,share\n1,0.5\n2,\n3,0.7\n4,\n")
-    assert accord.observed("negotiation", file, domain="pie").runs.deals.tolist() == [1, 0, 1, 0]
+    assert accord.observed_deals("negotiation", file, domain="pie").runs.deals.tolist() == [1, 0, 1, 0]

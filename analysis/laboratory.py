@@ -20,7 +20,7 @@ from ..models.networks.names import spelled_like
 from ..models.spreadsheets import Spreadsheet, checked_table
 from ..models.spreadsheets.decimals import is_missing, number_in
 
-__all__ = ["observed"]
+__all__ = ["observed_deals"]
 
 _PARAMETERS = {
     "market": ("valuation", "periods", "tax", "ceiling", "floor", "tick"),
@@ -31,14 +31,14 @@ _MOST_PERIODS = 100_000
 _UNKNOWN = ["shouts_made", "network_surplus", "network_efficiency"]  # deals do not show them
 
 
-class Observed(NamedTuple):
+class Frames(NamedTuple):
     """The frames `runs` and `steps` of observed deals. Negotiations have no steps."""
 
     runs: pd.DataFrame
     steps: pd.DataFrame
 
 
-def observed(model: str, deals: Any, **parameters: Any) -> Observed:
+def observed_deals(model: str, deals: Any, **parameters: Any) -> Frames:
     """Give observed deals the columns of simulated ones, such as efficiency and Smith's alpha.
 
     `model` is "market" or "negotiation". The result has the data frames `runs`, with a row for the market or for each
@@ -55,8 +55,8 @@ def observed(model: str, deals: Any, **parameters: Any) -> Observed:
 
     Examples
     --------
-    >>> observed("negotiation", pd.DataFrame({"share": [0.7, None]}), domain="pie").runs["utility"].round(2).tolist()
-    [0.7, 0.0]
+    >>> observed_deals("negotiation", pd.DataFrame({"share": [0.5, None]}), domain="pie").runs["utility"].tolist()
+    [0.5, 0.0]
     """
     if model not in _PARAMETERS:
         raise UnknownNameError("model for observed deals", model, _PARAMETERS)
@@ -71,7 +71,7 @@ def observed(model: str, deals: Any, **parameters: Any) -> Observed:
     return (_market if model == "market" else _negotiations)(table, parameters)
 
 
-def _market(table: Spreadsheet, parameters: dict[str, Any]) -> Observed:
+def _market(table: Spreadsheet, parameters: dict[str, Any]) -> Frames:
     _require(table, ["period", "buyer", "seller", "price"])
     periods, prices = _numbers(table, "period", least=1), np.array(_numbers(table, "price"))
     last = int(max(periods, default=1))
@@ -116,19 +116,19 @@ def _market(table: Spreadsheet, parameters: dict[str, Any]) -> Observed:
     )
     runs = pd.DataFrame(results.outcomes()).drop(columns=_UNKNOWN)
     steps = pd.DataFrame({name: column[0, 1:] for name, column in results.step_columns().items()})
-    return Observed(runs, steps)
+    return Frames(runs, steps)
 
 
-def _negotiations(table: Spreadsheet, parameters: dict[str, Any]) -> Observed:
+def _negotiations(table: Spreadsheet, parameters: dict[str, Any]) -> Frames:
     scenario = NegotiationScenario(**parameters)
     if "domain" not in parameters or scenario.domain.is_random:
         raise InputError("observed deals need known preferences; give a domain that is not random")
     bargain, rows = scenario.domain.build(), []
     space, nodes = bargain.space, range(len(bargain.profiles))
     is_discounted = any(profile.discount < 1 for profile in bargain.profiles)
-    rounds = _numbers(table, "round", least=0) if is_discounted else [0] * len(table.rows)
     names = [f"issue_{name}" if f"issue_{name}" in table.columns else name for name in space.names]
-    _require(table, names)
+    _require(table, [*names, "round"] if is_discounted else names)
+    rounds = _numbers(table, "round", least=0) if is_discounted else [0] * len(table.rows)
     if table.labels is None and set(table.columns) <= {*names}:  # empty rows of a file are left out
         raise InputError(f"{table.file}: rows without a deal would be lost; number the rows in a column talk")
     columns = [_values(table, name, issue) for name, issue in zip(names, space.issues, strict=True)]
@@ -144,7 +144,7 @@ def _negotiations(table: Spreadsheet, parameters: dict[str, Any]) -> Observed:
         own = {"deals": int(outcome is not None), "total_gain": session.gains().sum()}
         rows.append({**own, **gained(session), "realised_efficiency": realised_efficiency([session])})
     labels = [table.labels[line] for line in table.lines] if table.labels else None
-    return Observed(pd.DataFrame(rows, index=labels), pd.DataFrame())
+    return Frames(pd.DataFrame(rows, index=labels), pd.DataFrame())
 
 
 def _values(table: Spreadsheet, column: str, issue: Issue) -> list[Any]:
@@ -172,7 +172,6 @@ def _require(table: Spreadsheet, columns: list[str]) -> None:
 
 def _numbers(table: Spreadsheet, column: str, least: int | None = None) -> list[float]:
     """Return the numbers of a column. With `least`, they must be whole, and at least this number."""
-    _require(table, [column])
     numbers, rule = [], "a number" if least is None else f"a whole number >= {least}"
     for row, entry in enumerate(table.numbers(column)):
         number = number_in(entry)
