@@ -295,6 +295,18 @@ def bluffers() -> Result:
 
 
 @pytest.fixture(scope="session")
+def jobs() -> Result:
+    factors = {
+        "network": ["star(n=2)", "star(n=3)"],
+        "roles": "{0: buyer, '*': seller}",
+        "domain": "trade(steps=10, value=80, cost=30)",
+        "capacity": 1,
+        "procedure": ["alternating-offers", "deferred-acceptance"],
+    }
+    return sweep("negotiation", factors, replicates=3, record=["parties"])
+
+
+@pytest.fixture(scope="session")
 def matchings() -> Result:
     return sweep(
         "matching",

@@ -152,10 +152,10 @@ def test_the_sheet_and_the_columns_of_observed_data(called: Callable[..., int], 
     assert "columns not used: No" in Path("out/report.md").read_text()
 
 
-def test_values_of_single_subjects_can_be_left_out() -> None:
-    with pytest.raises(InputError, match="differ in trades@1") as error:
-        read_observed("sessions.csv", load_model("market"))
-    ignore = read(re.findall(r"ignore=(\[.*\])", str(error.value))[0])
+def test_values_of_single_subjects_are_averaged_or_left_out() -> None:
+    means = read_observed("sessions.csv", load_model("market")).frame.to_dict("list")
+    assert means == {"price@1": [2], "trades@1": [2]}
+    ignore = ["Trades"]
     assert read_observed("sessions.csv", load_model("market"), ignore=ignore).frame.to_dict("list") == {
         "price@1": [2]
     }

@@ -96,13 +96,14 @@ def own(
     rivalries: Result,
     markets: Result,
     bluffers: Result,
+    jobs: Result,
     sweeps: tuple[Result, ...],
 ) -> Result:
     """Runs of a model that the figure applies to."""
     if figure is figures["alternatives"]:
         return rivalries
     if figure is figures["stable-prices"]:
-        return jobs()
+        return jobs
     if figure is figures["incentives"]:
         return bluffers
     if figure in (figures["reputation"], figures["collusion"]):
@@ -123,18 +124,6 @@ def own(
         return taxes
     suited = (each for each in sweeps if set(figure.needs) <= columns_of(figure, each))
     return next(suited, agreements if "protocol" in figure.needs else result)
-
-
-@cache
-def jobs() -> Result:
-    factors = {
-        "network": ["star(n=2)", "star(n=3)"],
-        "roles": "{0: buyer, '*': seller}",
-        "domain": "trade(steps=10, value=80, cost=30)",
-        "capacity": 1,
-        "procedure": ["alternating-offers", "deferred-acceptance"],
-    }
-    return sweep("negotiation", factors, record=["parties"])
 
 
 def columns_of(figure: Figure, result: Result) -> set[str]:

@@ -48,12 +48,16 @@ def measure(request: pytest.FixtureRequest) -> Measure:
 
 
 @pytest.fixture
-def own(measure: Measure, sweeps: tuple[Result, ...], talks: Result, bluffers: Result) -> Result:
+def own(
+    measure: Measure, sweeps: tuple[Result, ...], talks: Result, bluffers: Result, jobs: Result
+) -> Result:
     """Runs of a model that the measure applies to."""
     if measure is measures["language-models"]:
         return talks
     if measure is measures["incentives"]:
         return bluffers
+    if measure is measures["stable-prices"]:
+        return jobs
     return next(each for each in sweeps if set(measure.needs) <= set(each.runs.columns))
 
 

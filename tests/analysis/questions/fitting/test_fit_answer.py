@@ -1,5 +1,6 @@
 """The answer says what the tables say."""
 
+from types import SimpleNamespace
 from typing import Any
 
 import pandas as pd
@@ -14,7 +15,7 @@ def answer(
     settings = pd.DataFrame({"setting": names, "probability": probabilities, "fits": fits})
     table = pd.DataFrame([row], columns=["parameter", "median", "low", "high", "determined"])
     unused: Any = None
-    rivals = (unused,) * (len(fits) - 1)
+    rivals: Any = (SimpleNamespace(_defeat=""),) * (len(fits) - 1)
     return Fit(
         "line",
         "b=1",
