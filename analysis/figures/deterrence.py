@@ -4,7 +4,7 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ..subjects.reputation import kept_gains, with_profits
-from . import figure
+from . import Overview, figure
 
 __all__ = ["deterrence"]
 
@@ -15,6 +15,7 @@ _KINDS = ["rule", "conduct", "placement", "institution"]
 @figure(
     features=("deals",), theory=("market",), needs=_NEEDS, cases=lambda result: with_profits(result.runs),
     separates=("reputation", "escrow", *_KINDS), columns="traitors", shared="y", aspect=1.5, wide=True,
+    overview=Overview("honest_gain", columns="traitors", rows="reputation"),
 )  # fmt: skip
 def deterrence(runs: DataFrame, *, ax: Axes) -> None:
     """Gain of one traitor by its lie, or gains that honest traders keep against several, with 95 % intervals."""

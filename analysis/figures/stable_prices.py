@@ -8,7 +8,7 @@ from ..drawing.labels import level_labels
 from ..drawing.style import colour_of, marker_of
 from ..runs.scenarios import finished_runs
 from ..subjects.negotiation import with_prices
-from . import figure
+from . import Overview, figure
 
 __all__ = ["stable_prices"]
 
@@ -25,6 +25,7 @@ def _cases(result: Result) -> DataFrame:
     theory=("bargaining",),
     needs=("sellers", "price", "least_stable", "most_stable", "procedure"),
     cases=_cases,
+    overview=Overview("blocking_pairs", columns="network", rows="procedure"),
     columns="domain",
     separates=("sellers", "procedure"),
     shared="xy",

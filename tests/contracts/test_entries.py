@@ -28,6 +28,8 @@ COUNTS = {
 WORKS_WITH: dict[tuple[str, str], dict[str, Any]] = {
     ("weights", "constant"): {"weights": "constant(alpha=0.04)"},
     ("domain", "pie"): {"network": "complete(n=2)"},
+    ("domain", "items"): {"network": "complete(n=2)"},
+    ("procedure", "deferred-acceptance"): {"domain": "trade", "roles": "{0: buyer, '*': seller}"},
     ("domain", "trade"): {"network": "complete(n=2)"},
 }
 

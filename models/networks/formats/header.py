@@ -220,7 +220,7 @@ def could_be_link(row: Sequence[str], others: Sequence[Sequence[str]]) -> bool:
     below = {*chain(*others)}
     if row in others or not all(name[-1:].isdigit() for name in row[:2]):
         return False
-    has_data = all(is_amount(entry) or entry in below for entry in row[2:] if entry)
+    has_data = all(map(is_amount, {*row[2:]} - below - {""}))
     return has_data and (_has_form_of_data(row, others) or not below.isdisjoint(row[:2]))
 
 

@@ -16,7 +16,7 @@ DENSE = "erdos-renyi(n=5, p=0.8)"
     ("model", "factors", "reason"),
     [
         ("averaging", {"network": DENSE, "traitors": [1, 4]}, r"use traitors <= 3 \(at the point .*traitors=4"),
-        ("exchange", {"network": "gnm(n=60, m=900)", "traitors": [55, 60]}, "use traitors <= 59"),
+        ("exchange", {"network": "gnm(n=60, m=900)", "traitors": [55, 61]}, "use traitors <= 60"),
         ("dispatch", {"network": DENSE}, "has 5 nodes, but case=wood-wollenberg has 3 units"),
         ("generals", {"network": DENSE, "traitors": 1, "placement": "given(nodes=[ann])"}, "of erdos-renyi.*'ann'"),
         ("servers", {"network": "barabasi-albert(n=5, m=1)"}, "needs a complete network"),

@@ -11,7 +11,7 @@ from accord.agents.errors import InputError
 @pytest.mark.parametrize(
     ("settings", "fault"),
     [
-        ({"traitors": 5, "conduct": "breach"}, "use traitors <= 4"),
+        ({"traitors": 6, "conduct": "breach"}, "use traitors <= 5"),
         ({"traitors": 1, "conduct": "breach", "placement": "given(nodes=[nobody])"}, "nobody"),
         ({"domain": "trade", "roles": [{"nobody": "seller", "*": "buyer"}]}, "nobody"),
         ({"domain": "trade", "roles": [{"*": "buyer"}]}, "no link between different roles"),

@@ -230,5 +230,5 @@ def test_a_file_that_does_not_say_which_column_is_the_worth_is_refused(tmp_path:
 
 def test_all_parties_but_no_more_can_be_traitors() -> None:
     assert Matching.Scenario(traitors=15).traitors == 15
-    with pytest.raises(InputError, match="traitors=16, but florentine-families has 15 nodes"):
+    with pytest.raises(InputError, match="traitors=16, but florentine-families has only 15 nodes"):
         Matching.Scenario(traitors=16)

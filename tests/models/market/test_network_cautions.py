@@ -95,8 +95,8 @@ def test_named_traders_have_no_random_seats():
     [
         ({"network": "complete(n=7)"}, "7 nodes for 3 buyers"),
         ({"network": "erdos-renyi(n=7, p=0.9)"}, "7 nodes for 3 buyers"),
-        ({"traitors": 6}, "traitors <= 5"),
-        ({"traitors": 6, "network": "erdos-renyi(n=6, p=0.9)"}, "traitors <= 5"),
+        ({"traitors": 7}, "traitors <= 6"),
+        ({"traitors": 7, "network": "erdos-renyi(n=6, p=0.9)"}, "traitors <= 6"),
         ({"traitors": 1, "placement": "given(nodes=[nobody])"}, "nobody"),
         ({"network": "complete(n=6)", "roles": "side"}, "side"),
         ({"tick": 200}, "fewer than two prices"),
