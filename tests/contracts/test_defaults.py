@@ -28,9 +28,12 @@ RELEASED = {
     "bargaining.Constraints": "cuboids len>=1",
     "bargaining.Continuous": "low=0.0; high=1.0; levels=None >=2",
     "bargaining.Example": "discount=1.0",
+    "bargaining.Fair": "envy=1.0 >=0; guilt=0.5 >=0; noise=0.04 >=0; tolerance=1.0 >=0",
     "bargaining.File": "profiles=(); levels=11 >=2; rounds=None >=1",
     "bargaining.Integer": "low=0; high=10",
     "bargaining.Issue": "name len>=1",
+    "bargaining.Items": "goods=('food', 'water', 'firewood'); counts=(3, 3, 3); first=(5, 4, 3); "
+    "second=(3, 4, 5); reservation=0.0; discount=1.0",
     "bargaining.LanguageModel": "talk=True",
     "bargaining.LegislatureScenario": "discount=1.0 >0 <=1; deadline=None >=1 <=10000; break_off=0.0 >=0 <1; "
     "generosity=1.0 >=0; demand=1.0 >=0; tremble=0.0 >=0 <=1",

@@ -46,7 +46,7 @@ def offered(model: Negotiation) -> list[list[int]]:
     "ignore:Counting.(bid|approves) has no effect"
 )  # a procedure calls only one of them
 @pytest.mark.parametrize("discounting", ["all", "deals"])
-@pytest.mark.parametrize("procedure", list(procedures))
+@pytest.mark.parametrize("procedure", sorted({*procedures} - {"deferred-acceptance"}))  # it asks no tactic
 def test_parties_and_runs_share_a_tactic_but_no_state(procedure: str, discounting: str) -> None:
     rounds = {"alternating-offers": 6, "monotonic-concession": 12, "sealed-offers": 1, "single-text": 0}[
         procedure

@@ -84,7 +84,9 @@ def test_models_and_sweeps_print_the_notes_once(tmp_path, caplog, form):
     for seed in (1, 2):
         Averaging(network=given, rng=seed)
     assert caplog.messages == [note]
-    caplog.clear()
-    caplog.set_level("INFO", "accord")
-    sweep("averaging", {"network": given, "max_steps": [1, 2]}, workers=1, progress=False)
-    assert [message for message in caplog.messages if "closeness" in message] == [note]
+    for level in ("WARNING", "INFO"):  # as in Python, and as in the shell
+        caplog.clear()
+        caplog.set_level(level, "accord")
+        sweep("averaging", {"network": given, "max_steps": [1, 2]}, workers=1, progress=False)
+        [message] = (message for message in caplog.messages if "closeness" in message)
+        assert message == note or (level == "INFO" and f"notes on {message}" == note)
