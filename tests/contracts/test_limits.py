@@ -39,7 +39,7 @@ LITTLE_MEMORY = {
     # upper bounds on what a run collects, and numbers that are only compared or drawn
     *("batch", "pipeline", "checkpoint", "memory", "most", "block", "capacity", "keys", "seed", "salt", "bits"),
     *("categories.k", "copies", "market", "switching.parts"),
-    *("breach.start", "breach.rename", "accusers.q", "accusers.forget"),
+    *("breach.start", "breach.rename", "slander.start", "accusers.q", "accusers.forget"),
     # small bounds of the field, or a limit of the entry itself
     *("prices", "countries", "processes", "threads", "coverage.points", "servers", "oral-messages.m", "file.levels"),
 }  # fmt: skip

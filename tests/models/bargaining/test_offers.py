@@ -63,4 +63,4 @@ def test_a_mediator_and_a_party_that_leaves() -> None:
 
 def test_other_models_refuse_the_frame() -> None:
     with pytest.raises(InputError, match="a model such as negotiation"):
-        accord.sweep("market", {}, record=["offers"])
+        accord.sweep("averaging", {}, record=["offers"])

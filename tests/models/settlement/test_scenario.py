@@ -27,7 +27,7 @@ def test_the_same_share_of_servers_as_of_traders_lies(servers: int, traitors: in
         ({"tick": 1e-15}, "too small to count"),
         ({"faulty_servers": 4}, "must be less than servers=4"),
         ({"rule": "voter"}, "random neighbours"),
-        ({"traitors": 22}, "traitors <= 21"),
+        ({"traitors": 23}, "traitors <= 22"),
         ({"protocol": "bracha"}, "not for this model; use one of"),
         ({"traitors": 1, "conduct": "crash"}, "makes no deals"),
     ],
