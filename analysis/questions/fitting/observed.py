@@ -236,7 +236,9 @@ def cells_of(
     kept = _kept(table.columns, ignore)
     for name in {*kept} & {*table.tested} - {*known}:  # a column such as lab or wave only chooses the rows
         is_measured = (is_open or PERIOD.fullmatch(name)) and len({*table.entries(name)}) > 1
-        if not (is_measured or "@" in name or name.partition(".")[0] in parameters):
+        times = [column for column in kept if column == "step" or PERIOD.fullmatch(column)]
+        is_step = times == [name] and not is_open  # the rows of one period are no result of the whole run
+        if not (is_measured or is_step or "@" in name or name.partition(".")[0] in parameters):
             kept.remove(name)
     unknown = [name for name in kept if name not in known]
     unused = [

@@ -111,3 +111,8 @@ def test_a_condition_stays_if_it_also_chooses_rows(where: str, sizes: list[int])
     found = read_observed(data, Averaging, where=where)
     assert found.conditions == ("network.n",)
     assert found.frame["network.n"].tolist() == sizes
+
+
+def test_one_chosen_period_is_compared_with_this_step() -> None:
+    data = pd.DataFrame({"group": [1, 1, 2, 2], "Period": [1, 5, 1, 5], "price": [1.0, 2.0, 3.0, 4.0]})
+    assert read_observed(data, Market, where="Period == 5").frame.to_dict("list") == {"price@5": [2, 4]}
