@@ -30,9 +30,8 @@ _FOLDERS = {
     ("agents.protocols", "agents.stores.protocols"): (
         "abd dissemination hotstuff masking merkle_disk pbft raft read_one"
     ),
-    ("analysis", "analysis.drawing"): (
-        "heat_map labels median_lines node_link state_graph stress_layout style"
-    ),
+    ("analysis", "analysis.drawing"): "heat_map median_lines node_link state_graph stress_layout style",
+    ("analysis.drawing", "analysis"): "labels",
     ("analysis", "analysis.reports"): (
         "citation methods odd plain_text references report side_by_side sources tables"
     ),

@@ -137,7 +137,7 @@ def compare(
     accord compare results/traitors results/again
     accord compare results/linear results/w-msr --out differences.csv
     """
-    from accord.analysis.drawing.labels import plural
+    from accord.analysis.labels import plural
     from accord.analysis.reports.tables import without_absolute_paths, write_csv
     from accord.experiments import Result
     from accord.experiments import compare as compare_
@@ -172,7 +172,7 @@ def compare(
 
 def _differences(rows: "pd.DataFrame", table: "pd.DataFrame", first: Path, second: Path) -> Iterator[str]:
     """Yield the lines about one column. `rows` are those of the column in the table of all differences."""
-    from accord.analysis.drawing.labels import number, plural
+    from accord.analysis.labels import number, plural
     from accord.analysis.statistics.summary import row_name
     from accord.experiments.folders.questions import QUESTION
     from accord.experiments.sharing.comparing import SUBFOLDER

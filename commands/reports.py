@@ -225,7 +225,7 @@ def write_report(
     against: dict[str, Any] | None = None,
 ) -> None:
     """Write the report of a study, and name its file. The user has `asked` for these measures and figures."""
-    from accord.analysis.drawing.labels import heading
+    from accord.analysis.labels import heading
     from accord.analysis.reports.report import BUG, write_report
 
     report = write_report(result, study, folder, only, workers=workers, columns=columns, against=against)

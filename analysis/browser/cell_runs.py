@@ -20,7 +20,7 @@ from ...experiments.user_code.provenance import accord_code, told_apart, user_co
 from ...experiments.user_code.stored_files import StoredFiles
 from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
-from ..drawing.labels import heading, number
+from ..labels import heading, number
 from ..runs.headlines import headlines
 from ..runs.outcomes import properties
 from ..statistics.endings import title_of

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 import pandas as pd
 
-from ..drawing.labels import number
+from ..labels import number
 from ..questions.tally import remark_on
 from ..runs.quantities import quantities
 from ..statistics.endings import outcome_of

@@ -12,8 +12,8 @@ from matplotlib.colors import to_hex
 
 from ...experiments.frames.outcomes import with_failed_negotiations
 from ...experiments.result import Result
-from ..drawing.labels import heading, level_labels, number, plural, share, span
 from ..drawing.style import VALUES, VERMILION, ink
+from ..labels import heading, level_labels, number, plural, share, span
 from ..questions.tally import has_gaps, marks_of
 from ..runs.outcomes import properties
 from ..statistics.endings import Outcome, outcome_of

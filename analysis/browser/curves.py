@@ -11,8 +11,8 @@ from textwrap import wrap
 from typing import Any, NamedTuple
 
 from ...models.records import Column
-from ..drawing.labels import axis_label, number
 from ..drawing.style import GREY
+from ..labels import axis_label, number
 
 __all__ = [
     "TOOLTIP",

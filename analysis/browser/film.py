@@ -10,7 +10,7 @@ from sys import maxsize
 from typing import Any
 
 from ... import __version__
-from ..drawing.labels import heading
+from ..labels import heading
 from .curves import thinned
 from .playback import Playback
 from .scenes import side_of, views_in

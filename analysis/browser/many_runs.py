@@ -11,7 +11,7 @@ from solara.alias import rv
 
 from ...agents.errors import InputError
 from ...models.scenario import Scenario
-from ..drawing.labels import plural
+from ..labels import plural
 from .choice import Choice
 from .controls import Control, changed, controls
 from .drawing import Drawing

@@ -16,7 +16,7 @@ from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, features
 from ...models.networks.topologies.file import File
 from ...models.networks.topologies.given import Given
-from ..drawing.labels import heading
+from ..labels import heading
 from .address import Address
 from .drawing import Drawing
 from .earlier import with_earlier

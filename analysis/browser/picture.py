@@ -6,9 +6,9 @@ from typing import Literal
 
 from ...agents.errors import InputError
 from ...experiments.result import Result
-from ..drawing.labels import heading
 from ..drawing.style import style
 from ..figures import figures
+from ..labels import heading
 
 __all__ = ["offered", "picture"]
 

@@ -10,8 +10,8 @@ from solara.alias import rv
 
 from ...agents.errors import InputError
 from ...experiments.result import Result
-from ..drawing.labels import heading, plural
 from ..figures import figures
+from ..labels import heading, plural
 from ..runs.headlines import headlines
 from .cell_runs import MOST, changed_since, listed, table
 from .cells import Cells

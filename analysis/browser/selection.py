@@ -12,8 +12,8 @@ from ...agents.errors import InputError, UnknownNameError, quoted
 from ...experiments.frames.outcomes import NO_OUTCOMES
 from ...experiments.result import Result
 from ...experiments.user_code.loading import known_model
-from ..drawing.labels import heading
 from ..figures import Overview, figures
+from ..labels import heading
 from ..runs.headlines import headlines
 from ..runs.outcomes import properties
 from ..runs.quantities import quantities

@@ -18,7 +18,7 @@ from ...experiments.designs.plan import Plan
 from ...models.agreement import AgreementModel
 from ...models.mesa_model.model import MesaModel
 from ...models.verdict import Status
-from ..drawing.labels import heading, number, plural, share, span
+from ..labels import heading, number, plural, share, span
 from ..questions.tally import has_gaps, marks_of, tally_of
 from ..runs.quantities import quantities
 from ..statistics.endings import outcome_of, title_of

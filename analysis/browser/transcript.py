@@ -6,7 +6,7 @@ from typing import Any
 import solara
 
 from ...models.bargaining.session import Table
-from ..drawing.labels import party_name
+from ..labels import party_name
 from ..reports.games import Line, lines, names_in, persons
 from .playback import Playback
 

@@ -7,7 +7,7 @@ import solara
 from solara.alias import rv
 
 from ...models.verdict import Judgement, Property, Status
-from ..drawing.labels import heading
+from ..labels import heading
 from .playback import Playback
 
 __all__ = ["VerdictPanel"]

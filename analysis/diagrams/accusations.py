@@ -2,7 +2,7 @@
 
 from typing import Any, NamedTuple
 
-from ..drawing.labels import party_name
+from ..labels import party_name
 
 __all__ = ["FALSE", "IGNORED", "TRUE", "Accusations", "has_accusations"]
 

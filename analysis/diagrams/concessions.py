@@ -15,9 +15,9 @@ from ...agents.bargaining.profile import Profile
 from ...models.bargaining.domains.pie import Pie
 from ...models.bargaining.session import Table
 from ...models.deals.deal import Ending
-from ..drawing.labels import shortened
 from ..drawing.style import BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
-from .plots import Axis, Mark, Plot, amount, names_of, some
+from ..labels import number, shortened
+from .plots import Axis, Mark, Plot, names_of, some
 
 __all__ = ["MEDIATOR", "YELLOW", "colours_of", "concessions"]
 
@@ -80,7 +80,7 @@ def concessions(model: Any) -> list[Plot]:
     if table.deal and table.deal.outcome is not None:
         value = float(scale[table.deal.outcome])
         marks.append(_deal(table, [(table.deal.round + 1, value)]))
-        agreed = f" at {amount(value)}" * is_plain
+        agreed = f" at {number(value, short=True)}" * is_plain
     elif not _acceptable(table.bargain.profiles).any():
         agreed = ". No offer could suit all"
     first = Plot(
@@ -143,7 +143,9 @@ def _limits(
             yield Mark("dashed", name, colours[seat], [(end, true) for end in ends], size=0.7)
         if lies and claimed == claimed:
             yield Mark("dotted", "Limit that it claims", colours[seat], [(end, claimed) for end in ends])
-            text = f"claims {amount(claimed)}" + f", truly {amount(true)}" * (true == true)
+            text = f"claims {number(claimed, short=True)}" + f", truly {number(true, short=True)}" * (
+                true == true
+            )
             yield Mark(
                 "text", "", "", [(0.3 * ends[1], claimed)], [text], side="bottom" if claimed < true else "top"
             )
@@ -157,7 +159,7 @@ def _terms(table: Table, made: Any, names: Any, colours: Any) -> Plot:
         levels = table.space.levels(outcome)[:_ISSUES]
         points = [(level / max(shape[row] - 1, 1), row) for row, level in enumerate(levels)]
         return points, [
-            shortened(amount(each.value(at)), 14) for each, at in zip(issues, levels, strict=True)
+            shortened(number(each.value(at), short=True), 14) for each, at in zip(issues, levels, strict=True)
         ]
 
     tracks = [point for row in range(len(issues)) for point in ((0, row), (1, row), (np.nan, np.nan))]

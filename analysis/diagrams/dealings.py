@@ -8,10 +8,10 @@ from scipy.sparse.csgraph import connected_components
 from ...models.bargaining.domains.pie import Pie
 from ...models.deals.deal import Ending
 from ...models.networks.network import Network
-from ..drawing.labels import party_name, plural, shortened
 from ..drawing.node_link import layout
 from ..drawing.style import BLUE, GREY, VERMILION
-from .plots import NAMED, Axis, Mark, Plot, amount
+from ..labels import number, party_name, plural, shortened
+from .plots import NAMED, Axis, Mark, Plot
 
 __all__ = ["has_sessions_on_links", "is_small", "pairs", "sessions"]
 
@@ -61,7 +61,7 @@ def sessions(model: Any) -> Plot:
         for node, true, claimed in zip(table.nodes, table.bargain.profiles, table.profiles, strict=True):
             if claimed.reservation != true.reservation:
                 notes[node] = (
-                    f"claims to need {amount(claimed.reservation)}, truly {amount(true.reservation)}"
+                    f"claims to need {number(claimed.reservation, short=True)}, truly {number(true.reservation, short=True)}"
                 )
             elif claimed is not true and not np.array_equal(claimed.utilities, true.utilities):
                 notes[node] = "claims a false limit"
@@ -79,11 +79,14 @@ def _last_offers(model: Any, where: Any, winners: set[int]) -> list[Any]:
     is_pie = isinstance(model.scenario.domain, Pie)  # its issue is the share of the first party
     if is_pie or len(offers) > _PARTIES // 2 or len(model.tables[0].space.issues) > 1:
         return []
-    return [(place, f"last offer {amount(*outcome.values())}") for place, outcome in offers]
+    return [(place, f"last offer {number(*outcome.values(), short=True)}") for place, outcome in offers]
 
 
 def _terms(model: Any, table: Any) -> str:
-    lines = [f"{issue} = {amount(value)}" for issue, value in table.space.outcome(table.deal.outcome).items()]
+    lines = [
+        f"{issue} = {number(value, short=True)}"
+        for issue, value in table.space.outcome(table.deal.outcome).items()
+    ]
     if len(lines) > _ISSUES:
         lines[_ISSUES - 1 :] = [f"and {len(lines) - _ISSUES + 1} more"]
     if isinstance(model.scenario.domain, Pie):
@@ -100,7 +103,7 @@ def pairs(model: Any) -> Plot:
     deals = [latest.get(frozenset(pair)) for pair in ends.tolist()]
     kinds = [_KINDS[deal.ending] if deal else "Link without a deal" for deal in deals]
     terms = [
-        (0.7 * where[node] + 0.3 * where[other], amount(round(share, 2)))
+        (0.7 * where[node] + 0.3 * where[other], number(round(share, 2), short=True))
         for deal in (latest.values() if n <= _PARTIES and 2 * len(latest) <= _TERMS else ())
         for node, other, share in zip(deal.parties, deal.parties[::-1], deal.outcome, strict=True)
     ]
@@ -110,7 +113,7 @@ def pairs(model: Any) -> Plot:
         true, claimed = links.worths[own].sum(), model.claimed.worths[own].sum()
         if not np.isclose(true, claimed):
             notes[node] = (
-                f"claims deals worth {amount(claimed / own.sum())}, truly {amount(true / own.sum())}"
+                f"claims deals worth {number(claimed / own.sum(), short=True)}, truly {number(true / own.sum(), short=True)}"
             )
     kept = sum(deal.ending is Ending.AGREED for deal in latest.values())
     title = (
@@ -121,7 +124,7 @@ def pairs(model: Any) -> Plot:
         title = f"Step {model.clock}: no deal yet; each number is the share that a party asks for"
         below = (0, 0.07 * np.ptp(where[:, 1]) or 0.07)
         terms = [
-            (where[node] - below, f"asks {amount(round(share, 2))}")
+            (where[node] - below, f"asks {number(round(share, 2), short=True)}")
             for node, share in enumerate(model.opinions)
         ]
     return _drawn(model, title, where, ends, kinds, terms, notes)

@@ -4,8 +4,8 @@ from typing import Any
 
 import numpy as np
 
-from ..drawing.labels import plural
 from ..drawing.style import BLUE, GREY, ORANGE
+from ..labels import plural
 from .plots import Axis, Mark, Plot, some
 
 __all__ = ["majority"]

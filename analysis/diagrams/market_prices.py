@@ -6,9 +6,9 @@ from typing import Any
 import numpy as np
 
 from ...models.deals.deal import Ending
-from ..drawing.labels import plural, shortened
 from ..drawing.style import BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
-from .plots import Axis, Mark, Plot, amount, some
+from ..labels import number, plural, shortened
+from .plots import Axis, Mark, Plot, some
 
 __all__ = ["market_prices"]
 
@@ -29,9 +29,7 @@ def market_prices(model: Any) -> list[Plot]:
             deals.append(Mark("dotted", "", PURPLE, [(0.5, price), (periods + 0.5, price)]))
     title = "Supply and demand allow no deal"
     if found.quantity:
-        title = (
-            f"Supply and demand meet at {plural(found.quantity, 'unit')} and a price of {amount(found.price)}"
-        )
+        title = f"Supply and demand meet at {plural(found.quantity, 'unit')} and a price of {number(found.price, short=True)}"
         curves.append(
             Mark("dashed", "Equilibrium price", GREY, [(0, found.price), (units, found.price)], size=0.7)
         )
@@ -42,7 +40,7 @@ def market_prices(model: Any) -> list[Plot]:
     story += " (some are shown)" * (max(broken, len(model.deals) - broken) > _POINTS)
     outcome = model.outcome()
     if outcome["stolen"]:  # efficiency would count the stolen units
-        story += f"; traitors stole {amount(outcome['stolen'])}"
+        story += f"; traitors stole {number(outcome['stolen'], short=True)}"
     elif model.clock and np.isfinite(outcome["efficiency"]):
         story += f"; {100 * outcome['efficiency']:.0f} % of the possible gains"
     return [

@@ -5,10 +5,10 @@ from typing import Any, Literal, NamedTuple
 
 import numpy as np
 
-from ..drawing.labels import party_name, shortened
+from ..labels import number, party_name, shortened
 from ..subjects.opinions import traitors_of
 
-__all__ = ["NAMED", "Axis", "Mark", "Plot", "amount", "names_of", "rows", "some"]
+__all__ = ["NAMED", "Axis", "Mark", "Plot", "names_of", "rows", "some"]
 
 NAMED = 30
 """The largest number of parties whose names fit a panel."""
@@ -72,17 +72,6 @@ class Plot(NamedTuple):
     marks: list[Mark]
 
 
-def amount(value: Any) -> str:
-    """Return a value as a short text.
-
-    >>> amount(2 / 3), amount(61500.0), amount("May")
-    ('0.667', '61,500', 'May')
-    """
-    if isinstance(value, str | bool):
-        return str(value)
-    return f"{value:,.0f}" if abs(value) >= 100 else f"{round(value, 9) + 0:.3g}"
-
-
 def some(count: int, most: int) -> Any:
     """Return at most `most` evenly spaced indices of `count` items, with the first and the last one."""
     return np.linspace(0, count - 1, min(count, most)).round().astype(int)
@@ -130,7 +119,10 @@ def rows(
         drawn.append(Mark(kind, name, colour, points, size=0.8 if is_named else 0.35))
     every = np.array([np.zeros(len(shown)), values[shown], *(each[3][shown] for each in marks)])
     if is_named:
-        texts = [amount(value) + (notes or {}).get(node, "") for node, value in enumerate(values.tolist())]
+        texts = [
+            number(round(value, 9), short=True) + (notes or {}).get(node, "")
+            for node, value in enumerate(values.tolist())
+        ]
         ends, room = every[:2].max(axis=0), (0.35 if notes else 0.14) * (np.nanmax(every) - np.nanmin(every))
         for others in np.sort(every[2:], axis=0):  # a text must not cover a mark
             ends = np.where((ends < others) & (others < ends + room), others, ends)

@@ -5,8 +5,8 @@ from typing import Any
 
 import numpy as np
 
-from ..drawing.labels import plural
 from ..drawing.style import BLUE, GREEN, GREY, VERMILION
+from ..labels import plural
 from .plots import NAMED, Axis, Mark, Plot, names_of, some
 
 __all__ = ["ratifications"]

@@ -4,9 +4,9 @@ from typing import Any
 
 import numpy as np
 
-from ..drawing.labels import number, party_name, plural, shortened
 from ..drawing.sketch import Sketch, Stroke, Text
 from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
+from ..labels import number, party_name, plural, shortened
 from .traced_run import first_of
 
 __all__ = ["settled_blocks"]

@@ -4,9 +4,9 @@ from typing import Any
 
 import numpy as np
 
-from ..drawing.labels import axis_label, party_name, plural
 from ..drawing.style import BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
-from .plots import NAMED, Axis, Mark, Plot, amount, rows, some
+from ..labels import axis_label, number, party_name, plural
+from .plots import NAMED, Axis, Mark, Plot, rows, some
 
 __all__ = ["gained", "holdings", "membership", "proposal", "schedule"]
 
@@ -104,7 +104,7 @@ def holdings(model: Any) -> list[Plot]:
         ]
     wealth = model.wealth
     start: Any = [("diamond", "At the start", GREY, wealth - model.gains())]
-    title = f"Step {model.clock}: the richest has {amount(wealth.max())}, the poorest {amount(wealth.min())}{broken}"
+    title = f"Step {model.clock}: the richest has {number(wealth.max(), short=True)}, the poorest {number(wealth.min(), short=True)}{broken}"
     bars, ginis = rows(title, "Money", model, wealth, _sides(model), start), model.step_columns()["gini"]
     if np.isnan(ginis).all():
         return [bars]
@@ -120,7 +120,11 @@ def holdings(model: Any) -> list[Plot]:
 def schedule(model: Any) -> list[Plot]:
     """Return the power of each unit of a dispatch next to the cheapest schedule, and the prices in each step."""
     power, gap = model.delivered, round(model.mismatch, 1)
-    met = "the demand is met" if not gap else f"{amount(abs(gap))} MW too {'much' if gap > 0 else 'little'}"
+    met = (
+        "the demand is met"
+        if not gap
+        else f"{number(abs(gap), short=True)} MW too {'much' if gap > 0 else 'little'}"
+    )
     true, claimed = (each.marginal(model.powers[-1]) for each in (model.units, model.claimed))
     notes = dict.fromkeys(np.flatnonzero(power != model.powers[-1]).tolist(), ", breaks the deal")
     best: Any = [("diamond", "Cheapest schedule", GREY, model.best.powers)]
@@ -137,7 +141,7 @@ def schedule(model: Any) -> list[Plot]:
     liars = np.flatnonzero(~np.isclose(true, claimed)).tolist()
     for node in liars[:_LIARS] if len(power) <= NAMED else ():
         lie = f"{party_name(model.label(node), 'unit')} claims a cost of "
-        lie += f"{amount(claimed[node])}, truly {amount(true[node])}"
+        lie += f"{number(claimed[node], short=True)}, truly {number(true[node], short=True)}"
         bars.marks.append(Mark("ring", lie, VERMILION, [(power[node], node)], size=0.6))
     steps = some(len(model.prices), _POINTS // 2).tolist()
     prices, marks = np.array([*(model.prices[at] for at in steps), np.full(len(power), np.nan)]), []
@@ -149,5 +153,5 @@ def schedule(model: Any) -> list[Plot]:
     marks.append(
         Mark("dashed", "Price of the cheapest schedule", GREY, [(at, model.optima[at].price) for at in steps])
     )
-    title = f"The median price is {amount(model.price)}; the best is {amount(model.best.price)}"
+    title = f"The median price is {number(model.price, short=True)}; the best is {number(model.best.price, short=True)}"
     return [bars, _course(title, "Price (money/MWh)", marks, model.clock)]

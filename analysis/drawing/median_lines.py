@@ -3,8 +3,8 @@
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
+from ..labels import level_labels
 from ..statistics.tallies import by_step
-from .labels import level_labels
 from .levels import draw_curve
 
 __all__ = ["median_lines"]

@@ -6,7 +6,7 @@ from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator
 from pandas import DataFrame
 
-from .labels import number
+from ..labels import number
 from .style import colour_of, marker_of
 
 __all__ = ["LINES", "period_bands"]

@@ -166,7 +166,7 @@ class Figure:
     @property
     def caption(self) -> str:
         """The description of the figure and its marks: the text of its docstring, in one line."""
-        from ..drawing.labels import caption
+        from ..labels import caption
 
         return caption(self.__doc__)
 
@@ -457,7 +457,7 @@ def _split(frame: "DataFrame", column: str | None) -> "list[tuple[str, NDArray[n
     """Return a title for each level of a column, with the marks of its rows. Levels are in order of appearance."""
     import numpy as np
 
-    from ..drawing.labels import level_labels, panel_title
+    from ..labels import level_labels, panel_title
 
     if column is not None and column in frame.columns:
         places, levels = frame[column].factorize(use_na_sentinel=False)

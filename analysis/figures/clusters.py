@@ -6,8 +6,8 @@ from matplotlib.ticker import MaxNLocator
 from pandas import DataFrame
 
 from ...agents.errors import InputError
-from ..drawing.labels import level_labels
 from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, VERMILION
+from ..labels import level_labels
 from ..runs.scenarios import values
 from ..subjects.opinions import with_clusters
 from . import Overview, figure

@@ -10,9 +10,9 @@ from matplotlib.ticker import LogLocator, NullFormatter, StrMethodFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..drawing.labels import heading, level_labels
 from ..drawing.levels import log_axis
 from ..drawing.style import GREY, colour_of, marker_of
+from ..labels import heading, level_labels
 from ..measures.command_cost import command_cost as measured
 from ..runs.scenarios import finished_runs
 from . import Overview, figure

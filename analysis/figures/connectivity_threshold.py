@@ -6,9 +6,9 @@ from matplotlib.ticker import MaxNLocator, PercentFormatter
 from pandas import DataFrame, to_numeric
 
 from ...experiments.result import Result
-from ..drawing.labels import level_labels
 from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from ..drawing.undecided import mark_range, mark_undecided, note
+from ..labels import level_labels
 from ..runs.scenarios import described, finished_runs
 from ..runs.verdicts import HARM, JUDGED
 from ..statistics.endings import outcome_of

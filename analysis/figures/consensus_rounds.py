@@ -7,9 +7,9 @@ from matplotlib.ticker import FixedLocator, NullFormatter, StrMethodFormatter
 from pandas import DataFrame, to_numeric
 
 from ...experiments.result import Result
-from ..drawing.labels import level_labels
 from ..drawing.style import BLACK, GREY, colour_of, marker_of
 from ..drawing.undecided import mark_undecided, note
+from ..labels import level_labels
 from ..runs.scenarios import finished_runs
 from ..statistics.summary import summarise
 from ..statistics.tallies import duration, gap, gaps_in_words

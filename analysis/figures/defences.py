@@ -11,8 +11,8 @@ from pandas import DataFrame, Series, concat
 
 from ...agents.errors import InputError
 from ...experiments.result import Result
-from ..drawing.labels import level_labels, plural
 from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
+from ..labels import level_labels, plural
 from ..runs.scenarios import UNKNOWN, finished_runs, legible, values
 from ..statistics.summary import ratio_terms, summarise
 from ..subjects.settlement import BY_NAME, DEFENCES, harms, named_defences, with_lies

@@ -10,8 +10,8 @@ from pandas import DataFrame, Index, concat
 
 from ...experiments.result import Result
 from ...models.declarations import Theory
-from ..drawing.labels import axis_label, plural
 from ..drawing.style import BLACK, colour_of
+from ..labels import axis_label, plural
 from ..runs.frames import marked_rows
 from ..runs.scenarios import beside_runs, finished_runs, origin, recorded_model
 from ..runs.starts import starts

@@ -9,8 +9,8 @@ from pandas import DataFrame, concat
 
 from ...agents.conducts.misreport import Misreport
 from ...experiments.result import Result
-from ..drawing.labels import level_labels, plural
 from ..drawing.style import BLACK, VALUES, VERMILION
+from ..labels import level_labels, plural
 from ..runs.rebuilding import rebuild
 from ..runs.scenarios import finished_runs, values
 from ..runs.separation import unmixed

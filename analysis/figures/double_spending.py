@@ -5,10 +5,10 @@ from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator
 from pandas import DataFrame
 
-from ..drawing.labels import number
 from ..drawing.levels import draw_means
 from ..drawing.style import GREY, colour_of
 from ..drawing.undecided import mark_range, note
+from ..labels import number
 from ..statistics.summary import summarise
 from ..statistics.tallies import awaited, gaps_in_words
 from ..subjects.chains import double_spend as predicted

@@ -6,8 +6,8 @@ from pandas import DataFrame, concat
 
 from ...agents.errors import InputError
 from ...experiments.result import Result
-from ..drawing.labels import level_labels
 from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
+from ..labels import level_labels
 from ..runs.scenarios import finished_runs, legible
 from ..statistics.summary import ratio_terms, summarise
 from . import Overview, figure

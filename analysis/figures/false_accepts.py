@@ -8,8 +8,8 @@ from pandas import DataFrame
 
 from ...agents.errors import InputError
 from ...experiments.result import Result
-from ..drawing.labels import plural
 from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
+from ..labels import plural
 from ..runs.quantities import quantities
 from ..runs.scenarios import finished_runs
 from ..statistics.summary import summarise

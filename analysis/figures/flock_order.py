@@ -3,8 +3,8 @@
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
-from ..drawing.labels import plural
 from ..drawing.style import GREY, colour_of, marker_of
+from ..labels import plural
 from ..statistics.summary import summarise
 from ..theory.flocks import random_order
 from . import Overview, figure

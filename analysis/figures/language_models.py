@@ -7,8 +7,8 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..drawing.labels import level_labels
 from ..drawing.style import GREY, colour_of, marker_of
+from ..labels import level_labels
 from ..runs.frames import finished, require
 from ..statistics.summary import summarise
 from ..subjects.language import spoken

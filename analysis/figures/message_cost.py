@@ -13,8 +13,8 @@ from pandas import DataFrame
 
 from ...experiments.result import Result
 from ..drawing.fitting import spread_apart
-from ..drawing.labels import level_labels
 from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
+from ..labels import level_labels
 from ..runs.scenarios import finished_runs
 from ..theory.message_cost import messages
 from . import Overview, figure

@@ -6,9 +6,9 @@ from matplotlib.ticker import LogLocator, NullFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..drawing.labels import axis_label, level_labels, plural
 from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
 from ..drawing.undecided import note
+from ..labels import axis_label, level_labels, plural
 from ..runs.scenarios import finished_runs
 from ..runs.verdicts import is_unsafe
 from ..statistics.summary import summarise

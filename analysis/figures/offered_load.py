@@ -6,9 +6,9 @@ from pandas import DataFrame, concat
 
 from ...agents.errors import InputError
 from ...experiments.result import Result
-from ..drawing.labels import axis_label, level_labels, plural
 from ..drawing.style import BLACK, GREY, colour_of, marker_of
 from ..drawing.undecided import note
+from ..labels import axis_label, level_labels, plural
 from ..runs.scenarios import finished_runs
 from ..statistics.summary import summarise
 from . import Overview, figure

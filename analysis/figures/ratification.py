@@ -9,9 +9,9 @@ from matplotlib.ticker import MaxNLocator
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..drawing.labels import plural, share
 from ..drawing.style import BLACK, VALUES, colour_of, marker_of
 from ..drawing.undecided import mark_range, note
+from ..labels import plural, share
 from ..runs.frames import finished, require
 from ..statistics.endings import Outcome
 from ..statistics.summary import summarise

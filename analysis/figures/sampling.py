@@ -6,9 +6,9 @@ import numpy as np
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
-from ..drawing.labels import plural
 from ..drawing.style import colour_of, marker_of
 from ..drawing.undecided import note
+from ..labels import plural
 from ..measures.sampling import sampling as measured
 from . import Overview, figure
 

@@ -3,9 +3,9 @@
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
-from ..drawing.labels import number
 from ..drawing.levels import draw_means
 from ..drawing.style import GREY, colour_of
+from ..labels import number
 from ..statistics.summary import summarise
 from ..subjects.chains import revenue as predicted
 from . import Overview, figure

@@ -4,8 +4,8 @@ from matplotlib.axes import Axes
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..drawing.labels import plural
 from ..drawing.style import colour_of, marker_of
+from ..labels import plural
 from ..measures.shards import shards as measured
 from ..runs.scenarios import finished_runs
 from . import Overview, figure

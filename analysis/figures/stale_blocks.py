@@ -4,9 +4,9 @@ from matplotlib.axes import Axes
 from matplotlib.ticker import NullLocator, StrMethodFormatter
 from pandas import DataFrame
 
-from ..drawing.labels import level_labels
 from ..drawing.levels import draw_means
 from ..drawing.style import colour_of
+from ..labels import level_labels
 from ..measures.stale_blocks import stale_blocks as measured
 from . import Overview, figure
 

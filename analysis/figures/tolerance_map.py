@@ -10,9 +10,9 @@ from matplotlib.ticker import PercentFormatter
 from pandas import DataFrame
 
 from ..drawing.heat_map import heat_map
-from ..drawing.labels import level_labels, plural
 from ..drawing.style import GREY
 from ..drawing.undecided import UNDECIDED_LABEL, UNDECIDED_LOOK, note
+from ..labels import level_labels, plural
 from ..runs.quantities import quantities
 from ..statistics.endings import outcome_of
 from . import Overview, figure

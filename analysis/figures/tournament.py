@@ -12,8 +12,8 @@ from matplotlib.patheffects import withStroke
 from pandas import DataFrame
 
 from ..drawing.heat_map import heat_map
-from ..drawing.labels import level_labels
 from ..drawing.style import BLACK, VERMILION
+from ..labels import level_labels
 from ..subjects.tournaments import encounters, payoffs
 from . import Overview, figure
 

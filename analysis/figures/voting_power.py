@@ -6,8 +6,8 @@ from matplotlib.ticker import MaxNLocator
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..drawing.labels import party_name, plural, shortened
 from ..drawing.style import BLACK, colour_of
+from ..labels import party_name, plural, shortened
 from ..runs.frames import require
 from ..statistics.summary import summarise
 from ..subjects.legislature import final_shares

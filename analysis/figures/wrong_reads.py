@@ -7,9 +7,9 @@ from matplotlib.axes import Axes
 from matplotlib.ticker import FixedLocator, FuncFormatter, MaxNLocator, NullLocator
 from pandas import DataFrame
 
-from ..drawing.labels import level_labels
 from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
 from ..drawing.undecided import note
+from ..labels import level_labels
 from ..measures.wrong_reads import wrong_reads as measured
 from ..statistics.tallies import gaps_in_words
 from . import Overview, figure

@@ -89,7 +89,7 @@ class Measure:
     @property
     def caption(self) -> str:
         """The text that explains the table: the measure's docstring up to its first section, in one line."""
-        from ..drawing.labels import caption
+        from ..labels import caption
 
         return caption(self.__doc__)
 

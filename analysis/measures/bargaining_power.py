@@ -11,7 +11,7 @@ from scipy.stats import rankdata
 
 from ...models.deals.inequality import gini
 from ...models.networks.network import Network
-from ..drawing.labels import party_name
+from ..labels import party_name
 from ..runs.frames import at_the_end, finished
 from ..runs.rebuilding import rebuilt
 from ..runs.scenarios import described

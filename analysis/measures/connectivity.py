@@ -3,7 +3,7 @@
 from pandas import DataFrame, to_numeric
 
 from ...agents.errors import InputError
-from ..drawing.labels import level_labels
+from ..labels import level_labels
 from ..runs.scenarios import described
 from ..runs.verdicts import HARM, JUDGED
 from ..statistics.endings import outcome_of

@@ -3,7 +3,7 @@
 import numpy as np
 from pandas import DataFrame
 
-from ..drawing.labels import number
+from ..labels import number
 from ..runs.frames import require
 from ..runs.scenarios import described
 from ..statistics.digests import digest_of, some_settings, without_implied

@@ -3,7 +3,7 @@
 import numpy as np
 from pandas import DataFrame, Series
 
-from ..drawing.labels import level_labels
+from ..labels import level_labels
 from ..runs.frames import require
 from ..runs.scenarios import described, with_sizes, without_traitors
 from ..runs.verdicts import ATTACK

@@ -5,7 +5,7 @@ from typing import Any
 import pandas as pd
 from pandas import DataFrame
 
-from ..drawing.labels import level_labels, number
+from ..labels import level_labels, number
 from ..runs.frames import finished
 from ..runs.scenarios import described, with_sizes
 from ..runs.verdicts import ATTACK, JUDGED, is_unsafe

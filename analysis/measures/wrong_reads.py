@@ -3,7 +3,7 @@
 import numpy as np
 from pandas import DataFrame
 
-from ..drawing.labels import level_labels
+from ..labels import level_labels
 from ..runs.frames import finished
 from ..runs.scenarios import described, with_sizes
 from ..statistics.endings import held, outcome_of

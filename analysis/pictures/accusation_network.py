@@ -7,9 +7,9 @@ from matplotlib.axes import Axes
 from matplotlib.patches import FancyArrowPatch
 
 from ..diagrams.accusations import FALSE, IGNORED, TRUE, Accusations
-from ..drawing.labels import plural
 from ..drawing.node_link import draw_links, name_nodes, node_size
 from ..drawing.style import BLACK, BLUE, GREY, VERMILION
+from ..labels import plural
 
 __all__ = ["accusation_network"]
 

@@ -9,7 +9,7 @@ import pandas as pd
 from ...agents.errors import InputError
 from ...experiments.frames.outcomes import has_lists, is_stopped, judges_termination
 from ...experiments.result import Result
-from ..drawing.labels import heading
+from ..labels import heading
 from ..runs.frames import group_numbers
 from ..runs.reporters import reporter_means, reporters
 from ..statistics.endings import (

@@ -12,7 +12,7 @@ from ...experiments.designs.factors import part_of
 from ...experiments.frames.columns import factor_dtype
 from ...experiments.result import Result
 from ...experiments.user_code.loading import known_model
-from ..drawing.labels import number
+from ..labels import number
 
 __all__ = ["factor_labels", "run_labels", "setting_name"]
 

@@ -13,10 +13,10 @@ from ...agents.errors import InputError, UnknownNameError, quoted
 from ...experiments.result import Result
 from ...models.records import free_names
 from ..drawing.fitting import check_place, fit_axes
-from ..drawing.labels import heading
 from ..drawing.lettering import formulas_in, keep_as_text
 from ..drawing.style import GREY, font_size, style
 from ..figures import figures
+from ..labels import heading
 from ..runs.frames import finished, group_numbers, require
 from ..runs.headlines import headlines
 from ..runs.outcomes import numbers, properties

@@ -10,7 +10,7 @@ from ...experiments.result import Result
 from ...models.agreement import AgreementModel
 from ...models.verdict import Verdict
 from ..browser.address import Address
-from ..drawing.labels import heading
+from ..labels import heading
 from ..reports.short_summary import short_summary
 from ..runs.outcomes import equal_replicates
 from .factor_labels import factor_labels

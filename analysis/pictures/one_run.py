@@ -17,10 +17,10 @@ from ...models.declarations import Feature, features
 from ...models.networks.network import Network
 from ..browser.held_values import Trail, held, quantity
 from ..drawing.fitting import fit, keep_width
-from ..drawing.labels import axis_label, heading, plural
 from ..drawing.lettering import formulas_in, keep_as_text, keep_in_legend
 from ..drawing.node_link import draw_links, name_nodes, node_size
 from ..drawing.style import BLUE, GREY, ORANGE, PAGE, VERMILION, Page, colour_map, colour_of, recolour, style
+from ..labels import axis_label, heading, plural
 from ..sequences.chart import SequenceChart
 from ..sequences.sheet import Sheet
 from ..subjects.mesa_model import agents_in, scaled, space_of, traits

@@ -14,9 +14,9 @@ from matplotlib.ticker import MaxNLocator
 from ...agents.errors import InputError, quoted
 from ...experiments.result import Result
 from ..drawing.fitting import NARROWEST, fit, panels_across
-from ..drawing.labels import heading, number
 from ..drawing.lettering import keep_as_text
 from ..drawing.style import COLUMN, PAGE, colour_map, font_size, palette
+from ..labels import heading, number
 from .factor_labels import factor_labels
 
 __all__ = ["GRID_OPTIONS", "RESULT", "Factor", "Panels", "colours"]

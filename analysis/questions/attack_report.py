@@ -13,9 +13,9 @@ from matplotlib.ticker import PercentFormatter
 from ...agents.parameters import owner_of, written
 from ...agents.shell import command
 from ...experiments.sharing.run_file import write_run
-from ..drawing.labels import axis_label, heading, number, share
 from ..drawing.lettering import formulas_in, keep_as_text
 from ..drawing.style import BLACK, BLUE, GREY, VERMILION, axes, style
+from ..labels import axis_label, heading, number, share
 from ..reports.document import Report, write_document
 from ..reports.first_screen import FirstScreen
 from ..reports.plain_text import code, code_block, escaped

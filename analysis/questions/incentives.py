@@ -19,7 +19,7 @@ from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model
 from ...models.deals.base import DealingModel
 from ...models.market.scenario import MarketScenario
-from ..drawing.labels import number, plural
+from ..labels import number, plural
 from ..measures.incentives import incentives as measure
 from ..reports.catalogue_entries import models_with
 from ..runs.verdicts import ATTACK

@@ -13,9 +13,9 @@ from matplotlib.figure import Figure
 
 from ...experiments.result import Result
 from ...models.files.safe_names import file_name
-from ..drawing.labels import caption, heading, number, plural, share
 from ..drawing.lettering import formulas_in, keep_as_text
 from ..drawing.style import COLUMN, axes, colour_of, marker_of, style
+from ..labels import caption, heading, number, plural, share
 from ..reports.document import Report, write_document
 from ..reports.first_screen import MOST_ROWS, FirstScreen
 from ..reports.plain_text import code

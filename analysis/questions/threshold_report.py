@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import Any
 
 from ...experiments.result import Result
-from ..drawing.labels import number, plural
+from ..labels import number, plural
 from ..reports.document import Report, write_document
 from ..reports.first_screen import MOST_ROWS, FirstScreen
 from ..reports.plain_text import code

@@ -7,7 +7,7 @@ import numpy as np
 import pandas as pd
 
 from ...experiments.result import Result
-from ..drawing.labels import heading, number, plural, share, span
+from ..labels import heading, number, plural, share, span
 from ..pictures.factor_labels import run_labels, setting_name
 from ..runs.frames import group_numbers
 from ..statistics.directions import directions
@@ -181,16 +181,13 @@ class Comparison:
         return f"≥ {lower}" if cell["mean_unfinished"] > 0 else span(lower, upper)
 
     def _number(self, value: float) -> str:
-        return share(value) if self._is_share else _rounded(value)
+        return share(value) if self._is_share else number(value, short=True)
 
     def _change(self, least: float, most: float) -> str:
         """Return a change, or a range of changes. One end is infinite if durations are unfinished."""
         scale, unit = (100, " points") if self._is_share else (1, "")
         ends = [end for end in (least, most) if np.isfinite(end)] or [least]
-        sizes = " to ".join(dict.fromkeys(f"{'+' if end > 0 else ''}{_rounded(scale * end)}" for end in ends))
+        sizes = " to ".join(
+            dict.fromkeys(f"{'+' if end > 0 else ''}{number(scale * end, short=True)}" for end in ends)
+        )
         return sizes + (unit if len(ends) == 2 else " or higher" if most == np.inf else " or lower")
-
-
-def _rounded(value: float) -> str:
-    """Return a number with three significant digits, or without decimals if it has more digits before the point."""
-    return f"{value:,.0f}" if 1000 <= abs(value) < 1e12 else number(float(f"{value:.3g}") + 0.0)

@@ -14,7 +14,7 @@ from ...experiments.designs.levels import label
 from ...experiments.folders.manifest import files_of
 from ...experiments.user_code.provenance import DECISIVE, LEVEL, is_launcher, told_apart
 from ...experiments.user_code.stored_files import without_folders
-from ..drawing.labels import number, plural, range_of
+from ..labels import number, plural, range_of
 from ..pictures.factor_labels import factor_labels
 from ..runs.scenarios import price_ranges
 from ..statistics import by_factor

@@ -38,7 +38,7 @@ from ...experiments.user_code.stored_files import StoredFiles
 from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, members
 from ...models.records import Column
-from ..drawing.labels import heading, range_of
+from ..labels import heading, range_of
 from ..runs.scenarios import UNKNOWN
 from .methods import design, provenance
 from .plain_text import code, escaped

@@ -15,7 +15,7 @@ from matplotlib import pyplot as plt
 from ...agents.errors import InputError
 from ...experiments.result import Result
 from ...models.files.safe_names import file_name
-from ..drawing.labels import axis_label, heading
+from ..labels import axis_label, heading
 from ..pictures.many_runs import draw, without_pooling
 from ..runs.frames import finished
 from ..runs.headlines import Headlines, headlines

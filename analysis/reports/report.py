@@ -20,8 +20,8 @@ from ...experiments.result import Result
 from ...experiments.study import Study
 from ...experiments.user_code.provenance import accord_code
 from ...experiments.user_code.stored_files import without_folders
-from ..drawing.labels import heading, number, plural
 from ..figures import figures
+from ..labels import heading, number, plural
 from ..measures import measures
 from ..runs.frames import finished
 from ..runs.scenarios import setting_warnings

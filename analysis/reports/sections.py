@@ -13,8 +13,8 @@ from ...agents.errors import InputError
 from ...experiments.result import Result
 from ...experiments.study import Study
 from ...experiments.user_code.stored_files import without_folders
-from ..drawing.labels import heading
 from ..figures import figures
+from ..labels import heading
 from ..measures import measures
 from ..runs.scenarios import described, recorded_model, settings, spelled_out
 from ..statistics import by_factor

@@ -8,7 +8,7 @@ import pandas as pd
 
 from ...experiments.frames.summary_names import ENDS, summary_names
 from ...experiments.result import Result
-from ..drawing.labels import heading, number
+from ..labels import heading, number
 from ..pictures.factor_labels import factor_labels
 from ..runs.headlines import headlines
 from ..runs.outcomes import one_replicate

@@ -12,7 +12,7 @@ from ...agents.fields import entries
 from ...agents.parameters import Parameters, name_of, spelled
 from ...models.agreement import AgreementModel
 from ...models.bargaining.tactics import OwnTactics
-from ..drawing.labels import number
+from ..labels import number
 from ..runs.scenarios import described, recorded_model, settings, values
 from .citation import bibtex, citation
 from .references import References, cited

@@ -12,7 +12,7 @@ from ...experiments.answer import Answer, Cell
 from ...experiments.frames.summary_names import ENDS
 from ...experiments.result import Result
 from ...models.spreadsheets.conditions import evaluated
-from ..drawing.labels import number, span
+from ..labels import number, span
 from ..runs.outcomes import numbers, properties
 from ..runs.quantities import quantities
 from ..statistics.of_result import summary_of

@@ -14,7 +14,7 @@ import pandas as pd
 
 from ...experiments.frames.summary_names import ENDS, GAPS
 from ...experiments.user_code.stored_files import StoredFiles
-from ..drawing.labels import heading, number, span
+from ..labels import heading, number, span
 from .plain_text import csv_text, escaped
 
 __all__ = [

@@ -12,7 +12,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from ..drawing.labels import number
+from ..labels import number
 from .frames import group_numbers
 from .scenarios import recorded_model, settings
 from .verdicts import ATTACK

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Any
 from ...agents.errors import InputError
 from ...models.agreement import AgreementModel
 from ...models.messages.trace import Schedule
-from ..drawing.labels import heading, number, party_name, plural
+from ..labels import heading, number, party_name, plural
 from .content import Content
 from .lines import CAME, INCIDENTS, Line, latest_lines, lines_of
 

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from ..drawing.labels import party_name
+from ..labels import party_name
 from .lines import Line
 
 __all__ = ["Content"]

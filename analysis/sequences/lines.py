@@ -16,7 +16,7 @@ from ...models.messages.borders import Border
 from ...models.messages.channels import Row
 from ...models.messages.channels.partition import Partition
 from ...models.messages.simulation import START, TIMER, Choice
-from ..drawing.labels import number
+from ..labels import number
 
 __all__ = ["CAME", "FALLS", "INCIDENTS", "Line", "latest_lines", "lines_of"]
 

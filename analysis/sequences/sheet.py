@@ -6,7 +6,7 @@ from math import ceil
 from textwrap import wrap
 from typing import TYPE_CHECKING, Any
 
-from ..drawing.labels import shortened, stacked
+from ..labels import shortened, stacked
 from .content import Content
 from .lines import CAME, FALLS, Line
 

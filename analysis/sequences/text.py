@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from textwrap import wrap
 from typing import Any
 
-from ..drawing.labels import shortened, stacked
+from ..labels import shortened, stacked
 from .content import Content
 from .lines import Line
 

@@ -17,7 +17,7 @@ from ...agents.errors import InputError
 from ...agents.parameters import parse
 from ...experiments.frames.columns import factor_dtype
 from ...experiments.frames.summary_names import ENDS
-from ..drawing.labels import heading, level_labels, number
+from ..labels import heading, level_labels, number
 from .summary import keys
 
 if TYPE_CHECKING:

@@ -8,7 +8,7 @@ from pandas import DataFrame, concat
 from ...agents.errors import InputError
 from ...agents.parameters import parse
 from ...experiments.frames.summary_names import ENDS
-from ..drawing.labels import level_labels
+from ..labels import level_labels
 from .summary import keys, spread
 
 __all__ = ["LONG", "by_parameters", "digest_of", "some_levels", "some_settings", "without_implied"]

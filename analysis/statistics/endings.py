@@ -40,7 +40,7 @@ from ...experiments.frames.outcomes import (
 )
 from ...experiments.frames.summary_names import GAPS
 from ...experiments.user_code.loading import known_model
-from ..drawing.labels import heading, plural
+from ..labels import heading, plural
 from ..runs.frames import as_floats, require
 from ..runs.quantities import Quantity, quantities
 from ..runs.scenarios import recorded_model

@@ -10,7 +10,7 @@ from numpy.typing import NDArray
 from ...agents.errors import InputError, quoted
 from ...experiments.frames.outcomes import has_lists, is_unfinished
 from ...experiments.frames.summary_names import summary_names
-from ..drawing.labels import level_labels, number, panel_title, plural
+from ..labels import level_labels, number, panel_title, plural
 from ..runs.frames import as_floats, finished, group_numbers, require
 from ..runs.scenarios import Row, recorded_model, settings
 from .endings import GAPS, Outcome, is_cut, outcome_of

@@ -26,7 +26,7 @@ from ...experiments.result import Result
 from ...models.declarations import Theory
 from ...models.networks.topologies import Topology
 from ...models.networks.topologies.complete import Complete
-from ..drawing.labels import level_labels, number
+from ..labels import level_labels, number
 from ..runs.scenarios import finished_runs
 from ..theory.savings import gamma_gini, savings_shape
 from ..theory.wealth import coin_distribution, coin_gini, mean_wealth_beside_defaulters

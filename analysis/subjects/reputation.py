@@ -13,7 +13,7 @@ from ...agents.reputation.rules import Reputation
 from ...experiments.frames.controls import differences, honest_gains
 from ...models.declarations import Theory
 from ...models.market.valuations import Valuation
-from ..drawing.labels import plural
+from ..labels import plural
 from ..runs.scenarios import UNKNOWN, described, values
 from ..runs.verdicts import ATTACK
 from ..statistics.summary import factors, keys, ratio_terms, summarise

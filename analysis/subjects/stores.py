@@ -12,7 +12,7 @@ from ...agents.parameters import name_of
 from ...agents.stores.protocols.merkle_disk import MerkleDisk
 from ...models.declarations import Theory
 from ...models.messages.channels import Channel, Row
-from ..drawing.labels import level_labels
+from ..labels import level_labels
 from ..runs.scenarios import UNKNOWN, values
 from ..statistics.summary import spread
 from ..theory.merkle import false_accept

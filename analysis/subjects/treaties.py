@@ -11,7 +11,7 @@ from ...agents.messages.protocols.ratification import Ratification
 from ...models.bargaining.domains import Domain
 from ...models.bargaining.domains.random import Random
 from ...models.declarations import Theory
-from ..drawing.labels import level_labels
+from ..labels import level_labels
 from ..runs.scenarios import described, number_of_parties
 from ..theory import ratification as theory
 from . import prediction

@@ -31,7 +31,7 @@ NAMES: dict[str, dict[str, Entry]] = {
         ),
     },
     "analysis.browser.verdict_panel": {"Judged": Keywords({"told": "text"})},
-    "analysis.drawing.labels": {
+    "analysis.labels": {
         "spelled_out": Wrapper("runs:spelled_out", "accord.analysis.runs.scenarios.spelled_out"),
     },
     "analysis.questions.fitting.likelihood": {

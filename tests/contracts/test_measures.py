@@ -15,7 +15,7 @@ import pytest
 from accord import Result, sweep
 from accord.agents.errors import InputError
 from accord.agents.language.scripted import scripted_server
-from accord.analysis.drawing.labels import number
+from accord.analysis.labels import number
 from accord.analysis.measures import measures
 from accord.analysis.runs.scenarios import described
 from accord.analysis.runs.verdicts import ATTACK

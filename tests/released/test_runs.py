@@ -3,7 +3,7 @@
 from math import nan
 
 import pytest
-from accord.analysis.drawing import labels
+from accord.analysis import labels
 from accord.analysis.runs import scenarios
 from accord.analysis.subjects import negotiation
 

@@ -5,8 +5,8 @@ from typing import Any
 from ....agents.stores.registers.base import Consistency
 from ....models.stores.histories import Access, Operation
 from ....models.stores.registers.consistency import wrong_reads
-from ...drawing.labels import shortened
 from ...drawing.style import BLUE, GREEN, GREY, VERMILION
+from ...labels import shortened
 from ..grid import Cell, grid
 from ..playback import Playback
 from . import Chart, view

@@ -4,8 +4,8 @@ from typing import Any
 
 import numpy as np
 
-from ...drawing.labels import number
 from ...drawing.style import BLUE, GREY, VERMILION
+from ...labels import number
 from ..curves import named_axis
 from ..diagram import foot, segments
 from ..playback import Playback

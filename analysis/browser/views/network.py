@@ -9,8 +9,8 @@ import numpy as np
 
 from ....models.agreement import AgreementModel
 from ....models.declarations import Feature, features
-from ...drawing.labels import axis_label
 from ...drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
+from ...labels import axis_label
 from ...subjects.opinions import rounding, shown_opinions
 from ..curves import upto
 from ..diagram import foot, is_crowd, is_drawable, links, mark, parties, places, plane, size, symbols

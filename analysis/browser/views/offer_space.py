@@ -9,8 +9,8 @@ from numpy.typing import NDArray
 from ....models.agreement import AgreementModel
 from ....models.bargaining.session import Table
 from ...diagrams.concessions import MEDIATOR, YELLOW, colours_of
-from ...drawing.labels import shortened
 from ...drawing.style import GREY
+from ...labels import shortened
 from ...subjects.negotiation import SOLUTIONS, OfferSpace, bids
 from ..curves import TOOLTIP, named_axis, span, thinned, upright
 from ..playback import Playback

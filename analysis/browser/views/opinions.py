@@ -11,8 +11,8 @@ from ....models.agreement import AgreementModel
 from ....models.catalogue.negotiation import Negotiation
 from ....models.declarations import Feature, features
 from ...diagrams.concessions import colours_of
-from ...drawing.labels import axis_label
 from ...drawing.style import BLUE, VERMILION
+from ...labels import axis_label
 from ...subjects.opinions import traitors_of
 from ..curves import upto
 from ..held_values import Trail, held, quantity

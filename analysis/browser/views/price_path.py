@@ -8,8 +8,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ....models.agreement import AgreementModel
-from ...drawing.labels import axis_label, heading, number
 from ...drawing.style import BLUE, VERMILION
+from ...labels import axis_label, heading, number
 from ...subjects.market import DealPrices
 from ..curves import TOOLTIP, Panel, chart, curve, dashes, rounded, span, thinned
 from ..playback import Playback

@@ -7,8 +7,8 @@ from typing import Any
 
 from ....models.agreement import AgreementModel
 from ....models.stores.audit import Audit
-from ...drawing.labels import number, party_name
 from ...drawing.style import BLUE, GREEN, GREY, VERMILION
+from ...labels import number, party_name
 from ..curves import WIDE_TOOLTIP
 from ..diagram import segments
 from ..playback import Playback

@@ -7,8 +7,8 @@ from math import ceil
 from typing import Any
 
 from ....models.agreement import AgreementModel
-from ...drawing.labels import number, party_name, shortened, stacked
 from ...drawing.style import BLUE, GREEN, GREY, ORANGE, VERMILION
+from ...labels import number, party_name, shortened, stacked
 from ...sequences.chart import SequenceChart
 from ...sequences.lines import CAME, FALLS, Line
 from ..curves import WIDE_TOOLTIP

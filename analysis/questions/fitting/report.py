@@ -9,7 +9,7 @@ import pandas as pd
 from ....agents.errors import InputError
 from ....agents.shell import command
 from ....experiments.result import Result
-from ...drawing.labels import plural
+from ...labels import plural
 from ...reports.document import Report, write_document
 from ...reports.first_screen import MOST_ROWS, FirstScreen
 from ...reports.plain_text import code, code_block, escaped

@@ -9,7 +9,7 @@ from unittest.mock import patch
 import numpy as np
 import pandas as pd
 import pytest
-from accord.analysis.drawing.labels import number
+from accord.analysis.labels import number
 from accord.analysis.questions.attack import Attack, attack
 from accord.analysis.questions.attack_report import answer, progress, theory, write_attack
 from accord.analysis.questions.response import Response

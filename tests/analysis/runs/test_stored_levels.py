@@ -7,7 +7,7 @@ import mesa
 import pytest
 from accord import Result, sweep
 from accord.agents.language.scripted import scripted_server
-from accord.analysis.drawing.labels import level_labels
+from accord.analysis.labels import level_labels
 from accord.analysis.pictures.factor_labels import factor_labels
 from accord.analysis.runs.rebuilding import rebuild
 from accord.analysis.runs.scenarios import described

@@ -194,19 +194,24 @@ def range_of(values: Collection[float]) -> str:
     return f"{len(values)} numbers from {number(min(values))} to {number(max(values))}"
 
 
-def number(value: Any) -> str:
+def number(value: Any, *, short: bool = False) -> str:
     """Return a value as text. The text of a missing value is empty.
 
     Integers have all their digits, and other whole numbers below one million have no decimals. All other numbers are
-    rounded to four significant digits.
+    rounded to four significant digits. The `short` form for pictures and sentences has three of them. From 100 on, it
+    has no decimals, and separates the thousands.
 
     >>> number(3), number(2.0), number(0.123456), number(1.5e-15), number(math.nan), number("ring(n=5.0)")
     ('3', '2', '0.1235', '1.5e-15', '', 'ring(n=5)')
+    >>> [number(value, short=True) for value in (2 / 3, 999.7, 61500, -0.0)]
+    ['0.667', '1,000', '61,500', '0']
     """
     if value is None or str(value) == "<NA>" or value != value:
         return ""
     if isinstance(value, str | bool) or not hasattr(value, "__float__"):
         return _POINT_ZERO.sub(r"\1", str(value))
+    if short:
+        return f"{value:,.0f}" if 100 <= abs(value) < 1e12 else f"{value + 0:.3g}"
     if isinstance(value, Integral):
         return str(int(value))
     if float(value).is_integer() and abs(value) < 1e6:
@@ -214,20 +219,24 @@ def number(value: Any) -> str:
     return f"{value:.4g}"
 
 
-def share(value: float) -> str:
-    """Return a share as a percentage, with three significant digits.
+def share(value: float, *, short: bool = False) -> str:
+    """Return a share as a percentage, with three significant digits, or with two in the `short` form.
 
     A share close to 1 has more digits if it would otherwise become 100 %. Reports therefore do not hide rare failures.
 
     >>> share(0.5), share(0.999), share(0.9996), share(1.0)
     ('50 %', '99.9 %', '99.96 %', '100 %')
+    >>> [share(value, short=True) for value in (0.283, 0.997, 1.234, -12.5)]
+    ['28 %', '99.7 %', '123 %', '-1,250 %']
     """
     if math.isnan(value):
         return ""
-    digits = 3
-    while f"{100 * value:.{digits}g}" == "100" and not math.isclose(value, 1):
+    if abs(value) >= 1.005:
+        return f"{100 * value:,.0f} %"
+    digits = 2 if short else 3
+    while abs(rounded := float(f"{100 * value:.{digits}g}")) == 100 and not math.isclose(abs(value), 1):
         digits += 1
-    return f"{100 * value:.{digits}g} %"
+    return f"{rounded + 0:.15g} %"
 
 
 def _named(level: Any, text: str, *, with_parameters: bool) -> str:

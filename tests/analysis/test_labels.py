@@ -3,7 +3,7 @@
 import math
 
 import pytest
-from accord.analysis.drawing.labels import heading, level_labels, number, panel_title, share
+from accord.analysis.labels import heading, level_labels, number, panel_title, share
 
 
 def test_names_alone_where_they_tell_levels_apart() -> None:
