@@ -87,6 +87,8 @@ MOVED = {
     "analysis.browser.trail": "analysis.browser.held_values",
     "analysis.browser.trouble": "analysis.browser.error_messages",
     "analysis.deal_predictions": "analysis.subjects",
+    "analysis.diagrams.concessions": "analysis.diagrams.offers",
+    "analysis.drawing.sketch": "analysis.diagrams.sketch",
     "analysis.encounters": "analysis.subjects.tournaments",
     "analysis.entries": "analysis.reports.catalogue_entries",
     "analysis.figures.double_auction": "analysis.figures.bilateral_trade",

@@ -17,6 +17,8 @@ CROSS = "path://M2 0L6 4L10 0L12 2L8 6L12 10L10 12L6 8L2 12L0 10L4 6L0 2z"
 _SYMBOLS = {
     "dot": ("circle", 10),
     "ring": ("circle", 16),
+    "square": ("rect", 9),
+    "triangle": ("triangle", 11),
     "diamond": ("diamond", 13),
     "star": (STAR, 22),
     "cross": (CROSS, 14),

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from ..drawing.sketch import Sketch
+from ..diagrams.sketch import Sketch
 from ..drawing.style import GREY, VERMILION
 
 __all__ = ["sketched"]

@@ -1,1 +1,161 @@
-"""Diagrams: the picture of one run as plain data. Matplotlib and the browser draw the same diagrams."""
+"""Diagrams: each picture of one run, described once as plain data. Unlike `pictures` and `figures`, they draw nothing.
+
+A file has one function that takes a model and returns plots or a sketch. Its decorator declares the models::
+
+    @diagram("Majority", model="sampling", place=0, main=True)
+    def majority(model):
+        return Plot("Step 3: half have decided", Axis("Step"), Axis("Share"), [Mark("line", ...)])
+
+The browser shows each diagram that fits as a view, and `model.plot()` draws the main ones.
+"""
+
+from collections.abc import Callable, Collection
+from functools import update_wrapper
+from typing import Any, Required, TypedDict, Unpack
+
+from ...agents.catalogue import Catalogue
+from ...agents.parameters import name_of
+from ...models.declarations import Feature, members
+from ...models.declarations import features as features_of
+from .plots import Plot
+from .sketch import Sketch
+
+__all__ = ["HEIGHT", "Declaration", "Diagram", "Options", "diagram", "diagrams", "is_model", "main_diagrams"]
+
+HEIGHT = 420
+"""The default height of a chart in pixels. It is fixed, so that the page does not move during a run."""
+
+
+class Options(TypedDict, total=False):
+    """The options of a declaration, for type checkers. `Declaration` has their meanings and their defaults."""
+
+    features: Collection[str]
+    model: str
+    fits: Callable[[Any], bool]
+    place: Required[int]
+    height: int
+    over_time: bool
+    heading: Callable[[Any], str] | None
+
+
+def is_model(model: Any, name: str) -> bool:
+    """Return whether a run belongs to the model with this name, or to a subclass of it."""
+    return name in map(name_of, type(model).__mro__)
+
+
+class Declaration:
+    """A function that describes a picture, with the models that it can show and its place in the browser.
+
+    Parameters
+    ----------
+    draw
+        The function. The first paragraph of its docstring is the caption.
+    title
+        The title above the chart.
+    features
+        The features that a model must have.
+    model
+        The name of the only model that the picture can show; empty if it can show all models with these features.
+    fits
+        A further condition on the model, for example a size that can be drawn. It is checked once, when the page opens.
+    place
+        The position on the page. Views are sorted by it.
+    height
+        The height of the chart in pixels.
+    over_time
+        Whether the horizontal axis is time. The page can then add the lines of an earlier run.
+    heading
+        A function that returns the title for a model. By default, all models have the same title.
+    """
+
+    def __init__(
+        self,
+        draw: Callable[[Any], Any],
+        title: str,
+        *,
+        features: Collection[str] = (),
+        model: str = "",
+        fits: Callable[[Any], bool] = lambda model: True,
+        place: int,
+        height: int = HEIGHT,
+        over_time: bool = False,
+        heading: Callable[[Any], str] | None = None,
+    ) -> None:
+        update_wrapper(self, draw)
+        self.features = members(Feature, features)
+        self.model = model
+        self.over_time = over_time
+        self._heading = heading
+        self._draw = draw
+        self.title = title
+        self._fits = fits
+        self.place = place
+        self.height = height
+
+    def __call__(self, shown: Any) -> Any:
+        """Return the picture of the present step."""
+        return self._draw(shown)
+
+    def fits(self, model: Any) -> bool:
+        """Return whether the picture can show a model."""
+        if self.model and not is_model(model, self.model):
+            return False
+        return self.features <= features_of(model) and self._fits(model)
+
+    def heading(self, model: Any) -> str:
+        """Return the title above the chart of a model."""
+        return self.title if self._heading is None else self._heading(model)
+
+    @property
+    def caption(self) -> str:
+        """The text above the chart: the first paragraph of the function's docstring."""
+        return " ".join((self.__doc__ or "").partition("\n\n")[0].split())
+
+
+class Diagram(Declaration):
+    """A function that takes a model, and returns a plot, a list of two plots or a sketch. `diagram` makes one."""
+
+    main: bool | Callable[[Any], bool] = False
+    with_history = False
+
+    def plots(self, model: Any) -> list[Plot]:
+        """Return the panels of a run at its present step."""
+        drawn = self(model)
+        return drawn if isinstance(drawn, list) else [drawn.plot() if isinstance(drawn, Sketch) else drawn]
+
+    def is_main(self, model: Any) -> bool:
+        """Return whether `model.plot()` draws the diagram."""
+        return self.main(model) if callable(self.main) else self.main and self.fits(model)
+
+
+def diagram(
+    title: str,
+    *,
+    main: bool | Callable[[Any], bool] = False,
+    with_history: bool = False,
+    **options: Unpack[Options],
+) -> Callable[[Callable[[Any], Any]], Diagram]:
+    """Turn a function into a diagram. `Declaration` explains the options.
+
+    If `main` is True, `model.plot()` draws the diagram for all runs that it fits. If it is a function, this function
+    chooses the runs. `with_history` adds a panel with the values over time to that figure.
+    """
+
+    def declared(describe: Callable[[Any], Any]) -> Diagram:
+        made = Diagram(describe, title, **options)
+        made.main, made.with_history = main, with_history
+        return made
+
+    return declared
+
+
+diagrams: Catalogue[Diagram] = Catalogue(
+    __name__, "diagram", unlisted=("dealings", "plots", "shares", "sketch", "traced_run")
+)
+
+
+def main_diagrams(model: Any) -> list[Diagram]:
+    """Return the diagrams that `model.plot()` draws, in the order of their places."""
+    return sorted(
+        (found for found in diagrams.values() if found.is_main(model)), key=lambda found: found.place
+    )

@@ -4,9 +4,9 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from ..drawing.sketch import Sketch, Stroke, Text
 from ..drawing.style import BLUE, VERMILION
 from ..labels import plural
+from .sketch import Sketch, Stroke, Text
 
 __all__ = ["LANES", "Branches", "block_tree"]
 

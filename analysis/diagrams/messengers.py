@@ -4,9 +4,9 @@ from collections.abc import Iterator
 from itertools import pairwise
 from typing import Any
 
-from ..drawing.sketch import Sketch, Stroke, Text
 from ..drawing.style import BLUE, GREEN, GREY, VERMILION
 from ..labels import party_name
+from .sketch import Sketch, Stroke, Text
 
 __all__ = ["messenger_ways", "rides"]
 

@@ -14,7 +14,9 @@ NAMED = 30
 """The largest number of parties whose names fit a panel."""
 _ROWS = 120  # largest number of bars
 
-Kind = Literal["line", "dashed", "dotted", "band", "bar", "dot", "ring", "diamond", "star", "cross", "text"]
+Kind = Literal[
+    "line", "dashed", "dotted", "band", "bar", "box", "dot", "ring", "square", "triangle", "diamond", "star", "cross", "text"
+]  # fmt: skip
 
 
 class Mark(NamedTuple):

@@ -17,9 +17,9 @@ from ...models.messages.channels import Row
 from ...models.messages.simulation import Choice
 from ...models.stores.histories import Access
 from ...models.stores.registers.consistency import wrong_reads
-from ..drawing.sketch import Box, Sketch, Stroke, Text
 from ..drawing.style import BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from ..labels import number, party_name, plural, shortened
+from .sketch import Box, Sketch, Stroke, Text
 from .traced_run import first_of, traced
 
 __all__ = ["server_logs"]

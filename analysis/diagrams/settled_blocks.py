@@ -4,9 +4,10 @@ from typing import Any
 
 import numpy as np
 
-from ..drawing.sketch import Sketch, Stroke, Text
 from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from ..labels import number, party_name, plural, shortened
+from . import diagram
+from .sketch import Sketch, Stroke, Text
 from .traced_run import first_of
 
 __all__ = ["settled_blocks"]
@@ -16,10 +17,13 @@ _LEFT, _TOP, _BOTTOM = 0.2, 0.07, 0.33  # the frame of the bids
 _PALE = "#c8c8c8"
 
 
+@diagram("From bids to blocks", model="settlement", place=0, main=True)
 def settled_blocks(model: Any) -> Sketch:
-    """Return a sketch of a settlement at its present period."""
+    """Bids give a price, servers vote on a block with the deals, and a proof shows that a deal is in the block."""
     outcome = model.outcome()
-    sketch = Sketch([f"Period {model.clock}: {plural(outcome['trades'], 'deal')} settled so far."])
+    sketch = Sketch(
+        [f"Period {model.clock}: {plural(outcome['trades'], 'deal')} settled so far."], scale=(1.2, 1.55)
+    )
     if outcome["lies"]:
         lies, stolen = plural(outcome["lies"], "lie"), plural(outcome["stolen"], "unit")
         sketch.title.append(f"{outcome['lies_caught']:,} of {lies} caught, and {stolen} stolen.")

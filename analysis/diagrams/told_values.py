@@ -11,9 +11,9 @@ from matplotlib import colormaps
 from matplotlib.colors import to_hex
 
 from ...models.messages.simulation import Choice
-from ..drawing.sketch import Sketch, Stroke, Text
 from ..drawing.style import BLUE, GREY, ORANGE, VALUES, VERMILION
 from ..labels import number, party_name, shortened
+from .sketch import Sketch, Stroke, Text
 from .traced_run import first_of, traced
 
 __all__ = ["told_values"]

@@ -2,8 +2,8 @@
 
 from typing import Any
 
-from ..drawing.sketch import Sketch, Text
 from ..drawing.style import BLUE, GREY, PURPLE, VERMILION
+from .sketch import Sketch, Text
 
 __all__ = ["COLOURS", "PROCESSES", "rounds_of", "waiting_rows"]
 

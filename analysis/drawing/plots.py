@@ -14,7 +14,15 @@ from .style import BLACK, font_size
 __all__ = ["draw_plot"]
 
 _DASHES = {"line": "-", "dashed": "--", "dotted": ":"}
-_SYMBOLS = {"dot": ("o", 24), "ring": ("o", 60), "diamond": ("D", 22), "star": ("*", 170), "cross": ("X", 60)}
+_SYMBOLS = {
+    "dot": ("o", 24),
+    "ring": ("o", 60),
+    "diamond": ("D", 22),
+    "star": ("*", 170),
+    "cross": ("X", 60),
+    "square": ("s", 21),
+    "triangle": ("^", 30),
+}
 _SIDES = {  # offset in points, and alignment
     "top": ((0, 6), "center", "bottom"),
     "bottom": ((0, -6), "center", "top"),

@@ -8,7 +8,7 @@ from matplotlib.collections import PolyCollection
 from matplotlib.lines import Line2D
 from matplotlib.patches import FancyArrowPatch, Patch
 
-from ..drawing.sketch import Sketch
+from ..diagrams.sketch import Sketch
 from ..drawing.style import GREY, VERMILION, Page, font_size
 
 __all__ = ["painter"]

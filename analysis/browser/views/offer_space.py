@@ -8,7 +8,7 @@ from numpy.typing import NDArray
 
 from ....models.agreement import AgreementModel
 from ....models.bargaining.session import Table
-from ...diagrams.concessions import MEDIATOR, YELLOW, colours_of
+from ...diagrams.offers import MEDIATOR, YELLOW, colours_of
 from ...drawing.style import GREY
 from ...labels import shortened
 from ...subjects.negotiation import SOLUTIONS, OfferSpace, bids

@@ -1,7 +1,7 @@
 """Offers: how the parties of one session approach each other."""
 
-from ...diagrams.concessions import concessions
 from ...diagrams.dealings import has_sessions_on_links
+from ...diagrams.offers import offers as concessions
 from ..playback import Playback
 from ..plots import plotted
 from . import Chart, view

@@ -1,6 +1,7 @@
 """Sessions: who dealt with whom in a negotiation on a network."""
 
 from ...diagrams import dealings
+from ...diagrams.sessions import sessions as plot_of
 from ..playback import Playback
 from ..plots import plotted
 from . import Chart, view
@@ -16,4 +17,4 @@ __all__ = ["sessions"]
 )
 def sessions(playback: Playback) -> Chart:
     """Each link is a negotiation. It is outbid if one of its parties has signed with others."""
-    return plotted([dealings.sessions(playback.model)])
+    return plotted([plot_of(playback.model)])

@@ -8,12 +8,14 @@ from matplotlib.axes import Axes
 
 from ....agents.parameters import name_of
 from ...diagrams.accusations import has_accusations
-from ...diagrams.concessions import concessions
-from ...diagrams.dealings import has_sessions_on_links, is_small, pairs, sessions
+from ...diagrams.dealings import has_sessions_on_links, is_small
 from ...diagrams.majority import majority
 from ...diagrams.market_prices import market_prices
+from ...diagrams.offers import offers as concessions
+from ...diagrams.pairs import pairs
 from ...diagrams.plots import Plot
 from ...diagrams.ratifications import ratifications
+from ...diagrams.sessions import sessions
 from ...diagrams.shares import gained, holdings, membership, proposal, schedule
 from ...diagrams.traced_run import traced
 from ...drawing.plots import draw_plot

@@ -1,7 +1,7 @@
 """Sketches in the browser."""
 
 from accord.analysis.browser.sketches import sketched
-from accord.analysis.drawing.sketch import Sketch
+from accord.analysis.diagrams.sketch import Sketch
 from accord.analysis.drawing.style import BLUE
 
 

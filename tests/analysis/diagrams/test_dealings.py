@@ -1,8 +1,9 @@
 from typing import Any
 
 import pytest
-from accord.analysis.diagrams.dealings import pairs, sessions
+from accord.analysis.diagrams.pairs import pairs
 from accord.analysis.diagrams.plots import Plot
+from accord.analysis.diagrams.sessions import sessions
 from accord.analysis.drawing.node_link import layout
 from accord.models import Matching, Negotiation
 

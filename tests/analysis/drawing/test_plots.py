@@ -1,5 +1,5 @@
-from accord.analysis.diagrams.dealings import sessions
 from accord.analysis.diagrams.plots import Axis, Mark, Plot
+from accord.analysis.diagrams.sessions import sessions
 from accord.analysis.drawing.plots import draw_plot
 from accord.models import Negotiation
 from matplotlib.figure import Figure

@@ -1,6 +1,6 @@
 """Sketches in figures."""
 
-from accord.analysis.drawing.sketch import Sketch
+from accord.analysis.diagrams.sketch import Sketch
 from accord.analysis.drawing.style import BLUE
 from accord.analysis.pictures.sketches import painter
 from matplotlib.figure import Figure

@@ -1,4 +1,4 @@
-"""Concessions: how the offers in one session approach each other, with the limits, the zone of agreement and the deal.
+"""Offers: how the offers in one session approach each other, with the limits, the zone of agreement and the deal.
 
 With one issue, offers and limits are values of this issue. With several issues, a limit is no value of an issue. The
 first panel then shows what the offers are worth to the first party, and the second one shows their terms.
@@ -17,9 +17,11 @@ from ...models.bargaining.session import Table
 from ...models.deals.deal import Ending
 from ..drawing.style import BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from ..labels import number, shortened
+from . import diagram
+from .dealings import has_sessions_on_links
 from .plots import Axis, Mark, Plot, names_of, some
 
-__all__ = ["MEDIATOR", "YELLOW", "colours_of", "concessions"]
+__all__ = ["offers"]
 
 MEDIATOR = -1
 """The seat that marks a mediator's offers."""
@@ -49,16 +51,23 @@ def colours_of(model: Any, table: Table) -> dict[int, str]:
     return {**own, MEDIATOR: GREY}
 
 
-def concessions(model: Any) -> list[Plot]:
-    """Return the panels of a negotiation with one session."""
+@diagram(
+    "Offers and limits",
+    model="negotiation",
+    fits=lambda run: not has_sessions_on_links(run),
+    place=0,
+    main=True,
+)
+def offers(model: Any) -> list[Plot]:
+    """Lines are offers. A party prefers no deal to anything beyond its limit, so a deal must be in the green zone."""
     table: Table = model.tables[0]
     names = dict(enumerate(names_of(model, table.nodes))) | {MEDIATOR: "the mediator"}
     for seat, (node, profile) in enumerate(zip(table.nodes, table.profiles, strict=True)):
         if profile.name in ("buyer", "seller"):
             names[seat] = names[seat].replace(f"party {node}", profile.name)
     colours, issue = colours_of(model, table), table.space.issues[0]
-    offers = np.array([*table.offers], dtype=np.intp).reshape(-1, 3)
-    made = {seat: offers[offers[:, 1] == seat][:, ::2] for seat in names}
+    moves = np.array([*table.offers], dtype=np.intp).reshape(-1, 3)
+    made = {seat: moves[moves[:, 1] == seat][:, ::2] for seat in names}
     is_plain = len(table.space.issues) == 1 and not isinstance(issue.value(0), str | bool)
     if is_plain:
         scale, name = issue.quantities, issue.name.capitalize()

@@ -1,6 +1,6 @@
 """Sketches are plain data."""
 
-from accord.analysis.drawing.sketch import Sketch
+from accord.analysis.diagrams.sketch import Sketch
 from accord.analysis.drawing.style import BLUE
 
 

@@ -1,6 +1,6 @@
 from typing import Any
 
-from accord.analysis.diagrams.concessions import concessions
+from accord.analysis.diagrams.offers import offers
 from accord.analysis.drawing.style import VERMILION
 from accord.models import Negotiation
 
@@ -10,7 +10,7 @@ LIAR: dict[str, Any] = {"traitors": 1, "placement": "first"}
 
 def test_limits_and_the_lie_are_prices() -> None:
     model = Negotiation(domain="trade(value=90, cost=30)", conduct="misreport", **LIAR, **STEADY).run()
-    (plot,) = concessions(model)
+    (plot,) = offers(model)
     prices = {each.name: each.xy[:, 1].tolist() for each in plot.marks}
     assert prices["Zone of agreement"] == [30, 90]
     assert prices["True limit of buyer (traitor)"] == [90, 90]
@@ -20,7 +20,7 @@ def test_limits_and_the_lie_are_prices() -> None:
 
 
 def test_limits_that_do_not_overlap_have_no_zone() -> None:
-    (plot,) = concessions(Negotiation(domain="trade(value=30, cost=90)", **STEADY).run())
+    (plot,) = offers(Negotiation(domain="trade(value=30, cost=90)", **STEADY).run())
     assert not {"Zone of agreement", "Deal"} & {each.name for each in plot.marks}
     assert plot.title.endswith("No offer could suit all")
     assert VERMILION not in {each.colour for each in plot.marks}
@@ -28,7 +28,7 @@ def test_limits_that_do_not_overlap_have_no_zone() -> None:
 
 def test_several_issues_show_the_terms_of_a_broken_deal() -> None:
     model = Negotiation(domain="supply-contract", conduct="breach", **LIAR, **STEADY).run()
-    worth, terms = concessions(model)
+    worth, terms = offers(model)
     (deal,) = (each for each in terms.marks if each.name == "Broken deal")
     assert [*map(float, deal.texts)] == [*model.tables[0].space.outcome(model.deals[0].outcome).values()]
     assert worth.title.endswith("a traitor breaks it")

@@ -6,7 +6,7 @@ Both coordinates go from 0 to 1. The origin is at the top left.
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from .style import GREY, VERMILION, ink
+from ..drawing.style import GREY, VERMILION, ink
 
 __all__ = ["Box", "Dot", "Sketch", "Stroke", "Text"]
 
@@ -60,6 +60,7 @@ class Sketch:
 
     title: list[str] = field(default_factory=list)
     key: dict[str, str] = field(default_factory=dict)
+    scale: tuple[float, float] = (1.0, 1.0)
     boxes: list[Box] = field(default_factory=list)
     strokes: list[Stroke] = field(default_factory=list)
     dots: list[Dot] = field(default_factory=list)
