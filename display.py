@@ -78,7 +78,7 @@ class Displayed:
 
     def _repr_html_(self) -> str:
         """Return the display in a notebook."""
-        html: str = _analysis("pictures").html(self)
+        html: str = _analysis("notebook").html(self)
         return html
 
 

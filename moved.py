@@ -32,6 +32,7 @@ _FOLDERS = {
     ),
     ("analysis", "analysis.drawing"): "heat_map median_lines node_link state_graph stress_layout style",
     ("analysis.drawing", "analysis"): "labels",
+    ("analysis.pictures", "analysis"): "notebook",
     ("analysis", "analysis.reports"): (
         "citation methods odd plain_text references report side_by_side sources tables"
     ),

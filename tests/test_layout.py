@@ -76,7 +76,7 @@ def subjects_used(file: Path) -> set[str]:
     return {public.get(name, f".{name}").split(".")[1] for name in names}
 
 
-@pytest.mark.parametrize("layer", ["agents", "models"])
+@pytest.mark.parametrize("layer", ["agents", "models", "analysis"])
 def test_subjects_import_each_other_without_a_cycle(layer: str) -> None:
     graph: dict[str, set[str]] = {}
     for file in (ROOT / layer).rglob("*.py"):

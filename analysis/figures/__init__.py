@@ -16,7 +16,6 @@ The names of the figures are the names of the files, so listing them does not im
 from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import update_wrapper
 from inspect import signature
-from textwrap import fill
 from typing import TYPE_CHECKING, Any, NamedTuple, Required, TypedDict, Unpack, cast
 
 from ...agents.catalogue import Catalogue
@@ -24,10 +23,8 @@ from ...agents.errors import InputError
 from ...models.declarations import Feature, Theory, members
 
 if TYPE_CHECKING:
-    import numpy as np
     from matplotlib.axes import Axes
     from matplotlib.figure import Figure as Page
-    from numpy.typing import NDArray
     from pandas import DataFrame
 
     from ...experiments.result import Result
@@ -36,8 +33,6 @@ if TYPE_CHECKING:
 __all__ = ["Figure", "FigureOptions", "Overview", "figure", "figures"]
 
 _PANELS = 24  # largest number of rows of panels, and of panels in a row
-_SMALL = 6.5  # font size of the text that names the runs that are shown
-_WRAP = 3  # largest number of panels side by side, if the panels differ in only one column of the frame
 
 
 class Overview(NamedTuple):
@@ -148,7 +143,7 @@ class Figure:
         self._paint = paint
         self._cases = cases
         self._record = record
-        self._key = key or _legend
+        self._key = key
         self.features = members(Feature, features)
         self.theory = members(Theory, theory)
         self.needs = tuple(needs)
@@ -191,6 +186,7 @@ class Figure:
             needs several panels.
         """
         from ..drawing.fitting import check_place
+        from ..drawing.pages import panels_of, split
         from ..runs.single import result_of
 
         check_place(ax, width)
@@ -200,9 +196,9 @@ class Figure:
         if ax is None:
             return self.page(result, width=width, **options)
         chosen, choice = self._chosen(result.without_absolute_paths())
-        panels = _panels(chosen, self.rows, self.columns)
+        panels = panels_of(chosen, self.rows, self.columns)
         if len(panels) > 1:
-            name = next(each for each in (self.rows, self.columns) if each and len(_split(chosen, each)) > 1)
+            name = next(each for each in (self.rows, self.columns) if each and len(split(chosen, each)) > 1)
             part = f"the rows of figures[{self._name!r}].cases(result) that have one level of {name}"
             if name in result.factors:
                 part = f"one level, as in result.select({name}={result.runs[name].tolist()[0]!r})"
@@ -245,6 +241,7 @@ class Figure:
     def _panel(self, frame: "DataFrame", ax: "Axes", choice: str, options: Mapping[str, Any]) -> None:
         """Draw a single panel with its key. `choice` names the runs that are shown."""
         from ..drawing.lettering import formulas_in, keep_as_text
+        from ..drawing.pages import SMALL, add_legend, wrapped
         from ..drawing.style import COLUMN, font_size, recolour, style
 
         page = cast("Page", ax.figure)
@@ -252,8 +249,8 @@ class Figure:
         with style():
             formulas |= self._painted(frame, ax, options)
             if choice:
-                ax.set_title(_wrapped(choice, 0.7 * COLUMN), loc="left", fontsize=font_size(_SMALL))
-            self._key(page, [ax])
+                ax.set_title(wrapped(choice, 0.7 * COLUMN), loc="left", fontsize=font_size(SMALL))
+            (self._key or add_legend)(page, [ax])
             recolour(page, but=earlier)
             keep_as_text(page, but=formulas)
 
@@ -355,48 +352,21 @@ class Figure:
         InputError
             If the result has no finished runs that the figure applies to, or lacks a column.
         """
-        from ..drawing.fitting import check_place, fit, wrap_rows
-        from ..drawing.lettering import keep_as_text
-        from ..drawing.style import COLUMN, PAGE, Page, font_size, recolour, style
+        from ..drawing.fitting import check_place
+        from ..drawing.pages import add_legend, draw_page, panels_of
 
         check_place(None, width)
         frame, choice = self._chosen(result.without_absolute_paths())
-        panels = _panels(frame, self.rows, self.columns, width)
-        down, across = (1 + max(place) for place in zip(*(each.place for each in panels), strict=True))
-        inches = width or (COLUMN if across == 1 and not self._wide else PAGE)
-        with style():
-            page = Page(figsize=(inches, self.aspect * inches / across * down + 0.4), layout="constrained")
-            grid = page.subplots(
-                down, across, squeeze=False, sharex="x" in self._shared, sharey="y" in self._shared
-            )
-            drawn, formulas = [], set()
-            for panel in panels:
-                ax = grid[panel.place]
-                if not panel.frame.empty:  # a design can lack some combinations of levels
-                    formulas |= self._painted(panel.frame, ax, options)
-                    drawn.append(ax)
-                ax.set_title(panel.title)
-                if panel.margin:
-                    ax.annotate(
-                        panel.margin,
-                        (1.03, 0.5),
-                        xycoords="axes fraction",
-                        rotation=270,
-                        va="center",
-                        fontsize=font_size(8),
-                    )
-            _tidy(grid, drawn, self._shared)
-            self._key(page, drawn)
-            if choice:
-                page.suptitle(_wrapped(choice, inches), fontsize=font_size(_SMALL))
-            recolour(page)
-            keep_as_text(page, but=formulas)
-            if width is not None:
-                fit(page, list(grid.flat), self.aspect)
-            else:
-                for ax in drawn:
-                    wrap_rows(ax, 0.45 * page.bbox.width)
-        return page
+        return draw_page(
+            panels_of(frame, self.rows, self.columns, width),
+            lambda part, ax: self._painted(part, ax, options),
+            self._key or add_legend,
+            choice=choice,
+            width=width,
+            aspect=self.aspect,
+            wide=self._wide,
+            shared=self._shared,
+        )
 
     @property
     def _name(self) -> str:
@@ -409,101 +379,6 @@ class Figure:
 def figure(**options: Unpack[FigureOptions]) -> Callable[[Callable[..., None]], Figure]:
     """Turn the decorated function into a figure. The options are the parameters of `Figure`."""
     return lambda paint: Figure(paint, **options)
-
-
-class _Panel(NamedTuple):
-    place: tuple[int, int]
-    frame: "DataFrame"
-    title: str
-    margin: str = ""
-
-
-def _panels(
-    frame: "DataFrame", rows: str | None, columns: str | None, width: float | None = None
-) -> list[_Panel]:
-    """Return the panels of a page: a grid with titles at its margins.
-
-    If the panels differ in only one column of the frame, they fill the page row by row. They also do so if a grid
-    would be too narrow at the given width.
-    """
-    from ..drawing.fitting import NARROWEST, panels_across
-    from ..runs.frames import marked_rows
-
-    down, across = _split(frame, rows), _split(frame, columns)
-    if width is not None and len(down) > 1 and width / len(across) < NARROWEST:
-        across = [(f"{title}\n{margin}", strip & part) for margin, strip in down for title, part in across]
-        down = down[:1]
-    if len(down) == 1 or len(across) == 1:
-        sequence = across if len(down) == 1 else down
-        wrap = 2 if len(sequence) in (2, 4) else _WRAP
-        wrap = wrap if width is None else panels_across(len(sequence), width)
-        return [
-            _Panel(divmod(i, wrap), marked_rows(frame, part), title)
-            for i, (title, part) in enumerate(sequence)
-        ]
-    return [
-        _Panel(
-            (i, j),
-            marked_rows(frame, strip & part),
-            title if i == 0 else "",
-            margin if j == len(across) - 1 else "",
-        )
-        for i, (margin, strip) in enumerate(down)
-        for j, (title, part) in enumerate(across)
-    ]
-
-
-def _split(frame: "DataFrame", column: str | None) -> "list[tuple[str, NDArray[np.bool_]]]":
-    """Return a title for each level of a column, with the marks of its rows. Levels are in order of appearance."""
-    import numpy as np
-
-    from ..labels import level_labels, panel_title
-
-    if column is not None and column in frame.columns:
-        places, levels = frame[column].factorize(use_na_sentinel=False)
-        if len(levels) > 1:
-            labels = level_labels(levels).values()
-            return [(panel_title(column, label), places == place) for place, label in enumerate(labels)]
-    return [("", np.ones(len(frame), dtype=np.bool_))]
-
-
-def _wrapped(text: str, width: float) -> str:
-    """Break a small text into lines for a drawing with the given width in inches."""
-    from ..drawing.style import font_size
-
-    return fill(text, int(20 * width / font_size(1)), break_long_words=False, break_on_hyphens=False)
-
-
-def _tidy(grid: Any, drawn: "Sequence[Axes]", shared: str) -> None:
-    """Hide empty panels, and show axis labels and the numbers of shared axes only at the margins."""
-    for row, line in enumerate(grid):
-        for column, ax in enumerate(line):
-            lowest = row + 1 == len(grid) or grid[row + 1][column] not in drawn
-            if ax not in drawn:
-                ax.set_axis_off()
-            if not lowest:
-                ax.set_xlabel("")
-            if column:
-                ax.set_ylabel("")
-            if "x" in shared:
-                ax.tick_params(labelbottom=lowest)
-            if "y" in shared:
-                ax.tick_params(labelleft=column == 0)
-
-
-def _legend(page: "Page", drawn: "Sequence[Axes]") -> None:
-    """Add a legend, inside a single panel or below several panels. Dashed and dotted lines come last."""
-    from matplotlib.lines import Line2D
-
-    pairs = [pair for ax in drawn for pair in zip(*ax.get_legend_handles_labels(), strict=True)]
-    pairs.sort(key=lambda pair: isinstance(pair[0], Line2D) and pair[0].get_linestyle() in ("--", "-.", ":"))
-    marks = {label: mark for mark, label in pairs}
-    if not marks:
-        return
-    if len(drawn) == 1:
-        drawn[0].legend(marks.values(), marks.keys())
-    else:
-        page.legend(marks.values(), marks.keys(), loc="outside lower center", ncols=min(len(marks), 4))
 
 
 figures: Catalogue[Figure] = Catalogue(__name__, "figure")

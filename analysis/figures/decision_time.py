@@ -9,9 +9,9 @@ from ...experiments.result import Result
 from ..drawing.style import BLACK, GREY, colour_of, marker_of
 from ..drawing.undecided import mark_undecided, note
 from ..labels import level_labels, plural
+from ..runs.delay_bounds import stability
 from ..runs.scenarios import finished_runs
 from ..statistics.summary import summarise
-from ..subjects.messages import stability
 from ..theory.message_cost import delays
 from . import Overview, figure
 

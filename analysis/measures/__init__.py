@@ -165,7 +165,7 @@ class Measure:
         If the measure has its own words, return these instead; they are empty if no run has finished. Their last
         sentence says how many runs failed or were cut, if there are any.
         """
-        from ..reports.tables import plain
+        from ..statistics.cells import plain
         from ..statistics.endings import counts_in_words
 
         if self._answer is None:

@@ -4,6 +4,7 @@ import numpy as np
 from pandas import DataFrame
 
 from ..labels import level_labels
+from ..runs.delay_bounds import stability
 from ..runs.frames import group_numbers
 from ..runs.quantities import quantities
 from ..runs.scenarios import described, with_sizes
@@ -11,7 +12,6 @@ from ..runs.verdicts import JUDGED
 from ..statistics.summary import factors, keys, summarise
 from ..statistics.tallies import duration, gap, safe, terminated
 from ..subjects.guarantees import guarantee_counts
-from ..subjects.messages import stability
 from . import measure
 
 __all__ = ["decision_time"]

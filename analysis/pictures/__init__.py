@@ -1,10 +1,10 @@
-"""Pictures: one call for a picture of any run or result, and the display of objects in notebooks.
+"""Pictures: one call for a picture of any run or result.
 
 >>> import accord
 >>> accord.plot(accord.models.Averaging(network="petersen", rng=1).run())
 <Page size ...>
 
-`one_run` draws a model, `many_runs` draws the result of a sweep, and `notebook` has the texts for notebooks.
+`one_run` draws a model, and `many_runs` draws the result of a sweep.
 """
 
 from collections.abc import Sequence
@@ -15,12 +15,11 @@ import pandas as pd
 
 from ...agents.errors import InputError, quoted
 from ...experiments.result import Result
-from ...models.agreement import AgreementModel
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
-__all__ = ["html", "plot"]
+__all__ = ["plot"]
 
 
 def plot(
@@ -85,12 +84,3 @@ def plot(
         f"{given} cannot be drawn; plot a model, such as accord.models.Averaging(rng=1), or the result of "
         "accord.sweep(...)"
     )
-
-
-def html(shown: Any) -> str:
-    """Return the display of a model, a result or a verdict in a notebook."""
-    from .notebook import of_model, of_result, of_verdict
-
-    if isinstance(shown, Result):
-        return of_result(shown)
-    return of_model(shown) if isinstance(shown, AgreementModel) else of_verdict(shown)

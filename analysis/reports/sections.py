@@ -16,6 +16,7 @@ from ...experiments.user_code.stored_files import without_folders
 from ..figures import figures
 from ..labels import heading
 from ..measures import measures
+from ..pictures import main_effects
 from ..runs.scenarios import described, recorded_model, settings, spelled_out
 from ..statistics import by_factor
 from .document import figure_lines, table_lines
@@ -78,7 +79,7 @@ def _measured(
         ):  # the report of a sample shows what each factor changes, and not each point
             control = {factor: result.factors[factor][-1] for factor in result.design.control}
             digest, caption = by_factor.by_factor(shown, control), f"{caption} {by_factor.CAPTION}"
-            page, file = by_factor.draw(shown, control), folder / "figures" / f"{name}-by-factor"
+            page, file = main_effects.draw(shown, control), folder / "figures" / f"{name}-by-factor"
             figure = figure_lines(page, f"{heading(name)} by factor", _DOTS, file)
             answer = answer if len(answer) < _LONG else ""
         else:

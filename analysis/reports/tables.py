@@ -3,18 +3,16 @@
 Markdown and LaTeX show each value in one column, with its confidence interval and the numbers of runs that lack it.
 """
 
-import math
 import re
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
-import numpy as np
 import pandas as pd
 
-from ...experiments.frames.summary_names import ENDS, GAPS
 from ...experiments.user_code.stored_files import StoredFiles
-from ..labels import heading, number, span
+from ..labels import heading
+from ..statistics.cells import ROWS, cells, filled, plain
 from .plain_text import csv_text, escaped
 
 __all__ = [
@@ -29,9 +27,6 @@ __all__ = [
     "write_csv",
     "write_latex",
 ]
-
-ROWS = 40
-"""Largest number of rows of a table in a report. The CSV files have all rows."""
 
 _SPECIAL = str.maketrans(
     {
@@ -87,7 +82,7 @@ def markdown(table: pd.DataFrame, *, equal: bool = False) -> list[str]:
     |:---|---:|
     | linear | 0.5 (0.2 to 0.8) |
     """
-    table = _filled(table)
+    table = filled(table)
     columns = cells(table, equal=equal)
     rows = zip(*columns.values(), strict=True)
     return [
@@ -95,19 +90,6 @@ def markdown(table: pd.DataFrame, *, equal: bool = False) -> list[str]:
         f"|{'|'.join('---:' if _is_numeric(table[each]) else ':---' for each in columns)}|",
         *map(markdown_row, rows),
     ]
-
-
-def plain(table: pd.DataFrame) -> str:
-    """Return the first 40 rows of a table as a text with aligned columns.
-
-    >>> print(plain(pd.DataFrame({"rule": ["linear"], "share": [0.5], "share_low": [0.2], "share_high": [0.8]})))
-    Rule    Share
-    linear  0.5 (0.2 to 0.8)
-    """
-    columns = [[heading(str(name)), *texts] for name, texts in cells(_filled(table)).items()]
-    widths = [max(map(len, column)) for column in columns]
-    lines = ["  ".join(map(str.ljust, row, widths)).rstrip() for row in zip(*columns, strict=True)]
-    return "\n".join(lines + ([f"The first {ROWS} of {len(table):,} rows."] if len(table) > ROWS else []))
 
 
 def markdown_row(cells: Iterable[str]) -> str:
@@ -140,7 +122,7 @@ def latex(table: pd.DataFrame, caption: str, name: str, *, equal: bool = False) 
     \end{tabular}
     \end{table}
     """
-    table = _filled(table)
+    table = filled(table)
     columns = cells(table, equal=equal)
     if any(f"{each}_low" in table.columns for each in columns):
         caption += " Brackets contain 95 % confidence intervals."
@@ -182,66 +164,6 @@ def tex(text: str) -> str:
     text = re.sub(r"^(\s*)\*", r"\1{*}", text)  # the line break before a row would take a star, too
     code = re.sub(r"``?([^`]+)``?", r"\\texttt{\1}", text)
     return re.sub(r'"([^"]*)"', r"``\1''", code)
-
-
-def _filled(table: pd.DataFrame) -> pd.DataFrame:
-    """Return a table without its empty columns.
-
-    >>> _filled(pd.DataFrame({"rule": ["linear"], "theory": [None], "unsafe_by": [""]})).columns.tolist()
-    ['rule']
-    """
-    counted = {str(each).rpartition("_")[0] for each in table.columns if str(each).endswith(GAPS[:3])}
-    filled = [each for each in table.columns if each in counted or any(map(number, table[each]))]
-    return table[filled] if filled else table
-
-
-def cells(table: pd.DataFrame, *, equal: bool = False) -> dict[Any, list[str]]:
-    """Return the texts of each column that has values. Ranges, intervals and gaps are in the column of their value.
-
-    With `equal`, all numbers of a column with intervals have equally many decimals.
-
-    >>> table = pd.DataFrame({"x": [0.5, 12], "x_low": [0.25, 9], "x_high": [0.75, 15], "x_unfinished": [0, 3]})
-    >>> cells(table, equal=True)
-    {'x': ['0.50 (0.25 to 0.75)', '≥ 12.00 (3 unfinished)']}
-    >>> cells(pd.DataFrame({"x": [0, 1], "x_upper": [0.7, 1], "x_inconclusive": [14, 0]}))
-    {'x': ['0–0.7 (14 inconclusive)', '1']}
-    """
-    ends = {f"{each}{end}" for each in table.columns for end in ENDS}
-    shown, is_change = table.head(ROWS), "against" in table.attrs
-    rows, columns = shown.to_dict("records"), {}
-    for each in (each for each in table.columns if each not in ends):
-        written = _with_equal_decimals(shown, each) if equal and f"{each}_low" in table.columns else number
-        columns[each] = [_cell(row, each, written, is_change) for row in rows]
-    return {each: texts for each, texts in columns.items() if any(texts) or not rows}
-
-
-def _with_equal_decimals(table: pd.DataFrame, column: Any) -> Callable[[Any], str]:
-    """Return a function that writes numbers with two to four digits of the greatest mean, as its intervals need."""
-    means = table[column].to_numpy(dtype=float)
-    greatest = float(np.abs(means[np.isfinite(means)]).max(initial=0.0)) or 1.0
-    if not 1e-4 <= greatest < 1e7:
-        return lambda value: f"{value:.2e}" if pd.notna(value) else ""
-    widths = (table[f"{column}_high"] - table[f"{column}_low"]).to_numpy(dtype=float)
-    narrowest = float(widths[widths > 0].min(initial=np.inf))
-    first = -math.floor(math.log10(greatest))  # the decimal of the first digit
-    needed = first + 2 if math.isinf(narrowest) else -math.floor(math.log10(narrowest / 2)) + 1
-    decimals = max(min(needed, first + (2 if greatest < 1 else 3)), first + 1, 0)
-    return lambda value: f"{value:z.{decimals}f}" if pd.notna(value) else ""
-
-
-def _cell(row: dict[Any, Any], column: Any, written: Callable[[Any], str], is_change: bool) -> str:
-    """Return a value with its interval, and with the numbers of runs that lack it. A lower bound has no interval."""
-    value = written(row[column])
-    upper, low, high = (written(row.get(f"{column}_{end}")) for end in ("upper", "low", "high"))
-    value = value and span(value, upper or value)
-    counts = {gap: row.get(f"{column}_{gap}", 0) for gap in GAPS}
-    # an empty cell already says that all values are missing
-    notes = [f"{number(n)} {gap}" for gap, n in counts.items() if n > 0 and (value or gap != "missing")]
-    if value and counts["unfinished"] > 0 and not is_change:
-        value = f"≥ {value}"
-    elif value and low and high:
-        notes.insert(0, f"{low} to {high}")
-    return f"{value} ({'; '.join(notes)})".strip() if notes else value
 
 
 def _is_numeric(column: "pd.Series[Any]") -> bool:

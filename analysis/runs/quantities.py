@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 import numpy as np
 from pandas import DataFrame, Series
 
-from ..subjects.messages import stability
+from .delay_bounds import stability
 from .verdicts import JUDGED, is_blocked, is_solved
 
 __all__ = ["Quantity", "quantities"]

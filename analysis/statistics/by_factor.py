@@ -1,4 +1,4 @@
-"""Tables and drawings of a sample by factor: what each factor changes, on average over all others.
+"""Tables of a sample by factor: what each factor changes, on average over all others.
 
 A sample has different levels of all factors at each point. A table with one row for each point then shows no pattern.
 `by_factor` combines the points with similar levels of a factor, for one factor after the other. These means are called
@@ -17,15 +17,13 @@ from ...agents.errors import InputError
 from ...agents.parameters import parse
 from ...experiments.frames.columns import factor_dtype
 from ...experiments.frames.summary_names import ENDS
-from ..labels import heading, level_labels, number
+from ..labels import number
 from .summary import keys
 
 if TYPE_CHECKING:
-    from matplotlib.figure import Figure as Page
-
     from ...experiments.result import Result
 
-__all__ = ["CAPTION", "MOST", "are_many_numbers", "by_factor", "draw", "is_sample", "suits"]
+__all__ = ["CAPTION", "MOST", "are_many_numbers", "by_factor", "is_sample", "suits"]
 
 CAPTION = (
     "Each row has the mean over all points with these levels of one factor, while the other factors vary. The CSV file "
@@ -53,7 +51,7 @@ def is_sample(result: "Result") -> bool:
 def suits(result: "Result", table: pd.DataFrame) -> bool:
     """Return whether a table is a summary of many points of a sample, which has many numbers and no grid."""
     has_points = result.design.side_by_side and any(map(are_many_numbers, result.factors.values()))
-    return has_points and "runs" in table.columns and len(table) > MOST and bool(_quantities(table))
+    return has_points and "runs" in table.columns and len(table) > MOST and bool(quantities_of(table))
 
 
 def by_factor(table: pd.DataFrame, control: Mapping[str, Any] = MappingProxyType({})) -> pd.DataFrame:
@@ -74,18 +72,18 @@ def by_factor(table: pd.DataFrame, control: Mapping[str, Any] = MappingProxyType
     """
     rows = []
     # the mean of ranges is a range, and the mean of lower bounds is a lower bound
-    quantities = [*table.filter([name + end for name in _quantities(table) for end in ("", "_upper")])]
+    quantities = [*table.filter([name + end for name in quantities_of(table) for end in ("", "_upper")])]
     unfinished = [*table.filter([f"{name}_unfinished" for name in quantities])]
-    for factor, levels in _factors(table, control):
-        for name, part in _groups(table, levels):
+    for factor, levels in factors_of(table, control):
+        for name, part in groups_of(table, levels):
             row = {"factor": factor, "levels": name, "points": len(part), "runs": part["runs"].sum()}
             row |= {"failed": part["failed"].sum()} if "failed" in part.columns else {}
-            row |= {quantity: _mean(part, quantity) for quantity in quantities}
+            row |= {quantity: mean_of(part, quantity) for quantity in quantities}
             rows.append(row | {column: part[column].sum() for column in unfinished})
     return pd.DataFrame(rows)
 
 
-def _quantities(table: pd.DataFrame) -> list[str]:
+def quantities_of(table: pd.DataFrame) -> list[str]:
     """Return the columns with means and shares."""
     ends = {f"{column}{end}" for column in table.columns for end in ENDS}
     later = table.columns[len(keys(table)) + 1 :].difference([*ends, "failed", "cut", "cut_runs"], sort=False)
@@ -94,12 +92,12 @@ def _quantities(table: pd.DataFrame) -> list[str]:
     ]
 
 
-def _mean(part: pd.DataFrame, quantity: str) -> float:
+def mean_of(part: pd.DataFrame, quantity: str) -> float:
     known = part[part[quantity].notna() & (part["runs"] > 0)]
     return float(np.average(known[quantity].astype(float), weights=known["runs"])) if len(known) else np.nan
 
 
-def _factors(table: pd.DataFrame, control: Mapping[str, Any]) -> Iterator[tuple[str, "pd.Series[Any]"]]:
+def factors_of(table: pd.DataFrame, control: Mapping[str, Any]) -> Iterator[tuple[str, "pd.Series[Any]"]]:
     """Yield the name of each factor that varies, and its levels at the points that count for it.
 
     Many texts, such as "ring(n=8)" and "ring(n=9)", are replaced by their name and their parameters with numbers.
@@ -141,7 +139,7 @@ def _numbers(text: Any) -> dict[str, float]:
     }
 
 
-def _groups(table: pd.DataFrame, levels: "pd.Series[Any]") -> list[tuple[str, pd.DataFrame]]:
+def groups_of(table: pd.DataFrame, levels: "pd.Series[Any]") -> list[tuple[str, pd.DataFrame]]:
     """Return the points with each level, or with the levels of each range of numbers."""
     if not pd.api.types.is_numeric_dtype(levels):
         return [
@@ -156,56 +154,3 @@ def _groups(table: pd.DataFrame, levels: "pd.Series[Any]") -> list[tuple[str, pd
         low, high = (number(end) for end in (levels[part.index].min(), levels[part.index].max()))
         found.append((low if low == high else f"{low} to {high}", part))
     return found
-
-
-def draw(table: pd.DataFrame, control: Mapping[str, Any] = MappingProxyType({})) -> "Page":
-    """Draw the first quantity of a summary against each factor: a dot for each point, and the means of `by_factor`."""
-    from matplotlib.figure import Figure as Page
-
-    from ..drawing.lettering import keep_as_text
-    from ..drawing.style import BLUE, GREY, PAGE, recolour, style
-
-    quantity = _quantities(table)[0]
-    factors = [*_factors(table, control)]
-    across = 2 if len(factors) == 4 else min(len(factors), 3)
-    down = -(-len(factors) // across)
-    with style():
-        page = Page(figsize=(PAGE * across / 3, 0.3 + PAGE / 4 * down), layout="constrained")
-        grid = page.subplots(down, across, squeeze=False, sharey=True).ravel()
-        for ax, (factor, levels) in zip(grid, factors, strict=False):
-            places: pd.Series[Any] = levels
-            is_numeric = pd.api.types.is_numeric_dtype(levels)
-            if not is_numeric:
-                labels = level_labels(levels.map(str))
-                places = levels.map(str).map({level: place for place, level in enumerate(labels)})
-                ax.set_xticks(range(len(labels)), list(labels.values()))
-            elif levels.nunique() <= MOST:
-                ax.set_xticks(sorted(levels.dropna().unique()))
-            elif levels.min() > 0 and levels.median() < levels.max() / 10:
-                ax.set_xscale("log")
-            ax.plot(
-                places,
-                table.loc[levels.index, quantity],
-                "o",
-                color=GREY,
-                markersize=2.5,
-                alpha=0.5,
-                markeredgewidth=0,
-            )
-            parts = [part for _, part in _groups(table, levels)]
-            middles = [places[part.index].median() for part in parts]
-            ax.plot(
-                middles,
-                [_mean(part, quantity) for part in parts],
-                "o-" if is_numeric else "o",
-                color=BLUE,
-                markersize=4,
-            )
-            ax.set_xlabel(heading(factor))
-        for ax in grid[len(factors) :]:
-            ax.set_visible(False)
-        for ax in grid[::across]:
-            ax.set_ylabel(heading(quantity))
-        recolour(page)
-        keep_as_text(page)
-    return page

@@ -9,7 +9,6 @@ from pandas import DataFrame, Series
 
 from ...agents.messages.base import Faults, Protocol
 from ...models.declarations import Theory
-from ...models.messages.channels import Channel, Row
 from ...models.openings import Opening
 from ...models.openings.bits import Bits
 from ..runs.frames import group_numbers
@@ -19,13 +18,11 @@ from . import prediction
 
 __all__ = [
     "Rounds",
-    "Stability",
     "is_lockstep",
     "needed_connectivity",
     "passed_from",
     "proven_bound",
     "rounds",
-    "stability",
 ]
 
 # if a proof covers the parameters for the smallest number of parties and for this number, it covers all numbers between
@@ -83,31 +80,6 @@ def is_lockstep(runs: DataFrame, **settings: Any) -> "Series[bool]":
     assumed = Series({"channel": "constant", "scheduler": "earliest", "pace": 1, "relay": False, **settings})
     shared = assumed.index.intersection(runs.columns)
     return runs[shared].eq(assumed[shared]).all(axis=1) & runs["network"].str.match(r"complete(\(|$)")
-
-
-class Stability(NamedTuple):
-    """The time from which a channel keeps a bound on delays, and this bound.
-
-    Both are inf if there is no such bound, or if messages can be lost forever.
-    """
-
-    since: float = inf
-    bound: float = inf
-
-
-@prediction(Theory.PROTOCOLS, otherwise=Stability())
-def stability(channel: Channel) -> Stability:
-    """Return the time from which a channel keeps a bound on delays, and this bound.
-
-    >>> from accord.models.messages.channels import channels
-    >>> stability(channels.choose("exponential + stabilisation(at=30, bound=2)"))
-    Stability(since=30.0, bound=2.0)
-    >>> stability(channels.choose("exponential + loss(p=0.1)")).since
-    inf
-    """
-    row = Row.of(channel)
-    kept = row.reliable() and row.worst() < inf
-    return Stability(row.stable_from(), row.worst()) if kept else Stability()
 
 
 class Rounds(NamedTuple):

@@ -34,6 +34,7 @@ NAMES: dict[str, dict[str, Entry]] = {
     "analysis.labels": {
         "spelled_out": Wrapper("runs:spelled_out", "accord.analysis.runs.scenarios.spelled_out"),
     },
+    "analysis.pictures": {"html": Alias("analysis.notebook:html")},
     "analysis.questions.fitting.likelihood": {
         "Prediction.draws": Wrapper("fitting:draws", "scipy.stats.multivariate_t with df=10"),
     },
@@ -63,10 +64,11 @@ NAMES: dict[str, dict[str, Entry]] = {
         "retold": Wrapper("runs:retold", f"{_SUBJECTS}.opinions.trajectory"),
     },
     "analysis.runs.verdicts": {
-        "Stability": Alias("analysis.subjects.messages:Stability"),
+        "Stability": Alias("analysis.runs.delay_bounds:Stability"),
         **_prediction("proven_bound", "messages.proven_bound"),
-        **_prediction("stability", "messages.stability"),
+        "stability": Wrapper("predictions:stability", "accord.analysis.runs.delay_bounds.stability"),
     },
+    "analysis.statistics.by_factor": {"draw": Alias("analysis.pictures.main_effects:draw")},
     "analysis.statistics.intervals": {
         "bootstrap": Wrapper("statistics:bootstrap", "mean_interval, which gives Student's t interval"),
         "wilson": Wrapper("statistics:wilson", "share_interval, which gives Clopper and Pearson's interval"),
@@ -113,6 +115,9 @@ NAMES: dict[str, dict[str, Entry]] = {
         ),
     },
     "analysis.subjects.legislature": {"some_quotas": Wrapper("statistics:some_quotas", "DataFrame.query")},
+    "analysis.subjects.messages": {
+        name: Alias(f"analysis.runs.delay_bounds:{name}") for name in ("Stability", "stability")
+    },
     "analysis.subjects.negotiation": {
         "table_of": Wrapper("runs:table_of", "accord.analysis.runs.rebuilding.rebuild(row).run().tables[0]"),
     },

@@ -12,6 +12,7 @@ from ...agents.market.traders import traders
 from ...agents.market.traders.zero_intelligence import ZeroIntelligence
 from ...agents.messages.protocols import protocols
 from ...analysis import subjects
+from ...analysis.runs import delay_bounds
 from ...analysis.runs.scenarios import Row
 from ...analysis.subjects import bargaining, exchange, market, messages, opinions, stores, treaties
 from ...analysis.theory.merkle import false_accept
@@ -152,7 +153,7 @@ def proven_bound(protocol: str, f: int) -> Any:
 
 def stability(channel: str) -> Any:
     """Return the time from which a channel keeps a bound on delays, and this bound."""
-    return _for_objects(messages.stability, chosen(channels, channel))
+    return _for_objects(delay_bounds.stability, chosen(channels, channel))
 
 
 def cut_of(protocol: str) -> stores.Cut | None:

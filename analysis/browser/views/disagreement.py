@@ -18,8 +18,8 @@ from ....models.records import Column
 from ....models.scenario import Scenario
 from ....models.seeds import Seed
 from ...drawing.style import BLUE, GREY
+from ...runs.delay_bounds import stability
 from ...subjects.bargaining import proposer_share
-from ...subjects.messages import stability
 from ...subjects.opinions import Decay, decay
 from ...theory.message_cost import delays
 from ..curves import Panel, chart, curve, mark, meaning, rounded, span, upto

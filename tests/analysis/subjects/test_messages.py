@@ -5,7 +5,8 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.analysis.subjects.messages import Rounds, proven_bound, rounds, stability
+from accord.analysis.runs.delay_bounds import stability
+from accord.analysis.subjects.messages import Rounds, proven_bound, rounds
 from pandas import DataFrame
 
 

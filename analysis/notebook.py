@@ -5,20 +5,27 @@ from html import escape
 from io import BytesIO
 from typing import Any
 
-from ...agents.parameters import name_of
-from ...experiments.result import Result
-from ...models.agreement import AgreementModel
-from ...models.verdict import Verdict
-from ..browser.address import Address
-from ..labels import heading
-from ..reports.short_summary import short_summary
-from ..runs.outcomes import equal_replicates
-from .factor_labels import factor_labels
-from .one_run import picture
+from ..agents.parameters import name_of
+from ..experiments.result import Result
+from ..models.agreement import AgreementModel
+from ..models.verdict import Verdict
+from .browser.address import Address
+from .labels import heading
+from .pictures.factor_labels import factor_labels
+from .pictures.one_run import picture
+from .reports.short_summary import short_summary
+from .runs.outcomes import equal_replicates
 
-__all__ = ["of_model", "of_result", "of_verdict"]
+__all__ = ["html", "of_model", "of_result", "of_verdict"]
 
 _DPI = 70
+
+
+def html(shown: Any) -> str:
+    """Return the display of a model, a result or a verdict in a notebook."""
+    if isinstance(shown, Result):
+        return of_result(shown)
+    return of_model(shown) if isinstance(shown, AgreementModel) else of_verdict(shown)
 
 
 def of_model(model: AgreementModel) -> str:

@@ -1,0 +1,35 @@
+"""Delay bounds: from when the channel of a run delivers each message in time."""
+
+from math import inf
+from typing import NamedTuple
+
+from ...models.declarations import Theory
+from ...models.messages.channels import Channel, Row
+from .predictions import prediction
+
+__all__ = ["Stability", "stability"]
+
+
+class Stability(NamedTuple):
+    """The time from which a channel keeps a bound on delays, and this bound.
+
+    Both are inf if there is no such bound, or if messages can be lost forever.
+    """
+
+    since: float = inf
+    bound: float = inf
+
+
+@prediction(Theory.PROTOCOLS, otherwise=Stability())
+def stability(channel: Channel) -> Stability:
+    """Return the time from which a channel keeps a bound on delays, and this bound.
+
+    >>> from accord.models.messages.channels import channels
+    >>> stability(channels.choose("exponential + stabilisation(at=30, bound=2)"))
+    Stability(since=30.0, bound=2.0)
+    >>> stability(channels.choose("exponential + loss(p=0.1)")).since
+    inf
+    """
+    row = Row.of(channel)
+    kept = row.reliable() and row.worst() < inf
+    return Stability(row.stable_from(), row.worst()) if kept else Stability()
