@@ -122,7 +122,7 @@ module.exports = {
       const theme = this.$vuetify.theme.dark ? "accord-dark" : "accord-light";
       this.chart = this.echarts.init(this.$refs.canvas, theme);
       this.update();
-      this.chart.on("legendselectchanged", () => this.paint());
+      this.chart.on("legendselectchanged", ({ selected }) => { this.selected = selected; this.paint(); });
       this.chart.on("click", ({ data }) => {
         if (data && data.step !== undefined) this.event_step(data.step);
         if (data && data.go !== undefined) this.event_go(data.go);
@@ -134,7 +134,8 @@ module.exports = {
       // it would remove the series of a chart that has layouts for several widths
       const isSameKind = Boolean(this.links) === this.hadCrowd && !this.sent.media;
       this.hadCrowd = Boolean(this.links);
-      this.chart.setOption(this.links ? withoutCrowds(this.sent, this.isPointed) : this.sent, isSameKind ? { replaceMerge } : true);
+      const sent = this.selected && this.sent.legend ? { ...this.sent, legend: { ...this.sent.legend, selected: this.selected } } : this.sent;
+      this.chart.setOption(this.links ? withoutCrowds(sent, this.isPointed) : sent, isSameKind ? { replaceMerge } : true);
       this.paint();
     },
     point(isPointed) {

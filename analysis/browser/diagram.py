@@ -1,12 +1,14 @@
 """Node-link diagrams in the browser: names, roles, positions and marks of the parties, and the links between them."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import Any, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
 
 from ...models.agreement import AgreementModel
+from ..diagrams import HEIGHT
+from ..drawing.label_places import Label, label_places
 from ..drawing.node_link import layout
 from ..drawing.style import GREY, VERMILION
 from ..subjects.opinions import traitors_of
@@ -25,6 +27,7 @@ __all__ = [
     "segments",
     "size",
     "symbols",
+    "with_labels",
 ]
 
 MOST = 2_000
@@ -35,6 +38,7 @@ _LINKS = 20_000  # largest number of links; more links would be a grey area and 
 _REACH = 0.86  # share of an arc that is drawn, so that marks do not cover the arrowheads
 _THIN = 2_000  # smallest number of links that are drawn as thin lines, without arrowheads
 _EDGED = 400  # largest number of parties for which the marks of honest parties have an outline
+_WIDTHS = ((761, 1300), (481, 760), (310, 480))  # of a chart in pixels; each range has its own labels
 _SYMBOLS = ("circle", "rect", "triangle", "roundRect", "pin", "arrow")
 
 
@@ -61,6 +65,7 @@ def parties(model: AgreementModel) -> list[Party]:
     traitors = set(traitors_of(model).tolist())
     agents = sorted(model.agents, key=lambda agent: agent.unique_id)  # the model may have shuffled them
     kinds = [type(agent).__name__.lower() for agent in agents] or ["party"] * net.n
+    kinds = getattr(getattr(model, "seating", None), "node_roles", None) or kinds
     labels = net.node_labels
     return [
         Party(
@@ -150,3 +155,36 @@ def mark(number: int, *, is_traitor: bool) -> dict[str, Any]:
     large = not is_crowd(number)
     edge = (VERMILION, 3 if large else 2) if is_traitor else (GREY, 1 if large else 0)
     return {"color": GREY, "opacity": 1, "borderColor": edge[0], "borderWidth": edge[1]}
+
+
+def with_labels(chart: dict[str, Any], labels: Sequence[Label], links: Any) -> dict[str, Any]:
+    """Return a chart with labels on its first panel. Only the page knows its width, so it chooses among layouts."""
+    x, y = (np.ravel(chart[name])[0] for name in ("xAxis", "yAxis"))
+    limits, media = [(x[end], y[end]) for end in ("min", "max")], list[Any]()
+    lines = [label.text.split("\n") for label in labels]
+    extents = [(5 + max(sum(map(_width, line)) for line in text), 13 * len(text)) for text in lines]
+    narrow, wide = (layout["option"] for layout in chart.get("media", [{"option": {}}] * 2))
+    for widths, layout in zip(_WIDTHS, (wide, wide, narrow), strict=True):
+        grid = np.ravel(layout.get("grid", chart["grid"]))[0]
+        height = _room(HEIGHT, grid["top"], grid["bottom"])
+        sizes = [(_room(width, grid["left"], grid["right"]), height) for width in widths]
+        data = [
+            {"value": labels[index].at, "name": labels[index].text, "label": {"offset": [right, -up]}}
+            for index, (right, up) in label_places(labels, extents, links, limits, sizes).items()
+        ]
+        query = {"query": {"maxWidth": widths[1]}} if media else {}
+        media.append({**query, "option": {**layout, "series": [{"id": "labels", "data": data}]}})
+    font = {"show": True, "formatter": "{b}", "fontSize": 11, "lineHeight": 13, "textBorderWidth": 6}
+    series = {"id": "labels", "type": "scatter", "data": [], "z": 6, "symbolSize": 0.01, "silent": True}
+    series |= {"itemStyle": {"opacity": 1}, "label": font}
+    return {**chart, "series": [*chart["series"], series], "media": media}
+
+
+def _room(whole: int, *margins: Any) -> float:
+    """Return the pixels between margins, which are pixels or percentages."""
+    return whole - sum(float(gap[:-1]) * whole / 100 if isinstance(gap, str) else gap for gap in margins)
+
+
+def _width(letter: str) -> float:
+    """Estimate the width of a letter in pixels. Capitals and East Asian letters are wider."""
+    return 11 if letter > "\u2e7f" else 8 if letter.isupper() else 5.7

@@ -1,12 +1,13 @@
 """What the diagrams of deals on a network share: the parties, their links, and the terms on the links."""
 
+from itertools import cycle
 from typing import Any
 
 import numpy as np
 
 from ..drawing.style import BLUE, GREY, VERMILION
 from ..labels import party_name, shortened
-from .plots import NAMED, Axis, Mark, Plot
+from .plots import NAMED, Axis, Kind, Mark, Plot
 
 __all__ = ["KINDS", "PARTIES", "TERMS", "has_sessions_on_links", "is_small", "on_network"]
 
@@ -14,6 +15,7 @@ _NODES, _EDGES = 500, 3_000  # largest network that is drawn
 TERMS = 40  # largest number of lines for the terms of all deals
 _LIARS = 3  # largest number of lies in the key
 PARTIES = 20  # largest number of parties between which terms fit
+_SHAPES: tuple[Kind, ...] = ("dot", "square", "triangle", "diamond")  # of the roles
 _LINKS: dict[str, Any] = {
     "Link without a deal": ("line", "#c8c8c8", 0.5),
     "Open": ("line", GREY, 0.6),
@@ -46,15 +48,18 @@ def on_network(
         Mark(line, kind, colour, lines[np.array(kinds, dtype=str) == kind], size=width * min(size, 1))
         for kind, (line, colour, width) in _LINKS.items()
     ]
-    names = [shortened(model.label(node), 16) for node in range(n)] if n <= NAMED else []
+    roles = np.array((model.seating.node_roles if hasattr(model, "seating") else []) or [""] * n)
+    for role, shape in zip(sorted({*roles.tolist()}), cycle(_SHAPES)):
+        nodes = np.flatnonzero(roles == role).tolist()
+        names = [shortened(model.label(node), 16) for node in nodes if n <= NAMED]
+        marks.append(Mark(shape, role.capitalize(), GREY, where[nodes], names, size, "around"))
     marks += [
-        Mark("dot", "", GREY, where, names, size),
         Mark("ring", "Traitor", VERMILION, where[model.traitors], size=0.8 * size),
-        Mark("text", "", "", [each[0] for each in terms], [each[1] for each in terms], side="inside"),
+        Mark("text", "", "", [place for place, _ in terms], [text for _, text in terms], side="on"),
     ]
     for node, note in notes.items() if len(notes) <= _LIARS else ():
         marks.append(
             Mark("ring", f"{party_name(model.label(node))} {note}", VERMILION, where[node], size=0.8 * size)
         )
-    x, y = Axis.around("", where[:, 0], 0.2, 0.2), Axis.around("", where[:, 1], 0.12)
+    x, y = Axis.around("", where[:, 0], 0.16, 0.16), Axis.around("", where[:, 1], 0.1)
     return Plot(title, x, y, marks)

@@ -1,7 +1,7 @@
 """Offers: how the offers in one session approach each other, with the limits, the zone of agreement and the deal.
 
 With one issue, offers and limits are values of this issue. With several issues, a limit is no value of an issue. The
-first panel then shows what the offers are worth to the first party, and the second one shows their terms.
+first panel then shows what the first party gains from the offers, and the second one shows their terms.
 """
 
 from collections.abc import Iterator
@@ -27,11 +27,7 @@ MEDIATOR = -1
 """The seat that marks a mediator's offers."""
 YELLOW = "#F0E442"
 """The colour of a deal."""
-_OFFERS, _ISSUES, _LIMITS = (
-    120,
-    8,
-    4,
-)  # largest numbers of offers of a party, of issues, and of parties with limits
+_OFFERS, _ISSUES, _LIMITS = 120, 8, 4  # most offers of a party, issues, and parties with limits
 _ENDINGS = {
     Ending.DEADLINE: "time is up",
     Ending.LEFT: "a party has left",
@@ -75,7 +71,10 @@ def offers(model: Any) -> list[Plot]:
             name = f"Share of {names[0]}"
     else:
         terms = _terms(table, made, names, colours)
-        scale, name = table.bargain.profiles[0].utilities, f"Worth to {names[0]}"
+        profile = table.bargain.profiles[0]
+        scale, name = profile.utilities - profile.reservation, f"Gain of {names[0]}"
+        if profile.discount < 1:
+            name += " before discounting"
     last = max(model.clock, 4)
     last = table.deadline if table.deadline and table.deadline <= max(4 * last, 100) else last
     ends = (0, 1.04 * last + 0.5)
@@ -125,7 +124,10 @@ def _limits(
     table: Table, scale: Any, ends: tuple[float, float], names: Any, colours: Any, *, is_plain: bool
 ) -> Iterator[Mark]:
     """Yield the zone of agreement, the true limit of each party, and the limit that a liar claims."""
-    zone = _acceptable(table.bargain.profiles)
+    now = [table.in_round(profile, table.latest) for profile in table.bargain.profiles]
+    zone, name = _acceptable(now), "Zone of agreement"
+    if [profile.reservation for profile in now] != table.bargain.disagreement.tolist():
+        name += f" at step {table.latest + 1}"
     if zone.any():
         parts = [scale[zone]]
         if is_plain:  # the zone can have gaps
@@ -133,31 +135,35 @@ def _limits(
             inside = np.flatnonzero(zone[order])
             parts = np.split(scale[order][inside], np.flatnonzero(np.diff(inside) > 1) + 1)
         for part in parts:
-            yield Mark("band", "Zone of agreement", GREEN, [(ends[0], part.min()), (ends[1], part.max())])
-
-    def limit(seat: int, profile: Profile) -> float:
-        """Return the worst value that a party accepts. Of several issues, it is the most that it leaves the first."""
-        fine = _acceptable([profile])
-        if not is_plain and seat == 0:
-            return float(max(profile.reservation, scale.min()))
-        if not fine.any():
-            return np.nan
-        return float(scale[fine][profile.utilities[fine].argmin()] if is_plain else scale[fine].max())
-
+            yield Mark("band", name, GREEN, [(ends[0], part.min()), (ends[1], part.max())])
+    steps = np.linspace(1, ends[1], 40) if table.discounting == "deals" else np.array(ends)
     for seat in table.seats if len(table.seats) <= _LIMITS else ():
-        true, claimed = limit(seat, table.bargain.profiles[seat]), limit(seat, table.profiles[seat])
+        profiles = table.bargain.profiles[seat], table.profiles[seat]
+        true, claimed = (_limit(table, profile, scale, steps) for profile in profiles)
         lies = not np.array_equal(true, claimed, equal_nan=True)
-        if true == true:
+        if np.isfinite(true).any():
             name = f"{'True limit' if lies else 'Limit'} of {names[seat]}"
-            yield Mark("dashed", name, colours[seat], [(end, true) for end in ends], size=0.7)
-        if lies and claimed == claimed:
-            yield Mark("dotted", "Limit that it claims", colours[seat], [(end, claimed) for end in ends])
-            text = f"claims {number(claimed, short=True)}" + f", truly {number(true, short=True)}" * (
-                true == true
-            )
-            yield Mark(
-                "text", "", "", [(0.3 * ends[1], claimed)], [text], side="bottom" if claimed < true else "top"
-            )
+            yield Mark("dashed", name, colours[seat], np.column_stack([steps, true]), size=0.7)
+        if lies and np.isfinite(claimed[0]):
+            yield Mark("dotted", "Limit that it claims", colours[seat], np.column_stack([steps, claimed]))
+            text = f"claims {number(claimed[0], short=True)}"
+            if np.isfinite(true[0]):
+                text += f", truly {number(true[0], short=True)}"
+            side: Any = "bottom" if claimed[0] < true[0] else "top"
+            yield Mark("text", "", "", [(0.3 * ends[1], claimed[0])], [text], side=side)
+
+
+def _limit(table: Table, profile: Profile, scale: Any, steps: Any) -> Any:
+    """Return the place on the scale at which a deal is as good as no deal, at each step. NaN means that none exists.
+
+    A limit is a place on the scale only if the party's utility rises or falls with the scale.
+    """
+    places, utilities = scale[profile.order][::-1], profile.ranked[::-1]
+    moves, rises = np.sign(np.diff(places).round(9)), np.diff(utilities).round(9) > 0
+    if not ((moves == rises).all() or (-moves == rises).all()):
+        return np.full(len(steps), np.nan)
+    needed = [table.in_round(profile, step - 1).reservation for step in steps]
+    return np.interp(needed, utilities, places, np.nan, np.nan).round(9)
 
 
 def _terms(table: Table, made: Any, names: Any, colours: Any) -> Plot:
@@ -178,6 +184,9 @@ def _terms(table: Table, made: Any, names: Any, colours: Any) -> Plot:
         if len(own):  # after a deal, the first offers show how far each party has moved
             points, texts = placed(int(own[-1 if outcome is None else 0, 1]))
             texts = texts if seat in (0, 1, MEDIATOR) else []
+            if outcome is not None and seat == 0:  # the terms of the deal are also above the row
+                apart = np.abs(np.subtract(points, placed(outcome)[0]))[:, 0]
+                texts = np.where(apart > 0.25, texts, "").tolist()
             side: Any = "top" if seat == 0 else "bottom"
             marks.append(Mark("dot", "", colours[seat], points, texts, 1.4 if seat == 0 else 1, side))
     if outcome is not None:

@@ -34,19 +34,14 @@ def pairs(model: Any) -> Plot:
         own = links.sources == node
         true, claimed = links.worths[own].sum(), model.claimed.worths[own].sum()
         if not np.isclose(true, claimed):
-            notes[node] = (
-                f"claims deals worth {number(claimed / own.sum(), short=True)}, truly {number(true / own.sum(), short=True)}"
-            )
+            told, truth = (number(worth / own.sum(), short=True) for worth in (claimed, true))
+            notes[node] = f"claims deals worth {told}, truly {truth}"
     kept = sum(deal.ending is Ending.AGREED for deal in latest.values())
-    title = (
-        f"Step {model.clock}: {plural(kept, 'pair')} with a recent deal"
-        + ", and their latest split" * bool(terms)
-    )
+    title = f"Step {model.clock}: {plural(kept, 'pair')} with a recent deal"
+    if terms:
+        title += ", and their latest split"
     if not latest and n <= PARTIES:
         title = f"Step {model.clock}: no deal yet; each number is the share that a party asks for"
-        below = (0, 0.07 * np.ptp(where[:, 1]) or 0.07)
-        terms = [
-            (where[node] - below, f"asks {number(round(share, 2), short=True)}")
-            for node, share in enumerate(model.opinions)
-        ]
+        asked = [f"asks {number(round(share, 2), short=True)}" for share in model.opinions]
+        terms = list(zip(where, asked, strict=True))
     return on_network(model, title, where, ends, kinds, terms, notes)

@@ -30,6 +30,11 @@ def sessions(model: Any) -> Plot:
     used = Network.from_edges(network.n, ends[:, 0], ends[:, 1])
     is_whole = connected_components(used.adjacency)[0] == 1
     where = layout(used if is_whole and network.positions is None else network)
+    sides = np.unique(ends[:, 0]), np.unique(ends[:, 1])
+    if network.positions is None and is_whole and network.n <= len(ends) == len(sides[0]) * len(sides[1]):
+        where = np.zeros((network.n, 2))  # all of one side meet all of the other, so two columns are clearest
+        for column, nodes in enumerate(sides):
+            where[nodes] = [(column, -(row + 0.5) / len(nodes)) for row in range(len(nodes))]
     kinds = [KINDS.get(table.deal.ending if table.deal else None, "No deal") for table in model.tables]
     signed = [table for table in model.tables if table.deal and table.deal.outcome is not None]
     title = f"Step {model.clock}: {plural(kinds.count('Deal'), 'deal')} in {plural(len(kinds), 'session')}"
@@ -43,10 +48,9 @@ def sessions(model: Any) -> Plot:
     for table in model.tables:
         for node, true, claimed in zip(table.nodes, table.bargain.profiles, table.profiles, strict=True):
             if claimed.reservation != true.reservation:
-                notes[node] = (
-                    f"claims to need {number(claimed.reservation, short=True)}, truly {number(true.reservation, short=True)}"
-                )
-            elif claimed is not true and not np.array_equal(claimed.utilities, true.utilities):
+                told, truth = (number(profile.reservation, short=True) for profile in (claimed, true))
+                notes[node] = f"claims to need {told}, truly {truth}"
+            elif claimed is not true and not np.allclose(claimed.utilities, true.utilities):
                 notes[node] = "claims a false limit"
     return on_network(model, title, where, ends, kinds, terms, notes)
 

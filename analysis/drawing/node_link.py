@@ -1,9 +1,12 @@
 """Node-link diagrams: functions that compute positions, draw links and write names. Figures draw the nodes."""
 
+from collections.abc import Sequence
 from functools import lru_cache
+from typing import Any, cast
 
 import networkx as nx
 import numpy as np
+from matplotlib.artist import Artist, setp
 from matplotlib.axes import Axes
 from matplotlib.collections import LineCollection
 from matplotlib.patheffects import withStroke
@@ -13,11 +16,12 @@ from pandas import DataFrame
 from ...agents.errors import InputError
 from ...models.networks.network import Network
 from ..runs.rebuilding import rebuild
+from .label_places import Label, label_places
 from .lettering import keep_as_text
 from .stress_layout import stress_layout
 from .style import font_size
 
-__all__ = ["draw_links", "ends_of_run", "layout", "name_nodes", "node_size"]
+__all__ = ["Labels", "draw_links", "ends_of_run", "layout", "name_nodes", "node_size"]
 
 _NAMED = 20  # largest number of nodes for which names fit
 _FEW = 200  # largest number of nodes that the Kamada-Kawai layout places in less than a second
@@ -87,15 +91,33 @@ def node_size(network: Network) -> float:
 
 
 def name_nodes(network: Network, where: NDArray[np.float64], ax: Axes, above: float = 5) -> None:
-    """Write each node's name at a distance of `above` points above the node, if the network is small enough."""
-    if network.n > _NAMED:
-        return
-    for (x, y), name in zip(where, network.node_labels, strict=True):
-        text = ax.annotate(
-            name, (x, y), (0, above), textcoords="offset points", ha="center", fontsize=font_size(5.5),
-            zorder=4, path_effects=[withStroke(linewidth=1.5, foreground="white")],
-        )  # fmt: skip
-        keep_as_text(text)
+    """Write the names of a small network's nodes, whose marks have a radius of `above` points."""
+    if network.n <= _NAMED:
+        labels = [Label(point, name, above) for point, name in zip(where, network.node_labels, strict=True)]
+        ax.add_artist(Labels(ax, labels, where[np.column_stack(network.edge_list[:2])], font_size(5.5)))
+
+
+class Labels(Artist):
+    """The labels of a network, with radii in points. Each drawing places them anew, because the panel can change."""
+
+    def __init__(self, ax: Axes, labels: Sequence[Label], links: Any, size: float) -> None:
+        super().__init__()
+        self._labels, self._links = labels, links
+        look: dict[str, Any] = {"ha": "center", "va": "center", "size": size, "zorder": 4, "in_layout": False}
+        look["textcoords"] = "offset points"
+        look["path_effects"] = [withStroke(linewidth=0.55 * size, foreground=ax.get_facecolor())]
+        self._texts = [ax.annotate(text, at, (0, 0), **look) for at, text, _ in labels]
+        for text in self._texts:
+            keep_as_text(text)
+
+    def draw(self, renderer: Any) -> None:
+        """Move the texts, which are drawn later, and hide those without room."""
+        ax, pixels = cast(Axes, self.axes), renderer.points_to_pixels(1)
+        setp(self._texts, visible=True)  # a hidden text has no extent
+        extents = [text.get_window_extent(renderer).size / pixels + (2, 0.5) for text in self._texts]
+        places = label_places(self._labels, extents, self._links, ax.viewLim, ax.bbox.size / pixels)
+        for index, text in enumerate(self._texts):
+            text.set(visible=index in places, position=places.get(index, (0, 0)))
 
 
 @lru_cache(maxsize=32)

@@ -1,6 +1,7 @@
 """Opinions on the network at the end of a run, with the traitors marked."""
 
 from collections.abc import Sequence
+from typing import Any
 
 from matplotlib import colormaps
 from matplotlib.axes import Axes
@@ -72,28 +73,10 @@ def opinion_network(parties: DataFrame, *, ax: Axes, network: Network | None = N
     colours = colormaps[VALUES].with_extremes(under=PURPLE, over=PURPLE)
     low, high = hull(first.loc[first["role"] != "traitor", "opinion"].to_numpy()) or (0.0, 1.0)
     slack = rounding(low, high)
-    ax.scatter(
-        where[honest, 0],
-        where[honest, 1],
-        c=last["opinion"].to_numpy()[honest],
-        cmap=colours,
-        norm=Normalize(low - slack, high + slack),
-        s=size,
-        edgecolors="white",
-        linewidths=0.5,
-        zorder=2,
-        label="honest",
-    )
+    opinions, scale = last["opinion"].to_numpy()[honest], Normalize(low - slack, high + slack)
+    look: dict[str, Any] = {"edgecolors": "white", "linewidths": 0.5, "zorder": 2, "label": "honest"}
+    ax.scatter(*where[honest].T, c=opinions, cmap=colours, norm=scale, s=size, **look)
     if not honest.all():
-        ax.scatter(
-            where[~honest, 0],
-            where[~honest, 1],
-            c=VERMILION,
-            s=1.6 * size,
-            marker="s",
-            edgecolors="black",
-            linewidths=1.0,
-            zorder=3,
-            label="traitor",
-        )
+        look = {"edgecolors": "black", "linewidths": 1.0, "zorder": 3, "label": "traitor"}
+        ax.scatter(*where[~honest].T, c=VERMILION, s=1.6 * size, marker="s", **look)
     name_nodes(network, where, ax)

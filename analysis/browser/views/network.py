@@ -9,16 +9,29 @@ import numpy as np
 
 from ....models.agreement import AgreementModel
 from ....models.declarations import Feature, features
+from ...diagrams.plane import first_opinions
+from ...drawing.label_places import Label
 from ...drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
 from ...labels import axis_label
+from ...subjects.held_values import held, quantity
 from ...subjects.opinions import rounding, shown_opinions
 from ..curves import upto
-from ..diagram import foot, is_crowd, is_drawable, links, mark, parties, places, plane, size, symbols
-from ..held_values import held, quantity
+from ..diagram import (
+    foot,
+    is_crowd,
+    is_drawable,
+    links,
+    mark,
+    parties,
+    places,
+    plane,
+    size,
+    symbols,
+    with_labels,
+)
 from ..playback import Playback
 from ..scale import categories, gradient
 from . import HEIGHT, Chart, view
-from .plane import first_opinions
 
 __all__ = ["network"]
 
@@ -62,7 +75,7 @@ def network(playback: Playback) -> Chart:
     marks, edges = symbols(by_role), links(model, where)
     beyond = [_BEYOND] if _ever_beyond(playback, scale) else []
     has_crowd = is_crowd(len(everybody)) and "min" in scale and "large" in edges
-    return {
+    chart = {
         **plane(right=110),
         "tooltip": {"confine": True},
         "legend": {"top": 0, "left": 0, "itemWidth": 14, "data": [*marks, *beyond]},
@@ -89,7 +102,6 @@ def network(playback: Playback) -> Chart:
                     ],
                     "encode": {"itemName": 2, "tooltip": list(range(4, 4 + len(names)))},
                     "itemStyle": mark(len(everybody), is_traitor="traitor" in role),
-                    "label": {"show": len(everybody) <= _NAMED, "formatter": "{b}", "position": "right"},
                     "data": by_role[role],
                     **({"crowd": True} if has_crowd and symbol == "circle" and "traitor" not in role else {}),
                 }
@@ -101,6 +113,11 @@ def network(playback: Playback) -> Chart:
             ),
         ],
     }
+    if len(everybody) > _NAMED:
+        return chart
+    names, radius = [party.label for party in everybody], size(len(everybody)) / 2 + 1
+    labels = [Label(place, name, radius) for place, name in zip(where.tolist(), names, strict=True)]
+    return with_labels(chart, labels, where[np.column_stack(net.edge_list[:2])])
 
 
 def _marked(row: list[Any], scale: dict[str, Any]) -> Any:
@@ -129,8 +146,7 @@ def _coloured(playback: Playback, number: int) -> tuple[Holdings, dict[str, Any]
     if values is None and hasattr(model, "opinions"):  # vectors
         first = np.round(shown_opinions(model, model.opinions)[:, 0], 9)
         # the scale includes the start; otherwise parties that agree would have very different colours
-        kind: Any = playback.kind
-        both = np.append(first, first_opinions(kind, model.scenario, model.seed)[:, 0].round(9))
+        both = np.append(first, first_opinions(model)[:, 0].round(9))
         said = [each if each == each else None for each in first.tolist()]
         return said, _gradient(float(np.nanmin(both)), float(np.nanmax(both)))
     if values is None:

@@ -17,7 +17,7 @@ def links(plot: Plot, name: str) -> list[Any]:
 
 
 def terms(plot: Plot) -> list[str]:
-    return [text for each in plot.marks if each.side == "inside" for text in each.texts]
+    return [text for each in plot.marks if each.side == "on" for text in each.texts]
 
 
 def test_the_deal_links_its_parties_and_the_other_sessions_are_outbid() -> None:
@@ -55,7 +55,7 @@ def test_terms_that_do_not_fit_are_counted_or_left_out() -> None:
 
 def test_each_share_of_a_pair_is_at_the_end_of_its_owner() -> None:
     model = Matching(network="path(n=4)", matching="leaving", rng=1).run()
-    (shares,) = (each for each in pairs(model).marks if each.side == "inside")
+    (shares,) = (each for each in pairs(model).marks if each.side == "on")
     owners = [((layout(model.network) - at) ** 2).sum(axis=1).argmin() for at in shares.xy]
     assert dict(zip(owners, map(float, shares.texts), strict=True)) == pytest.approx(
         {0: 0.33, 1: 0.67, 2: 0.67, 3: 0.33}
@@ -75,3 +75,15 @@ def test_outbid_buyers_show_their_last_offers() -> None:
     (lost,) = (table for table in model.tables if table.ending == "outbid")
     (price,) = lost.space.outcome(lost.mine[1 - lost.nodes.index(0)][-1]).values()
     assert f"last offer {price:g}" in [text for mark in sessions(model).marks for text in mark.texts]
+
+
+def test_roles_have_shapes_and_columns_and_no_honest_party_is_called_a_liar() -> None:
+    roles = {0: "employer", 1: "employer", "*": "candidate"}
+    model = Negotiation(network="complete(n=6)", domain="job-points", roles=roles, capacity=1, rng=1).run()
+    nodes = {
+        mark.name: (mark.kind, mark.texts, {*mark.xy[:, 0]})
+        for mark in sessions(model).marks
+        if mark.side == "around"
+    }
+    assert nodes == {"Candidate": ("dot", ["2", "3", "4", "5"], {0}), "Employer": ("square", ["0", "1"], {1})}
+    assert not [mark.name for mark in sessions(model).marks if "claims" in mark.name]

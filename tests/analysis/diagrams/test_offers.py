@@ -1,5 +1,6 @@
 from typing import Any
 
+import pytest
 from accord.analysis.diagrams.offers import offers
 from accord.analysis.drawing.style import VERMILION
 from accord.models import Negotiation
@@ -32,3 +33,27 @@ def test_several_issues_show_the_terms_of_a_broken_deal() -> None:
     (deal,) = (each for each in terms.marks if each.name == "Broken deal")
     assert [*map(float, deal.texts)] == [*model.tables[0].space.outcome(model.deals[0].outcome).values()]
     assert worth.title.endswith("a traitor breaks it")
+
+
+def limits(**settings: Any) -> dict[str, Any]:
+    plot, *_ = offers(Negotiation(**settings, **STEADY).run())
+    return {mark.name: mark.xy for mark in plot.marks if "imit" in mark.name}
+
+
+def test_several_issues_show_gains_and_only_the_limit_that_is_a_line() -> None:
+    model = Negotiation(domain="flat(reservation=[50, -900])", **STEADY).run()
+    heights = {mark.name: mark.xy[:, 1].tolist() for mark in offers(model)[0].marks}
+    assert heights["Deal"] == [model.gains()[0]]
+    assert heights["Limit of tenant"] == [0, 0]
+    assert "Limit of landlord" not in heights
+
+
+def test_a_limit_can_lie_between_two_outcomes_or_beyond_all() -> None:
+    ((name, line),) = limits(domain="pie(steps=4, reservation=[0.3, -1])").items()
+    assert (name, line[:, 1].tolist()) == ("Limit of party 0", [0.3, 0.3])
+
+
+def test_a_limit_rises_if_only_deals_are_discounted() -> None:
+    lines = limits(domain="pie(discount=0.95, reservation=0.1)", discounting="deals")
+    steps, heights = lines["Limit of party 0"].T
+    assert heights == pytest.approx(0.1 / 0.95 ** (steps - 1))

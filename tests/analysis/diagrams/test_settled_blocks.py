@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from accord.analysis.browser.scenes import named
 from accord.analysis.diagrams.settled_blocks import settled_blocks
 from accord.models.catalogue import models
 
@@ -17,7 +18,32 @@ def test_a_settlement_shows_its_liars_and_a_checked_proof() -> None:
     sketch = settled_blocks(model)
     assert sum(dot.is_traitor for dot in sketch.dots) == 2 * 2 + 1  # two bids of each trader, and a server
     assert sorted(row(sketch, f"server {each}")[0] for each in range(4)) == ["lies", "yes", "yes", "yes"]
-    assert row(sketch, "transfer")[1:] == [
-        f"root {model.book.blocks[-1].header.root.hex()[:6]}",
-        "✓ accepted",
+    assert sketch.texts[-1].text == "4. Proof of a transfer in block 1: ✓ accepted"
+
+
+def scene(name: str) -> Any:
+    run, kind = named(name).side.run, models["settlement"]
+    return settled_blocks(kind(run.scenario(kind), rng=run.seed).run())
+
+
+def test_the_false_price_is_below_the_true_one() -> None:
+    sketch = scene("three-liars-price")
+    assert sketch.title[1] == "The price is 1.00, but the true price is 2.00."
+    depths = {text.text: text.at[1] for text in sketch.texts}
+    assert depths["price 1.00"] > depths["true price 2.00"] + 0.1
+
+
+def test_the_missing_votes_are_counted() -> None:
+    sketch = scene("no-quorum")
+    assert sketch.title[1] == "15 blocks failed with 4 votes; 5 would be enough."
+    assert sorted(row(sketch, f"server {node}")[0] for node in range(7)) == ["no vote"] * 3 + ["waits"] * 4
+
+
+def test_earlier_thefts_stay_in_the_picture() -> None:
+    sketch = scene("thieves")
+    assert sketch.title[1] == "Traitors have stolen 8 units."
+    assert [text.text for text in sketch.texts if "stolen" in text.text] == [
+        "1 stolen",
+        "2 stolen",
+        "3 stolen",
     ]

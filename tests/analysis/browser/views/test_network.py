@@ -21,7 +21,7 @@ def _chart(model: str, step: int = 0, **settings: str) -> Any:
 
 
 def _marks(chart: Any) -> dict[str, Any]:
-    return {each["name"]: each for each in chart["series"][1:]}
+    return {each["name"]: each for each in chart["series"][1:] if "name" in each}
 
 
 def _value(row: Any) -> Any:
@@ -140,10 +140,17 @@ def test_tooltips_show_the_state_in_every_session() -> None:
 
 
 def test_few_parties_are_named() -> None:
-    assert all(each["label"]["show"] for each in _marks(_chart("averaging")).values())
-    assert not any(
-        each["label"]["show"] for each in _marks(_chart("averaging", network="ring(n=60)")).values()
-    )
+    for layout in _chart("averaging", network="ring(n=12)")["media"]:
+        assert [label["name"] for label in layout["option"]["series"][0]["data"]] == [*map(str, range(12))]
+    assert "media" not in _chart("averaging", network="ring(n=60)")
+
+
+def test_the_roles_of_a_negotiation_have_shapes() -> None:
+    chart = _chart("negotiation", network="star(n=3)", domain="trade", roles="{0: seller, '*': buyer}")
+    assert {role: mark["symbol"] for role, mark in _marks(chart).items()} == {
+        "buyer": "circle",
+        "seller": "rect",
+    }
 
 
 def test_networks_that_are_too_large_are_not_drawn() -> None:
