@@ -8,12 +8,13 @@ from typing import Any
 from ..agents.parameters import name_of
 from ..experiments.result import Result
 from ..models.agreement import AgreementModel
-from ..models.verdict import Verdict
+from ..models.verdict import Status, Verdict
 from .browser.address import Address
 from .labels import heading
 from .pictures.factor_labels import factor_labels
 from .pictures.one_run import picture
 from .reports.short_summary import short_summary
+from .runs.deal_results import in_words, tiles, without_lies
 from .runs.outcomes import equal_replicates
 
 __all__ = ["html", "of_model", "of_result", "of_verdict"]
@@ -39,6 +40,10 @@ def of_model(model: AgreementModel) -> str:
         f"step {model.clock}, {state}",
     ]
     verdict = of_verdict(model.verdict) if model.properties and model.clock else ""
+    if verdict and model.count_deals():
+        lines.append(in_words(model, tiles(model, without_lies(model, runs_own_code=False))))
+        if not model.verdict.violated:
+            verdict = f"<details><summary>Formal properties</summary>{verdict}</details>"
     return f"<div><p>{'<br>'.join(lines)}</p>{verdict}{_image(model)}</div>"
 
 
@@ -65,6 +70,8 @@ def of_verdict(verdict: Verdict) -> str:
     """Return a table with the judgement on each property."""
     rows = ""
     for each, known in zip(verdict.properties, verdict.judgements, strict=True):
+        if verdict.deal_counts and known.vacuous and known.status is not Status.VIOLATED:
+            continue
         status = each.in_words(known.status, vacuous=known.vacuous)
         step = "" if known.step is None or known.vacuous else f"step {known.step}"
         cells = (heading(each.name), status, step, known.reason)

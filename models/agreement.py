@@ -29,7 +29,7 @@ from .mesa_bridge import MesaBridge
 from .records import Column, Detail, Record, RunColumns, names_of
 from .scenario import Scenario
 from .seeds import NO_NUMBERS, GlobalNumbers, Seed, many_runs
-from .verdict import Property, Verdict, judged_columns
+from .verdict import DealCounts, Property, Verdict, judged_columns
 
 __all__ = ["USAGE", "AgreementModel", "AnyScenario", "together"]
 
@@ -211,6 +211,10 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario]):
         The verdict and the number of steps are added automatically.
         """
 
+    def count_deals(self) -> DealCounts | None:
+        """Return the numbers of deals so far, for the story of the verdict; None if the model has no deals."""
+        return DealCounts.of(getattr(self, "deals", ())) if Feature.DEALS in (self.has or ()) else None
+
     def cautions_of_run(self) -> tuple[str, ...]:
         """Return the sentences about this run of which a sweep warns once; usually none."""
         return ()
@@ -326,7 +330,9 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario]):
         if self._verdict is None:
             judgements = tuple(self.judge())
             labels = {node: self.label(node) for judgement in judgements for node in judgement.witnesses}
-            verdict = Verdict(self.properties, judgements, labels, self.uncovered)
+            verdict = Verdict(
+                self.properties, judgements, labels, self.uncovered, self.count_deals(), self.clock
+            )
             if self.running:
                 return verdict
             self._verdict = verdict

@@ -14,12 +14,12 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from math import ceil
 from operator import itemgetter
-from typing import Any
+from typing import Any, NamedTuple
 
 from ..display import Displayed
 from .records import names_of
 
-__all__ = ["Judgement", "Kind", "Property", "Status", "Verdict", "judged_columns"]
+__all__ = ["DealCounts", "Judgement", "Kind", "Property", "Status", "Verdict", "judged_columns"]
 
 
 class Kind(StrEnum):
@@ -125,6 +125,31 @@ class Judgement:
         return cls(Status.VIOLATED, ceil(time), (party,), reason)
 
 
+class DealCounts(NamedTuple):
+    """The numbers of deals so far. Only a negotiation has `sessions`, of which some can be `outbid`."""
+
+    kept: int
+    broken: int = 0
+    unsettled: int = 0
+    outbid: int = 0
+    sessions: int = 0
+
+    @classmethod
+    def of(cls, deals: Iterable[Any], sessions: int = 0) -> "DealCounts":
+        """Count deals by their endings."""
+        count = [getattr(deal, "ending", "agreed") for deal in deals].count
+        return cls(count("agreed"), count("breached"), count("unsettled"), count("outbid"), sessions)
+
+    def __str__(self) -> str:
+        signed = self.kept + self.broken + self.unsettled
+        text = {0: "there was no deal", 1: "there was 1 deal"}.get(signed, f"there were {signed:,} deals")
+        if self.sessions > 1:
+            text += f" in {self.sessions:,} sessions" + (f" ({self.outbid:,} outbid)" if self.outbid else "")
+        fates = {"kept": self.kept, "broken": self.broken, "not settled": self.unsettled}
+        told = ", ".join(f"{count:,} {fate}" for fate, count in fates.items() if count)
+        return text if signed == self.kept else f"{text}: {told}"
+
+
 @dataclass(frozen=True)
 class Verdict(Displayed, Mapping[str, Judgement]):
     """The judgements on all properties of a model, by name. The status of each property is also an attribute.
@@ -137,6 +162,8 @@ class Verdict(Displayed, Mapping[str, Judgement]):
         The labels of the witnesses, for the text of the verdict. A witness without a label is shown by its node id.
     uncovered
         The reason why no proof guarantees safety in this run; empty if a proof does, or if the model has no proofs.
+    deal_counts, clock
+        The numbers of deals, and the step up to which they count. A model without deals has no counts.
 
     Examples
     --------
@@ -150,6 +177,8 @@ class Verdict(Displayed, Mapping[str, Judgement]):
     judgements: tuple[Judgement, ...]
     labels: Mapping[int, str] = field(default_factory=dict, compare=False, repr=False)
     uncovered: str = field(default="", compare=False, repr=False)
+    deal_counts: DealCounts | None = field(default=None, compare=False, repr=False)
+    clock: int = field(default=0, compare=False, repr=False)
 
     def __getitem__(self, name: str) -> Judgement:
         for each, judgement in zip(self.properties, self.judgements, strict=True):
@@ -181,18 +210,24 @@ class Verdict(Displayed, Mapping[str, Judgement]):
 
     @property
     def story(self) -> str:
-        """One sentence about the most important event so far. It is empty if no property describes an event.
+        """The numbers of deals so far, if the model has deals, and the `event`.
 
         >>> from accord.models import TwoGenerals
         >>> TwoGenerals(rounds=8, loss=0, cut=1, rng=1).run().verdict.story
         'At step 8, one general attacked alone.'
         """
+        counts = self.deal_counts
+        return f"By step {self.clock}, {counts}. {self.event}".strip() if counts else self.event
+
+    @property
+    def event(self) -> str:
+        """One sentence about the most important event so far, if any. With deals, only violations count."""
         judged = [*zip(self.properties, self.judgements, strict=True)]
         events = [(each.violation, known) for each, known in judged if known.status is Status.VIOLATED]
         events += [
             (each.success, known)
             for each, known in judged
-            if known.status is Status.HELD and not known.vacuous
+            if known.status is Status.HELD and not known.vacuous and self.deal_counts is None
         ]
         return next(
             (f"At step {known.step}, {event}." for event, known in events if event and known.step), ""

@@ -11,6 +11,7 @@ from typing import Any
 
 from ... import __version__
 from ..labels import heading
+from ..runs.deal_results import tiles, without_lies
 from .curves import thinned
 from .playback import Playback
 from .scenes import side_of, views_in
@@ -38,7 +39,8 @@ def film(playback: Playback) -> bytes:
     options: list[list[Any]] = [[] for _ in views]
     for step in steps:
         run.go(step)
-        frames.append({"step": step, "story": happened(run.model), "offers": len(said(run))})
+        story = happened(run.model, tiles(run.model, without_lies(run.model) if step == steps[-1] else None))
+        frames.append({"step": step, "story": story, "offers": len(said(run))})
         for view, drawn in zip(views, options, strict=True):
             drawn.append(view(run))
     shown = [

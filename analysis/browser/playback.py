@@ -6,7 +6,7 @@ file also has a schedule, which the site stores. If a person is a party, the add
 run stops in the middle of a step when it needs another move, and is repeated as soon as this move is known.
 """
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 from math import inf
@@ -23,9 +23,9 @@ from ...models.declarations import Feature, features
 from ...models.limits import DEALING_STEPS, STEPS
 from ...models.messages.base import MessageModel
 from ...models.records import Detail
+from ..subjects.held_values import Trail
 from .address import Address
 from .game import Script, Waiting, has_person
-from .held_values import Trail
 from .site import SITE
 
 __all__ = ["Playback", "Together"]
@@ -42,6 +42,8 @@ class Playback:
         The class of the model.
     address
         The run, and the first step to show.
+    frames
+        Further frames that the model records.
 
     Attributes
     ----------
@@ -78,7 +80,8 @@ class Playback:
     turn: Turn | None
     _script: Script
 
-    def __init__(self, kind: type[AgreementModel], address: Address) -> None:
+    def __init__(self, kind: type[AgreementModel], address: Address, frames: Collection[str] = ()) -> None:
+        self._frames = frames
         self.kind, self.address = kind, address
         self.scenario = address.scenario(kind)
         self.is_secret = has_person(self.scenario)
@@ -230,12 +233,13 @@ class Playback:
             traced = {"traced": True, "schedule": SITE.schedules.get(str(self.address.at(None)))}
         # no view shows the many bids and asks of a market
         offers = () if Detail.ACCUSATIONS in self.kind.frame_outcomes else (Detail.OFFERS,)
+        more = (*offers, *self._frames)
         with self._records():
             self.model: AgreementModel = self.kind(
                 self.scenario,
                 rng=self.address.seed,
                 replicate=self.address.replicate,
-                record=(Detail.STEPS, Detail.PARTIES, Detail.OPERATIONS, Detail.LEADERS, *offers),
+                record=(Detail.STEPS, Detail.PARTIES, Detail.OPERATIONS, Detail.LEADERS, *more),
                 **traced,
             )
         self.trail = Trail()

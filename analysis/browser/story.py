@@ -2,48 +2,45 @@
 
 from dataclasses import replace
 from html import escape
+from threading import Event
 
 import solara
 from solara.alias import rv
 
 from ...models.agreement import AgreementModel
 from ...models.catalogue.exchange import Exchange
-from ...models.catalogue.market import Market
-from ...models.verdict import Judgement, Kind, Status, Verdict
+from ...models.verdict import Kind, Status, Verdict
 from ..diagrams.accusations import Accusations, has_accusations
+from ..runs.deal_results import honest_settings, in_words, tiles, without_lies
 from .playback import Playback
 from .scenes import Scene, Side, scenes_of
 
 __all__ = ["Answer", "Changed", "Happened", "Question", "Told", "happened"]
 
 Told = tuple[Scene, Side]
+_REST = 0.2  # seconds without a step, after which the run without lies is computed
 
 
-def happened(model: AgreementModel) -> str:
-    """Return one sentence about the most important event of a run so far. It is empty if nothing has happened.
+def happened(model: AgreementModel, shown: list[tuple[str, ...]] | None = None) -> str:
+    """Return the results of the deals so far, which are `shown` as tiles, and the most important event, if any."""
+    shown, event = shown or tiles(model), _event(model, _dated(model))
+    return f"{in_words(model, shown)} {event}".strip() if shown else event
 
-    At the end of a run, a goal that was missed matters more than a goal that was reached. In a market with
-    accusations, a ban matters most.
-    """
+
+def _event(model: AgreementModel, verdict: Verdict) -> str:
+    """Return a ban in a market, or else a violation, a goal that was missed at the end, or one that was reached."""
     if has_accusations(model) and (ban := Accusations.of(model).story):
         return ban
-    verdict = _dated(model)
     judged = [*zip(verdict.properties, verdict.judgements, strict=True)]
     if model.running or any(known.status is Status.VIOLATED and known.step for _, known in judged):
-        return verdict.story
-    for each, known in judged:
-        if each.kind is Kind.LIVENESS and known.status is not Status.HELD and each.violation:
-            if known.status is Status.INCONCLUSIVE and _has_no_prices(model, known):
+        return verdict.event
+    for goal, known in judged:
+        if verdict.deal_counts and goal.name == "agreement" and known.status is Status.INCONCLUSIVE:
+            if isinstance(model, Exchange) and not model.rule.priced:  # an exchange of money has no end
                 break
-            return f"At step {model.clock}, {each.violation}."
-    return verdict.story or f"The run ended at step {model.clock}."
-
-
-def _has_no_prices(model: AgreementModel, known: Judgement) -> bool:
-    """Return whether a sentence about different prices would be wrong, because there were not even two."""
-    return (
-        not model.rule.priced if isinstance(model, Exchange) else isinstance(model, Market) and known.vacuous
-    )
+        elif goal.kind is Kind.LIVENESS and known.status is not Status.HELD and goal.violation:
+            return f"At step {model.clock}, {goal.violation}."
+    return verdict.event or ("" if verdict.deal_counts else f"The run ended at step {model.clock}.")
 
 
 def _dated(model: AgreementModel) -> Verdict:
@@ -62,13 +59,27 @@ def _dated(model: AgreementModel) -> Verdict:
 
 @solara.component
 def Happened(playback: Playback, frame: int, is_playing: bool) -> None:
-    """Show one sentence about what happened up to the present step. Screen readers read it, and each single step."""
+    """Show what happened up to the present step, and tiles about the deals. Screen readers read each single step."""
     with playback.lock:
-        story = happened(playback.model)
+        model, step = playback.model, playback.step
+        rests = not is_playing and bool(honest_settings(model))
+
+        def compare(cancelled: Event) -> dict[int, dict[str, float]]:  # no step waits for this
+            return {} if not rests or cancelled.wait(_REST) else {model.clock: without_lies(model, cancelled)}
+
+        compared = solara.use_thread(
+            compare, dependencies=[model, rests, rests and step], intrusive_cancel=False
+        )
+        shown = tiles(model, (compared.value or {}).get(step))
+        story = happened(model, shown)
     now = "" if is_playing else f"Step {playback.step}. "
-    with rv.Html(tag="p", class_="accord-happened", attributes={"role": "status"}):
+    live = "off" if shown and is_playing else "polite"
+    with rv.Html(tag="p", class_="accord-happened", attributes={"role": "status", "aria-live": live}):
         solara.HTML(tag="span", classes=["accord-spoken"], unsafe_innerHTML=now)
         solara.HTML(tag="span", unsafe_innerHTML=escape(story))
+    if shown:
+        cells = (f"<div>{key} <b>{own}</b> {was and f'{was} without lies'}</div>" for key, own, was in shown)
+        solara.HTML(tag="div", classes=["accord-deals"], unsafe_innerHTML="".join(cells))
 
 
 @solara.component

@@ -18,7 +18,7 @@ _NAMED = 5  # largest number of parties in the text
 
 @solara.component
 def VerdictPanel(playback: Playback, frame: int, to: Callable[[int], None]) -> None:
-    """Show the status of each property. A click on a property goes to the step that decided it."""
+    """Show the properties. A click goes to the step that decided one. With deals, only violations are unfolded."""
     with playback.lock:
         verdict = playback.model.verdict
         texts = [
@@ -27,9 +27,15 @@ def VerdictPanel(playback: Playback, frame: int, to: Callable[[int], None]) -> N
             else "not known yet"
             for each, judgement in zip(verdict.properties, verdict.judgements, strict=True)
         ]
-    with solara.Div(classes=["accord-verdict"]):
-        for each, judgement, text in zip(verdict.properties, verdict.judgements, texts, strict=True):
-            Judged(each, judgement, text, to).key(each.name)
+    shown, folded = list[solara.Element](), list[solara.Element]()
+    for judged, known, text in zip(verdict.properties, verdict.judgements, texts, strict=True):
+        is_open = known.status is Status.VIOLATED or not verdict.deal_counts
+        if is_open or not known.vacuous:
+            (shown if is_open else folded).append(Judged(judged, known, text, to).key(judged.name))
+    solara.Div(classes=["accord-verdict"], children=shown)
+    if folded:
+        title = rv.Html(tag="summary", children=["Formal properties"])
+        rv.Html(tag="details", children=[title, solara.Div(classes=["accord-verdict"], children=folded)])
     # screen readers announce this text when it changes, so it has no numbers that change at every step
     decided = [
         f"{heading(each.name)}: {each.in_words(judgement.status, vacuous=judgement.vacuous)}."

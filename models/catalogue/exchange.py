@@ -42,7 +42,7 @@ from ..exchange.tax import redistribute
 from ..networks.built import build_undirected
 from ..records import Column, Detail, Record
 from ..seeds import Purpose, Seed
-from ..verdict import Judgement, Property
+from ..verdict import DealCounts, Judgement, Property
 
 __all__ = ["Exchange"]
 
@@ -356,6 +356,9 @@ class Exchange(DealingModel):
         return judge(self.audit.account())
 
     # Columns ------------------------------------------------------------------------------------
+
+    def count_deals(self) -> DealCounts:
+        return DealCounts(sum(self.audit.kept), self.breached)
 
     def outcome(self) -> dict[str, Any]:
         wealth, priced = self.wealth, self.rule.priced

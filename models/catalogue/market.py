@@ -46,7 +46,7 @@ from ..market.theft import ACCUSATION_OUTCOMES, THEFT_OUTCOMES
 from ..networks.built import build, build_undirected
 from ..records import Column, Detail, Record, RunColumns
 from ..seeds import Purpose, Seed, many_runs
-from ..verdict import Judgement
+from ..verdict import DealCounts, Judgement
 
 __all__ = ["Market"]
 
@@ -331,6 +331,9 @@ class Market(DealingModel[MarketScenario]):
             community=self.community,
             earlier=self._periods.forgotten,
         )
+
+    def count_deals(self) -> DealCounts:
+        return DealCounts(len(self.deals) - len(self.session.broken_by), len(self.session.broken_by))
 
     def outcome(self) -> dict[str, Any]:
         return self.with_means({**self.shared(), **self._periods.outcomes()})

@@ -41,7 +41,7 @@ from ..networks.topologies import Topology, topologies
 from ..parties.tables import Parties, parties_field
 from ..records import Column, Detail, by_step
 from ..seeds import Purpose
-from ..verdict import Judgement, Property
+from ..verdict import DealCounts, Judgement, Property
 
 __all__ = ["Matching"]
 
@@ -320,6 +320,9 @@ class Matching(DealingModel):
         return judge(account)
 
     # Columns ------------------------------------------------------------------------------------
+
+    def count_deals(self) -> DealCounts:
+        return DealCounts(self._steps[-1][1], self.breached)
 
     def outcome(self) -> dict[str, Any]:
         return {

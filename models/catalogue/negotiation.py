@@ -48,7 +48,7 @@ from ..deals.deal import Deal
 from ..declarations import Theory
 from ..records import Detail
 from ..seeds import Purpose
-from ..verdict import Judgement
+from ..verdict import DealCounts, Judgement
 
 __all__ = ["Negotiation"]
 
@@ -277,6 +277,9 @@ class Negotiation(DealingModel[NegotiationScenario]):
             capacities=self._capacities,
         )
         return judge(account)
+
+    def count_deals(self) -> DealCounts:
+        return DealCounts.of(self.deals, len(self.tables))
 
     def outcome(self) -> dict[str, Any]:
         roles = self.seating.roles or []

@@ -260,8 +260,8 @@ class Visitor:
 
     @property
     def verdicts(self) -> list[str]:
-        """The text for each property in the verdict."""
-        return list(self.page.locator(".accord-property").all_inner_texts())
+        """The text for each property in the verdict, and the results of the deals."""
+        return list(self.page.locator(".accord-property, .accord-deals b").all_inner_texts())
 
     @property
     def charts(self) -> dict[str, Any]:

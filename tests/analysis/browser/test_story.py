@@ -1,6 +1,7 @@
 """The text around a run: question, answer, and one sentence about what happened."""
 
 from collections.abc import Callable
+from time import monotonic, sleep
 from typing import Any
 
 import pytest
@@ -49,9 +50,6 @@ def test_a_counterpart_names_the_change(rendered: Callable[..., Any]) -> None:
             9,
             "At step 2, the first honest party left the range of the initial opinions.",
         ),
-        ("one-silent-country", 2, "At step 2, some honest parties had ratified no deal."),
-        ("stubborn-pair", 40, "At step 40, a session had no deal that its parties kept."),
-        ("no-quorum", 15, "At step 15, the servers had not committed all blocks in time."),
         ("last-messenger", 8, "At step 8, one general attacked alone."),
         ("crashed-coordinator", 9, "At step 2, some honest parties had not decided."),
     ],
@@ -88,7 +86,41 @@ def test_a_sentence_keeps_the_step_of_its_event(
     assert happened(whole.run()) == happened(stepped)
 
 
+@pytest.mark.parametrize(
+    ("name", "deals", "last"),
+    [
+        (
+            "one-silent-country",
+            "By step 2, there was no deal.",
+            "At step 2, some honest parties had ratified no deal.",
+        ),
+        ("stubborn-pair", "By step 40, there was no deal.", "Efficiency 0 %, gain per honest party 0."),
+        (
+            "no-quorum",
+            "By step 15, there were 90 deals: 90 not settled.",
+            "At step 15, the servers had not committed all blocks in time.",
+        ),
+    ],
+)
+def test_the_deals_come_first(name: str, deals: str, last: str) -> None:
+    address = named(name).side.address.at(40)
+    told = happened(Playback(models[address.model], address).model)
+    assert told.startswith(deals)
+    assert told.endswith(last)
+
+
 def test_people_who_exchange_coins_miss_no_price() -> None:
-    assert (
-        happened(models["exchange"](exchange="coin", max_steps=3, rng=1).run()) == "The run ended at step 3."
-    )
+    model = models["exchange"](exchange="coin", max_steps=3, rng=1).run()
+    deals = model.outcome()["exchanges"]
+    assert happened(model) == f"By step 3, there were {deals} deals. Gain per honest party 0."
+
+
+def test_tiles_are_compared_when_the_run_rests(rendered: Callable[..., Any]) -> None:
+    playback = Playback(models["market"], named("broken-deals").side.address.at(20))
+    playing, resting = (rendered(Happened(playback, 0, is_playing)) for is_playing in (True, False))
+    end = monotonic() + 30
+    while "without lies" not in texts(resting()) and monotonic() < end:
+        sleep(0.05)
+    assert "Efficiency <b>28 %</b> 94 % without lies" in texts(resting())
+    assert "Deals broken <b>72</b>" in texts(playing())
+    assert "without lies" not in texts(playing())

@@ -42,3 +42,18 @@ def test_violations_name_their_witnesses(rendered: Callable[..., Any]) -> None:
         for each in every
         if hasattr(each, "unsafe_innerHTML")
     )
+
+
+def test_with_deals_only_violations_are_unfolded(rendered: Callable[..., Any]) -> None:
+    def names(widget: Any) -> list[str]:
+        name = (getattr(widget, "attributes", None) or {}).get("data-property")
+        return (
+            [name] if name else [name for child in getattr(widget, "children", ()) for name in names(child)]
+        )
+
+    settings = {"traitors": "3", "conduct": "stubborn(value=1)", "rule": "linear"}
+    playback = Playback(models["settlement"], Address("settlement", settings, seed=1, step=5))
+    every = rendered(VerdictPanel(playback, 0, lambda step: None))()
+    (folded,) = (names(widget) for widget in every if getattr(widget, "tag", "") == "details")
+    assert folded == ["agreement", "conservation", "soundness", "termination"]
+    assert names(every[0]) == ["validity", "balance", *folded]

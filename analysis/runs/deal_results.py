@@ -1,0 +1,87 @@
+"""The results of a run with deals, as tiles and in words, compared with the same run without lies."""
+
+from contextlib import suppress
+from math import isfinite, nan
+from threading import Event
+from time import thread_time
+from typing import Any
+
+from ...agents.language.speaker import speakers
+from ...models.limits import DEALING_STEPS
+from ...models.placements.given import Given
+from ..labels import number, share
+
+__all__ = ["honest_settings", "in_words", "tiles", "without_lies"]
+
+_EFFORT = 10.0  # longest computing time for a comparison, in seconds
+_SHARES = dict.fromkeys(("efficiency", "realised_efficiency", "welfare"), "Efficiency")
+_SHARES |= {"excess_cost": "Excess cost", "due": "Share of predicted gains"}
+_TITLES = {"kept": "Deals kept", "broken": "Deals broken", **_SHARES, "stolen": "Stolen"}
+_TITLES |= {"honest": "Gain per honest party", "traitors": "Gain per liar"}
+
+
+def honest_settings(model: Any) -> dict[str, Any]:
+    """Return the settings that make all liars honest; none if a speaker, a player or a schedule decides."""
+    scenario, changes = model.scenario, dict[str, Any]()
+    if "traitor_due" in model.outcomes and len(model.traitors) and scenario.conduct.lies:
+        # the traitors remain, because their number also sets the defences
+        seats = Given.at(map(int, model.traitors), model.network)
+        changes = {"conduct": "honest", "traitors": len(model.traitors), "placement": seats}
+    if hasattr(scenario, "server_conduct") and scenario.voting.traitors and scenario.server_conduct.lies:
+        changes["server_conduct"] = "honest"
+    is_steered = getattr(model, "_awaited", None) or getattr(model, "schedule", None) or speakers(scenario)
+    return {} if is_steered else changes
+
+
+def without_lies(
+    model: Any, cancelled: Event | None = None, *, runs_own_code: bool = True
+) -> dict[str, float]:
+    """Return the results without lies at the same step, or at the end if the run has ended; none if unknown."""
+    step, has_ended, end = model.clock, not model.running, thread_time() + _EFFORT
+    with suppress(Exception):  # a limit, or a bug in a user's code, must not hide the run itself
+        scenario = (changes := honest_settings(model)) and model.scenario.but(**changes)
+        if changes and (runs_own_code or not model.uses_own_code(scenario)):
+            twin = type(model)(scenario, rng=model.seed, record=())
+            while twin.running and (has_ended or twin.clock < step):
+                if thread_time() > end or (cancelled and cancelled.is_set()):
+                    return {}
+                DEALING_STEPS.require((twin.clock + 1) * twin.network.n)
+                twin.step()
+            return _results(twin)
+    return {}
+
+
+def tiles(model: Any, usual: dict[str, float] | None = None) -> list[tuple[str, ...]]:
+    """Return the title, the value and the `usual` value of each result so far; none without deals."""
+    runs = _results(model) if model.count_deals() else {}, usual or {}
+    return [
+        (title, *((share if name in _SHARES else number)(run.get(name, nan), short=True) for run in runs))
+        for name, title in _TITLES.items()
+        if name in runs[0] and (name != "stolen" or runs[0][name])
+    ]
+
+
+def in_words(model: Any, shown: list[tuple[str, ...]]) -> str:
+    """Return a sentence about the deals, and one about the other tiles."""
+    kept = shown[0][2] and f" (without lies: {shown[0][2]} kept)"
+    told = ", ".join(
+        f"{title} {value}" + ("" if usual in ("", value) else f" instead of {usual}")
+        for title, value, usual in shown[2:]
+    )
+    return f"By step {model.clock}, {model.count_deals()}{kept}." + (told and f" {told.capitalize()}.")
+
+
+def _results(model: Any) -> dict[str, float]:
+    """Return the known results by the keys of `_TITLES`. They are columns of the frame `runs`, or their ratios."""
+    counts = model.count_deals()
+    row = {} if counts.sessions and model.running else model.outcome()  # open sessions have no efficiency
+    # these would leave out sessions without a deal, be no share of one dollar, or call a shortage a saving
+    hidden = {"efficiency": counts.sessions, "welfare": "proposer_share" not in row}
+    hidden["excess_cost"] = "excess_cost" in row and row.get("mismatch", 0) < -0.05
+    found = {name: row[name] for name in _TITLES if name in row and not hidden.get(name)} | counts._asdict()
+    if "traitor_due" in model.outcomes:
+        gains, sides = model.gains(), {"honest": model.honest, "traitors": model.traitors}
+        found |= {name: gains[[*nodes]].mean() for name, nodes in sides.items() if len(nodes)}
+        if not _SHARES.keys() & model.outcomes.keys() and (predicted := model.dues().sum()) > 1e-9:
+            found["due"] = gains.sum() / predicted
+    return {key: round(got, 6) for key, got in found.items() if got is not None and isfinite(got)}

@@ -1,0 +1,112 @@
+"""The results of deals are the model's own columns, and the comparison is the same run without lies."""
+
+from threading import Event
+from typing import Any
+
+import pytest
+from accord.agents.bargaining.tactics.time_dependent import TimeDependent
+from accord.agents.conducts.breach import Breach
+from accord.analysis.runs.deal_results import honest_settings, in_words, tiles, without_lies
+from accord.models import Averaging, Dispatch, Legislature, Market, Negotiation, Settlement
+from accord.models.catalogue import models
+
+CHEATED: dict[str, Any] = {"periods": 20, "traitors": 8, "conduct": "breach", "rng": 1}
+COLUMNS = [
+    ("market", {"periods": 3}, "trades", "efficiency"),
+    ("market", {"network": "complete", "periods": 2}, "trades", "efficiency"),
+    ("negotiation", {"network": "ring(n=5)", "deadline": 10}, "deals", "realised_efficiency"),
+    ("matching", {"network": "erdos-renyi(n=12, p=0.5)", "max_steps": 30}, "deals", ""),
+    ("exchange", {"max_steps": 20}, "exchanges", ""),
+    ("settlement", {"periods": 2, "rule": "linear"}, "trades", "efficiency"),
+]
+
+
+@pytest.mark.parametrize(("name", "settings", "kept", "efficiency"), COLUMNS)
+def test_the_same_parties_are_compared_with_a_run_without_traitors(
+    name: str, settings: dict[str, Any], kept: str, efficiency: str
+) -> None:
+    model = models[name](**settings, traitors=2, conduct="breach", rng=3, replicate=2).run()
+    honest = models[name](**settings, rng=3, replicate=2).run()
+    row, counts, usual = model.outcome(), model.verdict.deal_counts, without_lies(model)
+    assert (counts.kept, counts.broken) == (row[kept], row["breached"])
+    assert counts.broken > 0
+    assert (usual["kept"], usual["broken"]) == (honest.outcome()[kept], 0)
+    assert usual["traitors"] == pytest.approx(honest.gains()[model.traitors].mean(), abs=1e-6)
+    assert usual["honest"] == pytest.approx(honest.gains()[model.honest].mean(), abs=1e-6)
+    if efficiency:
+        assert usual[efficiency] == pytest.approx(honest.outcome()[efficiency], abs=1e-6)
+
+
+def test_a_cheated_market_is_told_with_its_losses() -> None:
+    model = Market(**CHEATED).run()
+    assert model.verdict.story == "By step 20, there were 112 deals: 40 kept, 72 broken."
+    told = (
+        "By step 20, there were 112 deals: 40 kept, 72 broken (without lies: 112 kept). Efficiency 28 % instead "
+        "of 94 %, gain per honest party 3.02 instead of 5.75, gain per liar 0 instead of 7.46."
+    )
+    assert in_words(model, tiles(model, without_lies(model))) == told
+    html = model._repr_html_()
+    assert told in html
+    assert "<details>" in html
+    assert "not tested" not in html
+
+
+def test_a_running_model_is_compared_at_its_step_and_an_ended_one_at_the_end() -> None:
+    model = Market(**CHEATED)
+    model.step()
+    assert without_lies(model)["kept"] == Market(periods=1, rng=1).run().outcome()["trades"]
+    early = Dispatch(
+        case="ieee", network="complete(n=6)", traitors=1, conduct="stubborn(value=5)", rng=1
+    ).run()
+    assert without_lies(early)["kept"] == 1
+
+
+def test_sessions_without_a_deal_count() -> None:
+    model = Negotiation(network="ring(n=6)", domain="pie", capacity=1, deadline=10, rng=1).run()
+    row = model.outcome()
+    assert row["outbid"] > 0
+    assert model.verdict.story.endswith(f"{row['deals']} deals in 6 sessions ({row['outbid']} outbid).")
+    failed = Negotiation(tactic="stubborn", rivals="stubborn", deadline=4, rng=1).run()
+    assert failed.verdict.story == "By step 4, there was no deal."
+    assert ("Efficiency", "0 %", "") in tiles(failed)
+
+
+def test_faulty_servers_are_liars_too() -> None:
+    model = Settlement(servers=7, faulty_servers=3, server_conduct="silent", periods=2, rng=1).run()
+    assert model.verdict.deal_counts[:3] == (0, 0, 12)
+    assert without_lies(model)["kept"] == 12
+
+
+def test_a_shortage_is_no_saving() -> None:
+    model = Dispatch(traitors=1, conduct="breach", placement="first", rng=1).run()
+    assert "Excess cost" not in [title for title, *_ in tiles(model)]
+
+
+def test_nothing_is_compared_without_lies_or_with_a_player() -> None:
+    played = Negotiation(traitors=1, conduct="breach", rng=1)
+    assert honest_settings(played)
+    played.wait_for([0])
+    person = Negotiation(tactic="person", traitors=1, conduct="breach", rng=1)
+    others = Market(rng=1), Market(traitors=2, conduct="honest", rng=1), Legislature(rng=1)
+    assert not any(map(honest_settings, (played, person, *others)))
+    assert tiles(Averaging(traitors=1, rng=1)) == []
+
+
+def test_a_cancelled_comparison_has_no_results() -> None:
+    cancelled = Event()
+    cancelled.set()
+    assert without_lies(Market(**CHEATED).run(), cancelled) == {}
+
+
+def test_a_notebook_does_not_run_honest_agents_of_the_user_again() -> None:
+    class Patient(TimeDependent):
+        """Concede over time."""
+
+    class Faithless(Breach):
+        """Break deals."""
+
+    settings: dict[str, Any] = {"traitors": 1, "conduct": Faithless(), "deadline": 6, "rng": 1}
+    own = Negotiation(tactic=Patient(), **settings).run()
+    assert without_lies(own)
+    assert "without lies" not in own._repr_html_()
+    assert "without lies" in Negotiation(**settings).run()._repr_html_()
