@@ -5,14 +5,14 @@ from collections.abc import Callable, Sequence
 from html import escape
 from secrets import randbelow
 from typing import Any
+from weakref import WeakKeyDictionary
 
 import solara
 from solara.alias import rv
 
-from ...models.scenario import Scenario
 from .address import Address
 from .choice import Choice
-from .controls import Control, changed, controls
+from .controls import Control, controls, with_needs
 from .error_messages import message_of
 from .inputs import use_input
 from .playback import Playback
@@ -22,15 +22,21 @@ __all__ = ["ControlPanel"]
 # the fields that decide most; the others are under "More"
 _FIRST = ("traitors", "conduct", "network", "escrow", "reputation")
 _UNSET = "not set"
+_NEEDED: WeakKeyDictionary[Playback, str] = WeakKeyDictionary()  # each new run gets a new panel
 
 
 @solara.component
 def ControlPanel(
-    playback: Playback, show: Callable[[Playback], None], other: Playback | None = None, is_open: bool = True
+    playback: Playback,
+    show: Callable[[Playback], None],
+    other: Playback | None = None,
+    is_open: bool = True,
+    telling: tuple[str, ...] = (),
 ) -> None:
     """Show the settings. A change opens a new run if all changed settings are valid. Otherwise, an error appears.
 
-    Settings that differ from those of the `other` run are highlighted. A closed panel shows only the seed.
+    Settings that differ from those of the `other` run are highlighted. A closed panel shows only the seed. The
+    `telling` controls of a scene come first.
     """
     edits, set_edits = solara.use_state({})
     wrong, set_wrong = solara.use_state(("", ""))
@@ -39,9 +45,8 @@ def ControlPanel(
     offered = controls(playback.scenario) if is_open else []
     every = [each for each in offered if not (playback.is_secret and each.owner == "domain")]
     before = {} if other is None else {each.path: each.value for each in controls(other.scenario)}
-    first = sorted(
-        (each for each in every if _field(each) in _FIRST), key=lambda each: _FIRST.index(_field(each))
-    )
+    first = [control for path in telling for control in every if control.path == path]
+    first = first or [control for field in _FIRST for control in every if _field(control) == field]
     rest = [each for each in every if each not in first]
 
     def edit(path: str, text: str) -> None:
@@ -49,13 +54,15 @@ def ControlPanel(
         try:
             seed = Address.read(f"?seed={pending['seed']}").seed if "seed" in pending else address.seed
             settings = {key: each for key, each in pending.items() if key != "seed"}
-            new = Address.of(address.model, changed(playback.scenario, settings), seed, address.replicate)
+            scenario, needed = with_needs(playback.scenario, settings)
+            new = Address.of(address.model, scenario, seed, address.replicate)
             made = Playback(playback.kind, new)  # some errors appear only when the network is built
         except Exception as error:  # invalid input, or a bug in the model
             message = message_of(error)
             set_edits(pending)
             set_wrong((_concerned(message, every) or path, message))
         else:
+            _NEEDED[made] = " and ".join(f"{name}={_readable(to) or 'none'}" for name, to in needed.items())
             show(made)
 
     def discard() -> None:
@@ -73,6 +80,9 @@ def ControlPanel(
                 "These settings are not valid. The page still shows the last valid run.", dense=True
             )
             solara.Button("Discard changes", on_click=discard, text=True, small=True)
+        elif is_open and _NEEDED.get(playback):
+            note = f"Your change needs {_NEEDED[playback]}, so the page has set this too."
+            rv.Html(tag="div", class_="accord-pinned", attributes={"role": "status"}, children=[note])
         typed(first or rest)
         with solara.Row(classes=["accord-seed"], gap="4px", style="align-items: center"):
             seed = Control("seed", "whole", str(address.seed), "seed of all random numbers (at least 0)")
@@ -86,9 +96,10 @@ def ControlPanel(
                 attributes={"title": "Run again with other random numbers"},
             )
         if first and rest:
-            is_used = any(
-                _is_changed(playback.scenario, control) or control.path == wrong[0] for control in rest
-            )
+            # most settings of a scene differ from their defaults, so only the latest change counts there
+            edited = {_field(new) for new in rest if before.get(new.path, new.value) != new.value}
+            used = edited if telling else playback.canonical.settings
+            is_used = any(_field(control) in used or control.path == wrong[0] for control in rest)
             with rv.Html(tag="details", class_="accord-more", attributes={"open": True} if is_used else {}):
                 solara.HTML(tag="summary", unsafe_innerHTML="More")
                 typed(rest)
@@ -96,12 +107,6 @@ def ControlPanel(
 
 def _field(control: Control) -> str:
     return control.path.partition(".")[0]
-
-
-def _is_changed(scenario: Scenario, control: Control) -> bool:
-    """Return whether the field of a control differs from its default."""
-    field = _field(control)
-    return str(getattr(scenario, field)) != str(scenario.default_of(field))
 
 
 def _readable(text: str) -> str:

@@ -8,21 +8,24 @@ bounds, the choices and the help text. It also validates the input.
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
+from itertools import islice
 from types import NoneType
 from typing import Any, Literal, get_args, get_origin
 
 from pydantic.fields import FieldInfo
 
 from ...agents.by_party import PerParty
-from ...agents.errors import UnknownNameError
+from ...agents.errors import InputError, UnknownNameError
 from ...agents.fields import BOUNDS, bounds, entries, form
 from ...agents.parameters import Parameters, name_of, owner_of, read, written
 from ...models.market.scenario import MarketScenario
 from ...models.scenario import Scenario
 
-__all__ = ["Control", "changed", "controls"]
+__all__ = ["Control", "changed", "controls", "with_needs"]
 
 _LONGEST = 200  # longest range of a slider; on longer ones, a value would be hard to reach
+_TRIES = 30  # largest number of scenarios that a change tries
+_FIX = re.compile(r"""(?<![\w.(])(\w+)(?:=| >= )(?:'([^']+)'|"([^"]+)"|(\w[\w.-]*\w|\w)(\([^()]*\))?)""")
 
 
 @dataclass(frozen=True)
@@ -101,6 +104,37 @@ def changed(scenario: Scenario, edits: Mapping[str, str]) -> Any:
         else:
             given[path] = read(text)
     return type(scenario)(**given)
+
+
+def with_needs(scenario: Scenario, edits: Mapping[str, str]) -> tuple[Any, dict[str, str]]:
+    """Return the `changed` scenario, and the fewest other settings that the edits need. The edits themselves stay."""
+    tries: list[dict[str, str]] = [{}]
+    errors = []
+    for needed in islice(tries, _TRIES):  # the list grows, so that this is a breadth-first search
+        try:
+            return changed(scenario, {**needed, **edits}), needed
+        except InputError as error:
+            errors.append(error)
+        for path, text in _fixes(scenario, str(errors[-1]), edits):
+            is_free = not any(
+                path in edits or edit in path.split(".") or path in edit.split(".") for edit in edits
+            )
+            if is_free and {**needed, path: text} not in tries:
+                tries.append({**needed, path: text})
+    raise errors[0]
+
+
+def _fixes(scenario: Scenario, message: str, edits: Mapping[str, str]) -> Iterator[tuple[str, str]]:
+    """Yield the settings that a refusal advises, as in "...; use n >= 4". Then yield values for the parts in it."""
+    fields, advice = type(scenario).model_fields, message.partition("; ")[2]
+    for name, *value in _FIX.findall(advice):
+        part = "network" if name == "n" else [*edits][-1].partition(".")[0]
+        yield name if name in fields else f"{part}.{name}", "".join(value)
+    for field in fields:
+        is_named = re.search(rf"\b{field}\b", message) or (field == "placement" and "node" in message)
+        if is_named and isinstance(getattr(scenario, field), Parameters):
+            yield from ((field, word) for word in re.findall(r"^use ([\w-]+),", advice))
+            yield field, str(scenario.default_of(field))
 
 
 def _controls(owner: Parameters, prefix: str) -> Iterator[Control]:

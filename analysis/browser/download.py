@@ -1,6 +1,7 @@
-"""Downloads: everything that the charts of a run show, up to the present step, as CSV files."""
+"""Downloads: all frames of a run and everything that its charts show, up to the present step, as CSV files."""
 
 import csv
+import json
 from collections.abc import Callable
 from io import BytesIO, TextIOWrapper
 from operator import attrgetter
@@ -12,9 +13,10 @@ import pandas as pd
 
 from ...models.declarations import Feature, features
 from ...models.files.safe_names import file_name
+from ...models.records import Detail
 from ..reports.plain_text import csv_text
+from ..subjects.held_values import held, quantity
 from ..subjects.opinions import shown_opinions
-from .held_values import held, quantity
 from .playback import Playback
 
 __all__ = ["frames_of"]
@@ -25,7 +27,7 @@ _Reader = Callable[[Any], Any]
 def frames_of(playback: Playback) -> bytes:
     """Return a ZIP archive with the records of a run up to the present step, as CSV files.
 
-    It contains all recorded frames, the opinion of each party at each step, and the deals. Models whose parties hold
+    It contains all frames and tables of the model, and each party's opinion at each step. Models whose parties hold
     prices or other values have these instead of opinions. A traitor has the value that it says, as in the charts.
     The archive also contains the address of the present step.
     """
@@ -36,12 +38,19 @@ def frames_of(playback: Playback) -> bytes:
             "run": {key: [value] for key, value in record.run.items()},
             "steps": record.steps,
             "parties": record.parties,
-            **record.frames,
-            "deals": _deals(model) if Feature.DEALS in features(model) else {},
         }
+        if not model.frame_outcomes.keys() <= model.record:  # a page records only what its charts need
+            again = Playback(playback.kind, playback.address.at(0), [*model.frame_outcomes])
+            again.go(playback.step)
+            record = again.model.recorded()
+        frames |= record.frames
+        if Feature.DEALS in features(model):
+            frames["deals"] = _deals(model, frames.get("deals", {}))
+    tables = frames.pop(Detail.TABLES, {"table": (), "columns": ()})
+    named = [*frames.items(), *zip(tables["table"], map(json.loads, tables["columns"]), strict=True)]
     whole = BytesIO()
     with ZipFile(whole, "w", ZIP_DEFLATED) as archive:
-        for name, columns in frames.items():
+        for name, columns in named:
             if columns:
                 archive.writestr(_new_file(archive, name), csv_text(pd.DataFrame(columns)))
         for name, values_of in _tables(model).items():
@@ -55,16 +64,17 @@ def _new_file(archive: ZipFile, name: str) -> str:
     return f"{file_name(name, [each.removesuffix('.csv') for each in archive.namelist()])}.csv"
 
 
-def _deals(model: Any) -> dict[str, list[Any]]:
-    """Return the columns of the deals, in the order in which they were made."""
+def _deals(model: Any, frame: Any) -> Any:
+    """Return the frame of the deals. If it has the rows of `model.deals`, it also gets their numbers and rounds."""
     deals = model.deals
-    return {
+    listed = {
         "deal": list(range(1, len(deals) + 1)),
         "parties": [model.names_of(each.parties) for each in deals],
         "outcome": [str(each.outcome) for each in deals],
         "round": [each.round for each in deals],
         "ending": [each.ending.value for each in deals],
     }
+    return frame if frame and list(frame["parties"]) != listed["parties"] else {**listed, **frame}
 
 
 def _tables(model: Any) -> dict[str, _Reader]:

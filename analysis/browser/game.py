@@ -1,13 +1,24 @@
 """Games: runs in which a visitor is a party. The address of such a run contains the visitor's moves."""
 
 import json
+from bisect import bisect_left
 from collections.abc import Callable, Sequence
+from functools import partial
+from typing import Any
 
+from ...agents.bargaining.tactics import frontier
 from ...agents.bargaining.turns import Reply, Turn, played_by, recorded
+from ...agents.bargaining.view import Act, Answer
 from ...agents.errors import InputError
 from ...agents.language.speaker import speakers
+from ...models.bargaining.procedures.alternating_offers import AlternatingOffers
+from ..reports.games import persons, points, terms
+from .address import Address
 
-__all__ = ["Script", "Waiting", "has_person", "recorded_moves"]
+__all__ = ["Script", "Waiting", "best_reply", "has_person", "next_game", "recorded_moves"]
+
+_NEXT_BETA = {0.2: 3, 3: 0.05, 0.05: 1, 1: 0.5}  # the opponents of successive games concede at other times
+_LONGEST = 100  # largest number of rounds that the search for the best reply plays
 
 
 class Waiting(Exception):  # noqa: N818  # it is no fault
@@ -49,6 +60,50 @@ def recorded_moves(replay: Callable[[], object]) -> tuple[str, ...]:
     with played_by(noted):
         replay()
     return tuple(moves)
+
+
+def next_game(address: Address, scenario: Any) -> Address:
+    """Return the address of a new game: with the next opponent, or else with other random numbers."""
+    fields = [field for field in ("rivals", "tactic") if not getattr(scenario, field).speaks]
+    if len(fields) != 1 or (scenario.capacity and not scenario.roles):  # no field has the opponent's tactic
+        return Address(address.model, address.settings, address.seed + 1)
+    beta = _NEXT_BETA.get(getattr(getattr(scenario, fields[0]), "beta", 0), 0.2)
+    return Address(address.model, {**address.settings, fields[0]: f"time-dependent(beta={beta})"})
+
+
+def best_reply(model: Any, address: Address) -> list[str]:
+    """Return a sentence about the most that a person could have won in alternating offers against one program.
+
+    The search demands everything until some turn, and then accepts or makes the best offer that the opponent takes.
+    No play is better if the opponent's offers depend only on time. An opponent that reacts may give more.
+    """
+    table = model.tables[0]
+    is_duel = len(model.tables) == 1 and sorted(table.speaks) == [False, True] and persons(table)
+    if not is_duel or type(model.scenario.procedure) is not AlternatingOffers:
+        return []
+    seat, rounds = persons(table)[0], min(table.deadline or _LONGEST, _LONGEST)
+    offers = frontier(table.bargain.profiles[seat], table.profiles[1 - seat]).tolist()
+    plays = [table]
+
+    def closes(turns: int, act: Act) -> bool:
+        again = type(model)(model.scenario, rng=address.seed, replicate=address.replicate)
+        turn = again.wait_for([table.nodes[seat]])
+        for move in [offers[0]] * turns + [act]:
+            turn = turn and (move is not Answer.ACCEPT or turn.offer is not None) and again.move(move)
+        plays.extend(again.tables[:1] if again.tables[0].agreed is not None else ())
+        return plays[-1] is again.tables[0]
+
+    for turns in range(rounds // 2 + 1):
+        closes(turns, Answer.ACCEPT)
+        bisect_left(offers, True, key=partial(closes, turns))  # later offers are better for the opponent
+    best, rival = max(plays, key=lambda play: play.gains()[seat]), table.tactics[1 - seat]
+    is_exact = rival.keeps_to_plan and not getattr(rival, "trade_off", 0) and rounds == table.deadline
+    won = points(max(best.gains()[seat], 0))
+    if best is table or best.gains()[seat] <= 0:
+        found = "No play wins" if is_exact else "accord found no play that wins"
+        return [f"{found} more than {won} against this opponent."]
+    how = f"hold out until round {best.deal.round + 1}, and close at {terms(table.space, best.agreed)}"
+    return [f"Against this opponent, you could have won {'' if is_exact else 'at least '}{won}: {how}."]
 
 
 def has_person(scenario: object) -> bool:

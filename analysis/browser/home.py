@@ -71,7 +71,7 @@ def Topic(topic: str, names: tuple[str, ...]) -> None:
                     solara.HTML(
                         tag="span",
                         unsafe_innerHTML="Agree with an employer on your salary and your holidays. You have ten "
-                        "rounds, and you can get 0 to 100 points. Afterwards, you see what the employer wanted.",
+                        "rounds, and you can get 0 to 100 points. Afterwards, you see how many you could have won.",
                     )
             for scene in map(named, FIRST):
                 if scene.side.run.model in names:

@@ -12,22 +12,30 @@ from ...agents.bargaining.turns import LONGEST_TEXT, Reply, Turn
 from ...agents.bargaining.view import Answer
 from ...agents.errors import InputError
 from ..reports.games import briefing, conclusion, decision, hindsight, persons, points, worth
+from .address import Address
 from .choice import Choice
 from .error_messages import message_of
+from .game import best_reply, next_game
 from .playback import Playback
 
 __all__ = ["MovePanel"]
 
 _LISTED = 250  # largest number of values in a menu; an issue with more values has a text field
+_STORY = (
+    "The interview went well, and the firm wants to hire you. Only your salary and your holidays are still open. "
+    "You and the employer take turns to make offers. Its points are secret, and it may give in as time runs out."
+)
 
 
 @solara.component
 def MovePanel(playback: Playback, frame: int, go_on: Callable[[], None]) -> None:
     """Show the buttons for the next move, or the result of the game. `go_on` goes to the next turn or to the end."""
     wrong, set_wrong = solara.use_state("")
+    router = solara.use_router()
     with playback.lock:
         turn, number = playback.turn, len(playback.address.moves)
-        result = [] if playback.model.running else _result(playback.model)
+        model = playback.model
+        result = solara.use_memo(lambda: [] if model.running else _result(model, playback), [model.running])
 
     def play(make: Callable[[], Reply]) -> None:
         try:
@@ -43,7 +51,8 @@ def MovePanel(playback: Playback, frame: int, go_on: Callable[[], None]) -> None
     with solara.Div(classes=["accord-view", "accord-move"]):
         solara.HTML(tag="h3", unsafe_innerHTML="Result" if result else "Your move")
         if turn is not None:
-            status = [briefing(turn)[0], decision(turn)]
+            is_candidate = str(playback.scenario.domain) == "job-points" and turn.view.seat == 0
+            status = [_STORY if is_candidate else briefing(turn)[0], decision(turn)]
         else:
             status = result or ["This is an earlier step of the game."]
         paragraphs = "".join(f"<p>{escape(each)}</p>" for each in status)
@@ -52,20 +61,23 @@ def MovePanel(playback: Playback, frame: int, go_on: Callable[[], None]) -> None
             _Form(turn, number, play).key(f"seat {turn.view.seat}")
             rules = "".join(f"<p>{escape(each)}</p>" for each in briefing(turn)[1:])
             solara.HTML(tag="details", unsafe_innerHTML=f"<summary>Rules and your points</summary>{rules}")
-        elif not result:
+        elif result:
+            again = str(next_game(playback.address, playback.scenario))
+            solara.Button("Play again", on_click=lambda: router.push(again), color="primary")
+            solara.Text(" with another opponent" if Address.read(again).seed == playback.address.seed else "")
+        else:
             solara.Button("Continue the game", on_click=go_on, color="primary")
         if wrong:
             solara.Error(wrong, dense=True)
 
 
-def _result(model: Any) -> list[str]:
+def _result(model: Any, playback: Playback) -> list[str]:
     """Return the sentences about a finished game. The charts name parties by their nodes, and not "you"."""
     nodes = sorted({table.nodes[seat] for table in model.tables for seat in persons(table)})
-    return [
-        *conclusion(model),
-        *hindsight(model),
-        f"In the charts, you are {' and '.join(map(model.label, nodes))}.",
-    ]
+    you = f"In the charts, you are {' and '.join(map(model.label, nodes))}."
+    told = conclusion(model)
+    theory = next((at for at, line in enumerate(told) if line.startswith("Theory")), len(told))
+    return [*told[:theory], *best_reply(model, playback.address), *told[theory:], *hindsight(model), you]
 
 
 @solara.component

@@ -16,10 +16,20 @@ _DRAWING = Lock()  # one figure at a time, because all threads share the setting
 
 
 def offered(result: Result) -> tuple[list[str], list[str]]:
-    """Return the names of the figures that the study of a result declares, and the names of all other figures."""
+    """Return the names of the figures that fit a result: those that its study declares, and the others."""
     study = result.manifest.get("study") or {}
     own = [figures.listed_name(name) for name in study.get("figures", ()) if name in figures]
-    return own, [name for name in figures if name not in own]
+    fitting = [name for name in figures if _fits(result, name)]
+    return [name for name in own if name in fitting], [name for name in fitting if name not in own]
+
+
+def _fits(result: Result, name: str) -> bool:
+    try:
+        with _DRAWING:
+            figures[name].page(result)  # some figures refuse runs only while they draw them
+    except Exception as error:  # a figure with a bug stays, so that the user sees its error
+        return not isinstance(error, InputError)
+    return True
 
 
 def picture(result: Result, name: str, form: Literal["png", "svg"] = "png") -> bytes:

@@ -187,21 +187,23 @@ def Behind(result: Result, chosen: Selection, fitted: Selection, go_to: Callable
 
 @solara.component
 def Figures(result: Result, chosen: Selection, fitted: Selection, go_to: Callable[[Selection], None]) -> None:
-    """Offer the figures of the study and all others. Draw the selected figure for all runs that the user keeps."""
-    own, others = offered(result)
+    """Offer the figures that fit the runs that the user keeps, first those of the study. Draw the selected figure."""
+    kept = solara.use_memo(lambda: result.only(chosen.runs(result)["run"]), [id(result), str(chosen.kept)])
+    fitting = solara.use_thread(lambda: offered(kept), dependencies=[id(kept)], intrusive_cancel=False)
+    own, others = fitting.value or ([], [])
     name = figures.listed_name(fitted.figure)
 
     def draw() -> bytes | str:
         if not name:
             return ""
         try:
-            return picture(result.only(chosen.runs(result)["run"]), name)
+            return picture(kept, name)
         except InputError as error:
             return f"{error}."
         except Exception as error:  # a bug in a figure must not break the page
             return f"{heading(name)} cannot be drawn: {type(error).__name__}: {error}"
 
-    drawn = solara.use_thread(draw, dependencies=[id(result), str(chosen.kept), name], intrusive_cancel=False)
+    drawn = solara.use_thread(draw, dependencies=[id(kept), name], intrusive_cancel=False)
 
     with solara.Div(classes=["accord-view"]):
         solara.HTML(
@@ -220,6 +222,8 @@ def Figures(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
                 [_NO_FIGURE, *others],
                 lambda each: go_to(chosen.but(figure="" if each == _NO_FIGURE else each)),
             )
+        if fitting.value is None:
+            solara.Text("Looking for the figures that fit these runs ...")
         if drawn.state in (solara.ResultState.STARTING, solara.ResultState.RUNNING) and name:
             solara.Text(f"Drawing {heading(name)} ...")
         elif isinstance(drawn.value, bytes):

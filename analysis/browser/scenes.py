@@ -81,6 +81,8 @@ class Scene:
         The step that shows the idea best. It is drawn on the first page. From this step on, a page shows what happened.
     picture
         The title of the view that comes first, also on the first page; empty for the first view of the model.
+    settings
+        The paths of the three most telling controls. The page offers them first.
     """
 
     name: str
@@ -92,6 +94,7 @@ class Scene:
     explains: str
     step: int
     picture: str
+    settings: tuple[str, ...] = ()
 
     @property
     def path(self) -> str:
@@ -130,6 +133,7 @@ def _scene(name: str, given: Mapping[str, Any]) -> Scene:
         given["explains"],
         given["step"],
         given.get("picture", ""),
+        tuple(given["settings"]),
     )
 
 

@@ -32,6 +32,7 @@ def Settings(
     habits: Habits,
     begins_open: bool,
     has_panel: bool,
+    telling: tuple[str, ...] = (),
 ) -> None:
     """Show the settings of a run. Unless they begin open, they and their descriptions appear on demand."""
     is_open, set_open = solara.use_state(begins_open if habits.is_open is None else habits.is_open)
@@ -64,4 +65,4 @@ def Settings(
             label = f"{'Hide' if is_described else 'Show'} descriptions"
             solara.Button(label, on_click=describe, text=True, small=True, color="primary")
         if has_panel:
-            ControlPanel(playback, show, other, is_open).key("panel")
+            ControlPanel(playback, show, other, is_open, telling).key("panel")

@@ -5,10 +5,15 @@ from typing import Any
 
 import solara
 
+from ...agents.bargaining.turns import Turn
 from ...models.bargaining.session import Table
+from ..diagrams.plots import Axis, Mark, Plot
+from ..drawing.style import BLUE, GREY, VERMILION
 from ..labels import party_name
 from ..reports.games import Line, lines, names_in, persons
+from .drawing import Drawing
 from .playback import Playback
+from .plots import plotted
 
 __all__ = ["Transcript", "as_html", "said"]
 
@@ -48,6 +53,19 @@ def as_html(moves: list[Line]) -> str:
     return f"<ol>{''.join(items)}</ol>" if moves else "<p>There is no offer yet.</p>"
 
 
+def _own_points(turn: Turn) -> Plot:
+    """Return what the offers so far are worth to a person. It shows nothing that the person does not know."""
+    view, worth, last = turn.view, turn.view.profile.utilities, turn.view.deadline or turn.view.round + 1
+    marks = [Mark("dashed", "No deal", GREY, [(at, view.profile.reservation) for at in (1, last)])]
+    moves = view.transcript or ()
+    offers = [(seat, at + 1, worth[offer]) for at, seat, kind, offer, _ in moves if kind == "offer"]
+    for name, colour, is_own in (("Your offers", BLUE, True), ("Offers to you", VERMILION, False)):
+        places = [place for seat, *place in offers if (seat == view.seat) == is_own]
+        marks += [Mark("line", "", colour, places), Mark("dot", name, colour, places)]
+    axes = Axis("Round", 0, last, counts=True), Axis.around("Your points", [*worth, view.profile.reservation])
+    return Plot("What the offers are worth to you", *axes, marks)
+
+
 @solara.component
 def Transcript(playback: Playback, frame: int, is_pinned: bool = False) -> None:
     """Show the moves up to the present step, if the model is a negotiation."""
@@ -66,6 +84,8 @@ def Transcript(playback: Playback, frame: int, is_pinned: bool = False) -> None:
     with solara.Div(classes=["accord-view", *(["is-pinned"] if is_pinned else [])]):
         solara.HTML(tag="h3", unsafe_innerHTML=title)
         solara.HTML(tag="p", unsafe_innerHTML=" ".join(notes))
+        if playback.is_secret and playback.turn:
+            Drawing(option=plotted([_own_points(playback.turn)]), name="Your points", height=230)
         solara.HTML(
             tag="div",
             classes=["accord-scroll", "accord-offers"],

@@ -28,6 +28,7 @@ __all__ = [
     "persons",
     "points",
     "printable",
+    "terms",
     "worth",
 ]
 
@@ -77,7 +78,7 @@ def lines(moves: Sequence[Move], space: Space, names: Sequence[str], utilities: 
     """Return moves in words. `utilities` are those of the reader for all outcomes, if the reader is a party."""
     found = []
     for number, seat, kind, outcome, text in moves:
-        what = "" if outcome is None else f" {_values(space, outcome)}"
+        what = "" if outcome is None else f" {terms(space, outcome)}"
         move = f"Round {number + 1}: {'the mediator' if seat < 0 else names[seat]} {_DID[kind]}{what}"
         own = "" if utilities is None or outcome is None else f"{points(utilities[outcome])} for you"
         found.append(Line(printable(move), own, printable(text)))
@@ -145,7 +146,7 @@ def _missed(table: Table, reader: int) -> Iterator[str]:
     space, utilities, names = table.space, table.bargain.utilities, names_in(table.transcript, reader)
     for seat, profile in enumerate(table.bargain.profiles):
         if seat != reader:
-            yield f"The best deal for {names[seat]} was {_values(space, int(profile.order[0]))}."
+            yield f"The best deal for {names[seat]} was {terms(space, int(profile.order[0]))}."
             if (parts := value_points(space, profile)) and len(parts) > 1:
                 stakes = (
                     f"{points(np.ptp(each))} for {issue.name}"
@@ -161,7 +162,7 @@ def _missed(table: Table, reader: int) -> Iterator[str]:
         more = ", ".join(
             f"{points(gain)} more for {name}" for name, gain in zip(names, gains[outcome], strict=True)
         )
-        yield f"A better deal was {_values(space, int(outcome))}: {more}."
+        yield f"A better deal was {terms(space, int(outcome))}: {more}."
 
 
 def persons(table: Table) -> list[int]:
@@ -180,7 +181,7 @@ def _concluded(table: Table) -> Iterator[str]:
     if deal is None or outcome is None:
         yield f"No deal: {'the run reached max_steps' if deal is None else _WHY[deal.ending]}. Nobody gains anything."
     else:
-        yield f"Deal in round {deal.round + 1}: {_values(table.space, outcome)}."
+        yield f"Deal in round {deal.round + 1}: {terms(table.space, outcome)}."
         yield f"Gains over no deal: {each_of(table.gains())}."
     nash = standing(table.bargain).points[0]
     if nash is None:
@@ -188,20 +189,25 @@ def _concluded(table: Table) -> Iterator[str]:
         return
     fair = int((table.bargain.utilities == nash).all(axis=1).argmax())
     yield (
-        f"Theory: the Nash bargaining solution is {_values(table.space, fair)}, with these gains: "
+        f"Theory: the Nash bargaining solution is {terms(table.space, fair)}, with these gains: "
         f"{each_of(nash - table.bargain.disagreement)}."
     )
     if outcome is not None:
         distance = gained(table)["frontier_distance"]
-        yield (
-            f"Another deal was better for one party and worse for none. "
-            f"The distance to the Pareto frontier is {points(distance)}."
-            if distance > 0
-            else "The deal is Pareto optimal: no other deal is better for one party and worse for none."
-        )
+        losers = [names[seat] for seat in table.seats if table.gains()[seat] <= table.profiles[seat].rounding]
+        if losers:
+            yield f"For {' and '.join(losers)}, this deal is no better than no deal."
+        if distance > 0:
+            yield (
+                "Another deal was better for one party and worse for none. "
+                f"The distance to the Pareto frontier is {points(distance)}."
+            )
+        elif not losers:
+            yield "The deal is Pareto optimal: no other deal is better for one party and worse for none."
 
 
-def _values(space: Space, outcome: int) -> str:
+def terms(space: Space, outcome: int) -> str:
+    """Return the value of each issue in an outcome."""
     levels = zip(space.issues, space.levels(outcome), strict=True)
     return ", ".join(f"{issue.name}={shown(issue, level)}" for issue, level in levels)
 

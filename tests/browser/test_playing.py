@@ -13,7 +13,7 @@ def test_a_visitor_plays_a_game_and_its_address_repeats_it(visitor: Visitor) -> 
     visitor.page.get_by_label("your words").fill("<b>Fair?</b>")
     visitor.press("Offer")
     assert visitor.page.inner_text(".accord-offers q") == "<b>Fair?</b>"
-    assert not visitor.charts  # they would show the rival's preferences
+    assert [*visitor.charts] == ["Your points"]  # the others would show the rival's preferences
     assert violations(visitor) == {}
     visitor.press("Accept")
     visitor.wait("() => location.search.includes('move=accept')")
@@ -22,3 +22,6 @@ def test_a_visitor_plays_a_game_and_its_address_repeats_it(visitor: Visitor) -> 
     assert "you offered share=0.8" in visitor.text
     assert "Deal in round 2" in visitor.text
     assert "Offer space" in visitor.charts
+    visitor.button("Play again").click()
+    visitor.wait("() => location.search.includes('rivals=') && !location.search.includes('move=')")
+    visitor.wait_for(lambda: "There is no offer yet" in visitor.text)

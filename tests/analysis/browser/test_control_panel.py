@@ -127,3 +127,15 @@ def test_settings_that_differ_from_the_other_run_are_highlighted(rendered: Calla
     marked = [each for each in every if "accord-changed" in (getattr(each, "class_", None) or "")]
     assert [each.label for each in marked] == ["traitors"]
     assert marked[0].hint.endswith("Other run: 2")
+
+
+def test_a_scene_offers_its_settings_first_and_names_a_needed_setting(rendered: Callable[..., Any]) -> None:
+    shown: list[Playback] = []
+    telling = ("reputation", "periods", "traitors")
+    playback = Playback(models["market"], Address("market", {"traitors": "2", "conduct": "breach"}))
+    every = rendered(ControlPanel(playback, shown.append, telling=telling))()
+    fields = [widget for widget in every if "data-control" in (getattr(widget, "attributes", None) or {})]
+    assert [field.label for field in fields[:4]] == [*telling, "seed"]
+    fields[0].v_model = "accusers"
+    texts = [getattr(widget, "children", ()) for widget in rendered(ControlPanel(shown[0], shown.append))()]
+    assert ["Your change needs network=complete(n=22), so the page has set this too."] in texts

@@ -3,7 +3,8 @@ from typing import Annotated, Literal
 import pytest
 from accord.agents.errors import InputError
 from accord.analysis.browser.address import Address
-from accord.analysis.browser.controls import changed, controls
+from accord.analysis.browser.controls import changed, controls, with_needs
+from accord.analysis.browser.scenes import named
 from accord.models.catalogue import models
 from accord.models.networks.topologies import Topology, topologies
 from accord.models.scenario import Scenario
@@ -151,3 +152,46 @@ def test_only_markets_offer_the_options_of_theft() -> None:
 def test_a_quota_can_be_removed() -> None:
     market = models["market"].Scenario(network="complete(n=22)", reputation="accusers")
     assert changed(market, {"reputation.quota": "none"}).reputation.quota is None
+
+
+def needed(scene: str, path: str, text: str) -> dict[str, str]:
+    run = named(scene).side.run
+    return with_needs(run.scenario(models[run.model]), {path: text})[1]
+
+
+@pytest.mark.parametrize(
+    ("scene", "path", "text", "others"),
+    [
+        ("broken-deals", "traitors", "3", {}),
+        ("broken-deals", "reputation", "accusers", {"network": "complete(n=22)"}),
+        (
+            "liar-loses",
+            "reputation",
+            "accusers",
+            {"network": "complete(n=22)", "institution": "call-auction"},
+        ),
+        ("thief-banned", "valuation", "cliff", {"network": "complete(n=48)"}),
+        (
+            "random-traders",
+            "trader",
+            "equilibrium",
+            {"institution": "first-price", "valuation": "private-values"},
+        ),
+        ("patience-pays", "tactic", "equilibrium", {"information": "complete"}),
+        ("patience-pays", "capacity", "1", {"rivals": "time-dependent"}),
+        ("patience-pays", "tactic.form", "exponential", {"tactic.k": "0.01"}),
+        ("two-bluffers", "procedure", "deferred-acceptance", {"roles": "{0: second, '*': first}"}),
+        ("crashed-coordinator", "protocol", "ben-or-byzantine", {"network.n": "6"}),
+        ("one-stubborn-family", "network", "ring", {"placement": "random"}),
+    ],
+)
+def test_a_change_brings_the_settings_that_it_needs(
+    scene: str, path: str, text: str, others: dict[str, str]
+) -> None:
+    assert needed(scene, path, text) == others
+
+
+@pytest.mark.parametrize(("path", "text"), [("traitors", "99"), ("network.n", "0"), ("conduct", "stuborn")])
+def test_an_invalid_value_stays_refused(path: str, text: str) -> None:
+    with pytest.raises(InputError, match=text):
+        needed("three-generals", path, text)

@@ -1,19 +1,21 @@
 import json
 from io import BytesIO
+from typing import Any
 from zipfile import ZipFile
 
+import mesa
 import numpy as np
 import pandas as pd
 import pytest
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.download import frames_of
-from accord.analysis.browser.held_values import quantity
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.scenes import named
 from accord.analysis.browser.views import views
 from accord.analysis.browser.views.opinions import opinions
-from accord.analysis.browser.views.plane import plane
+from accord.analysis.subjects.held_values import quantity
 from accord.models.catalogue import models
+from accord.models.mesa_model import adapted
 
 
 def unpacked(playback: Playback) -> tuple[dict[str, pd.DataFrame], str]:
@@ -74,7 +76,9 @@ def test_charts_and_tables_have_what_a_traitor_says(name: str) -> None:
     table = unpacked(playback)[0][quantity(model)[0].replace(" ", "-")]
     assert table[model.label(traitor)].iloc[-1] == pytest.approx(1.25)
     if name == "vectors":
-        (dots,) = [each["data"] for each in plane(playback)["series"] if each.get("name") == "Traitor"]
+        (dots,) = [
+            each["data"] for each in views["plane"](playback)["series"] if each.get("name") == "Traitor"
+        ]
         assert dots[0]["value"] == [1.25, 1.25]
     else:
         lines = np.array(opinions(playback)["dataset"]["source"], dtype=float)
@@ -100,3 +104,29 @@ def test_the_network_of_vectors_shows_what_a_traitor_says(conduct: str) -> None:
     playback = Playback(models["vectors"], Address("vectors", {"traitors": "1", "conduct": conduct}, step=2))
     for name in ("network", "plane"):
         assert ("7.25" in json.dumps(views[name](playback), allow_nan=False)) == (conduct != "silent")
+
+
+@pytest.mark.parametrize("scene", ["thief-banned", "two-jobs", "honest-coins", "thieves", "hunted-leader"])
+def test_the_download_has_every_frame_of_the_model(scene: str) -> None:
+    address = named(scene).side.address
+    kind = models[address.model]
+    frames, _ = unpacked(Playback(kind, address.at(14)))
+    model = kind(address.scenario(kind), rng=address.seed, record=kind.frame_outcomes)
+    while model.running and model.clock < 14:
+        model.step()
+    for name, columns in model.recorded().frames.items():
+        assert set(frames[name]) >= set(columns)
+        assert len(frames[name]) == len(pd.DataFrame(columns))
+
+
+def test_the_download_has_the_tables_of_a_mesa_model() -> None:
+    class Diary(mesa.Model):
+        def __init__(self, rng: Any = None) -> None:
+            super().__init__(rng=rng)
+            self.datacollector = mesa.DataCollector(tables={"steps": ["word"]})
+
+        def step(self) -> None:
+            self.datacollector.add_table_row("steps", {"word": "hello"})
+
+    frames, _ = unpacked(Playback(adapted(Diary), Address("diary", step=2)))
+    assert [list(frame["word"]) for frame in frames.values() if "word" in frame] == [["hello", "hello"]]

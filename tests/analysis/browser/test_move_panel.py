@@ -2,7 +2,10 @@
 
 from typing import Any
 
+from accord.agents.bargaining.turns import Reply
+from accord.agents.bargaining.view import Answer
 from accord.analysis.browser.address import Address
+from accord.analysis.browser.home import GAME
 from accord.analysis.browser.move_panel import MovePanel
 from accord.analysis.browser.playback import Playback
 from accord.models import Negotiation
@@ -21,3 +24,20 @@ def test_a_typed_value_is_checked(rendered: Any) -> None:
     share.v_model = "0.9"
     offer.click()
     assert playback.address.moves == ("900",)
+
+
+def texts(widgets: Any) -> str:
+    return " ".join(str(getattr(widget, "unsafe_innerHTML", "")) for widget in widgets())
+
+
+def test_the_game_has_a_story_and_ends_with_the_best_reply(rendered: Any) -> None:
+    game = Playback(Negotiation, GAME)
+    assert "the firm wants to hire you" in texts(rendered(MovePanel(game, 0, lambda: None)))
+    game.play(Reply(game.turn.outcome(["55000", "30"])))
+    game.play(Reply(Answer.ACCEPT))
+    widgets = rendered(MovePanel(game, 0, lambda: None))
+    assert "0 points for you" in texts(widgets)
+    assert "For you, this deal is no better than no deal." in texts(widgets)
+    assert "Pareto optimal" not in texts(widgets)
+    assert "Against this opponent, you could have won 72 points" in texts(widgets)
+    assert any(getattr(widget, "children", None) == ["Play again"] for widget in widgets())

@@ -3,7 +3,6 @@ import pytest
 from accord import sweep
 from accord.agents.errors import InputError
 from accord.analysis.browser.picture import offered, picture
-from accord.analysis.figures import figures
 from accord.experiments import Result
 
 
@@ -30,9 +29,9 @@ def test_a_figure_that_does_not_fit_says_why(result: Result) -> None:
         picture(result, "../../etc")
 
 
-def test_the_study_s_own_figures_come_first(result: Result) -> None:
-    assert offered(result) == ([], list(figures))
-    result.manifest["study"] = {"figures": ["disagreement", "no-longer-there", "efficiency"]}
+def test_only_figures_that_fit_are_offered_and_those_of_the_study_come_first(result: Result) -> None:
+    assert offered(result) == ([], ["disagreement", "opinion-network", "tolerance-map", "trajectories"])
+    result.manifest["study"] = {"figures": ["trajectories", "no-longer-there", "efficiency", "disagreement"]}
     own, others = offered(result)
-    assert own == ["disagreement", "negotiation-welfare"]
+    assert own == ["trajectories", "disagreement"]
     assert "disagreement" not in others

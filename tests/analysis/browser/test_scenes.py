@@ -1,6 +1,8 @@
 """Each scene shows what its text says: the numbers in the text come from its run, and a condition states its idea."""
 
 import re
+from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import replace
 from functools import cache
 from typing import Any
@@ -9,10 +11,12 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord.agents.errors import InputError
+from accord.analysis.browser.controls import Control, controls, with_needs
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.scenes import Scene, Side, named, scenes, scenes_of, side_of, views_in
 from accord.models.catalogue import models
 from accord.models.records import Detail
+from accord.models.scenario import Scenario
 
 
 class Run:
@@ -25,6 +29,7 @@ class Run:
         self.model.run()
         self.out = self.model.outcome()
         self.n = self.model.clock  # number of steps
+        self.s = self.model.scenario
 
     def __getitem__(self, key):
         return self.out[key]
@@ -32,6 +37,24 @@ class Run:
     @property
     def bans(self):  # period of each ban in a market
         return [each.period for each in self.model.community.accusations if each.bans]
+
+    @property
+    def honest(self):  # number of honest parties
+        return self.s.count_parties() - self.s.traitors
+
+    @property
+    def groups(self):  # number of different last opinions of honest parties
+        return len(set(np.delete(self.model.opinions, self.model.traitors).round(2)))
+
+    @property
+    def events(self):  # the last step, the steps that decided a property, and those of new leaders
+        led = getattr(getattr(self.model, "simulation", None), "led", ())
+        decided = [judgement.step for judgement in self.model.verdict.judgements if judgement.step]
+        return [self.n, *decided, *(step for step, *_ in led)]
+
+    def terms(self, issue):  # value of an issue in each deal of a negotiation
+        signed = [table for table in self.model.tables if table.agreed is not None]
+        return [[*table.space.outcome(table.agreed).values()][issue] for table in signed]
 
     def v(self, name):  # verdict of a property: held, violated or inconclusive
         return str(getattr(self.model.verdict, name))
@@ -231,6 +254,10 @@ CHECKS = {
         lambda r: r["ended"] == "breached" and r["utility"] == 0,
         lambda c, r: (c["utility"], c["rival_utility"]) == (600, 800),
     ),
+    "two-jobs": (
+        lambda r: len(r.terms(0)) == 2 and r.model.gains()[:2].min() > r.model.gains()[2:].max(),
+        lambda c, r: len(c.terms(0)) == 2 and min(c.terms(0)) > max(r.terms(0)),
+    ),
     "last-proposer-takes-all": (
         lambda r: r.n == 20 and r["proposer_share"] > 0.99,
         lambda c, r: c.n == 1 and c["proposer_share"] < 0.8,
@@ -410,31 +437,292 @@ def ran(name: str, *, changed: bool = False) -> Run:
     return Run(scene.counterpart if changed else scene.side)
 
 
-def known(run: Run) -> list[float]:
-    """Return the numbers of a run that a text can name: of the run, its last step, its parties and its settings."""
-    model = run.model
-    found: list[Any] = [run.n, *run.out.values(), len(model.agents)]
-    found += [each.step for each in model.verdict.judgements]
-    found += pd.DataFrame(model.step_columns()).iloc[-1].tolist()
-    found += pd.DataFrame(model.party_columns()).select_dtypes("number").to_numpy().ravel().tolist()
-    found += map(float, re.findall(r"\d+(?:\.\d+)?", str(model.scenario)))
-    found += [
-        number for leader in getattr(getattr(model, "simulation", None), "led", ()) for number in leader
+# the quantities that the texts of a scene name, besides its settings, its number of parties and its steps
+QUANTITIES = {
+    "one-stubborn-family": lambda r, c: [
+        r["value"],
+        r["initial_mean"],
+        c["final_high"],
+        r.honest,
+        r.s.initial.low,
+        r.s.initial.high,
+    ],
+    "trimming-needs-friends": lambda r, c: [
+        r["value"],
+        c["final_low"],
+        c["final_high"],
+        2 * r.s.traitors,
+        r.s.network.d - 2 * r.s.traitors,
+    ],
+    "bridge-person": lambda r, c: [r["final_low"], r["final_high"], c["value"], r.groups],
+    "two-camps": lambda r, c: [
+        r["final_low"],
+        r["final_high"],
+        c["value"],
+        r.groups,
+        r["initial_low"],
+        r["initial_high"],
+    ],
+    "minority-wins": lambda r, c: [
+        r["initial_mean"],
+        15 * r["initial_mean"],
+        15 * (1 - r["initial_mean"]),
+        r["value"],
+        c["value"],
+    ],
+    "small-push": lambda r, c: [r["range"], c["range"]],
+    "agree-and-drift": lambda r, c: [r["mean_error"], r["drift"], c["mean_error"]],
+    "growing-push": lambda r, c: [r["range"]],
+    "stubborn-meeting-point": lambda r, c: [r["shift"], c["shift"], c.n],
+    "safe-but-split": lambda r, c: [r["final_range"], c.n],
+    "median-fails-in-florence": lambda r, c: [r["final_range"]],
+    "traitor-owns-optimum": lambda r, c: [r["distance"]],
+    "almost-optimal": lambda r, c: [r["distance"]],
+    "trimmed-learning": lambda r, c: [r["excess_loss"], c["excess_loss"]],
+    "robots-scatter": lambda r, c: [r["groups"], r["alone"]],
+    "one-robot-leads": lambda r, c: [r["order"]],
+    "noise-breaks-flock": lambda r, c: [r["order"], c["order"], r.n / 2, 1],
+    "polite-robots": lambda r, c: [r["nearest"]],
+    "three-generals": lambda r, c: [r.honest, *r.parties("opinion").iloc[:2], c["value"]],
+    "seven-generals": lambda r, c: [r.honest, c.honest, c["value"], r.n / 2, (c["nodes"] - 1) / c.s.traitors],
+    "crashed-coordinator": lambda r, c: [r["undecided"], c["value"]],
+    "coins-decide": lambda r, c: [r["value"], r["rounds"], r["nodes"] - r.s.f],
+    "two-treaties": lambda r, c: [r["deals"], r["needed"], c["needed"], r.honest / 2],
+    "one-silent-country": lambda r, c: [r["approvals"], r["votes"], r["needed"]],
+    "bought-votes": lambda r, c: [r["approvals"], r["needed"], c["votes"]],
+    "three-of-ten": lambda r, c: [
+        r["members"],
+        *r.parties("payoff"),
+        *r.parties("payoff_full"),
+        c["members"],
+    ],
+    "indifferent-third": lambda r, c: [
+        r["members"],
+        r["abatement"],
+        c["members"],
+        c["abatement"],
+        r["countries"],
+    ],
+    "unequal-countries": lambda r, c: [r["members"], c["members"], r["countries"] - r["members"]],
+    "lost-disk": lambda r, c: [r["nodes"] - 1, *r.model.traitors],
+    "hunted-leader": lambda r, c: [r["answered"], c["answered"], r["reigns"] - 1],
+    "split-vote": lambda r, c: [r.model.simulation.led[0][1], c.model.simulation.led[0][1]],
+    "liar-among-servers": lambda r, c: [c["answered"]],
+    "read-one-liar": lambda r, c: [r["wrong_reads"], r["answered_reads"], c["f"] + 1],
+    "majority-alive": lambda r, c: [r["answered"], c["answered"], r["nodes"] // 2 + 1],
+    "old-news": lambda r, c: [r["wrong_reads"], r["answered_reads"]],
+    "three-liars-no-harm": lambda r, c: [r["lies"], c["accepted_false"], c["lies"]],
+    "silence-costs-more": lambda r, c: [r.n, c.n],
+    "thousand-blocks": lambda r, c: [
+        r["hashes_max"],
+        c["hashes_max"],
+        r["hashes_max"] - c["hashes_max"],
+        r.s.keys / c.s.keys,
+    ],
+    "patience-pays": lambda r, c: [r["utility"], c["utility"]],
+    "stubborn-pair": lambda r, c: [*r.model.gains(), *c.model.gains()],
+    "two-bluffers": lambda r, c: [
+        r["traitor_gain"],
+        c["traitor_gain"],
+        c["honest_gain"],
+        0.5 if r.s.conduct.share > 0.5 else -1,
+    ],
+    "broken-promise": lambda r, c: [*r.model.gains(), *c.model.gains()],
+    "two-jobs": lambda r, c: [
+        *r.terms(0),
+        *c.terms(0),
+        *r.model.gains()[r.model.gains() > 0],
+        r["nodes"] - len(r.terms(0)),
+        (r.model.gains() == 0).sum(),
+        (c.model.gains() == 0).sum(),
+    ],
+    "last-proposer-takes-all": lambda r, c: [
+        r["round"],
+        r["proposer_share"],
+        r["welfare"],
+        c["proposer_share"],
+        r.s.demand - 1,
+        1 - r.s.discount,
+    ],
+    "majority-or-all": lambda r, c: [
+        r["votes"],
+        r["proposer_share"],
+        r["partner_share"],
+        r["votes"] - 1,
+        c["partner_share"],
+    ],
+    "stingy-proposers": lambda r, c: [r["round"], 1 - r.s.generosity],
+    "random-traders": lambda r, c: [r["efficiency"], c["efficiency"]],
+    "broken-deals": lambda r, c: [
+        r["efficiency"],
+        c["efficiency"],
+        1 - r["efficiency"] / c["efficiency"],
+        r.honest,
+    ],
+    "liar-loses": lambda r, c: [c["traitor_gain"]],
+    "thief-banned": lambda r, c: [
+        r["cheated"],
+        *r.bans,
+        r["honest_gain"],
+        c["cheated"],
+        c["honest_gain"],
+        r.s.reputation.q,
+    ],
+    "slanderers-ban": lambda r, c: [r.bans[0], r.bans[-1], r["banned_honest"], c["banned_honest"]],
+    "honest-coins": lambda r, c: [r["top_share"], r["mean_wealth"], r["nodes"] / 10],
+    "misers": lambda r, c: [r["traitor_wealth"], r["mean_wealth"], r["top_share"], c["top_share"]],
+    "price-without-market": lambda r, c: [
+        r["price"],
+        r["walras_price"],
+        np.exp(c["spread"]),
+        r.model.holdings.shape[1],
+    ],
+    "middle-takes-all": lambda r, c: [
+        *r.model.gains().round(2),
+        c.model.gains()[1],
+        c.model.gains()[2],
+        len(r.model.gains()) - 1,
+    ],
+    "triangle-no-peace": lambda r, c: [*c.model.gains(), (r.model.gains() > 0.01).sum()],
+    "ends-conspire": lambda r, c: [r.model.gains()[0], r.model.gains()[1], c.model.gains()[1]],
+    "medici-power": lambda r, c: [
+        r.parties("gain")["Medici"],
+        r.parties("gain")["Acciaiuoli"],
+        *c.model.gains(),
+    ],
+    "price-liar": lambda r, c: [
+        r["mismatch"],
+        r["demand"],
+        r["traitor_gain"],
+        r["traitor_due"],
+        c["traitor_gain"],
+        r["traitor_gain"] / r["traitor_due"],
+    ],
+    "cost-liar": lambda r, c: [
+        r["traitor_gain"],
+        r["traitor_due"],
+        c["traitor_gain"],
+        c["traitor_due"],
+        r.s.conduct.factor - 1,
+    ],
+    "lights-out": lambda r, c: [-r["mismatch"], r["demand"], -r["mismatch"] / r["demand"]],
+    "station-fails": lambda r, c: [r["price"], *r.parties("power").iloc[:2], c["price"]],
+    "three-liars-price": lambda r, c: [
+        r["price"],
+        r["equilibrium_price"],
+        r["price"] / r["equilibrium_price"],
+        r["efficiency"],
+        c["efficiency"],
+        c["price"],
+    ],
+    "no-quorum": lambda r, c: [
+        r["missed_blocks"],
+        c["trades"],
+        r["faulty"],
+        c["faulty"],
+        r.s.servers - (r.s.servers - 1) // 3,
+    ],
+    "thieves": lambda r, c: [r["stolen"], r["faulty"]],
+    "selfish-miner": lambda r, c: [r["revenue"], r["stale"], c["revenue"], c.s.share / r.s.share],
+    "lucky-double-spender": lambda r, c: [r.s.confirmations],
+    "too-fast-chain": lambda r, c: [r["stale"], c["stale"], c.s.interval / r.s.interval],
+    "twenty-liars-block": lambda r, c: [r["majority"], r.honest],
+    "bigger-not-slower": lambda r, c: [c.n, r.s.voters / c.s.voters],
+    "random-majority": lambda r, c: [r["majority"], r.s.split],
+    "shard-falls": lambda r, c: [
+        r["any_unsafe"],
+        r.s.traitors / r.s.nodes,
+        r["shard_size"],
+        c["shard_size"],
+        (r["shard_size"] - 1) // 3 + 1,
+    ],
+    "more-shards-faster": lambda r, c: [r["throughput"], c["throughput"]],
+    "few-more-liars": lambda r, c: [
+        r["any_unsafe"],
+        r.s.traitors / c.s.traitors,
+        (r["shard_size"] - 1) // 3 + 1,
+    ],
+    "one-liar-raft": lambda r, c: [r["throughput"], c["throughput"], len(controls(r.s)[0].choices)],
+    "slow-bitcoin": lambda r, c: [r["latency"], c["latency"], r["latency"] / c["latency"], r.s.liars],
+    "votes-explode": lambda r, c: [
+        r["messages"],
+        c["messages"],
+        r["nodes"] / c["nodes"],
+        r["messages"] / c["messages"],
+        r.s.block,
+    ],
+    "two-threads-one-room": lambda r, c: [r["lost"], r["turns"], r["lost"] / r["turns"]],
+    "unfair-lock": lambda r, c: [r["longest_wait"], r["mean_wait"], c["longest_wait"]],
+    "quiet-queue": lambda r, c: [r["transfers"] / r["turns"], c["transfers"] / c["turns"]],
+    "deadlock-chance": lambda r, c: [r["recovery_time"], r["finished"]],
+    "too-polite": lambda r, c: [r["recovery_time"], r["restarts"], c["restarts"]],
+    "last-messenger": lambda r, c: [c["attackers"]],
+    "more-messengers": lambda r, c: [
+        r["depth"],
+        c["attackers"],
+        named("last-messenger").side.run.scenario(type(r.model)).rounds,
+    ],
+    "caution-paralyses": lambda r, c: [c["messages"]],
+}
+COUNTS = (
+    "zero one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen"
+)
+TENS = "twenty thirty forty fifty sixty seventy eighty ninety hundred"
+WORDS = {
+    **{
+        word: float(count)
+        for count, word in enumerate([*COUNTS.split(), "seventeen", "eighteen", "nineteen"])
+    },
+    **{word: 10.0 * count for count, word in enumerate(TENS.split(), 2)},
+    **{"dozen": 12.0, "thousand": 1e3, "million": 1e6, "twice": 2.0, "double": 2.0, "triple": 3.0},
+}
+PARTS = {"half": 2, "third": 3, "quarter": 4, "fifth": 5, "tenth": 10}
+NUMBER = re.compile(
+    r"(?P<before>\b(?:step|almost|about) (?:an? )?)?"
+    r"(?:(?P<digits>\d{1,3}(?:,\d{3})+|\d+(?:\.\d+)?)(?P<percent> %| cents)?"
+    rf"|\bone (?:\w+ )?in (?P<among>{'|'.join(WORDS)})\b"
+    rf"|\b(?:(?P<count>{'|'.join(WORDS)}) )?(?P<part>half(?!-)|quarter|(?:third|fifth|tenth)(?=s| of| that))s?\b"
+    rf"|\b(?!one\b)(?P<word>{'|'.join(WORDS)})\b)"  # "one" is mostly a pronoun or an article
+)
+
+
+def says(found: re.Match[str], value: float) -> bool:
+    """Return whether a number in a text is a value, rounded as in the text."""
+    if found["digits"]:
+        scale = 100 if found["percent"] else 1
+        written = float(found["digits"].replace(",", "")) / scale
+        margin = 0.5001 * 10 ** -len(found["digits"].partition(".")[2]) / scale
+    elif found["word"]:
+        written, margin = WORDS[found["word"]], 0.001
+    else:
+        share = 1 / WORDS[found["among"]] if found["among"] else 1 / PARTS[found["part"]]
+        written, margin = share * WORDS[found["count"] or "one"], 0.005
+    before = found["before"] or ""
+    if before.startswith("almost"):
+        return 0.88 * written <= value < written
+    return abs(value - written) <= (0.05 * written if before.startswith("about") else margin)
+
+
+def given(side: Side, run: Run) -> list[float]:
+    """Return the numbers in the settings of a run, and its number of parties."""
+    written = re.findall(r"\d+(?:\.\d+)?", " ".join(side.run.settings.values()))
+    return [*map(float, written), side.run.seed, run.s.count_parties()]
+
+
+def faults(scene: Scene, run: Run, other: Run) -> list[str]:
+    """Return the numbers in the texts of a scene that nothing checks, and the quantities that no text names."""
+    quantities = QUANTITIES.get(scene.name, lambda r, c: [])(run, other)
+    settings = given(scene.side, run) + given(scene.counterpart, other)
+    texts = [(text, run) for text in (scene.title, scene.side.happens, scene.explains)]
+    texts += [(scene.question, None), (scene.change, None), (scene.counterpart.happens, other)]
+    numbers = [(found, told) for text, told in texts for found in NUMBER.finditer(text.lower())]
+    unchecked = [
+        found[0]
+        for found, told in numbers
+        for known in [told.events if told and found["before"] == "step " else quantities + settings]
+        if not any(says(found, value) for value in known)
     ]
-    if "transfers" in run.out:
-        found.append(run["transfers"] / run["turns"])
-    return [float(each) for each in found if isinstance(each, int | float | np.number) and each == each]
-
-
-def unexplained(text: str, numbers: list[float]) -> list[str]:
-    """Return the numbers in a text that are none of the given numbers: rounded as in the text, or in percent."""
-    missing = []
-    for written in re.findall(r"\d{1,3}(?:,\d{3})+|\d+(?:\.\d+)?", text):
-        value = float(written.replace(",", ""))
-        digits = len(written.partition(".")[2])
-        if not any(round(factor * each, digits) == value for each in numbers for factor in (1, 100, -1)):
-            missing.append(written)
-    return missing
+    return unchecked + [f"not {value}" for value in quantities if not any(says(n, value) for n, _ in numbers)]
 
 
 @pytest.mark.slow
@@ -442,7 +730,6 @@ def unexplained(text: str, numbers: list[float]) -> list[str]:
 def test_a_scene_shows_what_it_says(name: str) -> None:
     scene, run = named(name), ran(name)
     assert CHECKS[name][0](run)
-    assert not unexplained(scene.side.happens, known(run))
     assert scene.step <= run.n
 
 
@@ -451,16 +738,77 @@ def test_a_scene_shows_what_it_says(name: str) -> None:
 def test_one_change_turns_the_result_around(name: str) -> None:
     scene, run, other = named(name), ran(name), ran(name, changed=True)
     assert CHECKS[name][1](other, run)
-    assert not unexplained(scene.counterpart.happens, known(other) + known(run))
+    assert faults(scene, run, other) == []
 
 
-def test_a_wrong_number_in_a_text_is_found() -> None:
-    assert unexplained("At step 12, 35% of 1,000 hold 0.50.", [12, 0.348, 1000, 0.499]) == []
-    assert unexplained("At step 13, 36% hold 0.51.", [12, 0.348, 0.499]) == ["13", "36", "0.51"]
+@pytest.mark.parametrize(
+    ("title", "wrong"),
+    [
+        ("Eight cheaters destroy almost three quarters, or 70 % of 22", []),
+        ("Eight cheaters destroy three quarters, or 70 %", ["three quarters"]),
+        ("Nine cheaters destroy half, or 70 % at step 19", ["nine", "half", "step 19"]),
+        ("One deal in five fails, and 71 % are lost", ["one deal in five", "71 %", "not 0.69"]),
+    ],
+)
+def test_a_wrong_number_in_a_text_is_found(title: str, wrong: list[str]) -> None:
+    scene = replace(named("broken-deals"), title=title)
+    found = faults(scene, ran(scene.name), ran(scene.name, changed=True))
+    assert [re.sub(r"(?<=\.\d\d)\d+", "", fault) for fault in found] == wrong
 
 
-def test_every_model_has_three_to_five_scenes() -> None:
-    assert {name: len(scenes_of(name)) for name in models if not 3 <= len(scenes_of(name)) <= 5} == {}
+def other_values(control: Control, counterpart: Scenario) -> Iterator[str]:
+    """Yield values for a control: that of the counterpart, and then some that a user would try."""
+    yield from (other.value for other in controls(counterpart) if other.path == control.path)
+    yield from (str(getattr(counterpart, control.path, control.value)), *control.choices, "True", "False")
+    with suppress(ValueError):
+        now = float(control.value.replace("None", "0"))
+        yield from (f"{value:g}" for value in (now // 2, now + 1, now / 2, now + 0.1, now + 3, now * 4))
+
+
+def differs(run: Run, scenario: Scenario, seed: int) -> bool:
+    """Return whether a scenario has another run. It stops soon after the first difference."""
+    model = type(run.model)(scenario, rng=seed, record=run.model.record)
+    steps = pd.DataFrame(run.model.step_columns())
+    while model.running:
+        model.step()
+        if model.clock in (1, 4, 16, 64):
+            mine = pd.DataFrame(model.step_columns()).iloc[: model.clock]
+            if not mine.equals(steps.iloc[: len(mine)]):
+                return True
+    results = (pd.DataFrame(ended.party_columns()) for ended in (model, run.model))
+    return (
+        model.clock != run.n
+        or not next(results).equals(next(results))
+        or not steps.equals(pd.DataFrame(model.step_columns()))
+    )
+
+
+@pytest.mark.slow
+@pytest.mark.filterwarnings(
+    "ignore::accord.agents.errors.SettingWarning", "ignore::accord.agents.errors.NoEffectWarning"
+)
+@pytest.mark.parametrize("name", scenes())
+def test_the_three_telling_settings_are_controls_that_change_the_run(name: str) -> None:
+    scene, run = named(name), ran(name)
+    offered = {control.path: control for control in controls(run.s)}
+
+    def changes(path: str, value: str) -> bool:
+        with suppress(InputError):
+            scenario, _ = with_needs(run.s, {path: value})
+            return value != offered[path].value and differs(run, scenario, scene.side.run.seed)
+        return False
+
+    counterpart = ran(name, changed=True).s
+    idle = [
+        path
+        for path in scene.settings
+        if not any(changes(path, value) for value in other_values(offered[path], counterpart))
+    ]
+    assert (len(set(scene.settings)), idle) == (3, [])
+
+
+def test_every_model_has_three_to_six_scenes() -> None:
+    assert {name: len(scenes_of(name)) for name in models if not 3 <= len(scenes_of(name)) <= 6} == {}
 
 
 def test_a_run_knows_its_scene_at_every_step() -> None:
