@@ -1,6 +1,8 @@
 """Node-link diagrams in the browser: names, roles, positions and marks of the parties, and the links between them."""
 
+import pickle
 from collections.abc import Iterable, Sequence
+from functools import lru_cache
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -21,13 +23,13 @@ __all__ = [
     "is_drawable",
     "links",
     "mark",
+    "named",
     "parties",
     "places",
     "plane",
     "segments",
     "size",
     "symbols",
-    "with_labels",
 ]
 
 MOST = 2_000
@@ -157,27 +159,32 @@ def mark(number: int, *, is_traitor: bool) -> dict[str, Any]:
     return {"color": GREY, "opacity": 1, "borderColor": edge[0], "borderWidth": edge[1]}
 
 
-def with_labels(chart: dict[str, Any], labels: Sequence[Label], links: Any) -> dict[str, Any]:
+def named(chart: dict[str, Any], labels: Sequence[Label], links: Any) -> dict[str, Any]:
     """Return a chart with labels on its first panel. Only the page knows its width, so it chooses among layouts."""
     x, y = (np.ravel(chart[name])[0] for name in ("xAxis", "yAxis"))
     limits, media = [(x[end], y[end]) for end in ("min", "max")], list[Any]()
     lines = [label.text.split("\n") for label in labels]
     extents = [(5 + max(sum(map(_width, line)) for line in text), 13 * len(text)) for text in lines]
-    narrow, wide = (layout["option"] for layout in chart.get("media", [{"option": {}}] * 2))
-    for widths, layout in zip(_WIDTHS, (wide, wide, narrow), strict=True):
-        grid = np.ravel(layout.get("grid", chart["grid"]))[0]
+    narrow, wide = (entry["option"] for entry in chart.get("media", [{"option": {}}] * 2))
+    for widths, option in zip(_WIDTHS, (wide, wide, narrow), strict=True):
+        grid = np.ravel(option.get("grid", chart["grid"]))[0]
         height = _room(HEIGHT, grid["top"], grid["bottom"])
         sizes = [(_room(width, grid["left"], grid["right"]), height) for width in widths]
         data = [
             {"value": labels[index].at, "name": labels[index].text, "label": {"offset": [right, -up]}}
-            for index, (right, up) in label_places(labels, extents, links, limits, sizes).items()
+            for index, (right, up) in _places(pickle.dumps((labels, extents, links, limits, sizes))).items()
         ]
         query = {"query": {"maxWidth": widths[1]}} if media else {}
-        media.append({**query, "option": {**layout, "series": [{"id": "labels", "data": data}]}})
+        media.append({**query, "option": {**option, "series": [{"id": "labels", "data": data}]}})
     font = {"show": True, "formatter": "{b}", "fontSize": 11, "lineHeight": 13, "textBorderWidth": 6}
     series = {"id": "labels", "type": "scatter", "data": [], "z": 6, "symbolSize": 0.01, "silent": True}
     series |= {"itemStyle": {"opacity": 1}, "label": font}
     return {**chart, "series": [*chart["series"], series], "media": media}
+
+
+@lru_cache(maxsize=96)  # most steps leave the nodes and their labels as they are
+def _places(arguments: bytes) -> dict[int, Any]:
+    return label_places(*pickle.loads(arguments))
 
 
 def _room(whole: int, *margins: Any) -> float:

@@ -1,6 +1,7 @@
 """Plots in the browser. Two panels stand side by side, or one above the other on a narrow screen."""
 
 from collections.abc import Sequence
+from math import floor, log10
 from textwrap import fill
 from typing import Any
 
@@ -8,12 +9,13 @@ import numpy as np
 
 from ..diagrams.plots import Axis, Mark, Plot
 from .curves import TOOLTIP, named_axis, rounded, upto
+from .diagram import named
 
-__all__ = ["CROSS", "KEYS", "STAR", "plotted"]
+__all__ = ["STAR", "plotted"]
 
 STAR = "path://M50,0 L62,36 L98,36 L68,58 L80,95 L50,72 L20,95 L32,58 L2,36 L38,36 Z"
 """The symbol of a deal."""
-CROSS = "path://M2 0L6 4L10 0L12 2L8 6L12 10L10 12L6 8L2 12L0 10L4 6L0 2z"
+_CROSS = "path://M2 0L6 4L10 0L12 2L8 6L12 10L10 12L6 8L2 12L0 10L4 6L0 2z"
 _SYMBOLS = {
     "dot": ("circle", 10),
     "ring": ("circle", 16),
@@ -21,10 +23,11 @@ _SYMBOLS = {
     "triangle": ("triangle", 11),
     "diamond": ("diamond", 13),
     "star": (STAR, 22),
-    "cross": (CROSS, 14),
+    "cross": (_CROSS, 14),
     "text": ("circle", 1),
+    "label": ("circle", 0),
 }
-KEYS = {  # the symbols of lines in the legend
+_KEYS = {  # the symbols of lines in the legend
     "line": "path://M0 0h20v3h-20z",
     "dashed": "path://M0 0h8v3h-8zM12 0h8v3h-8z",
     "dotted": "path://M0 0h3v3h-3zM8 0h3v3h-3zM17 0h3v3h-3z",
@@ -38,7 +41,7 @@ def plotted(plots: Sequence[Plot]) -> dict[str, Any]:
     key = {mark.name: mark.kind for _, mark in drawn if mark.name}
     letters = sum(len(name) + 6 for name in key)
     wide = _layout(plots, 1 + letters // 95, is_narrow=False)
-    return {
+    chart = {
         "animation": False,
         "tooltip": {"formatter": "{b}", **TOOLTIP},
         "legend": {
@@ -48,7 +51,8 @@ def plotted(plots: Sequence[Plot]) -> dict[str, Any]:
             "itemGap": 7,
             "textStyle": {"fontSize": 11},
             "data": [
-                {"name": name, **({"icon": KEYS[kind]} if kind in KEYS else {})} for name, kind in key.items()
+                {"name": name, **({"icon": _KEYS[kind]} if kind in _KEYS else {})}
+                for name, kind in key.items()
             ],
         },
         **wide,
@@ -60,6 +64,8 @@ def plotted(plots: Sequence[Plot]) -> dict[str, Any]:
             {"option": wide},
         ],
     }
+    labels, links = plots[0].labels(7)
+    return named(chart, labels, links) if labels else chart
 
 
 def _layout(plots: Sequence[Plot], lines: int, *, is_narrow: bool) -> dict[str, Any]:
@@ -69,17 +75,19 @@ def _layout(plots: Sequence[Plot], lines: int, *, is_narrow: bool) -> dict[str, 
         is_stacked = is_narrow and len(plots) > 1
         share = 100 if is_narrow else 100 // len(plots)
         left, middle = 0 if is_narrow else at * share, 50 - 2 * lines
-        text = fill(plot.title, 44 if is_narrow else 38 if share < 100 else 76)
+        letters = 44 if is_narrow else 36 if share < 100 else 76
+        text = plot.title if "\n" in plot.title else fill(plot.title, letters)
+        is_bare = not (plot.x.name or plot.y.name or plot.y.names)
         style = {"fontSize": 12, "lineHeight": 14}
         is_lower = is_stacked and at > 0
         titles.append({"text": text, "left": f"{left}%", "top": f"{middle * is_lower}%", "textStyle": style})
         grids.append(
             {
-                "left": f"{left + (7 if is_narrow else 4)}%",
+                "left": f"{left + (1 if is_bare else 7 if is_narrow else 4)}%",
                 "right": f"{102 - left - share}%",
                 "top": f"{middle + 9}%" if is_lower else 42,
-                "bottom": f"{104 - middle}%" if is_stacked and not at else foot,
-                "containLabel": True,
+                "bottom": f"{104 - middle}%" if is_stacked and not at else foot - 18 * is_bare,
+                "containLabel": not is_bare,
             }
         )
     return {"title": titles, "grid": grids}
@@ -88,14 +96,16 @@ def _layout(plots: Sequence[Plot], lines: int, *, is_narrow: bool) -> dict[str, 
 def _axis(axis: Axis, panel: int, *, is_upright: bool) -> dict[str, Any]:
     width = max(len(f"{end:,.0f}") for end in (axis.low, axis.high))
     gap = 22 if not is_upright else 8 if axis.names else 14 + 6 * max(width, 3)
-    named = {"gridIndex": panel, **named_axis(axis.name, gap), "nameTextStyle": {"fontSize": 11}}
+    shared = {"gridIndex": panel, **named_axis(axis.name, gap), "nameTextStyle": {"fontSize": 11}}
     if axis.names:
         labels = {"interval": 0, "fontSize": 11, "lineHeight": 13}
         ticks = {"axisTick": {"show": False}, "axisLine": {"show": False}, "axisLabel": labels}
         place = {"inverse": True} if is_upright else {"position": "top"}
-        return {**named, "type": "category", **place, "data": [*axis.names], **ticks}
+        return {**shared, "type": "category", **place, "data": [*axis.names], **ticks}
     # an axis of steps grows in large jumps, so that the picture stands still
     high = upto(axis.high) if axis.counts and not is_upright and axis.high > 100 else axis.high
+    # ECharts leaves room for all digits of the ends, although it hides them
+    digits = 2 - floor(log10(abs(high - axis.low) or 1))
     labels = {
         "showMinLabel": bool(axis.low == 0),
         "showMaxLabel": False,
@@ -103,11 +113,12 @@ def _axis(axis: Axis, panel: int, *, is_upright: bool) -> dict[str, Any]:
         "show": bool(axis.name),
     }
     return {
-        **named,
+        **shared,
         "type": "value",
         "show": bool(axis.name),
-        "min": float(axis.low),
-        "max": float(high),
+        "min": round(float(min(axis.low, high)), digits),
+        "max": round(float(max(axis.low, high)), digits),
+        "inverse": bool(axis.low > high),
         "minInterval": int(axis.counts),
         "axisLine": {"onZero": False},
         "axisLabel": labels,
@@ -117,8 +128,10 @@ def _axis(axis: Axis, panel: int, *, is_upright: bool) -> dict[str, Any]:
 def _series(mark: Mark) -> dict[str, Any]:
     kind, points = mark.kind, [[rounded(x), rounded(y)] for x, y in mark.xy.tolist()]
     series: dict[str, Any] = {"name": mark.name, "color": mark.colour or "transparent"}
-    if kind in KEYS:
+    if kind in _KEYS:
         line = {"width": 2 * mark.size, "type": "solid" if kind == "line" else kind}
+        if mark.arrows_to is not None:
+            return {**series, **_arrows(points, 5 * mark.arrows_to, line | {"color": mark.colour})}
         is_guide = kind != "line" or bool(np.isnan(mark.xy).any())
         return {
             **series,
@@ -128,9 +141,13 @@ def _series(mark: Mark) -> dict[str, Any]:
             "lineStyle": line,
             "data": points,
         }
-    if kind == "band":
-        look = {"color": mark.colour, "opacity": 0.18, "borderColor": mark.colour, "borderWidth": 2}
-        area = {"silent": True, "itemStyle": look, "data": [[{"coord": each} for each in points]]}
+    if kind in ("band", "box"):
+        pale = {"opacity": 0.18, "borderColor": mark.colour, "borderWidth": 2}
+        look = {"color": mark.colour, **(pale if kind == "band" else {"opacity": 1})}
+        corners = [
+            [{"coord": one}, {"coord": two}] for one, two in zip(points[::2], points[1::2], strict=True)
+        ]
+        area = {"silent": True, "z": 1, "itemStyle": look, "data": corners}
         return {
             **series,
             "type": "scatter",
@@ -143,26 +160,48 @@ def _series(mark: Mark) -> dict[str, Any]:
     series["data"] = [{"value": point, "name": text} for point, text in zip(points, texts, strict=True)]
     if kind == "bar":
         return {**series, "type": "bar", "barGap": "-100%", "barMaxWidth": 32, "encode": {"x": 0, "y": 1}}
+    if mark.velocities is not None:
+        angles = np.degrees(np.arctan2(*mark.velocities.T[::-1])).round() - 90  # the symbol points up
+        for at in np.flatnonzero(mark.velocities.any(axis=1)).tolist():
+            series["data"][at] |= {"symbol": "arrow", "symbolRotate": int(angles[at])}
     symbol, size = _SYMBOLS[kind]
     edges = {
         "ring": {"color": "transparent", "borderColor": mark.colour, "borderWidth": 2.5 * min(mark.size, 1)},
         "star": {"borderColor": "#444", "borderWidth": 1},
         "diamond": {"borderColor": "#fff", "borderWidth": mark.size},
     }
+    edge = {"borderColor": mark.edge, "borderWidth": 2.5} if mark.edge else edges.get(kind, {})
+    label = {"formatter": "{b}", "position": mark.side, "fontSize": 11, "lineHeight": 13}
+    label |= {"distance": 6, "textBorderWidth": 4}
+    if kind == "label":
+        label |= {"distance": 0, "textBorderWidth": 0, "fontSize": round(11 * mark.size, 1)}
+        label |= {"color": mark.colour} if mark.colour else {}
+    is_written = bool(mark.texts) and mark.side not in ("around", "on", "tooltip")
     return {
         **series,
         "type": "scatter",
+        "silent": kind == "label" or not any(texts),
         "symbol": symbol,
         "symbolSize": size * mark.size,
-        "itemStyle": {"opacity": 1, **edges.get(kind, {})},
-        "label": {
-            "show": bool(mark.texts),
-            "formatter": "{b}",
-            "position": mark.side,
-            "fontSize": 11,
-            "distance": 6,
-            "lineHeight": 13,
-            "textBorderWidth": 4,
-        },
-        "z": 5 if mark.texts else 4,
+        "itemStyle": {"opacity": 1, **edge},
+        **({"label": {"show": True, **label}} if is_written else {}),
+        "z": 5 if is_written else 4,
+    }
+
+
+def _arrows(points: list[Any], radius: float, line: dict[str, Any]) -> dict[str, Any]:
+    """Return arrows whose tips touch circles with a radius in pixels. A curve separates the two directions."""
+    # ECharts centres the head at the end of a line, so the head is drawn off the centre of a larger, empty square
+    long = 4 + 2 * line["width"] + (3 if radius else 0)
+    half, wide = round(radius + long, 1), round(0.45 * long, 1)
+    head = f"path://M{-half},{-half}M{half},{half}M0,{radius:.1f}L{wide},{half}L{-wide},{half}Z"
+    return {
+        "type": "lines",
+        "coordinateSystem": "cartesian2d",
+        "silent": True,
+        "z": 3,
+        "symbol": ["none", head],
+        "symbolSize": 2 * half,
+        "lineStyle": line | {"opacity": 1, "curveness": 0.08 if radius else 0},
+        "data": [{"coords": points[at : at + 2]} for at in range(0, len(points), 3)],
     }

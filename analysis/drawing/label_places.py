@@ -24,34 +24,35 @@ def label_places(
 ) -> dict[int, Any]:
     """Return the offset from its point to the centre of each text that has room, by the index of its label.
 
-    Earlier labels choose first: their point, or else the free side with the fewest links and later labels. The ends of
+    Earlier labels choose first: their point, or else the free side with the fewest links and numbers. The ends of
     `links` and the two corners `limits` of the panel are points of the data. The `extents` of the texts and the `sizes`
     of the panel are widths and heights, in the unit of the radii. The places suit all sizes between the given ones.
     """
     (low, high), sizes = np.asarray(limits), np.reshape(sizes, (-1, 1, 2))
     points, _, radii = map(np.array, zip(*labels, strict=True))
-    spots, halves, radii = sizes * (points - low) / (high - low), np.divide(extents, 2), radii[:, None]
-    offsets = _SIDES * (halves + radii + 1)[:, None]
-    ends = (np.reshape(links if len(links) <= _LINKS else [], (-1, 2, 2)) - low) / (high - low)
-    ink = sizes[:1] * np.linspace(ends[:, 0], ends[:, 1], 16).reshape(-1, 2)
-    centres, is_node, places = spots.copy(), radii[:, 0] > 0, dict[int, Any]()
-    for index, half in enumerate(halves):
-        tried, taken = spots[:, index, None] + offsets[index], list(places)
-        is_free = ((tried >= half) & (tried <= sizes - half)).all(axis=(0, 2))
-        is_free &= _covered(tried, spots[:, is_node], half + radii[is_node]) == 0
-        is_free &= _covered(tried, centres[:, taken], half + halves[taken]) == 0
-        if is_free.any():
-            later = ~is_node & (np.arange(len(labels)) > index)
-            costs = 8 * _covered(tried, spots[:, later], half + halves[later]) + _covered(
-                tried[:1], ink, half
-            )
-            side = 0 if is_free[0] else np.where(is_free, costs, np.inf).argmin()
-            centres[:, index], places[index] = tried[:, side], offsets[index, side].round(1).tolist()
+    spots, halves, is_node = sizes * (points - low) / (high - low), np.divide(extents, 2), radii > 0
+    offsets, reach = _SIDES * (halves + radii[:, None] + 1)[:, None], halves.repeat(len(_SIDES), axis=0)
+    tried = (spots[:, :, None] + offsets).reshape(len(sizes), -1, 2)
+    ends = (np.reshape(links if np.size(links) <= 4 * _LINKS else [], (-1, 2, 2)) - low) / (high - low)
+    ink = sizes[:1] * np.linspace(ends[:, 0], ends[:, 1], 12).reshape(-1, 2)
+    costs = 6.0 * _covers(tried, reach, spots[:, ~is_node], halves[~is_node]).sum(axis=1)
+    costs += _covers(tried[:1], reach, ink, np.zeros((1, 2))).sum(axis=1)
+    costs[:: len(_SIDES)] = -1  # the point itself is the best place
+    costs[((tried < reach) | (tried > sizes - reach)).any(axis=(0, 2))] = np.inf
+    costs[_covers(tried, reach, spots[:, is_node], np.outer(radii[is_node], (1, 1))).any(axis=1)] = np.inf
+    places = {}
+    for index, own in enumerate(costs.reshape(len(labels), -1)):
+        if own[side := own.argmin()] < np.inf:
+            places[index] = offsets[index, side].round(1).tolist()
+            costs[_covers(tried, reach, tried[:, [index * len(own) + side]], halves[[index]])[:, 0]] = np.inf
     return places
 
 
-def _covered(tried: Any, others: Any, reach: Any) -> Any:
-    """Return for each place how many others are within reach in both directions, at some size of the panel."""
-    apart = tried[:, :, None] - others[:, None]
-    is_near = (apart.min(axis=0) < reach) & (apart.max(axis=0) > -reach)
-    return (is_near[..., 0] & is_near[..., 1]).sum(axis=1)
+def _covers(centres: Any, halves: Any, others: Any, other_halves: Any) -> Any:
+    """Return whether each box covers each other box at some size of the panel. `halves` are half of their extents."""
+    covers = True
+    for axis in (0, 1):
+        apart = centres[:, :, None, axis] - others[:, None, :, axis]
+        reach = halves[:, None, axis] + other_halves[:, axis]
+        covers &= (np.minimum(apart[0], apart[-1]) < reach) & (np.maximum(apart[0], apart[-1]) > -reach)
+    return covers

@@ -94,11 +94,11 @@ def name_nodes(network: Network, where: NDArray[np.float64], ax: Axes, above: fl
     """Write the names of a small network's nodes, whose marks have a radius of `above` points."""
     if network.n <= _NAMED:
         labels = [Label(point, name, above) for point, name in zip(where, network.node_labels, strict=True)]
-        ax.add_artist(Labels(ax, labels, where[np.column_stack(network.edge_list[:2])], font_size(5.5)))
+        Labels(ax, labels, where[np.column_stack(network.edge_list[:2])], font_size(5.5))
 
 
 class Labels(Artist):
-    """The labels of a network, with radii in points. Each drawing places them anew, because the panel can change."""
+    """Adds the labels of a network to a panel, with radii in points. Each drawing places them anew for its size."""
 
     def __init__(self, ax: Axes, labels: Sequence[Label], links: Any, size: float) -> None:
         super().__init__()
@@ -109,13 +109,21 @@ class Labels(Artist):
         self._texts = [ax.annotate(text, at, (0, 0), **look) for at, text, _ in labels]
         for text in self._texts:
             keep_as_text(text)
+        ax.add_artist(self)
+        self._place(None)
 
     def draw(self, renderer: Any) -> None:
         """Move the texts, which are drawn later, and hide those without room."""
-        ax, pixels = cast(Axes, self.axes), renderer.points_to_pixels(1)
+        self._place(renderer)
+
+    def _place(self, renderer: Any) -> None:
+        ax = cast(Axes, self.axes)
+        # a panel with equal scales may fill only a part of its space
+        box, pixels = ax.get_position(original=True).transformed(ax.figure.transSubfigure), ax.figure.dpi / 72
         setp(self._texts, visible=True)  # a hidden text has no extent
         extents = [text.get_window_extent(renderer).size / pixels + (2, 0.5) for text in self._texts]
-        places = label_places(self._labels, extents, self._links, ax.viewLim, ax.bbox.size / pixels)
+        limits = ax.transData.inverted().transform(box)
+        places = label_places(self._labels, extents, self._links, limits, box.size / pixels)
         for index, text in enumerate(self._texts):
             text.set(visible=index in places, position=places.get(index, (0, 0)))
 

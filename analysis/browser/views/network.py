@@ -16,19 +16,7 @@ from ...labels import axis_label
 from ...subjects.held_values import held, quantity
 from ...subjects.opinions import rounding, shown_opinions
 from ..curves import upto
-from ..diagram import (
-    foot,
-    is_crowd,
-    is_drawable,
-    links,
-    mark,
-    parties,
-    places,
-    plane,
-    size,
-    symbols,
-    with_labels,
-)
+from ..diagram import foot, is_crowd, is_drawable, links, mark, named, parties, places, plane, size, symbols
 from ..playback import Playback
 from ..scale import categories, gradient
 from . import HEIGHT, Chart, view
@@ -82,7 +70,7 @@ def network(playback: Playback) -> Chart:
         "visualMap": scale,
         "title": [
             foot("" if edges["data"] or not net.m else f"{net.m} links, too many to draw"),
-            *_named(model, scale),
+            *_scale_name(model, scale),
         ],
         "series": [
             edges,
@@ -115,9 +103,9 @@ def network(playback: Playback) -> Chart:
     }
     if len(everybody) > _NAMED:
         return chart
-    names, radius = [party.label for party in everybody], size(len(everybody)) / 2 + 1
-    labels = [Label(place, name, radius) for place, name in zip(where.tolist(), names, strict=True)]
-    return with_labels(chart, labels, where[np.column_stack(net.edge_list[:2])])
+    radius, spots = size(len(everybody)) / 2 + 1, where.tolist()
+    labels = [Label(spots[node], party.label, radius) for node, party in enumerate(everybody)]
+    return named(chart, labels, where[np.column_stack(net.edge_list[:2])])
 
 
 def _marked(row: list[Any], scale: dict[str, Any]) -> Any:
@@ -188,7 +176,7 @@ def _gradient(low: float, high: float, slack: float = 0.0) -> dict[str, Any]:
     return gradient(low, high, dimension=_HELD, ends=(f"{low:.4g}", f"{high:.4g}"), slack=slack)
 
 
-def _named(model: AgreementModel, scale: dict[str, Any]) -> list[dict[str, Any]]:
+def _scale_name(model: AgreementModel, scale: dict[str, Any]) -> list[dict[str, Any]]:
     """Return the name of the values above a continuous colour scale."""
     if "min" not in scale:
         return []

@@ -1,9 +1,13 @@
 from typing import Any
 
 import pytest
+from accord.analysis.browser.address import Address
+from accord.analysis.browser.playback import Playback
+from accord.analysis.browser.views import fitting, views
 from accord.analysis.diagrams.offers import offers
 from accord.analysis.drawing.style import VERMILION
 from accord.models import Negotiation
+from accord.models.catalogue import models
 
 STEADY: dict[str, Any] = {"deadline": 20, "tactic": "time-dependent(beta=1)", "rng": 1}
 LIAR: dict[str, Any] = {"traitors": 1, "placement": "first"}
@@ -15,7 +19,7 @@ def test_limits_and_the_lie_are_prices() -> None:
     prices = {each.name: each.xy[:, 1].tolist() for each in plot.marks}
     assert prices["Zone of agreement"] == [30, 90]
     assert prices["True limit of buyer (traitor)"] == [90, 90]
-    assert prices["Limit that it claims"] == [81, 81]
+    assert prices["Limit that it claims"] == pytest.approx([90 / 1.1] * 2)  # between two possible prices
     assert prices["Limit of seller"] == [30, 30]
     assert prices["Deal"] == [90 - model.gains()[0]]
 
@@ -57,3 +61,11 @@ def test_a_limit_rises_if_only_deals_are_discounted() -> None:
     lines = limits(domain="pie(discount=0.95, reservation=0.1)", discounting="deals")
     steps, heights = lines["Limit of party 0"].T
     assert heights == pytest.approx(0.1 / 0.95 ** (steps - 1))
+
+
+def test_the_deal_comes_first() -> None:
+    playback = Playback(
+        models["negotiation"], Address("negotiation", {"domain": "pie", "deadline": "10"}, seed=1, step=99)
+    )
+    assert fitting(playback.model)[0] is views["offers"]
+    assert "a deal at" in views["offers"](playback)["title"][0]["text"]

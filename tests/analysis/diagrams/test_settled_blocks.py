@@ -4,6 +4,7 @@ from typing import Any
 
 from accord.analysis.browser.scenes import named
 from accord.analysis.diagrams.settled_blocks import settled_blocks
+from accord.analysis.pictures.one_run import picture
 from accord.models.catalogue import models
 
 
@@ -47,3 +48,8 @@ def test_earlier_thefts_stay_in_the_picture() -> None:
         "2 stolen",
         "3 stolen",
     ]
+
+
+def test_no_proof_is_shown_if_nobody_checks_one() -> None:
+    (ax,) = picture(models["settlement"](proofs=False, periods=1, rng=1).run()).axes
+    assert "4. Traders check no proofs." in [each.get_text() for each in ax.texts]

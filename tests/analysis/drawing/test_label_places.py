@@ -3,6 +3,7 @@
 from itertools import combinations
 from typing import Any
 
+import networkx as nx
 import numpy as np
 import pytest
 from accord.analysis.browser.plots import plotted
@@ -61,6 +62,14 @@ def test_all_families_keep_their_names() -> None:
     assert names < {text.get_text() for text in page.axes[0].texts if text.get_visible()}
     for media in plotted([pairs(model)])["media"][:2]:
         assert names < {label["name"] for label in media["option"]["series"][0]["data"]}
+
+
+def test_nodes_on_a_straight_line_keep_their_names() -> None:
+    line = nx.path_graph(5)
+    nx.set_node_attributes(line, {node: (node, 0) for node in line}, "pos")
+    page = models["averaging"](network=line, rng=1).plot()
+    assert not overlapping(page)
+    assert [text.get_visible() for text in page.axes[0].texts] == [True] * 5
 
 
 @pytest.mark.slow

@@ -200,7 +200,7 @@ def test_the_colour_scale_names_the_quantity_and_its_unit() -> None:
 @pytest.mark.parametrize(("name", "kind"), [("generals", "ordinal"), ("averaging", "number")])
 def test_decisions_are_texts_even_if_they_look_like_numbers(name: str, kind: str) -> None:
     option = network(Playback(models[name], Address(name, seed=1, step=2)))
-    for series in option["series"][1:]:
+    for series in _marks(option).values():
         assert {each["name"]: each.get("type") for each in series.get("dimensions", ())}["held"] == kind
 
 
