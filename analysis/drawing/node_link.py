@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from functools import lru_cache
-from typing import Any, cast
+from typing import Any
 
 import networkx as nx
 import numpy as np
@@ -106,7 +106,7 @@ class Labels(Artist):
         look: dict[str, Any] = {"ha": "center", "va": "center", "size": size, "zorder": 4, "in_layout": False}
         look["textcoords"] = "offset points"
         look["path_effects"] = [withStroke(linewidth=0.55 * size, foreground=ax.get_facecolor())]
-        self._texts = [ax.annotate(text, at, (0, 0), **look) for at, text, _ in labels]
+        self._texts: Any = [ax.annotate(text, at, (0, 0), **look) for at, text, _ in labels]
         for text in self._texts:
             keep_as_text(text)
         ax.add_artist(self)
@@ -117,7 +117,7 @@ class Labels(Artist):
         self._place(renderer)
 
     def _place(self, renderer: Any) -> None:
-        ax = cast(Axes, self.axes)
+        ax: Any = self.axes
         # a panel with equal scales may fill only a part of its space
         box, pixels = ax.get_position(original=True).transformed(ax.figure.transSubfigure), ax.figure.dpi / 72
         setp(self._texts, visible=True)  # a hidden text has no extent

@@ -72,11 +72,11 @@ def opinion_network(parties: DataFrame, *, ax: Axes, network: Network | None = N
     where, size = draw_links(network, ax), node_size(network)
     colours = colormaps[VALUES].with_extremes(under=PURPLE, over=PURPLE)
     low, high = hull(first.loc[first["role"] != "traitor", "opinion"].to_numpy()) or (0.0, 1.0)
-    slack = rounding(low, high)
+    slack, (x, y) = rounding(low, high), where.T
     opinions, scale = last["opinion"].to_numpy()[honest], Normalize(low - slack, high + slack)
     look: dict[str, Any] = {"edgecolors": "white", "linewidths": 0.5, "zorder": 2, "label": "honest"}
-    ax.scatter(*where[honest].T, c=opinions, cmap=colours, norm=scale, s=size, **look)
+    ax.scatter(x[honest], y[honest], c=opinions, cmap=colours, norm=scale, s=size, **look)
     if not honest.all():
         look = {"edgecolors": "black", "linewidths": 1.0, "zorder": 3, "label": "traitor"}
-        ax.scatter(*where[~honest].T, c=VERMILION, s=1.6 * size, marker="s", **look)
+        ax.scatter(x[~honest], y[~honest], c=VERMILION, s=1.6 * size, marker="s", **look)
     name_nodes(network, where, ax)
