@@ -16,7 +16,7 @@ from importlib.util import find_spec
 from types import CodeType, ModuleType
 from typing import Any
 
-__all__ = ["MOVED", "current_name"]
+__all__ = ["DIAGRAM_VIEWS", "MOVED", "current_name"]
 
 _FOLDERS = {
     ("agents", "agents.bargaining"): "acceptances opponents outcomes preferences profile solutions tactics",
@@ -33,6 +33,9 @@ _FOLDERS = {
     ("analysis", "analysis.drawing"): "heat_map median_lines node_link state_graph stress_layout style",
     ("analysis.drawing", "analysis"): "labels",
     ("analysis.pictures", "analysis"): "notebook",
+    ("analysis.browser", "analysis.subjects"): "held_values",
+    ("analysis.drawing", "analysis.diagrams"): "sketch",
+    ("analysis.drawing", "analysis.pictures"): "plots",
     ("analysis", "analysis.reports"): (
         "citation methods odd plain_text references report side_by_side sources tables"
     ),
@@ -70,10 +73,16 @@ _FOLDERS = {
     ("models", "models.stores"): "audit histories linearizability",
 }
 """The modules that are now in another folder, by their old and their new folder."""
+DIAGRAM_VIEWS = (
+    "accusations answers branches gains holdings ledger majority messengers offers pairs payoffs plane proposals "
+    "robots schedule server_logs sessions settled_blocks shard_boxes supply_and_demand told_values votes waiting"
+)
+"""The views that had a module of their own. Today, the browser draws them from diagrams."""
 
 MOVED = {
     f"{old}.{name}": f"{new}.{name}" for (old, new), names in _FOLDERS.items() for name in names.split()
 } | {
+    **{f"analysis.browser.views.{name}": "analysis.browser.plots" for name in DIAGRAM_VIEWS.split()},
     "agents.lookup": "agents.catalogue",
     "agents.crowd": "agents.messages.batch",
     "agents.ledger": "agents.merkle",
@@ -85,11 +94,13 @@ MOVED = {
     "agents.signed": "agents.messages.signature_chain",
     "agents.traders": "agents.market.traders",
     "analysis.browser.behind": "analysis.browser.cell_runs",
-    "analysis.browser.trail": "analysis.browser.held_values",
+    "analysis.browser.grid": "released.wrappers.grid",
+    "analysis.browser.trail": "analysis.subjects.held_values",
     "analysis.browser.trouble": "analysis.browser.error_messages",
     "analysis.deal_predictions": "analysis.subjects",
     "analysis.diagrams.concessions": "analysis.diagrams.offers",
-    "analysis.drawing.sketch": "analysis.diagrams.sketch",
+    "analysis.diagrams.market_prices": "analysis.diagrams.supply_and_demand",
+    "analysis.diagrams.ratifications": "analysis.diagrams.votes",
     "analysis.encounters": "analysis.subjects.tournaments",
     "analysis.entries": "analysis.reports.catalogue_entries",
     "analysis.figures.double_auction": "analysis.figures.bilateral_trade",
@@ -99,6 +110,7 @@ MOVED = {
     "analysis.measures.double_auction": "analysis.measures.bilateral_trade",
     "analysis.measures.rounds": "analysis.measures.consensus_rounds",
     "analysis.measures.threshold": "analysis.measures.protocol_threshold",
+    "analysis.pictures.main": "analysis.diagrams",
     "analysis.predictions": "analysis.subjects",
     "analysis.sequence_chart": "analysis.sequences.chart",
     "analysis.sequence_lines": "analysis.sequences.lines",

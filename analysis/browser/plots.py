@@ -171,7 +171,7 @@ def _series(mark: Mark) -> dict[str, Any]:
         "diamond": {"borderColor": "#fff", "borderWidth": mark.size},
     }
     edge = {"borderColor": mark.edge, "borderWidth": 2.5} if mark.edge else edges.get(kind, {})
-    label = {"formatter": "{b}", "position": mark.side, "fontSize": 11, "lineHeight": 13}
+    label: dict[str, Any] = {"formatter": "{b}", "position": mark.side, "fontSize": 11, "lineHeight": 13}
     label |= {"distance": 6, "textBorderWidth": 4}
     if kind == "label":
         label |= {"distance": 0, "textBorderWidth": 0, "fontSize": round(11 * mark.size, 1)}

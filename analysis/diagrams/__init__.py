@@ -117,6 +117,7 @@ class Diagram(Declaration):
 
     main: bool | Callable[[Any], bool] = False
     with_history = False
+    options: Options
 
     def plots(self, model: Any) -> list[Plot]:
         """Return the panels of a run at its present step."""
@@ -143,7 +144,9 @@ def diagram(
 
     def declared(describe: Callable[[Any], Any]) -> Diagram:
         made = Diagram(describe, title, **options)
-        made.main, made.with_history = main, with_history
+        made.main = main
+        made.with_history = with_history
+        made.options = options
         return made
 
     return declared

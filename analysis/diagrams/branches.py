@@ -1,63 +1,37 @@
 """Proof of work: the latest blocks, each linked to the block that it extends."""
 
-from typing import Any, NamedTuple
+from typing import Any
 
 import numpy as np
 
-from ..drawing.style import BLUE, VERMILION
-from ..labels import plural
-from .sketch import Sketch, Stroke, Text
+from ..drawing.style import BLUE, GREY, VERMILION
+from ..labels import plural, share
+from . import diagram
+from .plots import Axis, Mark, Plot, ways
 
-__all__ = ["LANES", "Branches", "block_tree"]
+__all__ = ["branches"]
 
-LANES = ("Stale", "Longest chain", "Secret")
-_BLOCKS = 24
-
-
-class Branches(NamedTuple):
-    """The height and lane of each block, the attacker's blocks, the links, and the attacker's share of the chain."""
-
-    places: dict[int, list[int]]
-    attacked: set[int]
-    links: list[list[list[int]]]
-    share: float
-
-    @classmethod
-    def of(cls, model: Any) -> "Branches":
-        """Return the latest blocks of a run."""
-        blocks, main = model.blocks, model.main_chain()
-        lanes = np.where(main, 1, np.where(np.isinf(blocks.published[: len(main)]), 2, 0))
-        shown = range(max(len(main) - _BLOCKS, 0), len(main))
-        places = {block: [int(blocks.heights[block]), int(lanes[block])] for block in shown}
-        attacked = {block for block in shown if block and blocks.finders[block] in model.traitors}
-        links = [
-            [places[parent], places[block]] for block in shown if (parent := blocks.parents[block]) in shown
-        ]
-        return cls(places, attacked, links, model.opinions[model.traitors].sum() / max(main.sum() - 1, 1))
+_BLOCKS = 24  # largest number that is drawn
 
 
-def block_tree(model: Any) -> Sketch:
-    """Return a sketch with a lane for the longest chain, one for stale blocks, and one for secret blocks."""
-    places, attacked, links, share = Branches.of(model)
-    sketch = Sketch(
-        [f"Step {model.clock}: the longest chain has {plural(int(model.main_chain().sum()) - 1, 'block')}."]
-    )
-    sketch.title += [f"The attacker found {100 * share:.0f} % of them."] * len(model.traitors)
-    heights = sorted({height for height, _ in places.values()})
-    width = 0.8 / max(heights[-1] - heights[0] + 1, 8)
-
-    def at(height: int, lane: int) -> tuple[float, float]:
-        return 0.2 + width * (height - heights[0] + 0.5), 0.72 - 0.3 * lane
-
-    sketch.texts += [Text((0.19, at(0, lane)[1]), name, "right") for lane, name in enumerate(LANES)]
-    sketch.texts += [
-        Text((at(each, 0)[0], 0.93), f"{each}", size=10) for each in heights[:: 1 + len(heights) // 9]
-    ]
-    sketch.texts.append(Text((0.19, 0.93), "Height", "right"))
-    sketch.strokes += [Stroke(at(*parent), at(*child)) for parent, child in links]
-    for block, place in places.items():
-        sketch.dot(at(*place), VERMILION if block in attacked else BLUE, 11)
-    sketch.key = {"block of an honest miner": BLUE} | (
-        {"block of the attacker": VERMILION} if attacked else {}
-    )
-    return sketch
+@diagram("Branches", model="chain", place=0, main=True)
+def branches(model: Any) -> Plot:
+    """Squares are the latest blocks. Only those in the longest published chain count."""
+    blocks, main = model.blocks, model.main_chain()
+    first, length = max(len(main) - _BLOCKS, 0), int(main.sum()) - 1
+    shown = np.arange(first, len(main))
+    lanes = np.where(main[shown], 1, np.where(np.isinf(blocks.published[first : len(main)]), 0, 2))
+    places = np.column_stack([blocks.heights[first : len(main)], lanes])
+    parents = np.asarray(blocks.parents[first : len(main)]) - first
+    marks = [Mark("line", "", GREY, ways(places[parents[parents >= 0]], places[parents >= 0]), size=0.7)]
+    attacked = (shown > 0) & np.isin(blocks.finders[first : len(main)], model.traitors)
+    for name, colour, own in (("Honest miners", BLUE, ~attacked), ("Attacker", VERMILION, attacked)):
+        names = [f"block {block}" for block in shown[own]]
+        marks.append(Mark("square", name, colour, places[own], names, 1.3, "tooltip"))
+    title = f"Step {model.clock}: the longest chain has {plural(length, 'block')}."
+    if len(model.traitors):
+        found = model.opinions[model.traitors].sum() / max(length, 1)
+        title += f"\nThe attacker found {share(found, short=True)} of them."
+    low, high = places[:, 0].min() - 0.5, places[:, 0].max() + 0.5
+    heights = Axis("Height (blocks)", low, max(high, low + 8), counts=True)
+    return Plot(title, heights, Axis("", names=("Secret", "Longest chain", "Stale")), marks, (1, 1))

@@ -5,7 +5,8 @@ from typing import Any
 import numpy as np
 
 from ..drawing.style import BLUE, GREY, ORANGE
-from ..labels import plural
+from ..labels import plural, share
+from . import diagram
 from .plots import Axis, Mark, Plot, some
 
 __all__ = ["majority"]
@@ -13,8 +14,9 @@ __all__ = ["majority"]
 _POINTS = 400  # largest number of points of a line
 
 
+@diagram("Majority", model="sampling", place=0, main=True)
 def majority(model: Any) -> Plot:
-    """Return the shares over time."""
+    """Lines are shares of the honest voters. A vote can only end after one side has taken the lead."""
     steps, traitors = model.step_columns(), model.scenario.traitors
     shown = some(len(steps["step"]), _POINTS)
     fewer = steps["disagreement"]
@@ -32,7 +34,7 @@ def majority(model: Any) -> Plot:
         ]
     voters = f"{plural(len(model.opinions) - traitors, 'honest voter')} and {plural(traitors, 'traitor')}"
     return Plot(
-        f"Step {model.clock}: {voters}; {100 * steps['decided'][-1]:.0f} % have decided",
+        f"Step {model.clock}: {voters}; {share(steps['decided'][-1], short=True)} have decided",
         Axis("Step", 0, max(1.02 * model.clock, 10), counts=True),
         Axis("Share of the honest voters", -0.03, 1.03),
         marks,

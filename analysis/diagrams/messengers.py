@@ -6,12 +6,13 @@ from typing import Any
 
 from ..drawing.style import BLUE, GREEN, GREY, VERMILION
 from ..labels import party_name
+from . import diagram
 from .sketch import Sketch, Stroke, Text
 
-__all__ = ["messenger_ways", "rides"]
+__all__ = ["messengers"]
 
 _CAUGHT = 0.55  # the part of the way after which a messenger is caught, in the picture
-_LATEST = 14  # largest number of messengers in a figure
+_LATEST = 14  # largest number of messengers that are drawn
 
 
 def rides(model: Any) -> Iterator[tuple[int, int, float, bool]]:
@@ -24,8 +25,9 @@ def rides(model: Any) -> Iterator[tuple[int, int, float, bool]]:
             yield step, sender, 1 - sender if arrived else sender + (1 - 2 * sender) * _CAUGHT, arrived
 
 
-def messenger_ways(model: Any) -> Sketch:
-    """Return a sketch with an arrow for each of the latest messengers. Time runs downwards."""
+@diagram("Messengers", model="two-generals", place=0, main=True)
+def messengers(model: Any) -> Sketch:
+    """Arrows are the latest messengers. Red ones were caught. Green generals attack with what they know now."""
     attacks, shown = model.attacks.tolist(), list(rides(model))[-_LATEST:]
     who = ("nobody attacks", "one general attacks alone", "both generals attack")[sum(attacks)]
     sketch = Sketch([f"With what they know at step {model.clock}, {who}."])

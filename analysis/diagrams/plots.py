@@ -1,32 +1,36 @@
 """Plots: panels of a picture as plain data. Matplotlib and the browser draw the same plots."""
 
 from collections.abc import Mapping, Sequence
+from itertools import pairwise
 from typing import Any, Literal, NamedTuple
 
 import numpy as np
 
+from ..drawing.label_places import Label
 from ..labels import number, party_name, shortened
 from ..subjects.opinions import traitors_of
 
-__all__ = ["NAMED", "Axis", "Mark", "Plot", "names_of", "rows", "some"]
+__all__ = ["NAMED", "Axis", "Mark", "Plot", "names_of", "rows", "some", "ways"]
 
 NAMED = 30
 """The largest number of parties whose names fit a panel."""
 _ROWS = 120  # largest number of bars
 
-Kind = Literal[
-    "line", "dashed", "dotted", "band", "bar", "box", "dot", "ring", "square", "triangle", "diamond", "star", "cross", "text"
-]  # fmt: skip
+Line = Literal["line", "dashed", "dotted"]
+Symbol = Literal["dot", "ring", "square", "triangle", "diamond", "star", "cross"]
+Kind = Literal[Line, Symbol, "band", "box", "bar", "text", "label"]
 
 
 class Mark(NamedTuple):
     """Some points that have the same meaning.
 
-    `points` has the shape (k, 2). NaN interrupts a line. Two points are opposite corners of a band. A bar leads from
-    the vertical axis to its point.
+    `points` has the shape (k, 2). NaN interrupts a line. Each two points are opposite corners of a pale band or of an
+    opaque box. A bar leads from the vertical axis to its point. A text keeps a distance from its point. A label begins
+    at its point, and has the colour and the size of the mark.
 
     The key has only the marks with a `name`. `texts` is empty, or has a text for each point, which is drawn on the
-    given `side`. `size` is a factor for the usual width of lines or size of symbols.
+    given `side`. `size` is a factor for the usual width of lines or size of symbols. On a network, one routine
+    finds free places for the texts `around` nodes and `on` links. Only the browser shows a `tooltip`.
     """
 
     kind: Kind
@@ -35,7 +39,13 @@ class Mark(NamedTuple):
     points: Any
     texts: Sequence[str] = ()
     size: float = 1.0
-    side: Literal["top", "bottom", "left", "right", "inside"] = "top"
+    side: Literal["top", "bottom", "left", "right", "inside", "around", "on", "tooltip"] = "top"
+    edge: str = ""
+    """The colour of a thick outline of the symbols."""
+    arrows_to: float | None = None
+    """If it is given, the `ways` of a line are arrows. Their tips touch dots of this size, which can be 0."""
+    velocities: Any = None
+    """The velocity of each dot as a share of the greatest speed, (k, 2)."""
 
     @property
     def xy(self) -> Any:
@@ -46,7 +56,8 @@ class Mark(NamedTuple):
 class Axis(NamedTuple):
     """An axis that contains `low` and `high`. With `names`, it has a column or a row for each name.
 
-    An axis with neither a name nor names is hidden. If it `counts`, its ticks are whole numbers.
+    An axis with neither a name nor names is hidden. If it `counts`, its ticks are whole numbers. If `low` is greater
+    than `high`, the axis is reversed.
     """
 
     name: str
@@ -66,17 +77,38 @@ class Axis(NamedTuple):
 
 
 class Plot(NamedTuple):
-    """A panel. Its title says what has happened."""
+    """A panel. Its title says what has happened. A title with a line break is not wrapped."""
 
     title: str
     x: Axis
     y: Axis
     marks: list[Mark]
+    scale: tuple[float, float] | None = None
+    """Factors for the usual width and height of a figure. By default, they depend on the number of names."""
+    is_map: bool = False
+    """Whether a figure gives both axes the same scale."""
+
+    def labels(self, radius: float) -> tuple[list[Label], Any]:
+        """Return the labels of a network whose nodes of size 1 have this radius, and its links, (k, 2, 2)."""
+        labels = [
+            Label(point, text, radius * mark.size if mark.side == "around" else 0)
+            for mark in self.marks
+            if mark.side in ("around", "on")
+            for point, text in zip(mark.xy.tolist(), mark.texts, strict=False)
+        ]
+        lines = [mark.xy for mark in self.marks if labels and mark.kind in ("line", "dashed", "dotted")]
+        links = np.reshape([ends for line in lines for ends in pairwise(line.tolist())], (-1, 2, 2))
+        return labels, links[np.isfinite(links).all(axis=(1, 2))]
 
 
 def some(count: int, most: int) -> Any:
     """Return at most `most` evenly spaced indices of `count` items, with the first and the last one."""
     return np.linspace(0, count - 1, min(count, most)).round().astype(int)
+
+
+def ways(starts: Any, ends: Any) -> Any:
+    """Return the points of a line that consists of separate straight ways, given their starts and ends, (k, 2)."""
+    return np.stack([starts, ends, np.full(np.shape(ends), np.nan)], axis=1)
 
 
 def names_of(model: Any, nodes: Sequence[int], role: str = "party") -> list[str]:
@@ -120,17 +152,18 @@ def rows(
         points = np.column_stack([others[shown], places])[np.isfinite(others[shown])]
         drawn.append(Mark(kind, name, colour, points, size=0.8 if is_named else 0.35))
     every = np.array([np.zeros(len(shown)), values[shown], *(each[3][shown] for each in marks)])
-    if is_named:
-        texts = [
-            number(round(value, 9), short=True) + (notes or {}).get(node, "")
-            for node, value in enumerate(values.tolist())
-        ]
-        ends, room = every[:2].max(axis=0), (0.35 if notes else 0.14) * (np.nanmax(every) - np.nanmin(every))
-        for others in np.sort(every[2:], axis=0):  # a text must not cover a mark
-            ends = np.where((ends < others) & (others < ends + room), others, ends)
-        drawn.append(Mark("text", "", "", np.column_stack([ends, places]), texts, side="right"))
     x = Axis.around(quantity, every, 0.05 * (np.nanmin(every) < 0), 0.5 if notes else 0.25)
     if is_named:
+        numbers = [number(round(value, 9), short=True) for value in values.tolist()]
+        texts = np.array([text + (notes or {}).get(node, "") for node, text in enumerate(numbers)])
+        room = (x.high - x.low) * (0.03 + 0.02 * np.char.str_len(texts))
+        # a number stands beyond the end of its bar, or before the end if it would cover a mark only there
+        away = (every[2:] - values) / room
+        left, right = (((sign * away > 0.05) & (sign * away < 1)).any(axis=0) for sign in (-1, 1))
+        is_left, ends = np.where(left == right, values < 0, right), np.column_stack([values, places])
+        drawn.append(Mark("text", "", "", ends[~is_left], texts[~is_left].tolist(), side="right"))
+        drawn.append(Mark("text", "", "", ends[is_left], texts[is_left].tolist(), side="left"))
+        x = x._replace(low=float(np.min((values - 1.2 * room)[is_left], initial=x.low)))
         return Plot(title, x, Axis("", names=names_of(model, range(n), role)), drawn)
     part = f"{len(shown)} of " * (len(shown) < n)
     return Plot(title, x, Axis(f"{part}{n:,} parties, sorted", names=[""] * len(shown)), drawn)

@@ -19,6 +19,7 @@ from ...models.stores.histories import Access
 from ...models.stores.registers.consistency import wrong_reads
 from ..drawing.style import BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from ..labels import number, party_name, plural, shortened
+from . import diagram
 from .sketch import Box, Sketch, Stroke, Text
 from .traced_run import first_of, traced
 
@@ -72,8 +73,9 @@ class _Incidents:
 _INCIDENTS: WeakKeyDictionary[Any, _Incidents] = WeakKeyDictionary()
 
 
+@diagram("Logs", features=("store",), place=0, main=True)
 def server_logs(model: Any) -> Sketch:
-    """Return a sketch with a row of entries for each server, a row of commands for each client, and a time line.
+    """Each server has a row of log entries, and each client a row of commands. W3 writes 3, and R3 reads 3.
 
     The row of a lying server shows the latest values that it told clients, if it told any.
     """
@@ -91,7 +93,7 @@ def server_logs(model: Any) -> Sketch:
         logs[server] = [(_SAID, _short(each)) for each in incidents.said[server]] or logs[server]
     spans = list(_spans(run, servers, incidents))
 
-    sketch = Sketch(summary)
+    sketch = Sketch(summary, scale=(1.2, 1.45))
     bottom = 0.89 - 0.034 * len(servers) if spans else 1.0
     height = min((bottom - 0.1) / (len(servers) + len(clients)), 0.12)
     width, y = (1 - _LEFT) / _COLUMNS, 0.0

@@ -13,6 +13,7 @@ from matplotlib.colors import to_hex
 from ...models.messages.simulation import Choice
 from ..drawing.style import BLUE, GREY, ORANGE, VALUES, VERMILION
 from ..labels import number, party_name, shortened
+from . import diagram
 from .sketch import Sketch, Stroke, Text
 from .traced_run import first_of, traced
 
@@ -33,8 +34,9 @@ class _Told(NamedTuple):
     topic: tuple[Any, ...]
 
 
+@diagram("Who said what", model="generals", place=0, main=True)
 def told_values(model: Any) -> Sketch:
-    """Return a sketch with a row for each general, and an arrow for each message of the latest steps.
+    """Each arrow is a message that has arrived, in the colour of its value. The arrows of traitors are thick.
 
     The latest step in which a traitor had two faces stays in the sketch, even if many steps follow.
     """
@@ -48,7 +50,7 @@ def told_values(model: Any) -> Sketch:
     rows = {node: _TOP + height * (place + 0.5) for place, node in enumerate(shown)}
     names = {node: shortened(party_name(run.label(node), "general"), 12) for node in shown}
     steps = _latest_steps(run, rows, traitors)
-    sketch = Sketch([_result(decided.values(), n - len(traitors))])
+    sketch = Sketch([_result(decided.values(), n - len(traitors))], scale=(1.2, 1.25))
     if len(shown) < n:
         sketch.texts.append(Text((1, 0.02), f"{len(shown)} of {n:,}", "right"))
     said = [each.value for told in steps.values() for each in told]

@@ -1,1 +1,1 @@
-"""Drawing: styles, labels and layouts that several figures share."""
+"""Drawing: the styles, fonts and layouts that `figures`, `diagrams` and `pictures` share. It has no whole picture."""

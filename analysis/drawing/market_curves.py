@@ -1,4 +1,4 @@
-"""The curves of a market: supply and demand as steps, with the interventions and the equilibrium prices."""
+"""The curves of a market. The diagram of a run and the figures of a result take their names and colours from here."""
 
 from typing import Any
 
@@ -7,34 +7,52 @@ from matplotlib.axes import Axes
 
 from ...models.market.interventions import Interventions
 from ...models.market.supply_demand import Equilibrium, Schedules
-from .style import BLACK, BLUE, GREEN, ORANGE, VERMILION
+from .style import BLUE, ORANGE, PURPLE
 
-__all__ = ["band", "controls", "curves"]
+__all__ = ["band", "controls", "curves", "limits", "side_curves"]
+
+Line = tuple[Any, str, str, Any]
+"""The kind of a line, its name, its colour, and its prices."""
+_DASHES = {"line": "-", "dashed": "--", "dotted": ":"}
+
+
+def side_curves(amounts: Any, tax: float, *, buys: bool) -> list[Line]:
+    """Return the curve of demand or of supply. With a tax, a dotted curve adds it to supply."""
+    if buys:
+        return [("line", "Demand", BLUE, amounts)]
+    taxed = [("dotted", "Supply plus tax", ORANGE, amounts + tax)] if tax else []
+    return [("line", "Supply", ORANGE, amounts), *taxed]
+
+
+def limits(rules: Interventions) -> list[Line]:
+    """Return the lines of the ceiling, the floor and the reserve price, if the market has them."""
+    lines = [
+        ("dotted", "Ceiling", rules.ceiling),
+        ("dashed", "Floor", rules.floor),
+        ("line", "Reserve price", rules.reserve),
+    ]
+    return [(kind, name, PURPLE, price) for kind, name, price in lines if price is not None]
 
 
 def curves(ax: Axes, schedules: Schedules, tax: float, *, later: bool = False) -> None:
-    """Draw demand and supply. With a tax, a dotted curve adds it to supply. Curves of `later` periods are dashed."""
-    look: Any = {"baseline": None, "linewidth": 0.9 if later else 1.4, "linestyle": "--" if later else "-"}
-    after = " after a shock" if later else ""
-    for amounts, colour, label in (
-        (schedules.demand, BLUE, "Demand"),
-        (schedules.supply, VERMILION, "Supply"),
-    ):
-        ax.stairs(amounts, np.arange(len(amounts) + 1), color=colour, label=label + after, **look)
-    if tax:
-        look |= {"linestyle": ":", "color": VERMILION, "label": "Supply plus tax"}
-        ax.stairs(schedules.supply + tax, np.arange(len(schedules.supply) + 1), **look)
+    """Draw demand and supply. Curves of `later` periods are dashed."""
+    lines = side_curves(schedules.demand, tax, buys=True) + side_curves(schedules.supply, tax, buys=False)
+    for kind, name, colour, amounts in lines:
+        look: Any = {
+            "color": colour,
+            "label": name,
+            "linestyle": _DASHES[kind],
+            "linewidth": 0.9 if later else 1.4,
+        }
+        if later and kind == "line":
+            look |= {"label": f"{name} after a shock", "linestyle": "--"}
+        ax.stairs(amounts, np.arange(len(amounts) + 1), baseline=None, **look)
 
 
 def controls(ax: Axes, interventions: Interventions) -> None:
     """Draw the ceiling, the floor and the reserve price as horizontal lines."""
-    for price, colour, label in (
-        (interventions.ceiling, GREEN, "Ceiling"),
-        (interventions.floor, ORANGE, "Floor"),
-        (interventions.reserve, BLACK, "Reserve price"),
-    ):
-        if price is not None:
-            ax.axhline(price, color=colour, linestyle="-.", linewidth=0.9, label=label, zorder=1)
+    for kind, name, colour, price in limits(interventions):
+        ax.axhline(price, color=colour, linestyle=_DASHES[kind], linewidth=1.1, label=name, zorder=1)
 
 
 def band(ax: Axes, schedules: Schedules, found: Equilibrium, first: float = 0, last: float = 1) -> None:

@@ -11,7 +11,7 @@ from ...agents.errors import InputError
 from ...experiments.result import Result
 from ...models.declarations import Theory
 from ..drawing.market_curves import band, controls, curves
-from ..drawing.style import BLACK, PURPLE
+from ..drawing.style import BLACK, VERMILION
 from ..runs.frames import finished
 from ..runs.rebuilding import rebuild
 from ..runs.scenarios import described
@@ -69,7 +69,7 @@ def supply_demand_periods(runs: DataFrame, *, ax: Axes) -> None:
     curves(ax, schedules, model.scenario.tax)
     ax.plot(at[kept], prices[kept], ".-", color=BLACK, linewidth=0.7, markersize=4, label="Price of a deal")
     if not kept.all():
-        ax.plot(at[~kept], prices[~kept], "x", color=PURPLE, markersize=4, label="Breached deal")
+        ax.plot(at[~kept], prices[~kept], "x", color=VERMILION, markersize=4, label="Breached deal")
     band(ax, schedules, model.equilibrium)
     controls(ax, model.scenario.interventions)
     ax.xaxis.set_major_locator(MaxNLocator(4, integer=True))

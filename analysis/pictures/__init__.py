@@ -1,4 +1,4 @@
-"""Pictures: one call for a picture of any run or result.
+"""Pictures: one call draws any run or result with matplotlib. It chooses among the `diagrams` and the `figures`.
 
 >>> import accord
 >>> accord.plot(accord.models.Averaging(network="petersen", rng=1).run())

@@ -1,5 +1,6 @@
 """One run: a picture with the one or two panels that tell most about its model."""
 
+from collections.abc import Callable
 from enum import Enum
 from functools import partial
 from numbers import Real
@@ -15,7 +16,8 @@ from ...agents.parameters import name_of
 from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, features
 from ...models.networks.network import Network
-from ..browser.held_values import Trail, held, quantity
+from ..diagrams import main_diagrams
+from ..diagrams.plots import Plot
 from ..drawing.fitting import fit, keep_width
 from ..drawing.lettering import formulas_in, keep_as_text, keep_in_legend
 from ..drawing.node_link import draw_links, name_nodes, node_size
@@ -23,12 +25,17 @@ from ..drawing.style import BLUE, GREY, ORANGE, PAGE, VERMILION, Page, colour_ma
 from ..labels import axis_label, heading, plural
 from ..sequences.chart import SequenceChart
 from ..sequences.sheet import Sheet
+from ..subjects.held_values import Trail, held, quantity
 from ..subjects.mesa_model import agents_in, scaled, space_of, traits
 from ..subjects.opinions import traitors_of
-from .main import MainPicture, Paint, main_picture
+from .plots import draw_plot
 
 __all__ = ["picture", "picture_on"]
 
+Paint = Callable[[Axes, Any], None]
+"""A function that draws one panel of a run at its present step."""
+
+_FEW = 10  # largest number of parties that fit a panel of the usual size
 _NODES = 500  # largest network that is drawn
 _SIDE_BY_SIDE = 5  # smallest width in inches at which two panels stand side by side
 _KINDS = 7  # number of different colours
@@ -42,7 +49,7 @@ def picture(model: Any, *, width: float | None = None, panel: int | None = None)
     two panels: where the parties are, and what they held over time. The model itself is not changed; for values over
     time, the run is repeated.
     """
-    run, panels = getattr(model, "mesa_model", model), _chosen(model, panel)
+    run, (panels, plots) = getattr(model, "mesa_model", model), _chosen(model, panel)
     with style():
         if _has_chart(model):
             page = SequenceChart.of(model).cut().figure(width)
@@ -52,8 +59,8 @@ def picture(model: Any, *, width: float | None = None, panel: int | None = None)
             return page
         inches = width or (PAGE if len(panels) > 1 else 0.65 * PAGE)
         height = 0.42 * PAGE
-        if width is None and (main := _main(model)):
-            wider, higher = main.scale(model)
+        if width is None and plots:
+            wider, higher = _scale(model, plots)
             inches, height = wider * inches, higher * height
         page = Page(figsize=(inches, height), layout="constrained")
         across = len(panels) if inches >= _SIDE_BY_SIDE else 1
@@ -73,7 +80,7 @@ def picture_on(ax: Axes, model: Any, panel: int | None = None) -> Axes:
 
     Raises InputError if the picture has two panels and none is chosen, or if the Axes are too low for a sequence chart.
     """
-    panels = _chosen(model, panel)
+    panels, _ = _chosen(model, panel)
     if len(panels) > 1:
         raise InputError(
             "ax is one panel, but the picture of this run has two; add panel=0 for the parties, or panel=1 for the "
@@ -87,32 +94,47 @@ def picture_on(ax: Axes, model: Any, panel: int | None = None) -> Axes:
     return ax
 
 
-def _main(model: Any) -> MainPicture | None:
-    return main_picture(model) if isinstance(model, AgreementModel) else None
+def _paint(plot: Plot, ax: Axes, model: Any) -> None:
+    draw_plot(ax, plot)
+
+
+def _scale(model: Any, plots: list[Plot]) -> tuple[float, float]:
+    """Return factors for the usual size of a figure. Networks and rows with many names need more room."""
+    first = plots[0]
+    if first.scale:
+        return first.scale
+    if not (first.x.name or first.y.names) and model.network.n > _FEW:
+        return 1.5, 1.8
+    return 1.0 if len(plots) > 1 else 1.15, 1.2 + 0.035 * max(sum(map(bool, first.y.names)) - _FEW, 0)
 
 
 def _has_chart(model: Any) -> bool:
     has_messages = isinstance(model, AgreementModel) and Feature.MESSAGES in features(model)
-    return has_messages and model.clock > 0 and _main(model) is None
+    return has_messages and model.clock > 0 and not main_diagrams(model)
 
 
-def _chosen(model: Any, panel: int | None) -> list[Paint]:
-    """Return all panels of a run's picture, or the one with the given number."""
+def _chosen(model: Any, panel: int | None) -> tuple[list[Paint], list[Plot]]:
+    """Return all panels of a run's picture, or the one with the given number. Also return the picture's plots."""
     run = getattr(model, "mesa_model", model)
+    diagrams = main_diagrams(model) if isinstance(model, AgreementModel) else []
+    plots = [plot for diagram in diagrams for plot in diagram.plots(model)]
+    del plots[1:-1]  # two panels fit
     if _has_chart(model):
         panels: list[Paint] = [_chart]
-    elif main := _main(model):
-        panels = main.panels(model)
+    elif plots:
+        panels = [partial(_paint, plot) for plot in plots]
+        if len(plots) == 1 and diagrams[0].with_history:
+            panels.append(_history(_trail(model)))
     else:
         panels = _panels(run) if isinstance(run, AgreementModel) else _mesa_panels(run)
     if panel is None:
-        return panels
+        return panels, plots
     if not isinstance(panel, int) or not -len(panels) <= panel < len(panels):
         raise InputError(
             f"panel={quoted(panel)}: the picture of this run has {plural(len(panels), 'panel')}; use "
             f"{' or '.join(f'panel={each}' for each in range(len(panels)))}"
         )
-    return [panels[panel]]
+    return [panels[panel]], plots
 
 
 def _chart(ax: Axes, model: Any) -> None:
@@ -132,16 +154,14 @@ def _chart(ax: Axes, model: Any) -> None:
 
 def _panels(model: AgreementModel) -> list[Paint]:
     """Return the panels for a model of accord."""
-    has, trail = features(model), _trail(model)
-    network = getattr(model, "network", None)
-    first: list[Paint] = []
-    if Feature.MOTION in has:
-        first = [_robots]
-    elif np.ndim(opinions := getattr(model, "opinions", 0)) == 2 and np.shape(opinions)[1] > 1:
-        first = [_plane]
-    elif isinstance(network, Network) and network.n <= _NODES and not _is_complete(network):
-        first = [partial(_network, trail)]
-    return [*first, _columns if trail is None else partial(_values, trail)]
+    trail, network = _trail(model), getattr(model, "network", None)
+    if isinstance(network, Network) and network.n <= _NODES and not _is_complete(network):
+        return [partial(_network, trail), _history(trail)]
+    return [_history(trail)]
+
+
+def _history(trail: Trail | None) -> Paint:
+    return _columns if trail is None else partial(_values, trail)
 
 
 def _is_complete(network: Network) -> bool:
@@ -183,35 +203,6 @@ def _network(trail: Trail | None, ax: Axes, model: Any) -> None:
     name_nodes(model.network, where, ax)
     what = f"{quantity(model)[0].capitalize()} on the network" if known.any() else "Network"
     ax.set_title(f"{what} at step {model.clock}" + "\nRings mark traitors" * bool(len(rings)))
-
-
-def _robots(ax: Axes, model: Any) -> None:
-    traitors = {*traitors_of(model).tolist()}
-    colours = [VERMILION if robot in traitors else BLUE for robot in range(len(model.positions))]
-    speed = max(float(np.hypot(*model.velocities.T).max()), 1e-9)
-    arrows = model.velocities / speed
-    x, y = model.positions.T
-    ax.scatter(x, y, s=6, color=colours)
-    ax.quiver(x, y, *arrows.T, color=colours, scale=25, width=0.004)
-    ax.set_aspect("equal")
-    ax.set_title(f"Robots and their velocities at step {model.clock}" + "\nTraitors are red" * bool(traitors))
-
-
-def _plane(ax: Axes, model: Any) -> None:
-    """Draw the first two coordinates of the opinions, at the start and now."""
-    start = type(model)(model.scenario, rng=model.seed, record=()).opinions
-    honest = np.delete(np.arange(len(start)), traitors_of(model))
-    for one, other in zip(start[honest], model.opinions[honest], strict=True):
-        ax.plot(*np.array([one, other]).T[:2], color="0.85", linewidth=0.6, zorder=1)
-    ax.scatter(start[honest, 0], start[honest, 1], s=14, color="none", edgecolors=GREY, label="Start")
-    ax.scatter(
-        model.opinions[honest, 0], model.opinions[honest, 1], s=14, color=BLUE, label=f"Step {model.clock}"
-    )
-    title = "Honest opinions" + f", against {plural(len(start) - len(honest), 'traitor')}" * (
-        len(honest) < len(start)
-    )
-    ax.set(xlabel="Coordinate 1", ylabel="Coordinate 2", title=title)
-    ax.legend(frameon=True)
 
 
 def _space(ax: Axes, model: Any) -> None:

@@ -75,7 +75,14 @@ def draw_plot(ax: Axes, plot: Plot) -> None:
         room = inches / max(map(len, key))
         columns = 3 if room > 0.17 and not x.name else 2 if room > 0.075 else 1
         place: dict[str, Any] = {"loc": "upper center", "bbox_to_anchor": (0.5, 0), "borderaxespad": below}
-        ax.legend(key.values(), key, ncols=columns, columnspacing=1, **place)
+        ax.legend(
+            key.values(),
+            key,
+            ncols=columns,
+            columnspacing=1,
+            markerscale=min(1, 1.5 / max(mark.size for mark in marks)),
+            **place,
+        )
 
 
 def _draw(ax: Axes, mark: Mark) -> None:
@@ -122,16 +129,16 @@ def _arrows(ax: Axes, ends: Any, dot: float, look: dict[str, Any]) -> None:
 
 def _write(ax: Axes, mark: Mark) -> None:
     offset, across, up = _SIDES[mark.side]
-    for point, text in zip(mark.xy.tolist(), mark.texts, strict=False):
+    for (x, y), text in zip(mark.xy.tolist(), mark.texts, strict=False):
         if mark.kind == "label":
             size = font_size(6.8 * mark.size)
             ax.text(
-                *point, text, ha=across, va="center_baseline", color=mark.colour or None, size=size, zorder=4
+                x, y, text, ha=across, va="center_baseline", color=mark.colour or None, size=size, zorder=4
             )
             continue
         ax.annotate(
             text,
-            point,
+            (x, y),
             xytext=offset,
             textcoords="offset points",
             ha=across,

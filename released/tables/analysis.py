@@ -1,5 +1,6 @@
 """The released names of the layer `analysis`."""
 
+from ...moved import DIAGRAM_VIEWS
 from ..entries import Alias, Arguments, Entry, Keywords, Wrapper
 
 _SUBJECTS = "accord.analysis.subjects"
@@ -24,6 +25,13 @@ NAMES: dict[str, dict[str, Entry]] = {
     "analysis.browser.error_messages": {"told": Alias("message_of")},
     "analysis.browser.model_page": {
         "Run": Arguments("go_to open_model plays", "browser:run", "ModelPage", old_value=(1, callable)),
+    },
+    "analysis.browser.plots": {
+        "first_opinions": Wrapper("views:first_opinions", "the opinions of a new model"),
+        **{
+            name: Wrapper(f"views:{name}", f"views[{name.replace('_', '-')!r}]")
+            for name in DIAGRAM_VIEWS.split()
+        },
     },
     "analysis.browser.transport": {
         "Transport": Arguments(

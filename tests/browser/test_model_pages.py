@@ -28,6 +28,8 @@ OTHERS = {
     "Who deals with whom",
     "Space",
     "Ledger",
+    "Growth of the ledger",
+    "Liars by shard",
     "Proposals",
     "Rounds",
     "Shards",

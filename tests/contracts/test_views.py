@@ -13,6 +13,7 @@ from accord.models.catalogue import models
 LAST = 40
 SETTINGS = {  # for views that a model does not have by default
     "negotiation": {"network": "star(n=4)", "capacity": "1", "traitors": "1", "conduct": "bluff"},
+    "shards": {"nodes": "2100"},
     "market": {
         "network": "complete(n=22)",
         "traitors": "4",

@@ -17,6 +17,7 @@ import networkx as nx
 import numpy as np
 import pytest
 from accord.__main__ import main
+from accord.analysis.diagrams import diagrams
 from accord.analysis.reports.catalogue_entries import KINDS, catalogue
 from accord.models import Generals, Market, Negotiation, Servers
 from accord.models.networks import network
@@ -32,6 +33,7 @@ def package_of(folder: Path) -> str:
 
 def forget_names() -> None:
     """Make each catalogue read its folders again, and forget the entries that were chosen by their text."""
+    vars(diagrams).pop("modules", None)
     for kind in KINDS:
         vars(catalogue(kind)).pop("modules", None)
         catalogue(kind)._chosen.clear()
@@ -50,7 +52,7 @@ def _added(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
 
 def entry(file: Path) -> tuple[str, str]:
     """Return the kind and the name of the catalogue entry in a file."""
-    package = package_of(file.relative_to(HERE).parent)
+    package = package_of(file.relative_to(HERE).parent).replace("diagrams", "browser.views")
     kind = next(kind for kind in KINDS if package in catalogue(kind)._packages)
     return kind, file.stem.replace("_", "-")
 

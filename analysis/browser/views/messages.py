@@ -6,8 +6,8 @@ from typing import Any
 import numpy as np
 
 from ...drawing.style import BLACK
+from ...subjects.held_values import kind_of
 from ..diagram import foot, is_drawable, links, mark, parties, places, plane, size, symbols
-from ..held_values import kind_of
 from ..playback import Playback
 from . import Chart, view
 

@@ -10,12 +10,12 @@ import numpy as np
 from ....models.agreement import AgreementModel
 from ....models.catalogue.negotiation import Negotiation
 from ....models.declarations import Feature, features
-from ...diagrams.concessions import colours_of
+from ...diagrams.offers import colours_of
 from ...drawing.style import BLUE, VERMILION
 from ...labels import axis_label
+from ...subjects.held_values import Trail, held, quantity
 from ...subjects.opinions import traitors_of
 from ..curves import upto
-from ..held_values import Trail, held, quantity
 from ..playback import Playback
 from ..scale import gradient
 from . import Chart, view

@@ -1,7 +1,8 @@
 from math import nan
 
 from accord.analysis.browser.plots import plotted
-from accord.analysis.diagrams.plots import Axis, Mark, Plot
+from accord.analysis.diagrams.plots import Axis, Mark, Plot, ways
+from accord.analysis.diagrams.sketch import Sketch
 
 
 def test_two_panels_share_a_key_and_are_stacked_on_a_narrow_screen() -> None:
@@ -12,3 +13,28 @@ def test_two_panels_share_a_key_and_are_stacked_on_a_narrow_screen() -> None:
     assert chart["series"][1]["xAxisIndex"] == 1
     narrow = chart["media"][0]["option"]
     assert [len({each["left"] for each in layout["grid"]}) for layout in (chart, narrow)] == [2, 1]
+
+
+def test_a_name_in_a_sketch_is_never_a_template() -> None:
+    sketch = Sketch(["A title"])
+    sketch.box((0.5, 0.5), (0.5, 0.25), "blue", "W1", "write")
+    sketch.name((0.2, 0.5), "{a} $x$", is_traitor=True)
+    chart = plotted([sketch.plot()])
+    *_, texts, write, traitor = chart["series"]
+    assert (texts["label"]["formatter"], texts["data"][0]["name"]) == ("{b}", "{a} $x$")
+    assert (write["name"], traitor["name"], chart["yAxis"][0]["inverse"]) == ("write", "traitor", True)
+
+
+def test_the_tip_of_an_arrow_is_at_the_edge_of_its_dot() -> None:
+    marks = [
+        Mark("line", "", "red", ways([(0, 0)], [(1, 1)]), arrows_to=2),
+        Mark("dot", "", "red", (1, 1), size=2),
+    ]
+    arrows, dots = plotted([Plot("", Axis(""), Axis(""), marks)])["series"]
+    assert arrows["data"] == [{"coords": [[0, 0], [1, 1]]}]
+    assert f"M0,{dots['symbolSize'] / 2}L" in arrows["symbol"][1]
+
+
+def test_the_ends_of_an_axis_have_few_digits() -> None:
+    (axis,) = plotted([Plot("", Axis("x", 0.1 + 0.2, 10 / 3), Axis("y"), [])])["xAxis"]
+    assert (axis["min"], axis["max"]) == (0.3, 3.33)

@@ -1,7 +1,14 @@
 """The arrows and the story of accusations that were written by hand."""
 
+from collections import defaultdict
 from typing import Any
 
+import numpy as np
+import pytest
+from accord.analysis.browser.playback import Playback
+from accord.analysis.browser.scenes import named
+from accord.analysis.browser.story import happened
+from accord.analysis.browser.views import views
 from accord.analysis.diagrams.accusations import FALSE, IGNORED, TRUE, Accusations
 from accord.models import Market
 from accord.models.market.community import Complaint
@@ -30,3 +37,51 @@ def test_the_story_prefers_the_first_ban_of_an_honest_trader_by_an_honest_listen
     bans = [(1, 5, 4, 0), (2, 1, 0, 2), (3, 0, 1, 2), (4, 0, 3, 2)]
     model = market(*(Complaint(*each, is_true=True, counted=True, bans=True) for each in bans))
     assert Accusations.of(model).story == "In period 3, an honest trader, party 1, was banned by party 2."
+
+
+def played(name: str, step: int) -> Playback:
+    return Playback(Market, named(name).side.address.at(step))
+
+
+def drawn(name: str, step: int) -> dict[str, list[Any]]:
+    series = views["accusations"](played(name, step))["series"]
+    return defaultdict(list, {each.get("name"): each["data"] for each in series})
+
+
+@pytest.mark.parametrize(
+    ("name", "step", "true", "false", "banned"),
+    [
+        ("thief-banned", 0, 0, 0, []),
+        ("thief-banned", 2, 2, 0, []),
+        ("thief-banned", 3, 3, 0, ["0"]),
+        ("slanderers-ban", 2, 0, 4, ["2"]),
+    ],
+)
+def test_arrows_and_bans(name: str, step: int, true: int, false: int, banned: list[str]) -> None:
+    series = drawn(name, step)
+    assert (len(series["True accusation"]), len(series["False accusation"])) == (true, false)
+    assert [each["name"] for each in series["Banned"]] == banned
+
+
+def test_arrows_point_to_the_accused() -> None:
+    series = drawn("thief-banned", 3)
+    ends = np.array([each["coords"] for each in series["True accusation"]])
+    distances = np.linalg.norm(ends - series["Traitor"][0]["value"], axis=2)
+    assert (distances[:, 1] == 0).all()
+    assert (distances[:, 0] > 0.1).all()
+
+
+def test_the_story_names_the_period_of_the_ban() -> None:
+    assert "banned" not in happened(played("thief-banned", 2).model)
+    assert happened(played("thief-banned", 12).model).endswith(
+        ". In period 3, a traitor, party 0, was banned."
+    )
+    assert happened(played("slanderers-ban", 12).model).endswith(
+        ". In period 2, an honest trader, party 2, was banned."
+    )
+
+
+def test_other_markets_have_no_such_view() -> None:
+    own = Market(network="complete(n=22)", reputation="own", accidents=0.1)
+    assert not views["accusations"].fits(Market())
+    assert not views["accusations"].fits(own)

@@ -4,6 +4,7 @@ from typing import Any
 
 from accord.analysis.diagrams.server_logs import server_logs
 from accord.analysis.drawing.style import VERMILION
+from accord.analysis.pictures.one_run import picture
 from accord.models.catalogue import models
 
 BELOW = {"allow_below_bound": True, "traitors": 1}
@@ -42,3 +43,8 @@ def test_a_lying_server_shows_its_answers_and_a_crashed_one_its_log() -> None:
     assert ({*row(sketch, "server 1")}, sketch.title[1]) == ({"1"}, "3 reads got a wrong answer.")
     hunted = models["servers"](**BELOW, commands=4, pause=5, conduct="hunting(at=20)", rng=1)
     assert "traitor's answer" not in server_logs(hunted.run()).key
+
+
+def test_omitted_servers_are_counted() -> None:
+    (ax,) = picture(models["servers"](network="complete(n=9)", commands=1, rng=1).run()).axes
+    assert "Latest log entries of 7 of the 9 servers" in [each.get_text() for each in ax.texts]

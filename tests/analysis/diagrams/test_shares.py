@@ -1,6 +1,9 @@
 import pytest
+from accord.analysis.diagrams.holdings import holdings
+from accord.analysis.diagrams.payoffs import payoffs
 from accord.analysis.diagrams.plots import Plot
-from accord.analysis.diagrams.shares import holdings, membership, proposal, schedule
+from accord.analysis.diagrams.proposals import proposals
+from accord.analysis.diagrams.schedule import schedule
 from accord.models import Coalition, Dispatch, Exchange, Legislature
 
 
@@ -9,7 +12,7 @@ def bars(plot: Plot) -> dict[str, list[float]]:
 
 
 def test_a_proposer_pays_two_partners_what_they_want() -> None:
-    (plot,) = proposal(Legislature(network="complete(n=5)", discount=0.8, rng=1).run())
+    (plot,) = proposals(Legislature(network="complete(n=5)", discount=0.8, rng=1).run())
     assert bars(plot) == {
         "Proposer": [68],
         "Votes yes": [16] * 2,
@@ -20,7 +23,7 @@ def test_a_proposer_pays_two_partners_what_they_want() -> None:
 
 
 def test_members_and_others_are_beside_no_and_full_cooperation() -> None:
-    assert bars(membership(Coalition(rng=1).run())[0]) == {
+    assert bars(payoffs(Coalition(rng=1).run())[0]) == {
         "Member": [11.5] * 3,
         "Outside": [15.5] * 7,
         "No cooperation": [9.5] * 10,

@@ -4,6 +4,7 @@ from typing import Any
 
 from accord.analysis.diagrams.told_values import told_values
 from accord.analysis.drawing.style import BLUE, ORANGE
+from accord.analysis.pictures.one_run import picture
 from accord.models.catalogue import models
 
 BELOW = {"allow_below_bound": True, "traitors": 1}
@@ -30,3 +31,8 @@ def test_two_faces_are_arrows_of_two_colours() -> None:
 def test_a_traitor_that_only_crashes_has_one_face() -> None:
     model = models["generals"](protocol="flood-set", traitors=1, conduct="crash(at=0.5)", rng=2)
     assert len(told_values(model.run()).title) == 1
+
+
+def test_omitted_generals_are_counted() -> None:
+    (ax,) = picture(models["generals"](network="complete(n=13)", rng=1).run()).axes
+    assert "10 of 13" in [each.get_text() for each in ax.texts]

@@ -53,7 +53,7 @@ def test_a_run_is_drawn_on_given_axes() -> None:
 
 def test_a_sequence_chart_needs_high_axes(monkeypatch: pytest.MonkeyPatch) -> None:
     # as for a user's model with messages, which has no main picture
-    monkeypatch.setattr("accord.analysis.pictures.one_run.main_picture", lambda model: None)
+    monkeypatch.setattr("accord.analysis.pictures.one_run.main_diagrams", lambda model: [])
     model = accord.models.Generals(rng=1).run()
     with pytest.raises(InputError, match="make it higher"):
         model.plot(ax=Figure(figsize=(4, 1)).add_subplot())

@@ -1,0 +1,174 @@
+"""Trail: the values that the parties of a run have held so far, in bounded memory.
+
+A model keeps only its present state, so a playback records the steps in a trail. The content of a trail depends only on
+the run and the present step. It does not depend on the steps that the user has visited before.
+"""
+
+from itertools import compress
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...models.agreement import AgreementModel
+from ...models.catalogue.negotiation import Negotiation
+from ...models.declarations import Feature, features
+from .opinions import hull, shown_opinions, traitors_of
+
+__all__ = ["Trail", "held", "kind_of", "quantity"]
+
+Values = NDArray[np.float64]
+
+
+def held(model: AgreementModel) -> Values | None:
+    """Return the number that each party holds now, (n,). Return None if the parties of this model hold no numbers.
+
+    The values are the attribute `opinions`. If the model has no such attribute, they are the first numeric column that
+    the model records for its parties. NaN means that a party holds no value at present. Vectors are not numbers.
+    """
+    opinions = model.demands if isinstance(model, Negotiation) else getattr(model, "opinions", None)
+    if opinions is not None:
+        numbers_held = np.asarray(opinions, dtype=float)
+        return numbers_held if numbers_held.ndim == 1 else None
+    if Feature.MESSAGES in features(model):  # the parties hold the states of a protocol, not numbers
+        return None
+    if model.has is not None and not model.has:  # agents of a Mesa model are not parties that agree
+        return None
+    recorded = dict(model.party_columns())
+    now = recorded.pop("step", np.empty(0)) == model.clock
+    recorded.pop("party", None)
+    numbers = (np.asarray(column) for column in recorded.values())
+    return next((column[now].astype(float) for column in numbers if column.dtype.kind in "biuf"), None)
+
+
+def quantity(model: AgreementModel) -> tuple[str, str]:
+    """Return what `held` returns for a model, as a plural noun, and its unit.
+
+    >>> from accord.models import Market
+    >>> quantity(Market(rng=1))
+    ('prices', 'money')
+    """
+    if hasattr(model, "opinions"):
+        return model.quantity
+    declared = (item for item in model.party_outcomes.items() if item[0] not in ("step", "party", "label"))
+    name, column = next(
+        (item for item in declared if item[1].dtype.startswith(("bool", "int", "float"))), ("values", None)
+    )
+    return name.replace("_", " "), column.unit if column else "1"
+
+
+def kind_of(message: Any) -> str:
+    """Return the kind of a message. If the message relays another message, return the kind of that message."""
+    carried = getattr(message, "message", None)
+    return type(message).__name__.lstrip("_").lower() if carried is None else kind_of(carried)
+
+
+class Trail:
+    """The values of the parties at the present step and at evenly spaced earlier steps.
+
+    Attributes
+    ----------
+    every : int
+        The distance between recorded steps. It doubles when the trail would contain more than `MOST` steps.
+    steps : list of int
+        The recorded steps and the present one.
+    values : list of (n,) arrays
+        The value of each party at these steps. If the model has the method `quotes`, the value of a traitor is the mean
+        of the values that it sends to its neighbours. The list is empty if there are more than `FEW` parties.
+    counts : list of (`BINS`,) arrays
+        For more than `FEW` parties, histograms of the values at these steps. The bins start at `low` and have the width
+        `width`.
+    opening : tuple of float, or None
+        The smallest and largest initial value of the honest parties. None if both are equal or there are no values.
+    hull : tuple of float, or None
+        The smallest and largest value of any party so far. A traitor has the value that `values` shows.
+    kinds : list of str
+        The kinds of messages that were in flight so far, in the order of their first appearance.
+
+    Examples
+    --------
+    >>> from accord.models import Averaging
+    >>> model, trail = Averaging(network="path(n=3)", initial="ramp", rng=1), Trail()
+    >>> trail.note(model)
+    >>> model.step()
+    >>> trail.note(model)
+    >>> trail.steps, trail.opening, [each.round(2).tolist() for each in trail.values]
+    ([0, 1], (0.0, 1.0), [[0.0, 0.5, 1.0], [0.17, 0.5, 0.83]])
+    """
+
+    MOST, FEW, BINS = 160, 50, 48
+
+    def __init__(self) -> None:
+        self.every = 1
+        self.steps: list[int] = []
+        self.values: list[Values] = []
+        self.counts: list[NDArray[np.int64]] = []
+        self.low, self.width = 0.0, 0.0
+        self.opening: tuple[float, float] | None = None
+        self.hull: tuple[float, float] | None = None
+        self.kinds: list[str] = []
+
+    def note(self, model: AgreementModel) -> None:
+        """Record the values and the kinds of messages at the present step of a model."""
+        self.note_kinds(model)
+        values = held(model)
+        if values is None:
+            return
+        if not self.steps:
+            ends = hull(np.delete(values, traitors_of(model)))
+            self.opening = ends if ends and ends[0] < ends[1] else None
+        shown = shown_opinions(model, values)
+        ends = hull(shown)
+        if ends:
+            self.hull = (
+                ends if self.hull is None else (min(self.hull[0], ends[0]), max(self.hull[1], ends[1]))
+            )
+        self._thin()
+        self.steps.append(model.clock)
+        if len(values) <= self.FEW:
+            self.values.append(shown)
+        else:
+            counts = self._counted(shown)  # this may also change the bins of the earlier histograms
+            self.counts.append(counts)
+
+    def note_kinds(self, model: AgreementModel) -> None:
+        """Record the kinds of the messages that are in flight now."""
+        simulation: Any = getattr(model, "simulation", None)
+        first: dict[str, int] = {}
+        for _, order, _, sender, what in simulation.pending() if simulation else ():
+            if sender >= 0 and (kind := kind_of(what)) not in self.kinds:
+                first[kind] = min(order, first.get(kind, order))
+        self.kinds += sorted(first, key=lambda kind: first[kind])
+
+    def _counted(self, values: Values) -> NDArray[np.int64]:
+        """Return the number of values in each bin. Widen the bins first if some values are outside."""
+        known = values[np.isfinite(values)]
+        if not len(known):
+            return np.zeros(self.BINS, dtype=np.int64)
+        low, high = float(known.min()), float(known.max())
+        if not self.width:
+            span = high - low or abs(low) or 1.0
+            self.low, self.width = low - 0.02 * span, 1.04 * span / self.BINS
+        while low < self.low:
+            self.low -= self.BINS * self.width
+            self._halve(above=True)
+        while high >= self.low + self.BINS * self.width:
+            self._halve(above=False)
+        return np.bincount(((known - self.low) / self.width).astype(int), minlength=self.BINS)
+
+    def _halve(self, *, above: bool) -> None:
+        """Double the width of the bins. The old range becomes the upper or the lower half of the new range."""
+        self.width *= 2
+        zeros = np.zeros(self.BINS // 2, dtype=np.int64)
+        pairs = [each.reshape(-1, 2).sum(axis=1) for each in self.counts]
+        self.counts = [np.concatenate([zeros, each] if above else [each, zeros]) for each in pairs]
+
+    def _thin(self) -> None:
+        """Keep only steps that are multiples of `every`. Double `every` first if there are too many steps."""
+        if len(self.steps) >= self.MOST:
+            self.every *= 2
+        stay = [step % self.every == 0 for step in self.steps]
+        if not all(stay):
+            self.steps = list(compress(self.steps, stay))
+            self.values = list(compress(self.values, stay))
+            self.counts = list(compress(self.counts, stay))

@@ -1,0 +1,21 @@
+import pytest
+from accord.analysis.browser.playback import Playback
+from accord.analysis.browser.scenes import named
+from accord.analysis.browser.views import views
+from accord.models.catalogue import models
+
+
+def drawn(name: str) -> list[list[float | None]]:
+    address = named(name).side.address.at(999)
+    series = views["gains"](Playback(models[address.model], address))["series"]
+    return [[point["value"][0] for point in each["data"]] for each in series if each["name"]]
+
+
+def test_one_of_three_friends_gains_nothing() -> None:
+    assert sorted(drawn("triangle-no-peace")[0]) == [0, 0.5, 0.5]
+
+
+def test_a_liar_has_its_own_bar_and_gains_more_than_theory_predicts() -> None:
+    honest, traitors, due = drawn("price-liar")
+    assert (len(honest), len(traitors)) == (5, 1)
+    assert (traitors[0], due[0]) == pytest.approx((76, 40), abs=0.5)
