@@ -11,10 +11,9 @@ from ..diagrams.plots import Axis, Mark, Plot
 from .curves import TOOLTIP, named_axis, rounded, upto
 from .diagram import named
 
-__all__ = ["STAR", "plotted"]
+__all__ = ["plotted"]
 
-STAR = "path://M50,0 L62,36 L98,36 L68,58 L80,95 L50,72 L20,95 L32,58 L2,36 L38,36 Z"
-"""The symbol of a deal."""
+_STAR = "path://M50,0 L62,36 L98,36 L68,58 L80,95 L50,72 L20,95 L32,58 L2,36 L38,36 Z"
 _CROSS = "path://M2 0L6 4L10 0L12 2L8 6L12 10L10 12L6 8L2 12L0 10L4 6L0 2z"
 _SYMBOLS = {
     "dot": ("circle", 10),
@@ -22,7 +21,7 @@ _SYMBOLS = {
     "square": ("rect", 9),
     "triangle": ("triangle", 11),
     "diamond": ("diamond", 13),
-    "star": (STAR, 22),
+    "star": (_STAR, 22),
     "cross": (_CROSS, 14),
     "text": ("circle", 1),
     "label": ("circle", 0),
@@ -76,7 +75,7 @@ def _layout(plots: Sequence[Plot], lines: int, *, is_narrow: bool) -> dict[str, 
         share = 100 if is_narrow else 100 // len(plots)
         left, middle = 0 if is_narrow else at * share, 50 - 2 * lines
         letters = 44 if is_narrow else 36 if share < 100 else 76
-        text = plot.title if "\n" in plot.title else fill(plot.title, letters)
+        text = "\n".join(fill(line, letters + 6 * ("\n" in plot.title)) for line in plot.title.split("\n"))
         is_bare = not (plot.x.name or plot.y.name or plot.y.names)
         style = {"fontSize": 12, "lineHeight": 14}
         is_lower = is_stacked and at > 0
@@ -132,32 +131,21 @@ def _series(mark: Mark) -> dict[str, Any]:
         line = {"width": 2 * mark.size, "type": "solid" if kind == "line" else kind}
         if mark.arrows_to is not None:
             return {**series, **_arrows(points, 5 * mark.arrows_to, line | {"color": mark.colour})}
-        is_guide = kind != "line" or bool(np.isnan(mark.xy).any())
-        return {
-            **series,
-            "type": "line",
-            "symbol": "none",
-            "silent": is_guide,
-            "lineStyle": line,
-            "data": points,
-        }
+        series["silent"] = kind != "line" or bool(np.isnan(mark.xy).any())
+        return {**series, "type": "line", "symbol": "none", "lineStyle": line, "data": points}
     if kind in ("band", "box"):
         pale = {"opacity": 0.18, "borderColor": mark.colour, "borderWidth": 2}
-        look = {"color": mark.colour, **(pale if kind == "band" else {"opacity": 1})}
-        corners = [
-            [{"coord": one}, {"coord": two}] for one, two in zip(points[::2], points[1::2], strict=True)
-        ]
+        series["itemStyle"] = look = {"color": mark.colour, **(pale if kind == "band" else {"opacity": 1})}
+        corners = [[{"coord": points[at]}, {"coord": points[at + 1]}] for at in range(0, len(points), 2)]
         area = {"silent": True, "z": 1, "itemStyle": look, "data": corners}
-        return {
-            **series,
-            "type": "scatter",
-            "symbol": "rect",
-            "itemStyle": look,
-            "markArea": area,
-            "data": [],
-        }
-    texts = mark.texts or [f"{mark.name}: {x if kind in ('bar', 'diamond') else y}" for x, y in points]
-    series["data"] = [{"value": point, "name": text} for point, text in zip(points, texts, strict=True)]
+        return {**series, "type": "scatter", "symbol": "rect", "markArea": area, "data": []}
+    if mark.side == "tooltip" and not mark.texts:
+        series |= {"silent": True, "data": points}
+    else:
+        texts = mark.texts or [f"{mark.name}: {x if kind in ('bar', 'diamond') else y}" for x, y in points]
+        series["data"] = [{"value": point, "name": text} for point, text in zip(points, texts, strict=True)]
+    for item, step in zip(series["data"], mark.steps, strict=False):
+        item["step"] = step
     if kind == "bar":
         return {**series, "type": "bar", "barGap": "-100%", "barMaxWidth": 32, "encode": {"x": 0, "y": 1}}
     if mark.velocities is not None:
@@ -176,17 +164,15 @@ def _series(mark: Mark) -> dict[str, Any]:
     if kind == "label":
         label |= {"distance": 0, "textBorderWidth": 0, "fontSize": round(11 * mark.size, 1)}
         label |= {"color": mark.colour} if mark.colour else {}
-    is_written = bool(mark.texts) and mark.side not in ("around", "on", "tooltip")
-    return {
-        **series,
+    series |= {
         "type": "scatter",
-        "silent": kind == "label" or not any(texts),
         "symbol": symbol,
         "symbolSize": size * mark.size,
-        "itemStyle": {"opacity": 1, **edge},
-        **({"label": {"show": True, **label}} if is_written else {}),
-        "z": 5 if is_written else 4,
+        "z": 3 if "silent" in series else 4,
     }
+    if mark.texts and mark.side not in ("around", "on", "tooltip"):
+        series |= {"label": {"show": True, **label}, "z": 5, "silent": kind == "label"}
+    return {**series, "itemStyle": {"opacity": 1, **edge}}
 
 
 def _arrows(points: list[Any], radius: float, line: dict[str, Any]) -> dict[str, Any]:
@@ -199,7 +185,6 @@ def _arrows(points: list[Any], radius: float, line: dict[str, Any]) -> dict[str,
         "type": "lines",
         "coordinateSystem": "cartesian2d",
         "silent": True,
-        "z": 3,
         "symbol": ["none", head],
         "symbolSize": 2 * half,
         "lineStyle": line | {"opacity": 1, "curveness": 0.08 if radius else 0},

@@ -24,6 +24,7 @@ __all__ = ["HEIGHT", "Declaration", "Diagram", "Options", "diagram", "diagrams",
 
 HEIGHT = 420
 """The default height of a chart in pixels. It is fixed, so that the page does not move during a run."""
+Main = bool | Callable[[Any], bool]
 
 
 class Options(TypedDict, total=False):
@@ -92,9 +93,9 @@ class Declaration:
         self.place = place
         self.height = height
 
-    def __call__(self, shown: Any) -> Any:
+    def __call__(self, model: Any) -> Any:
         """Return the picture of the present step."""
-        return self._draw(shown)
+        return self._draw(model)
 
     def fits(self, model: Any) -> bool:
         """Return whether the picture can show a model."""
@@ -113,52 +114,36 @@ class Declaration:
 
 
 class Diagram(Declaration):
-    """A function that takes a model, and returns a plot, a list of two plots or a sketch. `diagram` makes one."""
+    """A function that takes a model, and returns a plot, a list of two plots or a sketch.
 
-    main: bool | Callable[[Any], bool] = False
-    with_history = False
-    options: Options
+    If `main` is True, `model.plot()` draws the diagram for all runs that it fits. If it is a function, this function
+    chooses the runs. `with_history` adds a panel with the values over time to that figure.
+    """
+
+    def __init__(self, draw: Any, title: str, main: Main, with_history: bool, options: Options) -> None:
+        super().__init__(draw, title, **options)
+        self.is_main = main if callable(main) else lambda model: main and self.fits(model)
+        self.with_history = with_history
+        self.options = options
 
     def plots(self, model: Any) -> list[Plot]:
         """Return the panels of a run at its present step."""
         drawn = self(model)
         return drawn if isinstance(drawn, list) else [drawn.plot() if isinstance(drawn, Sketch) else drawn]
 
-    def is_main(self, model: Any) -> bool:
-        """Return whether `model.plot()` draws the diagram."""
-        return self.main(model) if callable(self.main) else self.main and self.fits(model)
-
 
 def diagram(
-    title: str,
-    *,
-    main: bool | Callable[[Any], bool] = False,
-    with_history: bool = False,
-    **options: Unpack[Options],
+    title: str, *, main: Main = False, with_history: bool = False, **options: Unpack[Options]
 ) -> Callable[[Callable[[Any], Any]], Diagram]:
-    """Turn a function into a diagram. `Declaration` explains the options.
-
-    If `main` is True, `model.plot()` draws the diagram for all runs that it fits. If it is a function, this function
-    chooses the runs. `with_history` adds a panel with the values over time to that figure.
-    """
-
-    def declared(describe: Callable[[Any], Any]) -> Diagram:
-        made = Diagram(describe, title, **options)
-        made.main = main
-        made.with_history = with_history
-        made.options = options
-        return made
-
-    return declared
+    """Turn a function into a diagram. `Diagram` and `Declaration` explain the options."""
+    return lambda draw: Diagram(draw, title, main, with_history, options)
 
 
-diagrams: Catalogue[Diagram] = Catalogue(
-    __name__, "diagram", unlisted=("dealings", "plots", "shares", "sketch", "traced_run")
-)
+_SHARED = ("dealings", "plots", "shares", "sketch", "traced_run")  # files without a diagram
+diagrams: Catalogue[Diagram] = Catalogue(__name__, "diagram", unlisted=_SHARED)
 
 
 def main_diagrams(model: Any) -> list[Diagram]:
     """Return the diagrams that `model.plot()` draws, in the order of their places."""
-    return sorted(
-        (found for found in diagrams.values() if found.is_main(model)), key=lambda found: found.place
-    )
+    chosen = [found for found in diagrams.values() if found.is_main(model)]
+    return sorted(chosen, key=lambda found: found.place)

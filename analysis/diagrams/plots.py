@@ -44,6 +44,8 @@ class Mark(NamedTuple):
     """The colour of a thick outline of the symbols."""
     arrows_to: float | None = None
     """If it is given, the `ways` of a line are arrows. Their tips touch dots of this size, which can be 0."""
+    steps: Sequence[int] = ()
+    """The step to which a click on each symbol leads."""
     velocities: Any = None
     """The velocity of each dot as a share of the greatest speed, (k, 2)."""
 
@@ -77,7 +79,7 @@ class Axis(NamedTuple):
 
 
 class Plot(NamedTuple):
-    """A panel. Its title says what has happened. A title with a line break is not wrapped."""
+    """A panel. Its title says what has happened. It can have a line break."""
 
     title: str
     x: Axis

@@ -16,11 +16,7 @@ from .plots import Axis, Mark, Plot, ways
 __all__ = ["Box", "Dot", "Sketch", "Stroke", "Text"]
 
 Point = tuple[float, float]
-_SIDES: dict[str, Any] = {
-    "left": "right",
-    "center": "inside",
-    "right": "left",
-}  # of a point, by the alignment
+_SIDES: dict[str, Any] = {"left": "right", "center": "inside", "right": "left"}  # by the alignment
 
 
 class Box(NamedTuple):
@@ -102,12 +98,7 @@ class Sketch:
         if is_traitor:
             self.dots.append(Dot(at, GREY, 8, is_traitor))
 
-    def grid(
-        self,
-        rows: Sequence[str],
-        columns: Mapping[str, Sequence[tuple[str, str]]],
-        colours: Mapping[str, str],
-    ) -> None:
+    def grid(self, rows: Sequence[str], columns: Mapping[str, Any], colours: Mapping[str, str]) -> None:
         """Fill the sketch with a table. `columns` has the meaning and the text of each cell, by the column's name."""
         width, height = 0.76 / max(len(columns), 1), 0.9 / max(len(rows), 2)
         middles = [0.1 + height * (row + 0.5) for row in range(len(rows))]
@@ -126,7 +117,7 @@ class Sketch:
             points = ways(ends[:, 0], ends[:, 1])
             marks.append(Mark("line", "", colour, points, size=width / 2, arrows_to=0 if is_arrow else None))
         for (colour, size, is_traitor), points in _alike(self.dots, 1):
-            dots = Mark("dot", "", colour, points, [""] * len(points), size / 10, "tooltip")
+            dots = Mark("dot", "", colour, points, (), size / 10, "tooltip")
             marks.append(dots._replace(kind="diamond", edge=VERMILION) if is_traitor else dots)
         labels = defaultdict(list)
         for text in self.texts:
@@ -134,14 +125,10 @@ class Sketch:
         for (align, colour, size), own in labels.items():
             points, texts = np.round([text.at for text in own], 4), [text.text for text in own]
             marks.append(Mark("label", "", colour, points, texts, size / 11, _SIDES[align]))
-        nowhere: dict[str, Any] = {
-            "points": (np.nan, np.nan),
-            "texts": [""],
-            "side": "tooltip",
-        }  # only in the key
-        marks += [Mark("square", meaning, colour, **nowhere) for meaning, colour in self.key.items()]
+        key = Mark("square", "", GREY, (np.nan, np.nan), side="tooltip")
+        marks += [key._replace(name=meaning, colour=colour) for meaning, colour in self.key.items()]
         if self.has_traitors:
-            marks.append(Mark("diamond", "traitor", GREY, edge=VERMILION, **nowhere))
+            marks.append(key._replace(kind="diamond", name="traitor", edge=VERMILION))
         return Plot("\n".join(self.title), Axis(""), Axis("", 1, 0), marks, self.scale)
 
 

@@ -75,14 +75,8 @@ def draw_plot(ax: Axes, plot: Plot) -> None:
         room = inches / max(map(len, key))
         columns = 3 if room > 0.17 and not x.name else 2 if room > 0.075 else 1
         place: dict[str, Any] = {"loc": "upper center", "bbox_to_anchor": (0.5, 0), "borderaxespad": below}
-        ax.legend(
-            key.values(),
-            key,
-            ncols=columns,
-            columnspacing=1,
-            markerscale=min(1, 1.5 / max(mark.size for mark in marks)),
-            **place,
-        )
+        smaller = min(1, 1.5 / max(mark.size for mark in marks))
+        ax.legend(key.values(), key, ncols=columns, columnspacing=1, markerscale=smaller, **place)
 
 
 def _draw(ax: Axes, mark: Mark) -> None:
@@ -117,34 +111,20 @@ def _arrows(ax: Axes, ends: Any, dot: float, look: dict[str, Any]) -> None:
     """Draw arrows between dots of some size. A curve separates the two directions between two dots."""
     ax.plot([], [], **look)
     radius = dot * _SYMBOLS["dot"][1] ** 0.5 / 2
-    shape: dict[str, Any] = {
-        "shrinkA": radius,
-        "shrinkB": radius,
-        "connectionstyle": f"arc3,rad={0.08 if dot else 0}",
-    }
+    look = look | {"shrinkA": radius, "shrinkB": radius, "connectionstyle": f"arc3,rad={0.08 if dot else 0}"}
+    look |= {"arrowstyle": "-|>", "mutation_scale": 9 if dot else 6, "zorder": 2, "label": ""}
     for start, end in ends:
-        head = {"arrowstyle": "-|>", "mutation_scale": 9 if dot else 6, "zorder": 2, "label": ""}
-        ax.add_artist(FancyArrowPatch(start, end, **shape, **look | head))
+        ax.add_artist(FancyArrowPatch(start, end, **look))
 
 
 def _write(ax: Axes, mark: Mark) -> None:
-    offset, across, up = _SIDES[mark.side]
-    for (x, y), text in zip(mark.xy.tolist(), mark.texts, strict=False):
-        if mark.kind == "label":
-            size = font_size(6.8 * mark.size)
-            ax.text(
-                x, y, text, ha=across, va="center_baseline", color=mark.colour or None, size=size, zorder=4
-            )
-            continue
-        ax.annotate(
-            text,
-            (x, y),
-            xytext=offset,
-            textcoords="offset points",
-            ha=across,
-            va=up,
-            fontsize=font_size(6.5),
-            path_effects=[withStroke(linewidth=2.5, foreground=ax.get_facecolor())],
-            bbox={"pad": 1, "color": ax.get_facecolor()} if mark.side == "inside" else None,
-            zorder=4,
-        )
+    (offset, across, up), paper = _SIDES[mark.side], ax.get_facecolor()
+    look: dict[str, Any] = {"va": "center_baseline", "color": mark.colour or None}
+    if mark.kind == "label":
+        offset, size = (0, 0), font_size(6.8 * mark.size)
+    else:
+        size, look = font_size(6.5), {"va": up, "path_effects": [withStroke(linewidth=2.5, foreground=paper)]}
+        look["bbox"] = {"pad": 1, "color": paper} if mark.side == "inside" else None
+    for point, text in zip(mark.xy.tolist(), mark.texts, strict=False):
+        own = {"ha": across, "size": size, "zorder": 4, "annotation_clip": mark.kind != "label", **look}
+        ax.annotate(text, point, offset, textcoords="offset points", **own)

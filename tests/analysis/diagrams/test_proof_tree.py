@@ -7,7 +7,8 @@ from typing import Any
 import pytest
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.playback import Playback
-from accord.analysis.browser.views.proof_tree import proof_tree
+from accord.analysis.browser.views import views
+from accord.analysis.diagrams.proof_tree import proof_tree
 from accord.models import Disks, Servers
 
 LIARS = {
@@ -24,12 +25,19 @@ def at(step: int, **settings: str) -> Playback:
 
 
 def drawn(playback: Playback) -> tuple[dict[str, list[Any]], list[str]]:
-    option: Any = proof_tree(playback)
+    option: Any = views["proof-tree"](playback)
     assert json.loads(json.dumps(option, allow_nan=False)) == option
-    _, *boxes, captions = option["series"]
-    return {each["name"]: each["data"] for each in boxes}, [
-        each["label"]["formatter"] for each in captions["data"]
-    ]
+    plot = proof_tree(playback.model)
+    if not plot.marks:
+        return {}, [plot.title]
+    _, *boxes, clicked, texts, sign = plot.marks
+    items = {
+        tuple(point): {"value": point, "label": text, "step": step}
+        for point, text, step in zip(texts.xy.tolist(), texts.texts, clicked.steps, strict=True)
+    }
+    middles = {mark.name: mark.xy.reshape(-1, 2, 2).mean(axis=1).round(6).tolist() for mark in boxes}
+    found = {name: [items[tuple(point)] for point in points] for name, points in middles.items()}
+    return found, [*plot.title.split("\n"), *sign.texts]
 
 
 def test_before_the_first_claim_there_is_no_tree() -> None:

@@ -6,9 +6,10 @@ import numpy as np
 import pytest
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.playback import Playback
-from accord.analysis.browser.views.offer_space import offer_space
+from accord.analysis.browser.views import views
 from accord.models.catalogue import models
 
+offer_space = views["offer-space"]
 PIE = {"domain": "pie(steps=10)", "tactic": "time-dependent(beta=1)", "rivals": "time-dependent(beta=1)"}
 
 
@@ -58,14 +59,14 @@ def test_reservation_values_are_two_lines() -> None:
 def test_three_parties_have_a_frontier_of_points_and_all_their_offers() -> None:
     chart = offer_space(run(9, network="complete(n=3)", domain="random(parties=3)"))
     shown = {each["name"]: each for each in chart["series"]}
-    assert shown["Frontier"]["type"] == "scatter"
+    assert [each["type"] for each in chart["series"] if each["name"] == "Frontier"] == ["scatter"]
     assert {f"Offers of {seat}" for seat in range(3)} <= set(shown)
-    assert chart["yAxis"]["name"] == "Utility of 1 (session 1 of 1, 2 of 3 parties)"
+    assert chart["title"][0]["text"] == "Session 1 of 1, 2 of 3 parties"
 
 
 def test_the_first_of_several_sessions_is_shown() -> None:
     chart = offer_space(run(3, network="ring(n=5)"))
-    assert chart["yAxis"]["name"] == "Utility of 1 (session 1 of 5, 2 of 2 parties)"
+    assert chart["title"][0]["text"] == "Session 1 of 5, 2 of 2 parties"
 
 
 @pytest.mark.parametrize(("procedure", "mediated"), [("single-text", True), ("sealed-offers", False)])
