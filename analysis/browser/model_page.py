@@ -275,9 +275,16 @@ def Run(
                 ManyRuns(playback, bench.sweep, bench.set_sweep)
             Beat(frame=frame, address=str(playback.here), event_drawn=on_drawn)
         other = pinned or bench.earlier
-        Settings(playback, other, show_other, open_path, habits, not (scene or is_game), has_settings, scene.settings if scene else ()).key(
-            f"secret {playback.is_secret}"
-        )
+        Settings(
+            playback,
+            other,
+            show_other,
+            open_path,
+            habits,
+            not (scene or is_game),
+            has_settings,
+            scene.settings if scene else (),
+        ).key(f"secret {playback.is_secret}")
 
 
 @solara.component
