@@ -75,8 +75,8 @@ _FOLDERS = {
 """The modules that are now in another folder, by their old and their new folder."""
 DIAGRAM_VIEWS = (
     "accusations answers branches gains holdings ledger majority messengers offers pairs payoffs plane "
-    "offer_space proof_tree proposals robots schedule server_logs sessions settled_blocks shard_boxes "
-    "supply_and_demand told_values votes waiting"
+    "offer_space price_path proof_tree proposals robots schedule server_logs sessions settled_blocks shard_boxes "
+    "critical_section supply_and_demand told_values votes waiting"
 )
 """The views that had a module of their own. Today, the browser draws them from diagrams."""
 

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from ...models.records import Column
 from ..drawing.style import GREY
-from ..labels import axis_label, number
+from ..labels import axis_label
 
 __all__ = [
     "TOOLTIP",
@@ -20,7 +20,6 @@ __all__ = [
     "Panel",
     "chart",
     "curve",
-    "dashes",
     "mark",
     "meaning",
     "named_axis",
@@ -37,7 +36,6 @@ _DIGITS = 6  # significant digits of the values
 _LEGEND, _NAME, _FOOT = 28, 42, 20  # pixels above all panels, above each panel, and below each panel
 # pixels for the numbers at the axis; space between columns of panels, in percent of the width
 _LEFT, _ROOM = 64, 16
-_FAR = 10**9  # a step beyond the end of every axis
 _LINE = 66  # letters in one line of an axis name
 
 
@@ -84,8 +82,7 @@ WIDE_TOOLTIP = {
 class Panel(NamedTuple):
     """A pair of axes with some curves.
 
-    `name` and `vertical` are the name and the settings of the vertical axis. `curve`, `mark` or `dashes` make the
-    `series`.
+    `name` and `vertical` are the name and the settings of the vertical axis. `curve` and `mark` make the `series`.
     """
 
     name: str
@@ -205,23 +202,14 @@ def curve(
 
 def mark(name: str, step: float, vertical: dict[str, Any]) -> dict[str, Any]:
     """Return a dotted vertical line at a step."""
-    return _straight(name, [[step, vertical["min"]], [step, vertical["max"]]], "dotted")
-
-
-def dashes(name: str, value: float) -> dict[str, Any]:
-    """Return a dashed horizontal line for a theoretical value."""
-    return _straight(f"{name}, {number(value)}", [[0, value], [_FAR, value]], "dashed")
-
-
-def _straight(name: str, data: list[list[float]], kind: str) -> dict[str, Any]:
     return {
         "type": "line",
         "name": name,
         "color": GREY,
-        "data": data,
+        "data": [[step, vertical["min"]], [step, vertical["max"]]],
         "symbol": "none",
         "silent": True,
-        "lineStyle": {"width": 1.5, "type": kind},
+        "lineStyle": {"width": 1.5, "type": "dotted"},
         "tooltip": {"show": False},
     }
 

@@ -23,9 +23,8 @@ def with_earlier(now: Mapping[str, Any], earlier: Mapping[str, Any]) -> Mapping[
     axes: dict[str, Any] = {}
     for name in ("xAxis", "yAxis"):
         mine, theirs = _listed(now[name]), _listed(earlier[name])
-        if [each["type"] for each in mine] != [each["type"] for each in theirs] or mine[0][
-            "type"
-        ] == "category":
+        types = [axis["type"] for axis in mine]
+        if types != [axis["type"] for axis in theirs] or types[0] == "category":
             return now
         joined = [_joined(*pair) for pair in zip(mine, theirs, strict=True)]
         axes[name] = joined if isinstance(now[name], list) else joined[0]

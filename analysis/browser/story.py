@@ -19,6 +19,7 @@ __all__ = ["Answer", "Changed", "Happened", "Question", "Told", "happened"]
 
 Told = tuple[Scene, Side]
 _REST = 0.2  # seconds without a step, after which the run without lies is computed
+_CHANCE = "This is one seed, so a difference can be due to chance. “Compare many runs” shows means."
 
 
 def happened(model: AgreementModel, shown: list[tuple[str, ...]] | None = None) -> str:
@@ -80,6 +81,8 @@ def Happened(playback: Playback, frame: int, is_playing: bool) -> None:
     if shown:
         cells = (f"<div>{key} <b>{own}</b> {was and f'{was} without lies'}</div>" for key, own, was in shown)
         solara.HTML(tag="div", classes=["accord-deals"], unsafe_innerHTML="".join(cells))
+    if shown and shown[0][2]:
+        solara.HTML(tag="small", unsafe_innerHTML=_CHANCE)
 
 
 @solara.component

@@ -6,8 +6,8 @@ from typing import Any
 import numpy as np
 
 from ..drawing.style import BLUE, GREY, VERMILION
-from ..labels import party_name, shortened
-from .plots import NAMED, Axis, Kind, Mark, Plot
+from ..labels import shortened
+from .plots import NAMED, Axis, Kind, Mark, Plot, name_in_role, ways
 
 __all__ = ["KINDS", "PARTIES", "TERMS", "has_sessions_on_links", "is_small", "on_network"]
 
@@ -38,20 +38,34 @@ def has_sessions_on_links(model: Any) -> bool:
 
 
 def on_network(
-    model: Any, title: str, where: Any, ends: Any, kinds: list[str], terms: list[Any], notes: dict[int, str]
+    model: Any,
+    title: str,
+    where: Any,
+    ends: Any,
+    kinds: list[str],
+    terms: list[Any],
+    notes: dict[int, str],
+    suffixes: Any = None,
 ) -> Plot:
-    """Return parties at the places `where`, links with their `ends` and `kinds`, and `notes` about liars."""
+    """Return parties at the places `where`, links with their `ends` and `kinds`, and `notes` about liars.
+
+    `suffixes` has a text for each party, which follows its name.
+    """
     n = len(where)
     size = float(np.clip(6 / np.sqrt(n), 0.4, 1.4))
-    lines = np.concatenate([where[ends], np.full((len(ends), 1, 2), np.nan)], axis=1)
+    lines = ways(where[ends[:, 0]], where[ends[:, 1]])
     marks = [
         Mark(line, kind, colour, lines[np.array(kinds, dtype=str) == kind], size=width * min(size, 1))
         for kind, (line, colour, width) in _LINKS.items()
     ]
-    roles = np.array((model.seating.node_roles if hasattr(model, "seating") else []) or [""] * n)
+    roles = np.array(model.node_roles or [""] * n)
     for role, shape in zip(sorted({*roles.tolist()}), cycle(_SHAPES)):
         nodes = np.flatnonzero(roles == role).tolist()
-        names = [shortened(model.label(node), 16) for node in nodes if n <= NAMED]
+        names = [
+            shortened(model.label(node), 16) + (suffixes[node] if suffixes else "")
+            for node in nodes
+            if n <= NAMED
+        ]
         marks.append(Mark(shape, role.capitalize(), GREY, where[nodes], names, size, "around"))
     marks += [
         Mark("ring", "Traitor", VERMILION, where[model.traitors], size=0.8 * size),
@@ -59,7 +73,7 @@ def on_network(
     ]
     for node, note in notes.items() if len(notes) <= _LIARS else ():
         marks.append(
-            Mark("ring", f"{party_name(model.label(node))} {note}", VERMILION, where[node], size=0.8 * size)
+            Mark("ring", f"{name_in_role(model, node)} {note}", VERMILION, where[node], size=0.8 * size)
         )
     x, y = Axis.around("", where[:, 0], 0.16, 0.16), Axis.around("", where[:, 1], 0.1)
     return Plot(title, x, y, marks)

@@ -19,7 +19,7 @@ from ..drawing.style import BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from ..labels import number, shortened
 from . import diagram
 from .dealings import has_sessions_on_links
-from .plots import Axis, Mark, Plot, names_of, some
+from .plots import Axis, Mark, Plot, name_in_role, names_of, some
 
 __all__ = ["offers"]
 
@@ -59,8 +59,8 @@ def offers(model: Any) -> list[Plot]:
     table: Table = model.tables[0]
     names = dict(enumerate(names_of(model, table.nodes))) | {MEDIATOR: "the mediator"}
     for seat, (node, profile) in enumerate(zip(table.nodes, table.profiles, strict=True)):
-        if profile.name in ("buyer", "seller"):
-            names[seat] = names[seat].replace(f"party {node}", profile.name)
+        if profile.name in ("buyer", "seller") and model.label(node) == f"{node}":
+            names[seat] = names[seat].replace(name_in_role(model, node), profile.name)
     colours, issue = colours_of(model, table), table.space.issues[0]
     moves = np.array([*table.offers], dtype=np.intp).reshape(-1, 3)
     made = {seat: moves[moves[:, 1] == seat][:, ::2] for seat in names}

@@ -10,7 +10,7 @@ from ..drawing.label_places import Label
 from ..labels import number, party_name, shortened
 from ..subjects.opinions import traitors_of
 
-__all__ = ["NAMED", "Axis", "Mark", "Plot", "names_of", "rows", "some", "ways"]
+__all__ = ["NAMED", "Axis", "Mark", "Plot", "name_in_role", "names_of", "rows", "some", "ways"]
 
 NAMED = 30
 """The largest number of parties whose names fit a panel."""
@@ -113,13 +113,17 @@ def ways(starts: Any, ends: Any) -> Any:
     return np.stack([starts, ends, np.full(np.shape(ends), np.nan)], axis=1)
 
 
+def name_in_role(model: Any, node: int, role: str = "party") -> str:
+    """Return the name of a party. A number follows the party's own role, such as "employer", or else the given one."""
+    roles = getattr(model, "node_roles", ())
+    return party_name(model.label(node), roles[node] if node < len(roles) else role)
+
+
 def names_of(model: Any, nodes: Sequence[int], role: str = "party") -> list[str]:
     """Return the names of some parties. The name of a traitor says that it is one."""
     traitors = set(traitors_of(model).tolist())
-    return [
-        shortened(party_name(model.label(node), role), 20) + " (traitor)" * (node in traitors)
-        for node in nodes
-    ]
+    names = {node: shortened(name_in_role(model, node, role), 20) for node in nodes}
+    return [f"{names[node]} (traitor)" if node in traitors else names[node] for node in nodes]
 
 
 def rows(

@@ -9,10 +9,10 @@ from ...models.bargaining.domains.pie import Pie
 from ...models.deals.deal import Ending
 from ...models.networks.network import Network
 from ..drawing.node_link import layout
-from ..labels import number, party_name, plural, shortened
+from ..labels import number, plural, shortened
 from . import diagram
 from .dealings import KINDS, PARTIES, TERMS, has_sessions_on_links, is_small, on_network
-from .plots import Plot
+from .plots import Plot, name_in_role
 
 __all__ = ["sessions"]
 
@@ -78,5 +78,5 @@ def _terms(model: Any, table: Any) -> str:
         lines[_ISSUES - 1 :] = [f"and {len(lines) - _ISSUES + 1} more"]
     if isinstance(model.scenario.domain, Pie):
         # the issue is the share of the first party, and the picture does not show who that is
-        lines = [f"{lines[0].split()[-1]} for {party_name(model.label(table.nodes[0]))}"]
+        lines = [f"{lines[0].split()[-1]} for {name_in_role(model, table.nodes[0])}"]
     return "\n".join(shortened(line, 32) for line in lines)

@@ -106,7 +106,8 @@ class Sketch:
         self.texts += names[:: 1 + len(rows) // 21]
         for column, (name, cells) in enumerate(columns.items()):
             x = 0.24 + width * (column + 0.5)
-            self.texts.append(Text((x, 0.05), name))
+            if column % (1 + len(columns) // 15) == 0:
+                self.texts.append(Text((x, 0.05), name))
             for y, (meaning, text) in zip(middles, cells, strict=False):
                 self.box((x, y), (0.94 * width, 0.9 * height), colours[meaning], text, meaning)
 

@@ -35,24 +35,12 @@ def draw(table: pd.DataFrame, control: Mapping[str, Any] = MappingProxyType({}))
                 ax.set_xticks(sorted(levels.dropna().unique()))
             elif levels.min() > 0 and levels.median() < levels.max() / 10:
                 ax.set_xscale("log")
-            ax.plot(
-                places,
-                table.loc[levels.index, quantity],
-                "o",
-                color=GREY,
-                markersize=2.5,
-                alpha=0.5,
-                markeredgewidth=0,
-            )
+            values = table.loc[levels.index, quantity]
+            ax.plot(places, values, "o", color=GREY, markersize=2.5, alpha=0.5, markeredgewidth=0)
             parts = [part for _, part in groups_of(table, levels)]
             middles = [places[part.index].median() for part in parts]
-            ax.plot(
-                middles,
-                [mean_of(part, quantity) for part in parts],
-                "o-" if is_numeric else "o",
-                color=BLUE,
-                markersize=4,
-            )
+            means = [mean_of(part, quantity) for part in parts]
+            ax.plot(middles, means, "o-" if is_numeric else "o", color=BLUE, markersize=4)
             ax.set_xlabel(heading(factor))
         for ax in grid[len(factors) :]:
             ax.set_visible(False)

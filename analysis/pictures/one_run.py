@@ -12,7 +12,6 @@ from matplotlib.colors import ListedColormap
 from matplotlib.ticker import MaxNLocator
 
 from ...agents.errors import InputError, quoted
-from ...agents.parameters import name_of
 from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, features
 from ...models.networks.network import Network
@@ -187,12 +186,7 @@ def _network(trail: Trail | None, ax: Axes, model: Any) -> None:
     if values is not None and trail is not None:
         known = np.isfinite(values[: len(where)])
         drawn = ax.scatter(
-            where[known][:, 0],
-            where[known][:, 1],
-            s=size,
-            c=values[: len(where)][known],
-            cmap=colour_map(),
-            zorder=2,
+            *where[known].T, s=size, c=values[: len(where)][known], cmap=colour_map(), zorder=2
         )
         drawn.set_clim(trail.hull)  # of the whole run, so that equal opinions have equal colours
         if known.any():
@@ -261,26 +255,20 @@ def _values(trail: Trail, ax: Axes, model: Any) -> None:
     ax.xaxis.set_major_locator(MaxNLocator("auto", integer=True, steps=[1, 2, 5, 10], min_n_ticks=1))
     if trail.values and len(trail.values[0]) <= _ROWS and _is_yes_or_no(np.array(trail.values)):
         _rows(trail, ax, model)
-        ax.set_title(f"{title}\n{ax.get_title()}")
+        ax.set_title(f"{title}\nBlue is 1, and white is 0")
         return
     if trail.values:
         traitors = set(traitors_of(model).tolist())
         for party, line in enumerate(np.array(trail.values).T):
-            look = (
-                {"color": VERMILION, "linestyle": "--"}
-                if party in traitors
-                else {"color": BLUE, "alpha": 0.5}
-            )
-            ax.plot(trail.steps, line, linewidth=0.9, **look)
+            colour, dashes, alpha = (VERMILION, "--", None) if party in traitors else (BLUE, "-", 0.5)
+            ax.plot(trail.steps, line, linewidth=0.9, color=colour, linestyle=dashes, alpha=alpha)
         ax.set_title("One line for each party")
         if traitors:
             ax.plot([], [], color=BLUE, label="Honest party")
             ax.plot([], [], color=VERMILION, linestyle="--", label="Traitor")
             keep_in_legend(ax)
             ax.legend()
-    elif (
-        trail.hull and len(filled := np.flatnonzero(np.sum(trail.counts, axis=0))) == 2
-    ):  # only two values, as in a vote
+    elif trail.hull and len(filled := np.flatnonzero(np.sum(trail.counts, axis=0))) == 2:  # as in a vote
         both = np.array(trail.counts)[:, filled]
         shares = both / np.maximum(both.sum(axis=1, keepdims=True), 1)
         _curves(
@@ -303,20 +291,8 @@ def _is_yes_or_no(values: Any) -> bool:
 
 def _rows(trail: Trail, ax: Axes, model: Any) -> None:
     """Draw a row for each party, which is filled at the steps at which its value is 1."""
-    values, key = np.array(trail.values).T.astype(int), "Blue is 1, and white is 0"
-    if name_of(type(model)) == "locks":
-        values, key = np.minimum(values * values.sum(axis=0), 2), "Blue: inside alone. Red: inside together"
-    ax.set_title(key)
-    ax.pcolormesh(
-        trail.steps,
-        range(len(values)),
-        values,
-        shading="nearest",
-        cmap=ListedColormap(["#f7f7f7", BLUE, VERMILION]),
-        vmin=0,
-        vmax=2,
-        rasterized=True,
-    )
+    values, colours = np.array(trail.values).T, ListedColormap(["#f7f7f7", BLUE])
+    ax.pcolormesh(trail.steps, range(len(values)), values, shading="nearest", cmap=colours, rasterized=True)
     traitors, rows = {*traitors_of(model).tolist()}, range(0, len(values), 1 + len(values) // 20)
     ax.set_yticks(rows, [f"traitor {each}" if each in traitors else f"{each}" for each in rows])
     ax.set(xlabel="Step" if trail.every == 1 else f"Step (one in {trail.every} is shown)", ylabel="Party")

@@ -54,9 +54,10 @@ def without_lies(
 def tiles(model: Any, usual: dict[str, float] | None = None) -> list[tuple[str, ...]]:
     """Return the title, the value and the `usual` value of each result so far; none without deals."""
     runs = _results(model) if model.count_deals() else {}, usual or {}
+    titles = _TITLES if "traitors" in runs[0] else _TITLES | {"honest": "Gain per party"}
     return [
         (title, *((share if name in _SHARES else number)(run.get(name, nan), short=True) for run in runs))
-        for name, title in _TITLES.items()
+        for name, title in titles.items()
         if name in runs[0] and (name != "stolen" or runs[0][name])
     ]
 
@@ -83,5 +84,5 @@ def _results(model: Any) -> dict[str, float]:
         gains, sides = model.gains(), {"honest": model.honest, "traitors": model.traitors}
         found |= {name: gains[[*nodes]].mean() for name, nodes in sides.items() if len(nodes)}
         if not _SHARES.keys() & model.outcomes.keys() and (predicted := model.dues().sum()) > 1e-9:
-            found["due"] = gains.sum() / predicted
+            found["due"] = round(gains.sum() / predicted, 3)
     return {key: round(got, 6) for key, got in found.items() if got is not None and isfinite(got)}

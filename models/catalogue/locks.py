@@ -15,6 +15,7 @@ caches exchange.
 **Sensing.** A thread knows only what it read from the shared memory.
 """
 
+from collections import deque
 from typing import Annotated, Any, ClassVar
 
 import numpy as np
@@ -159,7 +160,7 @@ class Locks(AgreementModel):
         self._read: dict[int, int] = {}  # the counter as each thread in the critical section read it
         # the last round of each thread's latest stay in the critical section
         self._until = [0] * scenario.threads
-        self._inside: list[int] = []  # the threads in the critical section during the latest round
+        self.insiders = deque[list[int]]([[]], 36)  # the threads in the critical section in the latest rounds
         self._first_overlap: tuple[int, tuple[int, ...]] | None = None
         self._first_loss: tuple[int, int] | None = None
         self._steps = [(0, 0, 0)]
@@ -184,7 +185,7 @@ class Locks(AgreementModel):
                 leaving.append(thread)
         for thread in leaving:
             self._act(thread)
-        self._inside = inside
+        self.insiders.append(inside)
         self._steps.append((max(len(inside) - 1, 0), len(self.entries), self.memory.transfers))
 
     def _act(self, thread: int) -> Phase:
@@ -218,7 +219,7 @@ class Locks(AgreementModel):
     @property
     def opinions(self) -> NDArray[np.float64]:
         """Whether each thread was in the critical section in the latest round, (n,): 1 if it was, and otherwise 0."""
-        return np.isin(np.arange(len(self.states)), self._inside).astype(float)
+        return np.isin(np.arange(len(self.states)), self.insiders[-1]).astype(float)
 
     def parties(self) -> None:
         """Create the threads."""

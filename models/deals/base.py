@@ -226,7 +226,7 @@ class DealingModel(AgreementModel[_Scenario]):
         InputError
             If there are more traitors than nodes, or the placement does not work on the network.
         """
-        self.network = network
+        self.network, self.node_roles = network, roles
         self.caught: dict[int, Catch] = {}
         self.scenario.check_seats(network)
         self.conduct: Conduct = self.scenario.conduct

@@ -22,6 +22,7 @@ NAMES: dict[str, dict[str, Entry]] = {
             "go_to", "browser:control_panel", "the parameter show, which gets a Playback"
         ),
     },
+    "analysis.browser.curves": {"dashes": Wrapper("views:dashes", "curve with dashed=True")},
     "analysis.browser.error_messages": {"told": Alias("message_of")},
     "analysis.browser.model_page": {
         "Run": Arguments("go_to open_model plays", "browser:run", "ModelPage", old_value=(1, callable)),

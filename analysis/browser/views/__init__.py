@@ -5,8 +5,8 @@ Each diagram of `accord.analysis.diagrams` is a view. This folder has the views 
 The features of a model determine its views, so you need not write a page for a new model. `accord.models.declarations`
 lists the features. A view declares its title and the features that it needs::
 
-    @view("Price path", features=("deals",), place=6)
-    def price_path(playback):
+    @view("Messages in flight", features=("network", "messages"), place=2)
+    def messages(playback):
         return chart([...], playback.step, HEIGHT)
 """
 

@@ -8,7 +8,6 @@ from accord.analysis.browser.curves import (
     Panel,
     chart,
     curve,
-    dashes,
     mark,
     rounded,
     span,
@@ -95,7 +94,11 @@ def test_long_names_of_axes_take_two_lines_at_most() -> None:
 @pytest.mark.parametrize(("panels", "columns"), [(1, 1), (3, 1), (4, 2), (9, 3)])
 def test_panels_lie_side_by_side_and_do_not_overlap(panels: int, columns: int) -> None:
     axis = span([0, 1])
-    one = Panel("a", axis, [curve("a", [0, 1], "red"), dashes("theory", 1), mark("end", 1, axis)])
+    one = Panel(
+        "a",
+        axis,
+        [curve("a", [0, 1], "red"), curve("theory", [1, 1], "grey", dashed=True), mark("end", 1, axis)],
+    )
     drawn = json.loads(json.dumps(chart([one] * panels, 1, 400)))
     assert len(drawn["grid"]) == len(drawn["xAxis"]) == len(drawn["yAxis"]) == panels
     assert len({each["left"] for each in drawn["grid"]}) == columns

@@ -94,7 +94,7 @@ def test_a_sentence_keeps_the_step_of_its_event(
             "By step 2, there was no deal.",
             "At step 2, some honest parties had ratified no deal.",
         ),
-        ("stubborn-pair", "By step 40, there was no deal.", "Efficiency 0 %, gain per honest party 0."),
+        ("stubborn-pair", "By step 40, there was no deal.", "Efficiency 0 %, gain per party 0."),
         (
             "no-quorum",
             "By step 15, there were 90 deals: 90 not settled.",
@@ -112,7 +112,7 @@ def test_the_deals_come_first(name: str, deals: str, last: str) -> None:
 def test_people_who_exchange_coins_miss_no_price() -> None:
     model = models["exchange"](exchange="coin", max_steps=3, rng=1).run()
     deals = model.outcome()["exchanges"]
-    assert happened(model) == f"By step 3, there were {deals} deals. Gain per honest party 0."
+    assert happened(model) == f"By step 3, there were {deals} deals. Gain per party 0."
 
 
 def test_tiles_are_compared_when_the_run_rests(rendered: Callable[..., Any]) -> None:
@@ -122,5 +122,6 @@ def test_tiles_are_compared_when_the_run_rests(rendered: Callable[..., Any]) -> 
     while "without lies" not in texts(resting()) and monotonic() < end:
         sleep(0.05)
     assert "Efficiency <b>28 %</b> 94 % without lies" in texts(resting())
+    assert "due to chance" in texts(resting())
     assert "Deals broken <b>72</b>" in texts(playing())
     assert "without lies" not in texts(playing())

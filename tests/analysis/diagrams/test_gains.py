@@ -2,6 +2,7 @@ import pytest
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.scenes import named
 from accord.analysis.browser.views import views
+from accord.analysis.diagrams.gains import gains
 from accord.models.catalogue import models
 
 
@@ -19,3 +20,9 @@ def test_a_liar_has_its_own_bar_and_gains_more_than_theory_predicts() -> None:
     honest, traitors, due = drawn("price-liar")
     assert (len(honest), len(traitors)) == (5, 1)
     assert (traitors[0], due[0]) == pytest.approx((76, 40), abs=0.5)
+
+
+def test_bars_name_the_roles_of_their_parties() -> None:
+    jobs = Playback(models["negotiation"], named("two-jobs").side.address).model
+    assert gains(jobs).y.names[1:3] == ["employer 1", "candidate 2"]
+    assert {name.split()[0] for name in gains(models["market"](rng=1)).y.names} == {"buyer", "seller"}

@@ -16,12 +16,7 @@ def test_the_pairs_come_first() -> None:
 def test_before_the_first_deal_the_parties_show_their_demands() -> None:
     address = Address("matching", {"network": "path(n=3)", "matching": "leaving"}, seed=1, step=10)
     playback = Playback(models["matching"], address)
-    texts = [
-        point["name"]
-        for each in views["pairs"](playback)["series"]
-        if each.get("name") == ""
-        for point in each["data"]
-    ]
-    assert [float(each.removeprefix("asks ")) for each in texts[-3:]] == playback.model.opinions.round(
+    labels = views["pairs"](playback)["media"][0]["option"]["series"][0]["data"]
+    assert [float(label["name"].split("asks ")[1]) for label in labels] == playback.model.opinions.round(
         2
     ).tolist()

@@ -6,6 +6,7 @@ from typing import Any
 import networkx as nx
 import numpy as np
 import pytest
+from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.plots import plotted
 from accord.analysis.browser.scenes import named, scenes
 from accord.analysis.diagrams.pairs import pairs
@@ -53,6 +54,18 @@ def test_a_name_avoids_the_link_of_its_node() -> None:
     assert label_places([Label((0.5, 0.5), "name", 4)], [(30, 10)], upwards, UNIT, [(99, 99)]) == {
         0: [0, -10]
     }
+
+
+@pytest.mark.parametrize("name", ["middle-takes-all", "medici-power"])
+def test_a_scene_shows_what_each_party_asks_for(name: str) -> None:
+    scene = named(name)
+    model: Any = Playback(Matching, scene.side.address.at(scene.step)).model
+    asked = {f"{model.label(node)}\nasks {round(share, 2):g}" for node, share in enumerate(model.opinions)}
+    page = model.plot()
+    assert not overlapping(page)
+    assert asked <= {text.get_text() for text in page.axes[0].texts if text.get_visible()}
+    for media in plotted([pairs(model)])["media"][:2]:
+        assert asked <= {label["name"] for label in media["option"]["series"][0]["data"]}
 
 
 def test_all_families_keep_their_names() -> None:

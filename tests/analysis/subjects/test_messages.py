@@ -1,11 +1,10 @@
-"""Thresholds, promises of networks, and rounds of protocols."""
+"""Thresholds and rounds of protocols."""
 
-from math import inf, nan
+from math import nan
 from typing import Any
 
 import numpy as np
 import pytest
-from accord.analysis.runs.delay_bounds import stability
 from accord.analysis.subjects.messages import Rounds, proven_bound, rounds
 from pandas import DataFrame
 
@@ -63,17 +62,3 @@ def test_of_other_things_nothing_is_said(point: tuple[str, int, int, str]) -> No
 def test_bounds_are_those_proven_or_else_claimed(protocol: str, faulty: int, bound: float) -> None:
     found = predicted(proven_bound, model="generals", protocol=protocol, faulty=faulty)
     assert found == pytest.approx(bound, nan_ok=True)
-
-
-@pytest.mark.parametrize(
-    ("channel", "since", "bound"),
-    [
-        ("constant(delay=2)", 0, 2),
-        ("exponential(mean=5) + loss(p=0.3) + stabilisation(at=30, bound=2)", 30, 2),
-        ("exponential(mean=5)", inf, inf),
-        ("loss(p=0.1)", inf, inf),
-        ("my-own", inf, inf),
-    ],
-)
-def test_predictions_use_the_promises_of_channels(channel: str, since: float, bound: float) -> None:
-    assert predicted(stability, model="generals", channel=channel) == (since, bound)

@@ -1,0 +1,14 @@
+"""Cells: the texts of a table, with each interval in the column of its value."""
+
+import pandas as pd
+from accord.analysis.statistics.cells import cells, plain
+
+
+def test_an_interval_with_a_missing_end_is_left_out() -> None:
+    table = pd.DataFrame({"mean": [0.123456, 2], "mean_low": [0.1, 1], "mean_high": [float("nan"), 4]})
+    assert cells(table) == {"mean": ["0.1235", "2 (1 to 4)"]}
+
+
+def test_a_long_table_says_how_many_rows_it_shows() -> None:
+    lines = plain(pd.DataFrame({"size": range(100), "note": ""})).splitlines()
+    assert (lines[0], *lines[-2:]) == ("Size", "39", "The first 40 of 100 rows.")
