@@ -146,6 +146,8 @@ class DealCounts(NamedTuple):
         if self.sessions > 1:
             text += f" in {self.sessions:,} sessions" + (f" ({self.outbid:,} outbid)" if self.outbid else "")
         fates = {"kept": self.kept, "broken": self.broken, "not settled": self.unsettled}
+        if signed == 1 and not self.kept:
+            return f"{text}, but it was {'broken' if self.broken else 'not settled'}"
         told = ", ".join(f"{count:,} {fate}" for fate, count in fates.items() if count)
         return text if signed == self.kept else f"{text}: {told}"
 

@@ -1,7 +1,7 @@
 <template>
   <div class="accord-chart">
     <template v-if="links"><canvas ref="links" aria-hidden="true"></canvas><canvas ref="crowd" aria-hidden="true"></canvas></template>
-    <div ref="canvas" :style="{ height: height + 'px' }" role="img" :aria-label="name" @pointerenter="point(true)" @mouseleave="point(false)"></div>
+    <div ref="canvas" :style="{ height: height + 'px', '--phone-height': (sent.phoneHeight || 0) + 'px' }" role="img" :aria-label="name" @pointerenter="point(true)" @mouseleave="point(false)"></div>
     <div class="accord-chart-tools" v-if="!is_small">
       <v-btn x-small text @click="listed = !listed" :aria-expanded="String(listed)" :aria-label="'table of ' + name">Table</v-btn>
       <v-btn x-small text @click="save('png')" :aria-label="'save ' + name + ' as PNG'">PNG</v-btn>
@@ -194,9 +194,10 @@ module.exports = {
     save(type) {
       // draw the chart again with the light theme, which is better for print; an SVG also needs vector lines
       const hidden = document.createElement("div");
-      hidden.style.cssText = `width: ${this.$refs.canvas.clientWidth}px; height: ${this.height}px`;
+      const [width, height] = [this.$refs.canvas.clientWidth, Math.max(this.height, this.$refs.canvas.clientHeight)];
+      hidden.style.cssText = `width: ${width}px; height: ${height}px`;
       const renderer = type === "svg" ? "svg" : "canvas";
-      const chart = this.echarts.init(hidden, "accord-light", { renderer, width: this.$refs.canvas.clientWidth, height: this.height });
+      const chart = this.echarts.init(hidden, "accord-light", { renderer, width, height });
       chart.setOption({ ...this.whole, animation: false });
       const link = document.createElement("a");
       link.href = chart.getDataURL({ type, pixelRatio: 3, backgroundColor: "#fff" });
@@ -216,6 +217,7 @@ module.exports = {
 .accord-view { position: relative; }
 .accord-chart > canvas { position: absolute; }
 .accord-chart-tools { position: absolute; right: 8px; top: 8px; }
+@media (max-width: 520px) { .accord-chart > [role=img] { min-height: var(--phone-height); } }
 .accord-chart-table { max-height: 240px; overflow: auto; font-size: 12px; }
 .accord-chart-table th, .accord-chart-table td { padding: 1px 10px 1px 0; text-align: left; white-space: nowrap; }
 </style>

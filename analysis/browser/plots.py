@@ -31,7 +31,7 @@ _KEYS = {  # the symbols of lines in the legend
     "dashed": "path://M0 0h8v3h-8zM12 0h8v3h-8z",
     "dotted": "path://M0 0h3v3h-3zM8 0h3v3h-3zM17 0h3v3h-3z",
 }
-_NARROW = 480  # pixels
+_NARROW, _ROWS = 480, 8  # pixels; most named rows that fit a panel of the usual height on a phone
 
 
 def plotted(plots: Sequence[Plot]) -> dict[str, Any]:
@@ -63,6 +63,8 @@ def plotted(plots: Sequence[Plot]) -> dict[str, Any]:
             {"option": wide},
         ],
     }
+    if (rows := max(sum(map(bool, plot.y.names)) for plot in plots)) > _ROWS:
+        chart["phoneHeight"] = len(plots) * (16 * rows + 100)
     labels, links = plots[0].labels(7)
     return named(chart, labels, links) if labels else chart
 
@@ -170,6 +172,8 @@ def _series(mark: Mark) -> dict[str, Any]:
         "symbolSize": size * mark.size,
         "z": 3 if "silent" in series else 4,
     }
+    if mark.is_raised:
+        series["symbolOffset"] = [0, -7]
     if mark.texts and mark.side not in ("around", "on", "tooltip"):
         series |= {"label": {"show": True, **label}, "z": 5, "silent": kind == "label"}
     return {**series, "itemStyle": {"opacity": 1, **edge}}

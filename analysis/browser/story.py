@@ -1,5 +1,6 @@
 """The text around a run: the question of its scene, what happened so far, and what to notice and to try."""
 
+import re
 from dataclasses import replace
 from html import escape
 from threading import Event
@@ -77,11 +78,11 @@ def Happened(playback: Playback, frame: int, is_playing: bool) -> None:
     live = "off" if shown and is_playing else "polite"
     with rv.Html(tag="p", class_="accord-happened", attributes={"role": "status", "aria-live": live}):
         solara.HTML(tag="span", classes=["accord-spoken"], unsafe_innerHTML=now)
-        solara.HTML(tag="span", unsafe_innerHTML=escape(story))
+        solara.HTML(tag="span", unsafe_innerHTML=re.sub(r"\S+ %", r"<nobr>\g<0></nobr>", escape(story)))
     if shown:
         cells = (f"<div>{key} <b>{own}</b> {was and f'{was} without lies'}</div>" for key, own, was in shown)
         solara.HTML(tag="div", classes=["accord-deals"], unsafe_innerHTML="".join(cells))
-    if shown and shown[0][2]:
+    if any(was not in ("", own) for _, own, was in shown):
         solara.HTML(tag="small", unsafe_innerHTML=_CHANCE)
 
 

@@ -48,6 +48,8 @@ class Mark(NamedTuple):
     """The step to which a click on each symbol leads."""
     velocities: Any = None
     """The velocity of each dot as a share of the greatest speed, (k, 2)."""
+    is_raised: bool = False
+    """Whether the symbols stand at the upper edge of their bars, so that they cover no numbers."""
 
     @property
     def xy(self) -> Any:
@@ -156,20 +158,17 @@ def rows(
         drawn.append(Mark("bar", name, colour, np.column_stack([values[shown], places])[has[shown]]))
     for kind, name, colour, others in marks:
         points = np.column_stack([others[shown], places])[np.isfinite(others[shown])]
-        drawn.append(Mark(kind, name, colour, points, size=0.8 if is_named else 0.35))
+        drawn.append(Mark(kind, name, colour, points, size=0.7 if is_named else 0.35, is_raised=is_named))
     every = np.array([np.zeros(len(shown)), values[shown], *(each[3][shown] for each in marks)])
     x = Axis.around(quantity, every, 0.05 * (np.nanmin(every) < 0), 0.5 if notes else 0.25)
     if is_named:
         numbers = [number(round(value, 9), short=True) for value in values.tolist()]
         texts = np.array([text + (notes or {}).get(node, "") for node, text in enumerate(numbers)])
-        room = (x.high - x.low) * (0.03 + 0.02 * np.char.str_len(texts))
-        # a number stands beyond the end of its bar, or before the end if it would cover a mark only there
-        away = (every[2:] - values) / room
-        left, right = (((sign * away > 0.05) & (sign * away < 1)).any(axis=0) for sign in (-1, 1))
-        is_left, ends = np.where(left == right, values < 0, right), np.column_stack([values, places])
+        ends, is_left = np.column_stack([values, places]), values < 0
         drawn.append(Mark("text", "", "", ends[~is_left], texts[~is_left].tolist(), side="right"))
         drawn.append(Mark("text", "", "", ends[is_left], texts[is_left].tolist(), side="left"))
-        x = x._replace(low=float(np.min((values - 1.2 * room)[is_left], initial=x.low)))
+        room = (x.high - x.low) * (0.04 + 0.025 * np.char.str_len(texts))
+        x = x._replace(low=float(np.min((values - room)[is_left], initial=x.low)))
         return Plot(title, x, Axis("", names=names_of(model, range(n), role)), drawn)
     part = f"{len(shown)} of " * (len(shown) < n)
     return Plot(title, x, Axis(f"{part}{n:,} parties, sorted", names=[""] * len(shown)), drawn)

@@ -64,12 +64,17 @@ def tiles(model: Any, usual: dict[str, float] | None = None) -> list[tuple[str, 
 
 def in_words(model: Any, shown: list[tuple[str, ...]]) -> str:
     """Return a sentence about the deals, and one about the other tiles."""
-    kept = shown[0][2] and f" (without lies: {shown[0][2]} kept)"
     told = ", ".join(
         f"{title} {value}" + ("" if usual in ("", value) else f" instead of {usual}")
-        for title, value, usual in shown[2:]
+        for title, value, usual in shown
+        if not title.startswith("Deals")
     )
-    return f"By step {model.clock}, {model.count_deals()}{kept}." + (told and f" {told.capitalize()}.")
+    (title, kept, usual), deals = shown[0], str(model.count_deals())
+    if title != _TITLES["kept"]:
+        return f"If the schedule of step {model.clock} were delivered: {told.lower()}."
+    deals = deals.replace("no deal", "no deal yet") if model.running else deals
+    deals += "" if usual in ("", kept) else f" (without lies: {usual} kept)"
+    return f"By step {model.clock}, {deals}." + (told and f" {told.capitalize()}.")
 
 
 def _results(model: Any) -> dict[str, float]:
@@ -79,7 +84,9 @@ def _results(model: Any) -> dict[str, float]:
     # these would leave out sessions without a deal, be no share of one dollar, or call a shortage a saving
     hidden = {"efficiency": counts.sessions, "welfare": "proposer_share" not in row}
     hidden["excess_cost"] = "excess_cost" in row and row.get("mismatch", 0) < -0.05
-    found = {name: row[name] for name in _TITLES if name in row and not hidden.get(name)} | counts._asdict()
+    found = {name: row[name] for name in _TITLES if name in row and not hidden.get(name)}
+    if not (model.running and "excess_cost" in row):  # the only deal of a dispatch is its final schedule
+        found |= counts._asdict()
     if "traitor_due" in model.outcomes:
         gains, sides = model.gains(), {"honest": model.honest, "traitors": model.traitors}
         found |= {name: gains[[*nodes]].mean() for name, nodes in sides.items() if len(nodes)}

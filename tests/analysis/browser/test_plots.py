@@ -38,3 +38,9 @@ def test_the_tip_of_an_arrow_is_at_the_edge_of_its_dot() -> None:
 def test_the_ends_of_an_axis_have_few_digits() -> None:
     (axis,) = plotted([Plot("", Axis("x", 0.1 + 0.2, 10 / 3), Axis("y"), [])])["xAxis"]
     assert (axis["min"], axis["max"]) == (0.3, 3.33)
+
+
+def test_many_named_rows_get_a_higher_chart_on_a_phone() -> None:
+    few, many = (Plot("", Axis("Gain"), Axis("", names=["name"] * rows), []) for rows in (6, 20))
+    assert "phoneHeight" not in plotted([few, few])
+    assert plotted([many, few])["phoneHeight"] == 2 * plotted([many])["phoneHeight"] == 840

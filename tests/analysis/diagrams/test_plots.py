@@ -31,8 +31,10 @@ def test_a_number_stands_at_the_end_of_its_bar_and_covers_no_mark() -> None:
     }
     assert [*map(places.get, ("10", "5", "0", "-3"))] == [
         (10, "right"),
-        (5, "left"),
-        (0, "left"),
+        (5, "right"),
+        (0, "right"),
         (-3, "left"),
     ]
     assert plot.x.low < -4
+    assert plot.marks[0].is_raised
+    assert rows("", "Gain", model, abs(values), {}, [("diamond", "", "grey", compared)]).x.low == 0

@@ -110,3 +110,14 @@ def test_a_notebook_does_not_run_honest_agents_of_the_user_again() -> None:
     assert without_lies(own)
     assert "without lies" not in own._repr_html_()
     assert "without lies" in Negotiation(**settings).run()._repr_html_()
+
+
+def test_a_run_that_goes_on_has_no_deal_yet() -> None:
+    talks, dispatch = Negotiation(traitors=1, conduct="breach", rng=1), Dispatch(rng=1)
+    talks.step()
+    assert in_words(talks, tiles(talks, without_lies(talks))).startswith("By step 1, there was no deal yet. ")
+    assert talks.run().verdict.story.endswith("there was 1 deal, but it was broken.")
+    dispatch.step()
+    assert in_words(dispatch, tiles(dispatch)).startswith("If the schedule of step 1 were delivered: ")
+    assert "Deals kept" not in [title for title, *_ in tiles(dispatch)]
+    assert tiles(dispatch.run())[0] == ("Deals kept", "1", "")
