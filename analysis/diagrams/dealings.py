@@ -38,19 +38,9 @@ def has_sessions_on_links(model: Any) -> bool:
 
 
 def on_network(
-    model: Any,
-    title: str,
-    where: Any,
-    ends: Any,
-    kinds: list[str],
-    terms: list[Any],
-    notes: dict[int, str],
-    suffixes: Any = None,
+    model: Any, title: str, where: Any, ends: Any, kinds: list[str], terms: Any, notes: Any, below: Any = None
 ) -> Plot:
-    """Return parties at the places `where`, links with their `ends` and `kinds`, and `notes` about liars.
-
-    `suffixes` has a text for each party, which follows its name.
-    """
+    """Return parties at `where`, links with `ends` and `kinds`, `notes` on liars, and texts `below` the names."""
     n = len(where)
     size = float(np.clip(6 / np.sqrt(n), 0.4, 1.4))
     lines = ways(where[ends[:, 0]], where[ends[:, 1]])
@@ -59,14 +49,12 @@ def on_network(
         for kind, (line, colour, width) in _LINKS.items()
     ]
     roles = np.array(model.node_roles or [""] * n)
+    names = [shortened(model.label(node), 16) for node in range(n) if n <= NAMED]
+    names = [f"{name}\n{text}" for name, text in zip(names, below, strict=True)] if below else names
     for role, shape in zip(sorted({*roles.tolist()}), cycle(_SHAPES)):
         nodes = np.flatnonzero(roles == role).tolist()
-        names = [
-            shortened(model.label(node), 16) + (suffixes[node] if suffixes else "")
-            for node in nodes
-            if n <= NAMED
-        ]
-        marks.append(Mark(shape, role.capitalize(), GREY, where[nodes], names, size, "around"))
+        own = [names[node] for node in nodes if names]
+        marks.append(Mark(shape, role.capitalize(), GREY, where[nodes], own, size, "around"))
     marks += [
         Mark("ring", "Traitor", VERMILION, where[model.traitors], size=0.8 * size),
         Mark("text", "", "", [place for place, _ in terms], [text for _, text in terms], side="on"),

@@ -29,7 +29,7 @@ def pairs(model: Any) -> Plot:
         for deal in (latest.values() if n <= PARTIES and 2 * len(latest) <= TERMS else ())
         for node, other, share in zip(deal.parties, deal.parties[::-1], deal.outcome, strict=True)
     ]
-    notes, asked = {}, [""] * n
+    notes, asked = {}, list[str]()
     for node in model.liars.tolist():
         own = links.sources == node
         true, claimed = links.worths[own].sum(), model.claimed.worths[own].sum()
@@ -42,5 +42,5 @@ def pairs(model: Any) -> Plot:
         title += ", and their latest split"
     if not latest and n <= PARTIES:
         title = f"Step {model.clock}: no deal yet; each number is the share that a party asks for"
-        asked = [f"\nasks {number(round(share, 2), short=True)}" for share in model.opinions]
+        asked = [f"asks {number(round(share, 2), short=True)}" for share in model.opinions]
     return on_network(model, title, where, ends, kinds, terms, notes, asked)

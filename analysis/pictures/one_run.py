@@ -212,9 +212,7 @@ def _space(ax: Axes, model: Any) -> None:
     size = float(np.clip(2400 / len(placed), 4, 70))
     are_numbers = all(isinstance(each, Real) and not isinstance(each, bool | Enum) for each in values)
     if are_numbers and not {*values} <= {0, 1}:
-        drawn = ax.scatter(
-            spots[:, 0], spots[:, 1], s=size, c=np.array(values, dtype=float), cmap=colour_map(), zorder=2
-        )
+        drawn = ax.scatter(*spots.T, s=size, c=np.array(values, dtype=float), cmap=colour_map(), zorder=2)
         ax.figure.colorbar(drawn, ax=ax, shrink=0.6)
     else:
         texts = [getattr(each, "name", str(each)) for each in values]
@@ -223,12 +221,8 @@ def _space(ax: Axes, model: Any) -> None:
             own = spots[[text == kind for text in texts]]
             # agents in every cell, such as patches of grass, must not hide the others
             is_ground = len(kinds) > 1 and len(np.unique(own, axis=0)) == everywhere
-            look: dict[str, Any] = (
-                {"s": size, "color": "0.85", "zorder": 1.5}
-                if is_ground
-                else {"s": max(size, 12), "color": colour_of(place), "zorder": 2}
-            )
-            ax.scatter(own[:, 0], own[:, 1], label=kind, **look)
+            area, colour, layer = (size, "0.85", 1.5) if is_ground else (max(size, 12), colour_of(place), 2)
+            ax.scatter(own[:, 0], own[:, 1], label=kind, s=area, color=colour, zorder=layer)
         ax.legend(loc="upper center", bbox_to_anchor=(0.5, 0), ncols=3)
     ax.set_axis_off()
 

@@ -7,7 +7,7 @@ import numpy as np
 
 from ...drawing.style import BLACK
 from ...subjects.held_values import kind_of
-from ..diagram import foot, is_drawable, links, mark, parties, places, plane, size, symbols
+from ..diagram import foot, is_drawable, links, mark, parties, places, plane, segments, size, symbols
 from ..playback import Playback
 from . import Chart, view
 
@@ -51,6 +51,9 @@ def messages(playback: Playback) -> Chart:
     if len(drawn) < len(in_flight):
         summary.insert(1, f"{len(drawn)} drawn")
     marks = symbols({party.role for party in everybody})
+    label = {"show": len(ages) > 1 and len(drawn) <= _NUMBERED, "position": "end", "fontSize": 10}
+    look = {"symbol": ["none", "arrow"], "symbolSize": 9, "silent": False, "label": label}
+    line: dict[str, Any] = {"width": 2, "opacity": 1}
     return {
         **plane(right=60),
         "title": foot(", ".join(summary)),
@@ -76,21 +79,7 @@ def messages(playback: Playback) -> Chart:
                 for role, symbol in marks.items()
             ),
             *(
-                {
-                    "type": "lines",
-                    "name": kind,
-                    "coordinateSystem": "cartesian2d",
-                    "symbol": ["none", "arrow"],
-                    "symbolSize": 9,
-                    "color": colour,
-                    "lineStyle": {"color": colour, "width": 2, "opacity": 1},
-                    "label": {
-                        "show": len(ages) > 1 and len(drawn) <= _NUMBERED,
-                        "position": "end",
-                        "fontSize": 10,
-                    },
-                    "data": arrows[kind],
-                }
+                segments(arrows[kind], name=kind, color=colour, lineStyle=line | {"color": colour}, **look)
                 for kind, colour in kinds.items()
             ),
         ],

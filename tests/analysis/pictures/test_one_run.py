@@ -50,5 +50,7 @@ def test_each_kind_of_model_has_its_own_panels() -> None:
 def test_votes_are_shares_and_a_complete_network_is_left_out() -> None:
     (ax,) = picture(models["sampling"](rng=1).run()).axes
     assert ax.lines[0].get_ydata() + ax.lines[1].get_ydata() == pytest.approx(1)
-    ax = picture(models["averaging"](network="ring(n=8)", initial="bits", rng=1)).axes[1]
+    ax = picture(models["averaging"](network="ring(n=4)", initial="given(values=[0, 1, 1, 0])", rng=1)).axes[
+        -1
+    ]
     assert ax.get_ylabel() == "Party"
