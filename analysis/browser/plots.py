@@ -96,7 +96,8 @@ def _layout(plots: Sequence[Plot], lines: int, *, is_narrow: bool) -> dict[str, 
 
 def _axis(axis: Axis, panel: int, *, is_upright: bool) -> dict[str, Any]:
     width = max(len(f"{end:,.0f}") for end in (axis.low, axis.high))
-    gap = 22 if not is_upright else 8 if axis.names else 14 + 6 * max(width, 3)
+    width = max(width, 4 if abs(axis.high - axis.low) < 0.5 else 3)  # a short axis has more decimals
+    gap = 22 if not is_upright else 8 if axis.names else 14 + 6 * width
     shared = {"gridIndex": panel, **named_axis(axis.name, gap), "nameTextStyle": {"fontSize": 11}}
     if axis.names:
         labels = {"interval": 0, "fontSize": 11, "lineHeight": 13}

@@ -185,9 +185,8 @@ def _network(trail: Trail | None, ax: Axes, model: Any) -> None:
     known = np.zeros(len(where), dtype=bool)
     if values is not None and trail is not None:
         known = np.isfinite(values[: len(where)])
-        drawn = ax.scatter(
-            *where[known].T, s=size, c=values[: len(where)][known], cmap=colour_map(), zorder=2
-        )
+        x, y = where[known].T
+        drawn = ax.scatter(x, y, s=size, c=values[: len(where)][known], cmap=colour_map(), zorder=2)
         drawn.set_clim(trail.hull)  # of the whole run, so that equal opinions have equal colours
         if known.any():
             ax.figure.colorbar(drawn, ax=ax, shrink=0.6)
@@ -212,7 +211,8 @@ def _space(ax: Axes, model: Any) -> None:
     size = float(np.clip(2400 / len(placed), 4, 70))
     are_numbers = all(isinstance(each, Real) and not isinstance(each, bool | Enum) for each in values)
     if are_numbers and not {*values} <= {0, 1}:
-        drawn = ax.scatter(*spots.T, s=size, c=np.array(values, dtype=float), cmap=colour_map(), zorder=2)
+        x, y = spots.T
+        drawn = ax.scatter(x, y, s=size, c=np.array(values, dtype=float), cmap=colour_map(), zorder=2)
         ax.figure.colorbar(drawn, ax=ax, shrink=0.6)
     else:
         texts = [getattr(each, "name", str(each)) for each in values]
