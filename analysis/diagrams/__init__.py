@@ -11,14 +11,15 @@ The browser shows each diagram that fits as a view, and `model.plot()` draws the
 
 from collections.abc import Callable, Collection
 from functools import update_wrapper
-from typing import Any, Required, TypedDict, Unpack
+from typing import TYPE_CHECKING, Any, Required, TypedDict, Unpack
 
 from ...agents.catalogue import Catalogue
 from ...agents.parameters import name_of
 from ...models.declarations import Feature, members
 from ...models.declarations import features as features_of
-from .plots import Plot
-from .sketch import Sketch
+
+if TYPE_CHECKING:
+    from .plots import Plot
 
 __all__ = ["HEIGHT", "Declaration", "Diagram", "Options", "diagram", "diagrams", "is_model", "main_diagrams"]
 
@@ -126,8 +127,10 @@ class Diagram(Declaration):
         self.with_history = with_history
         self.options = options
 
-    def plots(self, model: Any) -> list[Plot]:
+    def plots(self, model: Any) -> "list[Plot]":
         """Return the panels of a run at its present step."""
+        from .sketch import Sketch  # a list of the names must not import the models
+
         drawn = self(model)
         return drawn if isinstance(drawn, list) else [drawn.plot() if isinstance(drawn, Sketch) else drawn]
 

@@ -16,7 +16,6 @@ from typing import TYPE_CHECKING, Any, Unpack
 
 from ....agents.catalogue import Catalogue
 from ...diagrams import HEIGHT, Declaration, Diagram, Options, diagrams
-from ..plots import plotted
 
 if TYPE_CHECKING:
     from ....models.agreement import AgreementModel
@@ -45,6 +44,8 @@ def view(title: str, **options: Unpack[Options]) -> "Callable[[Callable[[Playbac
 
 @cache
 def _view_of(diagram: Diagram) -> View:
+    from ..plots import plotted
+
     def draw(playback: "Playback") -> Chart:
         return plotted(diagram.plots(playback.model))
 
