@@ -2,9 +2,7 @@
 
 import re
 import shlex
-from itertools import pairwise
 from pathlib import Path
-from runpy import run_path
 from typing import Any
 
 import accord
@@ -20,6 +18,8 @@ from accord.models.dispatch.cases import cases
 from accord.models.stores.jepsen_reader import read_history
 from accord.models.stores.linearizability import linearizable
 
+from .outputs import outputs_of
+
 ROOT = Path(accord.__file__).resolve().parent
 RECIPES = ROOT / "tests" / "recipes"
 
@@ -30,35 +30,11 @@ def blocks(page: str, language: str) -> list[str]:
 
 PAGES = [page.relative_to(ROOT).as_posix() for page in (ROOT / "README.md", *sorted(ROOT.glob("docs/*.md")))]
 DESIGNS = "docs/designs.md"  # the last test runs its code, and compares the results with those of other forms
-SMALLER = {
-    "README.md": {"replicates=30": "replicates=3"},
-    "docs/agents.md": {"replicates=8": "replicates=2", "replicates=20": "replicates=2"},
-    "docs/economy.md": {"replicates=30": "replicates=2"},
-    "docs/incentives.md": {"replicates=20": "replicates=2"},
-    "docs/learning.md": {"range(1500)": "range(100)", "replicates=60": "replicates=2"},
-    "docs/legislatures.md": {"replicates=100": "replicates=5"},
-    "docs/sensitivity.md": {"replicates=5": "replicates=2"},
-    "docs/summaries.md": {"replicates=10": "replicates=3"},
-}
-"""Fewer repetitions for slow examples. No assertion of the page or of a test reads their results."""
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("page", [page for page in PAGES if blocks(page, "python") and page != DESIGNS])
-def test_the_python_on_a_page_runs(page, tmp_path, monkeypatch, capsys):
-    code = "\n".join(blocks(page, "python"))
-    for size, smaller in SMALLER.get(page, {}).items():
-        assert size in code
-        code = code.replace(size, smaller)
-    (tmp_path / "page.py").write_text(code)
-    if page == "docs/negotiators.md":  # its code reads the file that the page shows
-        (tmp_path / "suppliers.toml").write_text(*blocks(page, "toml"))
-    monkeypatch.chdir(tmp_path)
-    names = run_path("page.py", run_name="__main__")
-    if page == "docs/tutorial.md":
-        check_methods(names["result"])
-    if page == "README.md":  # it shows its real output
-        assert [capsys.readouterr().out] == blocks(page, "text")
+def test_the_methods_of_the_tutorial_are_those_of_its_sweep(tmp_path):
+    check_methods(outputs_of(ROOT / "docs/tutorial.md", tmp_path).names["result"])
 
 
 def check_methods(result: accord.Result) -> None:
@@ -90,19 +66,6 @@ def test_the_tutorial_names_the_current_wheel_and_all_features() -> None:
     text = (ROOT / "docs/tutorial.md").read_text()
     assert f"accord-{accord.__version__}-py3-none-any.whl" in text
     assert [each for each in Feature if f"`{each}`" not in text.partition("`has` lists")[2]] == []
-
-
-def test_the_commands_of_classic_failures_print_their_charts(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
-    monkeypatch.setenv("COLUMNS", "100")
-    stories = [*pairwise(blocks("docs/failures.md", ""))][::2]
-    assert len(stories) == 5
-    for command, chart in stories:
-        with pytest.raises(SystemExit) as end:
-            main(shlex.split(command.replace("\\\n", " "))[1:])
-        assert not end.value.code
-        assert chart in capsys.readouterr().out
 
 
 def test_the_study_on_a_page_can_be_read(tmp_path: Path) -> None:

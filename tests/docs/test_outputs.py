@@ -1,0 +1,53 @@
+"""Each example of the docs runs, and its page shows what it prints and draws."""
+
+import pytest
+
+from . import outputs
+from .outputs import EXAMPLE, ROOT, outputs_of, stale, update
+
+PAGES = [ROOT / "README.md", *sorted(ROOT.glob("docs/**/*.md"))]
+WITH_EXAMPLES = {
+    page.relative_to(ROOT).as_posix(): page
+    for page in PAGES
+    if EXAMPLE.search(page.read_text(encoding="utf-8"))
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", WITH_EXAMPLES)
+def test_a_page_shows_the_outputs_of_its_examples(name, tmp_path):
+    page, advice = WITH_EXAMPLES[name], f"run python -m tests.docs.outputs {name}"
+    found = outputs_of(page, tmp_path)
+    assert found.page == page.read_text(encoding="utf-8"), advice
+    assert stale(found.figures) == [], advice
+    assert found.missing == []
+
+
+def test_each_example_that_draws_saves_its_figure():
+    unsaved = [
+        (name, example["code"])
+        for name, page in WITH_EXAMPLES.items()
+        for example in EXAMPLE.finditer(page.read_text(encoding="utf-8"))
+        if ".plot(" in (example["code"] or "") and '.png"' not in example["code"]
+    ]
+    assert unsaved == []
+
+
+def test_a_changed_number_and_a_changed_figure_are_noticed(tmp_path, monkeypatch):
+    (tmp_path / "figures").mkdir()
+    monkeypatch.setattr(outputs, "FIGURES", tmp_path / "figures")
+    page = tmp_path / "page.md"
+    code = 'from matplotlib.figure import Figure\nf = Figure()\nf.subplots().plot([0, 0.3, 1])\nf.savefig("line.png")\n'
+    page.write_text(f"```python\nprint(2 + 3)\n```\n\n```python\n{code}```\n")
+    update(page)
+    assert page.read_text() == f"```python\nprint(2 + 3)\n```\n\n```text\n5\n```\n\n```python\n{code}```\n"
+    found = outputs_of(page, tmp_path)
+    assert (found.page, stale(found.figures), found.missing) == (page.read_text(), [], ["line.png"])
+
+    page.write_text(page.read_text().replace("3", "4") + "![A line](figures/line.png)\n")
+    found = outputs_of(page, tmp_path)
+    assert (found.page, stale(found.figures), found.missing) == (
+        page.read_text().replace("5", "6"),
+        ["line.png"],
+        [],
+    )
