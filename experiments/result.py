@@ -36,6 +36,7 @@ from .frames.rivals import with_played_rivals
 from .frames.selecting import points_with
 from .frames.tidying import tidied
 from .frames.unanswered import can_be_unanswered
+from .maintenance.outdated import report_corrections
 from .maintenance.verifying import report_foreign, report_lost
 from .sharing.replaying import replayed
 from .user_code.loading import address, known_model, load_model, name_model, trusted_model
@@ -91,6 +92,7 @@ class Result(Summarised):
         self._plan: Plan | None = None
         self._whole: Result | None = None  # the complete result, if this one has only the runs in `_kept`
         self._kept = np.zeros(0, dtype=np.int64)
+        report_corrections(self.folder, self.manifest, self._layout)
 
     @classmethod
     def open(cls, folder: Path | str, model: Any = None) -> Self:

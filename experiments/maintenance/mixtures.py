@@ -24,7 +24,7 @@ from ..folders.shards import read_shards, read_statuses
 from .corrections import ANY, CORRECTIONS, MESA, NESTED, Correction
 from .inputs import are_read_differently
 
-__all__ = ["check_mixture"]
+__all__ = ["check_mixture", "collections_in", "scenarios_of"]
 
 _MOST = 1000  # largest number of points that are all checked
 _COLLECTION = r"^\w*[\[({]|\n"  # the text of a collection or of a pandas object
@@ -45,14 +45,14 @@ def check_mixture(folder: Path, plan: Plan, retry: Collection[str] = ()) -> None
     if not 0 < kept < int(plan.layout.wanted.sum()):
         return
     if is_mesa and all(correction.model == MESA for correction in missing):
-        if columns := _collections(folder, layout):
+        if columns := collections_in(folder, layout):
             _LOG.warning(
                 "%s has runs from before a correction of accord, which stored %s as text; only in new runs, %s; to "
                 "compute all runs again, repeat the sweep with another folder",
                 *(folder, ", ".join(columns), "; ".join(each.meaning for each in missing)),
             )
         return
-    scenarios = list(_scenarios(plan))
+    scenarios = list(scenarios_of(plan))
     for each in (correction for correction in missing if correction.model != MESA):
         if (
             are_read_differently(folder, layout, plan)
@@ -86,7 +86,7 @@ def _missing(manifest: Mapping[str, Any], plan: Plan) -> list[Correction]:
     ]
 
 
-def _collections(folder: Path, layout: Layout) -> list[str]:
+def collections_in(folder: Path, layout: Layout) -> list[str]:
     """Return the reporters whose texts look like collections, and "tables" if a table has such texts."""
     found = set()
     with suppress(InputError):  # the session reports damaged shards later, and repeats their runs
@@ -104,7 +104,7 @@ def _has(column: pa.ChunkedArray, pattern: str) -> bool:
     return pa.types.is_string(column.type) and bool(pc.any(pc.match_substring_regex(column, pattern)).as_py())
 
 
-def _scenarios(plan: Plan) -> Iterator[Any]:
+def scenarios_of(plan: Plan) -> Iterator[Any]:
     """Yield the scenarios of the design, or of one point for each level if there are too many."""
     points = np.arange(len(plan.design))
     if len(points) > _MOST:

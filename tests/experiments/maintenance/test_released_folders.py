@@ -248,7 +248,8 @@ def test_a_folder_of_each_commit_works_and_keeps_its_version(
         read_run(folder.parent / "run.json")
     assert compare(folder, sweep("market", ZIP, replicates=2, record=())).empty != is_wrong
     assert versions_of(resume(folder)) == ["0.1.0"] * 2
-    assert "upgrading" not in caplog.text
+    assert caplog.text.count("cannot detect all errors") == is_wrong  # from opening the folder
+    caplog.clear()
     assert versions_of(sweep("market", ZIP, replicates=3, record=(), out=folder)) == [
         "0.1.0",
         "0.1.0",

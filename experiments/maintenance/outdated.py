@@ -1,0 +1,69 @@
+"""Outdated results: say once that a correction concerns the runs of a folder that is opened.
+
+Opening a folder imports no code of the user and repeats no run. Some corrections therefore remain only possible.
+"""
+
+import warnings
+from collections.abc import Mapping
+from dataclasses import replace
+from logging import getLogger
+from pathlib import Path
+from typing import Any
+
+from ...agents.errors import InputError
+from ...models.catalogue import models
+from ..designs.levels import restored
+from ..designs.plan import Plan
+from ..folders.layout import Layout
+from ..folders.manifest import files_of
+from .corrections import ANY, CORRECTIONS, MESA
+from .mixtures import collections_in, scenarios_of
+
+__all__ = ["report_corrections"]
+
+_LOG = getLogger(__name__)
+_CHECKED: set[tuple[Path, str]] = set()
+
+
+def report_corrections(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> None:
+    """Warn through the logger "accord" if the runs lack a correction. A process checks each folder only once."""
+    missing = {name: fix for name, fix in CORRECTIONS.items() if name not in manifest.get("corrections", ())}
+    key = folder.resolve(), repr(manifest["identity"])
+    if not missing or key in _CHECKED:
+        return
+    _CHECKED.add(key)
+    frames = ("", *manifest["identity"]["record"])
+    own = {name: fix for name, fix in missing.items() if fix.model == layout.model and fix.frame in frames}
+    try:
+        with warnings.catch_warnings(action="ignore"):  # the sweep has given its advice on these settings
+            scenarios = _scenarios(folder, manifest, layout) if own else []
+            certain, possible = [name for name, fix in own.items() if any(map(fix.concerns, scenarios))], []
+    except InputError:
+        certain, possible = [], [*own]
+    if layout.model not in models:
+        certain += [
+            name for name, fix in missing.items() if fix.model == MESA and collections_in(folder, layout)
+        ]
+    elif manifest.get("files"):
+        possible += [name for name, fix in missing.items() if fix.model == ANY]
+    findings = [f"{name}: {missing[name].meaning}" for name in certain]
+    if possible:
+        findings.append(f"without your code or files, accord cannot rule out {', '.join(possible)}")
+    if "model_source" not in manifest["identity"]["code"]:  # all later commits record this key
+        findings.append("accord cannot detect all errors of its first commit")
+    if findings:
+        _LOG.warning(
+            "%s %s results that accord has corrected since (%s); docs/upgrading.md has the details; repeat the sweep "
+            "in another folder, and use accord compare",
+            *(folder, "has" if certain else "may have", "; ".join(findings)),
+        )
+
+
+def _scenarios(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> list[Any]:
+    """Return the scenarios of the runs. Raise InputError if they need code that is not imported, or lost files."""
+    files, contents = files_of(folder, manifest), manifest["identity"]["factors"]
+    levels = {
+        factor: files.located(tuple(map(restored, stored, contents[factor])), exact=False)
+        for factor, stored in layout.design.levels.items()
+    }
+    return list(scenarios_of(Plan.of(models[layout.model], replace(layout.design, levels=levels), 1, 0, ())))
