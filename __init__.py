@@ -100,7 +100,7 @@ __all__ = [
     "threshold",
 ]
 
-__version__ = "0.2.0"
+__version__ = "0.3.0"
 
 __getattr__, __dir__ = attach(
     __name__,
