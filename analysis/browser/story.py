@@ -1,5 +1,6 @@
 """The text around a run: the question of its scene, what happened so far, and what to notice and to try."""
 
+import re
 from dataclasses import replace
 from html import escape
 from threading import Event
@@ -19,6 +20,7 @@ __all__ = ["Answer", "Changed", "Happened", "Question", "Told", "happened"]
 
 Told = tuple[Scene, Side]
 _REST = 0.2  # seconds without a step, after which the run without lies is computed
+_CHANCE = "This is one seed, so a difference can be due to chance. “Compare many runs” shows means."
 
 
 def happened(model: AgreementModel, shown: list[tuple[str, ...]] | None = None) -> str:
@@ -76,10 +78,12 @@ def Happened(playback: Playback, frame: int, is_playing: bool) -> None:
     live = "off" if shown and is_playing else "polite"
     with rv.Html(tag="p", class_="accord-happened", attributes={"role": "status", "aria-live": live}):
         solara.HTML(tag="span", classes=["accord-spoken"], unsafe_innerHTML=now)
-        solara.HTML(tag="span", unsafe_innerHTML=escape(story))
+        solara.HTML(tag="span", unsafe_innerHTML=re.sub(r"\S+ %", r"<nobr>\g<0></nobr>", escape(story)))
     if shown:
         cells = (f"<div>{key} <b>{own}</b> {was and f'{was} without lies'}</div>" for key, own, was in shown)
         solara.HTML(tag="div", classes=["accord-deals"], unsafe_innerHTML="".join(cells))
+    if any(was not in ("", own) for _, own, was in shown):
+        solara.HTML(tag="small", unsafe_innerHTML=_CHANCE)
 
 
 @solara.component

@@ -54,21 +54,27 @@ def without_lies(
 def tiles(model: Any, usual: dict[str, float] | None = None) -> list[tuple[str, ...]]:
     """Return the title, the value and the `usual` value of each result so far; none without deals."""
     runs = _results(model) if model.count_deals() else {}, usual or {}
+    titles = _TITLES if "traitors" in runs[0] else _TITLES | {"honest": "Gain per party"}
     return [
         (title, *((share if name in _SHARES else number)(run.get(name, nan), short=True) for run in runs))
-        for name, title in _TITLES.items()
+        for name, title in titles.items()
         if name in runs[0] and (name != "stolen" or runs[0][name])
     ]
 
 
 def in_words(model: Any, shown: list[tuple[str, ...]]) -> str:
     """Return a sentence about the deals, and one about the other tiles."""
-    kept = shown[0][2] and f" (without lies: {shown[0][2]} kept)"
     told = ", ".join(
         f"{title} {value}" + ("" if usual in ("", value) else f" instead of {usual}")
-        for title, value, usual in shown[2:]
+        for title, value, usual in shown
+        if not title.startswith("Deals")
     )
-    return f"By step {model.clock}, {model.count_deals()}{kept}." + (told and f" {told.capitalize()}.")
+    (title, kept, usual), deals = shown[0], str(model.count_deals())
+    if title != _TITLES["kept"]:
+        return f"If the schedule of step {model.clock} were delivered: {told.lower()}."
+    deals = deals.replace("no deal", "no deal yet") if model.running else deals
+    deals += "" if usual in ("", kept) else f" (without lies: {usual} kept)"
+    return f"By step {model.clock}, {deals}." + (told and f" {told.capitalize()}.")
 
 
 def _results(model: Any) -> dict[str, float]:
@@ -78,10 +84,12 @@ def _results(model: Any) -> dict[str, float]:
     # these would leave out sessions without a deal, be no share of one dollar, or call a shortage a saving
     hidden = {"efficiency": counts.sessions, "welfare": "proposer_share" not in row}
     hidden["excess_cost"] = "excess_cost" in row and row.get("mismatch", 0) < -0.05
-    found = {name: row[name] for name in _TITLES if name in row and not hidden.get(name)} | counts._asdict()
+    found = {name: row[name] for name in _TITLES if name in row and not hidden.get(name)}
+    if not (model.running and "excess_cost" in row):  # the only deal of a dispatch is its final schedule
+        found |= counts._asdict()
     if "traitor_due" in model.outcomes:
         gains, sides = model.gains(), {"honest": model.honest, "traitors": model.traitors}
         found |= {name: gains[[*nodes]].mean() for name, nodes in sides.items() if len(nodes)}
         if not _SHARES.keys() & model.outcomes.keys() and (predicted := model.dues().sum()) > 1e-9:
-            found["due"] = gains.sum() / predicted
+            found["due"] = round(gains.sum() / predicted, 3)
     return {key: round(got, 6) for key, got in found.items() if got is not None and isfinite(got)}
