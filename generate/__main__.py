@@ -5,9 +5,11 @@ from pathlib import Path
 from accord.experiments.frames.column_page import pages
 
 from .api_page import api_page
+from .catalogue_pages import catalogue_pages, commands_page
 from .model_stub import model_stub
 
 files = {"docs/api.md": api_page(), "models/typed.pyi": model_stub()}
-files |= {f"docs/{name}": text for name, text in pages().items()}
+files["docs/commands.md"] = commands_page()
+files |= {f"docs/{name}": text for name, text in (pages() | catalogue_pages()).items()}
 for name, text in files.items():
     (Path(__file__).parents[1] / name).write_text(text, encoding="utf-8", newline="\n")

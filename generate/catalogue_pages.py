@@ -1,0 +1,95 @@
+"""The pages of the catalogues and of the commands. They have what `accord show NAME` and `--help` print."""
+
+from collections.abc import Iterator
+from inspect import cleandoc
+from typing import Any
+
+import typer
+from accord.__main__ import EXIT_CODES, TASKS, app
+from accord.agents.catalogue import summary
+from accord.agents.fields import explained
+from accord.analysis.reports.catalogue_entries import KINDS, PARTIAL, catalogue, explain, models_with
+
+from .docstrings import inline, markdown, table
+
+__all__ = ["catalogue_pages", "commands_page"]
+
+_PLURALS = {kind: f"{kind}s" for kind in KINDS if kind != "study"}
+_PLURALS |= {"weights": "weights", "data": "data", "loss": "losses", "recovery": "recoveries"}
+_INTRODUCTION = """\
+# Catalogues
+
+You choose models and their parts by name, with optional parameters: `conduct="bluff(share=0.3)"`. These pages describe
+each name, as `accord show NAME` does. `python -m generate` writes them from the code. The studies have a
+[gallery](results.md).
+"""
+
+
+def catalogue_pages() -> dict[str, str]:
+    """Return the index and the page of each kind as Markdown, by file name."""
+    index, pages = [_INTRODUCTION], {}
+    for kind, plural in _PLURALS.items():
+        entries, file = catalogue(kind), f"catalogue/{plural}.md"
+        index.append(f"- [{plural.capitalize()}]({file}): {', '.join(f'`{name}`' for name in entries)}")
+        links = [f"- [{name}](#{name}): {inline(summary(entries.modules, name))}" for name in entries]
+        blocks = [block for name in entries for block in _entry(kind, name)]
+        pages[file] = "\n\n".join([f"# Catalogue of {plural}", "\n".join(links), *blocks]) + "\n"
+    return {"catalogue.md": "\n".join(index) + "\n", **pages}
+
+
+def _entry(kind: str, name: str) -> Iterator[str]:
+    """Yield the blocks of the section on an entry."""
+    entry = catalogue(kind)[name]
+    yield f"## {name}"
+    if kind == "measure":  # has no parameters, and `explain` joins two docstrings
+        yield markdown("\n".join([*explain(kind, name)][2:]))
+        return
+    yield markdown(catalogue(kind).file(name).__doc__ or "")
+    if kind in PARTIAL:
+        yield "**Models.** " + ", ".join(f"[{model}](models.md#{model})" for model in models_with(kind, name))
+    if rows := [*_parameters(getattr(entry, "Scenario", entry))]:
+        yield table("Parameter, Default, Meaning", rows)
+    if properties := getattr(entry, "properties", ()):
+        rows = [(f"`{judged.name}`", judged.kind.value, inline(judged.meaning)) for judged in properties]
+        yield table("Property in the verdict, Kind, Meaning", rows)
+    if kind == "model":
+        yield f"The results have [these columns](../columns/{name}.md)."
+
+
+def _parameters(owner: Any) -> Iterator[tuple[str, str, str]]:
+    """Yield the name, the default and the meaning of each parameter. The meaning ends with the allowed values."""
+    for name, form, meaning in explained(getattr(owner, "model_fields", {})):
+        allowed, _, default = form.removesuffix(", required").partition(", default ")
+        if choices := getattr(owner, "choices", lambda _: ())(name):
+            kinds = [kind for kind in _PLURALS if {*choices} - {"none"} <= {*catalogue(kind)}]
+            kind = name if name in kinds else next(iter(kinds), "")
+            allowed = ", ".join(f"`{choice}`" for choice in choices)
+            allowed = f"one of these [{_PLURALS[kind]}]({_PLURALS[kind]}.md): {allowed}" if kind else allowed
+        shown = "required" if form.endswith(", required") else f"`{default or repr('')}`"
+        yield f"`{name}`", shown, f"{inline(meaning)} ({inline(allowed)})"
+
+
+def commands_page() -> str:
+    """Return the help of all commands as Markdown."""
+    group: Any = typer.main.get_command(app)
+    introduction = (
+        "`accord COMMAND --help` prints the same texts. `python -m generate` writes this page from them."
+    )
+    blocks = ["# Commands", introduction, inline(EXIT_CODES), _options(group, group.context_class(group))]
+    for task, functions in TASKS.items():
+        blocks.append(f"## {task}")
+        for name in (function.__name__.rstrip("_") for function in functions):
+            command = group.commands[name]
+            context = command.context_class(command)
+            usage = " ".join(command.collect_usage_pieces(context))
+            blocks += [f"### accord {name}", f"`accord {name} {usage}`"]
+            for paragraph in cleandoc(f"{command.help}\n\n{command.epilog or ''}").strip().split("\n\n"):
+                is_example = paragraph.startswith("\b")
+                blocks.append(f"```bash{paragraph[1:]}\n```" if is_example else inline(paragraph))
+            blocks.append(_options(command, context))
+    return "\n\n".join(blocks) + "\n"
+
+
+def _options(command: Any, context: Any) -> str:
+    records = filter(None, (parameter.get_help_record(context) for parameter in command.params))
+    return "\n".join(f"- `{name}`: {inline(meaning)}" for name, meaning in records)
