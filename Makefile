@@ -3,6 +3,7 @@
 # make quick  install the packages for the tests, and run those without the marker `slow` (at most four minutes)
 # make test   run all tests
 # make lint   check style and types
+# make docs   build the manual as a site; open build/site/index.html
 # make bench  run the benchmarks (more than an hour)
 # make mutations ARGS="--seed 5"  plant faults in the economic code, and count those that the quick tests catch
 # make clean  remove the environment and build files
@@ -21,7 +22,7 @@ unexport PYTHONDONTWRITEBYTECODE # let Python store compiled modules, because th
 # without --no-compile, pip would compile many modules that accord never imports, which takes minutes
 INSTALL = $(VENV)/bin/python -m pip install --quiet --no-compile --constraint constraints.txt --editable
 
-.PHONY: run watch quick test lint bench mutations clean
+.PHONY: run watch quick test lint docs bench mutations clean
 run: $(VENV)/with-run
 ifeq ($(origin STUDY) $(origin OUT),file file) # neither was given
 	$(VENV)/bin/accord run bluffs --out results/bluffs --workers $(WORKERS) $(ARGS)
@@ -54,6 +55,11 @@ lint: $(VENV)/with-lint .types/accord
 	$(VENV)/bin/ruff check .
 	$(VENV)/bin/ruff format --check .
 	$(VENV)/bin/mypy
+
+# Each build starts anew, because the navigation of all pages depends on docs/README.md.
+docs: $(VENV)/with-docs
+	rm -rf build/site build/doctrees
+	$(VENV)/bin/python -m sphinx --quiet -W --keep-going -c docs -d build/doctrees . build/site
 
 bench: $(VENV)/with-bench
 	$(VENV)/bin/python -m benchmarks

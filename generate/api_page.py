@@ -1,6 +1,7 @@
 """The text of docs/api.md: all public names by task, with their signatures and the first sentences of their docstrings.
 
 The public names are those that the packages in `PACKAGES` export. The module that defines a name determines its task.
+The top-level names also have pages in docs/api/, with their whole docstrings.
 """
 
 import ast
@@ -17,13 +18,17 @@ from typing import Any
 
 from accord.agents.catalogue import Catalogue
 from accord.agents.parameters import Parameters, is_of_accord
+from accord.agents.party import Party
 from accord.agents.party.acting import Acting
 from accord.lazy import public_names
 from accord.models.agreement import AgreementModel
 from accord.models.catalogue import models
 from accord.released.calls import OLD_KEYWORD
 
-__all__ = ["PACKAGES", "api_page", "exports"]
+from .catalogue_pages import parameter_table
+from .docstrings import markdown
+
+__all__ = ["PACKAGES", "api_page", "detail_pages", "exports"]
 
 _BELOW = {
     "agents": "bargaining language settlement",
@@ -40,9 +45,9 @@ PACKAGES = [
 _INTRODUCTION = """\
 # Python API
 
-This page lists all public names by task. `help(accord.sweep)` shows the whole description of a name. Later versions
-keep these names and their parameters. All other names are internal and can move. `python -m generate` writes this page
-from the code.
+This page lists all public names by task. A base class lists the methods that your subclass defines.
+`help(accord.sweep)` shows the whole description of a name. Later versions keep these names and their parameters. All
+other names are internal and can move. `python -m generate` writes this page from the code.
 
 All parameters of a model are optional and are given by name. Every model also has the parameters and methods of
 `AgreementModel`. Most parts need no import, because a text stands for them: `rule="w-msr(f=2)"`.
@@ -74,9 +79,18 @@ _MEMBERS = {
     "replay shrink",
     "accord.Study": "run",
     "accord.agents.Party": "say send decide data random rng",
+    "accord.agents.Conduct": "quote puppet claim honours plan keeps accuses",
     "accord.models.AgreementModel": "run step verdict outcome scenario plot",
 }
 """The attributes and methods that users need."""
+_HOOKS = {  # the methods that accord calls if an agent has them, each with its classes and its meaning
+    "name_price(turn)": ("Buyer Seller Dealer", "Return a bid or an ask in a market, or None for no quote."),
+    "deals_with(partner)": ("Buyer Seller Dealer", "Return whether to trade with a partner in this period."),
+    "answer_offer(turn)": ("Negotiator", 'Return an offer in a negotiation, "accept" or "leave".'),
+    "honours(deal)": ("Traitor", "Return whether to keep a deal."),
+    "remember_deal(deal)": ("Buyer Seller Dealer Negotiator", "Learn from a deal or a failed session."),
+    "step()": ("Negotiator Server Client General Traitor", "Change the opinion, or send messages."),
+}
 _INTERNAL = ("halves", "matrix_cache")  # modules in the folder of the theory that state no result
 _MOST = 8  # parameters of a class that is no model
 
@@ -139,10 +153,48 @@ def _rows(path: str, home: str, value: Any) -> Iterator[str]:
         [name for name in getattr(value, "__all__", ()) if name.islower()] if inspect.ismodule(value) else []
     )
     content = f" It has {', '.join(f'`{name}`' for name in names)}." if names else ""
+    content += f" [Details](api/{value.__name__}.md)." if _has_page(path, value) else ""
     yield f"- `{path}{_signature(value)}`: {_sentence(_docstring(path, home, value))}{content}"
+    yield from (f"  {item}" for item in _to_define(value))
     for name in _MEMBERS.get(path, "").split():
         member = getattr(value, name)
         yield f"  - `.{name}{_signature(member)}`: {_sentence(inspect.getdoc(member) or '')}"
+
+
+def _to_define(value: Any) -> Iterator[str]:
+    """Yield a list item for each method that a subclass must define, and for each hook of a class of agents."""
+    for name in sorted(value.__abstractmethods__) if inspect.isabstract(value) else ():
+        member = getattr(value, name)
+        yield f"- Must define `{name}{_signature(member)}`: {_sentence(inspect.getdoc(member) or '')}"
+    for hook, (classes, meaning) in _HOOKS.items():
+        if inspect.isclass(value) and issubclass(value, Party) and value.__name__ in classes.split():
+            yield f"- Can define `{hook}`: {meaning}"
+
+
+def _has_page(path: str, value: Any) -> bool:
+    return callable(value) and (path.count(".") == 1 or value is Party)
+
+
+def detail_pages() -> dict[str, str]:
+    """Return the pages with whole docstrings as Markdown, by file name."""
+    named = {path: value for path, (_, value) in _public().items() if _has_page(path, value)}
+    blocks = {value.__name__: filter(None, _details(path, value)) for path, value in named.items()}
+    return {f"api/{name}.md": "\n\n".join(page) + "\n" for name, page in blocks.items()}
+
+
+def _details(path: str, value: Any) -> Iterator[str]:
+    """Yield the blocks of the page on a function or class."""
+    yield from (f"# {path}", f"`{path}{_signature(value)}`", markdown(inspect.getdoc(value) or ""))
+    yield from (parameter_table(value), "\n".join(_to_define(value)))
+    bases = [base for base in getattr(value, "__mro__", ()) if is_of_accord(base)]
+    if Party in bases[1:]:
+        yield "It also has the attributes and methods of [Party](Party.md). [Write agents](../agents.md) has examples."
+        bases = bases[: bases.index(Party)]
+    for name in sorted({name for base in bases if base is not Parameters for name in vars(base)}):
+        member = inspect.getattr_static(value, name)
+        if name[0] != "_" and (inspect.isroutine(member) or isinstance(member, property)):
+            yield f"## {name}\n\n`.{name}{_signature(getattr(value, name))}`"
+            yield markdown(inspect.getdoc(getattr(value, name)) or "")
 
 
 def _signature(value: Any) -> str:

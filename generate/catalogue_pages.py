@@ -12,16 +12,14 @@ from accord.analysis.reports.catalogue_entries import KINDS, PARTIAL, catalogue,
 
 from .docstrings import inline, markdown, table
 
-__all__ = ["catalogue_pages", "commands_page"]
+__all__ = ["catalogue_pages", "commands_page", "parameter_table"]
 
 _PLURALS = {kind: f"{kind}s" for kind in KINDS if kind != "study"}
 _PLURALS |= {"weights": "weights", "data": "data", "loss": "losses", "recovery": "recoveries"}
-_INTRODUCTION = """\
-# Catalogues
+_INTRODUCTION = """# Catalogues
 
 You choose models and their parts by name, with optional parameters: `conduct="bluff(share=0.3)"`. These pages describe
-each name, as `accord show NAME` does. `python -m generate` writes them from the code. The studies have a
-[gallery](results.md).
+each name, as `accord show NAME` does. `python -m generate` writes them. The studies have a [gallery](results.md).
 """
 
 
@@ -32,7 +30,7 @@ def catalogue_pages() -> dict[str, str]:
         entries, file = catalogue(kind), f"catalogue/{plural}.md"
         index.append(f"- [{plural.capitalize()}]({file}): {', '.join(f'`{name}`' for name in entries)}")
         links = [f"- [{name}](#{name}): {inline(summary(entries.modules, name))}" for name in entries]
-        blocks = [block for name in entries for block in _entry(kind, name)]
+        blocks = [block for name in entries for block in _entry(kind, name) if block]
         pages[file] = "\n\n".join([f"# Catalogue of {plural}", "\n".join(links), *blocks]) + "\n"
     return {"catalogue.md": "\n".join(index) + "\n", **pages}
 
@@ -41,14 +39,11 @@ def _entry(kind: str, name: str) -> Iterator[str]:
     """Yield the blocks of the section on an entry."""
     entry = catalogue(kind)[name]
     yield f"## {name}"
-    if kind == "measure":  # has no parameters, and `explain` joins two docstrings
-        yield markdown("\n".join([*explain(kind, name)][2:]))
-        return
-    yield markdown(catalogue(kind).file(name).__doc__ or "")
+    docstring = catalogue(kind).file(name).__doc__ or ""  # a measure has a second one, which `explain` adds
+    yield markdown("\n".join([*explain(kind, name)][2:]) if kind == "measure" else docstring)
     if kind in PARTIAL:
         yield "**Models.** " + ", ".join(f"[{model}](models.md#{model})" for model in models_with(kind, name))
-    if rows := [*_parameters(getattr(entry, "Scenario", entry))]:
-        yield table("Parameter, Default, Meaning", rows)
+    yield parameter_table(getattr(entry, "Scenario", entry))
     if properties := getattr(entry, "properties", ()):
         rows = [(f"`{judged.name}`", judged.kind.value, inline(judged.meaning)) for judged in properties]
         yield table("Property in the verdict, Kind, Meaning", rows)
@@ -56,8 +51,9 @@ def _entry(kind: str, name: str) -> Iterator[str]:
         yield f"The results have [these columns](../columns/{name}.md)."
 
 
-def _parameters(owner: Any) -> Iterator[tuple[str, str, str]]:
-    """Yield the name, the default and the meaning of each parameter. The meaning ends with the allowed values."""
+def parameter_table(owner: Any) -> str:
+    """Return the table of the parameters of a class, if it has any. Each meaning ends with the allowed values."""
+    rows = []
     for name, form, meaning in explained(getattr(owner, "model_fields", {})):
         allowed, _, default = form.removesuffix(", required").partition(", default ")
         if choices := getattr(owner, "choices", lambda _: ())(name):
@@ -66,15 +62,14 @@ def _parameters(owner: Any) -> Iterator[tuple[str, str, str]]:
             allowed = ", ".join(f"`{choice}`" for choice in choices)
             allowed = f"one of these [{_PLURALS[kind]}]({_PLURALS[kind]}.md): {allowed}" if kind else allowed
         shown = "required" if form.endswith(", required") else f"`{default or repr('')}`"
-        yield f"`{name}`", shown, f"{inline(meaning)} ({inline(allowed)})"
+        rows.append((f"`{name}`", shown, f"{inline(meaning)} ({inline(allowed)})"))
+    return table("Parameter, Default, Meaning", rows) if rows else ""
 
 
 def commands_page() -> str:
     """Return the help of all commands as Markdown."""
     group: Any = typer.main.get_command(app)
-    introduction = (
-        "`accord COMMAND --help` prints the same texts. `python -m generate` writes this page from them."
-    )
+    introduction = "`python -m generate` writes this page from the texts of `accord COMMAND --help`."
     blocks = ["# Commands", introduction, inline(EXIT_CODES), _options(group, group.context_class(group))]
     for task, functions in TASKS.items():
         blocks.append(f"## {task}")

@@ -44,14 +44,13 @@ def _converted(match: re.Match[str]) -> str:
 
 def _blocks(text: str) -> Iterator[str]:
     """Yield the paragraphs, lists, references and code blocks of a text."""
-    # a blank line ends a block, except between indented lines; a doctest and a bold heading begin one
+    # a blank line ends a block, except between indented lines; a bold heading begins one
     text = re.sub(r"^( {4}.*)\n\n(?= {4})", "\\1\n \n", text.strip("\n"), flags=re.MULTILINE)
     for block in filter(None, re.split(r"\n\n+|\n(?=\*\*[^*\n]+\.\*\*)", text)):
         prose, prompt, doctest = block.partition(">>> ")
         if prose.startswith("    "):
-            yield f"```text\n{dedent(block)}\n```"
-            continue
-        if prose.startswith(".. ["):
+            yield f"```text\n{dedent(prose)}\n```"
+        elif prose.startswith(".. ["):
             yield "\n".join(f"- {inline(reference)}" for reference in re.split(r"(?m)^\.\. ", prose)[1:])
         elif prose:
             # a wrapped formula can also begin with a minus, but it follows no colon and no full stop
@@ -68,8 +67,7 @@ def _definitions(text: str) -> Iterator[str]:
     for definition in re.split(r"\n(?=\S)", definitions):
         head, _, meaning = definition.partition("\n")
         name, _, kind = head.partition(" : ")
-        explanation = inline(meaning or kind)
         form = f" ({inline(kind)})" if kind and meaning else ""
-        items.append(f"- `{name}`{form}: {explanation}".removesuffix(": "))
+        items.append(f"- `{name}`{form}: {inline(meaning or kind)}".removesuffix(": "))
     yield "\n".join(items)
     yield from _blocks("".join(others))

@@ -11,7 +11,9 @@ from pathlib import Path
 
 import accord
 import pytest
-from accord.generate.api_page import PACKAGES, api_page, exports
+from accord.agents.party.dealing import HOOKS
+from accord.generate.api_page import PACKAGES, api_page, detail_pages, exports
+from accord.generate.catalogue_pages import catalogue_pages, commands_page
 from accord.generate.model_stub import model_stub
 from accord.models.catalogue import models
 
@@ -54,6 +56,26 @@ def test_the_generated_files_are_current() -> None:
         name for name, text in (("docs/api.md", api_page()), (STUB, model_stub())) if text_of(name) != text
     ]
     assert not stale, "run python -m generate"
+
+
+@pytest.mark.slow
+def test_the_generated_reference_is_current() -> None:
+    pages = catalogue_pages() | detail_pages() | {"commands.md": commands_page()}
+    files = {
+        f"{folder}/{file.name}" for folder in ("api", "catalogue") for file in ROOT.glob(f"docs/{folder}/*")
+    }
+    assert files <= pages.keys(), "delete the pages of removed names"
+    assert not [name for name, text in pages.items() if text_of(f"docs/{name}") != text], (
+        "run python -m generate"
+    )
+
+
+def test_the_page_lists_the_methods_that_a_subclass_defines() -> None:
+    page = text_of("docs/api.md")
+    assert re.search(
+        r"^- `accord.agents.Tactic`.*\n  - Must define `bid\(view\)`: Return", page, re.MULTILINE
+    )
+    assert {*re.findall(r"Can define `(\w+)", page)} == {*HOOKS, "step"}
 
 
 def test_the_page_has_all_names_of_star_imports_with_a_description() -> None:

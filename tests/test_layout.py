@@ -160,7 +160,7 @@ def test_tested_versions_are_pinned() -> None:
         *extras["test"],
         *(
             each
-            for extra in ("browser", "cluster", "fast", "learning", "search", "sensitivity")
+            for extra in ("browser", "cluster", "docs", "fast", "learning", "search", "sensitivity")
             for each in extras[extra]
         ),
     } - own
