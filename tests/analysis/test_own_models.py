@@ -15,17 +15,17 @@ from accord.analysis.browser.views import fitting
 from accord.experiments.user_code.loading import load_model
 
 HERE = Path(__file__).parent / "own_models"
-PAGE = Path(accord.__file__).resolve().parent / "docs" / "tutorial.md"
+PAGE = Path(accord.__file__).resolve().parent / "docs" / "own-model.md"
 
 
 @pytest.fixture(scope="module")
 def gossip(tmp_path_factory: pytest.TempPathFactory) -> str:
-    """The model of the tutorial, in a file of its own."""
+    """The model of the manual, in a file of its own."""
     block = next(
         each for each in re.findall(r"```python\n(.*?)```", PAGE.read_text(), re.DOTALL) if "Gossip" in each
     )
     path = tmp_path_factory.mktemp("gossip") / "gossip.py"
-    path.write_text("import numpy as np\n" + block.partition("\ngossip = ")[0])
+    path.write_text(block.partition("\ngossip = ")[0])
     return f"{path}:Gossip"
 
 

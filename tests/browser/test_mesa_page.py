@@ -11,7 +11,7 @@ DOCS = Path(accord.__file__).resolve().parent / "docs"
 
 
 def test_solara_viz_shows_steps_and_resets_a_model(browser: Any, tmp_path: Path) -> None:
-    section = (DOCS / "mesa.md").read_text().partition("## Mesa's page with accord's models")[2]
+    section = (DOCS / "solara.md").read_text()
     page = tmp_path / "page.py"
     page.write_text(section.partition("```python\n")[2].partition("```")[0])
     with serving(showing(str(page))) as (address, _):
