@@ -71,10 +71,10 @@ def first_share(runs: DataFrame, *, ax: Axes) -> None:
             theory = [predicted(first, second, until) for second in seconds]
             ax.plot(seconds, theory, "--", color=colour, linewidth=0.9, zorder=1)
         ax.plot(
-            part["second"], part["share"], "o", color=colour, markersize=size, label=f"$d_1$ = {first:g}",
+            part["second"], part["share"], "o", color=colour, markersize=size, label=f"d₁ = {first:g}",
             clip_on=False,
         )  # fmt: skip
     ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Theory")
     ax.set_ylim(-0.03, 1.03)
-    ax.set_xlabel("Second party's discount factor $d_2$")
+    ax.set_xlabel("Second party's discount factor d₂")
     ax.set_ylabel("First party's share")

@@ -65,7 +65,12 @@ def seaborn_marks(
         )
     if frame.empty:
         return {}
+    is_log = "errorbar" in look and (bool(given.pop("log_scale", False)) or ax.get_yscale() == "log")
+    if is_log:  # on such an axis, seaborn would take the mean of the logarithms
+        ax.set_yscale("linear")
     getattr(sns, f"{kind}plot")(frame, ax=ax, **(look | given))
+    if is_log:
+        ax.set_yscale("log")
     if (legend := ax.get_legend()) is None:
         return {}
     legend.remove()

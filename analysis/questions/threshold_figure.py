@@ -88,7 +88,7 @@ def _shares(found: Threshold, ax: Axes) -> None:
     ax.yaxis.set_major_formatter(PercentFormatter(1.0))
     _whole_ticks(found, ax)
     ax.set_xlabel(heading(found.factor))
-    ax.set_ylabel(title(found).rpartition(" in ")[0] + " (share of runs)")
+    ax.set_ylabel(title(found).rpartition(" in ")[0] + "\n(share of runs)")
     ax.legend(**_BELOW)
 
 

@@ -11,7 +11,7 @@ from typing import Any
 import numpy as np
 
 from ...agents.errors import InputError, quoted
-from ...agents.parameters import Parameters, name_of
+from ...agents.parameters import Parameters, changed
 from ...models.agreement import AgreementModel
 from .design import Design, grid
 from .factors import check_names, part_of
@@ -79,10 +79,12 @@ def implied(
         part, _, parameter = str(factor).partition(".")
         if parameter and part in factors and part in model.Scenario.model_fields:
             chosen = [*levels(factors[part], part), *(levels(control[part], part) if part in control else ())]
-            kinds = {type(each) for each in _parts(model, part, tuple(chosen))}
-            having = sorted(name_of(each) for each in kinds if parameter in getattr(each, "model_fields", ()))
-            if 0 < len(having) < len(kinds):
-                inner.setdefault(f"{part} in {having}", {})[factor] = given
+            parts = _parts(model, part, tuple(chosen))
+            having = [level for level in parts if parameter in getattr(type(level), "model_fields", ())]
+            # a level such as ring(n=9) keeps its own value
+            free = sorted({str(level) for level in having if parameter not in changed(level)})
+            if free and len(having) < len(parts):
+                inner.setdefault(f"{part} in {free}", {})[factor] = given
     return inner
 
 

@@ -18,6 +18,7 @@ import sys
 from contextlib import chdir, redirect_stdout
 from doctest import ELLIPSIS, NORMALIZE_WHITESPACE, OutputChecker
 from hashlib import sha256
+from logging import getLogger
 from pathlib import Path
 from runpy import run_path
 from tempfile import TemporaryDirectory
@@ -68,7 +69,8 @@ def outputs_of(page: Path, folder: Path) -> Outputs:
     text = page.read_text(encoding="utf-8")
     examples = [*EXAMPLE.finditer(text)]
     blocks = [example for example in examples if example["code"]]
-    with chdir(folder), patch.dict(os.environ, COLUMNS="100"):
+    log = getLogger("accord")  # a command gives it a handler, which would print in the next page
+    with chdir(folder), patch.dict(os.environ, COLUMNS="100"), patch.multiple(log, handlers=[], level=0):
         for name, content in FILE.findall(text):
             Path(name).write_text(content, encoding="utf-8")
         printed, figures, names = _run_script([block["code"] for block in blocks])

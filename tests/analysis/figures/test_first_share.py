@@ -16,7 +16,7 @@ def test_marks_and_theory(deadline: float) -> None:
     ).assign(model="negotiation")
     ax = first_share(runs, ax=Figure().add_subplot())
     dots = [line for line in ax.lines if line.get_marker() == "o"]
-    assert [line.get_label() for line in dots] == ["$d_1$ = 0.5", "$d_1$ = 0.9"]
+    assert [line.get_label() for line in dots] == ["d₁ = 0.5", "d₁ = 0.9"]
     assert [line.get_ydata().tolist() for line in dots] == [[0.5, 0.5], [0.9]]
     curves = [line for line in ax.lines if line.get_linestyle() == "--" and len(line.get_xdata())]
     theory = rubinstein(0.9, 0.5) if np.isnan(deadline) else stahl(3, 0.9, 0.5)

@@ -3,6 +3,7 @@
 import accord
 import pytest
 from accord.agents.errors import InputError
+from matplotlib.figure import Figure
 
 
 @pytest.fixture(scope="module")
@@ -32,3 +33,15 @@ def test_intervals_can_be_left_out(result: accord.Result) -> None:
 def test_an_unknown_kind_is_refused(result: accord.Result) -> None:
     with pytest.raises(InputError, match="use one of line, scatter"):
         result.plot(kind="pie")
+
+
+@pytest.mark.parametrize("how", ["option", "axes"])
+def test_a_logarithmic_axis_shows_arithmetic_means(how):
+    result = accord.sweep("averaging", {"network": ["ring(n=6)", "star(n=6)"], "rule": "voter"}, replicates=8)
+    ax = Figure().subplots()
+    if how == "axes":
+        ax.set_yscale("log")
+    result.plot("steps", x="network", kind="bar", ax=ax, **({"log_scale": True} if how == "option" else {}))
+    means = result.runs.groupby("network", sort=False)["steps"].mean().tolist()
+    assert [bar.get_height() for bar in ax.patches] == pytest.approx(means)
+    assert ax.get_yscale() == "log"

@@ -3,6 +3,7 @@
 from typing import Any
 
 import pytest
+from accord import sweep
 from accord.agents.errors import InputError
 from accord.experiments.designs.nesting import nested
 from accord.models import Averaging
@@ -57,3 +58,15 @@ def test_other_points_have_the_default_and_conditions_see_the_factors_above() ->
 def test_an_invalid_nested_factor_is_reported_in_one_line(inner: Any, complaint: str) -> None:
     with pytest.raises(InputError, match=complaint):
         nested(Averaging, {"traitors": [0, 1]}, inner)
+
+
+def test_a_factor_with_a_dot_also_varies_levels_with_other_parameters():
+    networks = ["karate", "ring", "watts-strogatz(k=2)", "star(n=5)"]
+    result = sweep("averaging", {"network": networks, "network.n": [8, 12], "max_steps": 1}, workers=1)
+    assert result.runs["nodes"].tolist() == [34, 8, 12, 8, 12, 5]
+
+
+def test_a_parameter_in_the_only_level_and_in_a_factor_is_refused():
+    factors = {"traitors": 1, "conduct": "bluff(share=0.4)", "conduct.share": [0.2, 0.4]}
+    with pytest.raises(InputError, match="also set in a level of conduct"):
+        sweep("market", factors, control={"conduct": "honest"})
