@@ -28,6 +28,7 @@ templates_path = ["site/templates"]
 html_theme = "pydata_sphinx_theme"
 html_title = f"accord {release}"
 html_theme_options = {"navbar_center": [], "footer_start": [], "secondary_sidebar_items": ["page-toc"]}
+html_context = {"default_mode": "auto"}  # light or dark, as the system
 html_sidebars = {"**": ["manual"]}
 html_static_path = ["site/static"]
 html_css_files = ["manual.css"]

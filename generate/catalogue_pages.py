@@ -9,6 +9,7 @@ from accord.__main__ import EXIT_CODES, TASKS, app
 from accord.agents.catalogue import summary
 from accord.agents.fields import explained
 from accord.analysis.reports.catalogue_entries import KINDS, PARTIAL, catalogue, explain, models_with
+from accord.analysis.runs.quantities import quantities
 
 from .docstrings import inline, markdown, table
 
@@ -48,7 +49,9 @@ def _entry(kind: str, name: str) -> Iterator[str]:
         rows = [(f"`{judged.name}`", judged.kind.value, inline(judged.meaning)) for judged in properties]
         yield table("Property in the verdict, Kind, Meaning", rows)
     if kind == "model":
-        yield f"The results have [these columns](../columns/{name}.md)."
+        titles = {result: f" ({quantity.title.lower()})" for result, quantity in quantities.items()}
+        headlines = ", ".join(f"`{result}`{titles.get(result, '')}" for result in entry.headlines)
+        yield f"The headline results are {headlines}. The results have [these columns](../columns/{name}.md)."
 
 
 def parameter_table(owner: Any) -> str:

@@ -8,6 +8,7 @@ var Scorer = {
 
   score: ([page, , anchor, , score]) => {
     const query = new URLSearchParams(location.search).get("q") ?? "";
+    if (page === `docs/api/${query.trim().replace("accord.", "")}`) return 40;
     const counts = WORD_COUNTS[page]; // from conf.py
     const stemmer = new Stemmer();
     const stems = splitQuery(query.toLowerCase())
