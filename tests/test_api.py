@@ -17,6 +17,8 @@ from accord.generate.catalogue_pages import catalogue_pages, commands_page
 from accord.generate.model_stub import model_stub
 from accord.models.catalogue import models
 
+from .docs.copies import COPY
+
 ROOT = Path(accord.__file__).resolve().parent
 STUB = "models/typed.pyi"
 PAGES = ["README.md", "CONTRIBUTING.md", "docs/class.ipynb"]
@@ -28,7 +30,7 @@ def text_of(page: str) -> str:
     text = (ROOT / page).read_text(encoding="utf-8")
     if page.endswith(".ipynb"):
         return "\n".join("".join(cell["source"]) for cell in json.loads(text)["cells"])
-    return text
+    return COPY.sub("", text)  # recipes add files inside the package, which may use internal names
 
 
 def is_public(package: str, name: str) -> bool:

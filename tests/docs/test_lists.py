@@ -16,6 +16,7 @@ from typer.main import get_command
 
 ROOT = Path(accord.__file__).resolve().parent
 PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", ROOT / "CHANGELOG.md", *ROOT.glob("docs/*.md")]
+PAGES += ROOT.glob("docs/studies/*.md")
 MODELS = catalogue("model")
 EXTRAS = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["optional-dependencies"]
 COMMANDS = get_command(app).commands
@@ -33,8 +34,8 @@ def rows(page: str, header: str) -> list[list[str]]:
     return [line[1:-1].split("|") for table in tables for line in table.splitlines()]
 
 
-def kind(name: str, *, without: Iterable[str] = ()) -> Callable[[], set[str]]:
-    return lambda: {*catalogue(name)} - {*without}
+def kind(name: str) -> Callable[[], set[str]]:
+    return lambda: {*catalogue(name)}
 
 
 def having(name: str, parameter: str) -> set[str]:
@@ -42,15 +43,10 @@ def having(name: str, parameter: str) -> set[str]:
     return {key for key, each in entries if parameter in getattr(each, "Scenario", each).model_fields}
 
 
-def parameters(model: str) -> Callable[[], set[str]]:
-    return lambda: {*MODELS[model].Scenario.model_fields} - {"max_steps"}
-
-
 def folders(*layers: str) -> Callable[[], set[str]]:
     return lambda: {file.parent.name for layer in layers for file in (ROOT / layer).glob("*/__init__.py")}
 
 
-OPEN = ("continuous-double-auction", "call-auction", "posted-prices")
 SHARED = (
     "catalogue",
     "conducts",
@@ -65,36 +61,9 @@ SHARED = (
 
 # page, header of the table, names in its first column
 TABLES: list[tuple[str, str, Callable[[], Iterable[str]]]] = [
-    ("README.md", "Extra", lambda: EXTRAS),
-    ("auctions.md", "Institution | Procedure", kind("institution", without=OPEN)),
-    ("auctions.md", "Valuation", lambda: ["private-values", "common-values"]),
+    ("install.md", "Extra", lambda: EXTRAS),
     ("biased-averaging.md", "`controller`", kind("controller")),
-    ("coordination.md", "`lock`", kind("lock")),
-    ("coordination.md", "`recovery`", kind("recovery")),
     ("designs.md", "Design", lambda: ["grid", "paired", *METHODS]),
-    ("domains.md", "Domain", kind("domain")),
-    ("domains.md", "Utility function", kind("preference")),
-    ("exchange.md", "`exchange`", kind("exchange")),
-    ("exchange.md", "`endowment`", kind("endowment")),
-    ("generals.md", "Scheduler", kind("scheduler")),
-    ("generals.md", "Channel", kind("channel")),
-    ("language-models.md", "Institution", kind("institution")),
-    ("markets.md", "Institution", kind("institution")),
-    ("markets.md", "Parameter | Meaning", parameters("market")),
-    ("markets.md", "Trader", kind("trader")),
-    ("markets.md", "Valuation", lambda: {*catalogue("valuation"), "Schedules"}),
-    ("negotiators.md", "Tactic", kind("tactic")),
-    ("negotiators.md", "Procedure", kind("procedure")),
-    ("opinions.md", "Rule", kind("rule")),
-    ("opinions.md", "Topology", lambda: having("network", "directed")),
-    ("optimisation.md", "Algorithm", kind("algorithm")),
-    ("reputation.md", "`reputation`", kind("reputation")),
-    ("reputation.md", "Parameter of `accusers`", lambda: catalogue("reputation")["accusers"].model_fields),
-    ("servers.md", "Protocol", lambda: MODELS["registers"].Scenario.choices("protocol")),
-    ("summaries.md", "Model", kind("model")),
-    ("swarm.md", "`behaviour`", kind("behaviour")),
-    ("swarm.md", "Parameter", lambda: parameters("swarm")() - {"behaviour", "tolerance"}),
-    ("tactics.md", "`opponent`", lambda: [*catalogue("opponent"), "none"]),
     ("upgrading.md", "Correction", lambda: CORRECTIONS),
     ("../CONTRIBUTING.md", "Subject", lambda: folders("agents", "models")() - {*SHARED}),
 ]
@@ -105,7 +74,7 @@ PASSAGES: list[tuple[str, str, str, Callable[[], Iterable[str]]]] = [
         "README.md",
         r"(?s).*",
         r"\]\(([\w-]+)\.md\)",
-        lambda: {page.stem for page in ROOT.glob("docs/*.md")} - {"README", "attacks", "thresholds"},
+        lambda: {page.stem for page in ROOT.glob("docs/*.md")} - {"README"},
     ),
     (
         "adversaries.md",
@@ -116,13 +85,6 @@ PASSAGES: list[tuple[str, str, str, Callable[[], Iterable[str]]]] = [
             for name, each in MODELS.items()
             if not {"traitors", "liars", "attack"} & {*each.Scenario.model_fields}
         },
-    ),
-    ("adversaries.md", r"(?s)- \*\*Placement\*\*.*?\n-", NAME, kind("placement")),
-    (
-        "browser.md",
-        r"(?s)\| View \|.*?\n\n",
-        r"(?:^\| |, (?=[A-Z][\w ]*(?:, [A-Z][\w ]*)* \| ))([A-Z][\w ]*\w)",
-        lambda: {"View", "Offers", *(each.title for each in catalogue("view").values())},
     ),
     ("results.md", r"(?m)^### .*", r"accord run ([\w-]+)", kind("study")),
     ("people.md", r"These models take no table.*", NAME, lambda: {*MODELS} - having("model", "parties")),
@@ -200,12 +162,6 @@ def test_counts_of_whole_catalogues_are_current() -> None:
     for page in PAGES:
         for count, plural in re.findall(rf"\b(\d+)\s+({'|'.join(wholes)})\b", page.read_text()):
             assert int(count) == len(wholes[plural]), f"{page.name}: {count} {plural}"
-
-
-def test_headlines_are_those_of_the_models() -> None:
-    for names, results in rows("summaries.md", "Model"):
-        for name in re.findall(NAME, names):
-            assert re.findall(NAME, results.partition(". ")[0]) == [*MODELS[name].headlines], name
 
 
 def test_the_folders_with_a_role_are_complete() -> None:

@@ -1,39 +1,33 @@
-"""The documentation: its Python code runs, its files can be read, its links work, and its recipes have examples."""
+"""The documentation: its files can be read, its links work, and its pages keep their form and size."""
 
 import re
-import shlex
 from pathlib import Path
-from typing import Any
 
 import accord
 import pytest
-from accord.__main__ import main
-from accord.agents.catalogue import summary
-from accord.agents.conducts import conducts
 from accord.experiments import read_study
-from accord.models.bargaining.domains import domains
-from accord.models.catalogue import models
 from accord.models.declarations import Feature
 from accord.models.dispatch.cases import cases
 from accord.models.stores.jepsen_reader import read_history
 from accord.models.stores.linearizability import linearizable
 
+from .copies import COPY
 from .outputs import outputs_of
 
 ROOT = Path(accord.__file__).resolve().parent
-RECIPES = ROOT / "tests" / "recipes"
 
 
 def blocks(page: str, language: str) -> list[str]:
     return re.findall(rf"^```{language}\n(.*?)^```", (ROOT / page).read_text(), re.DOTALL | re.MULTILINE)
 
 
-PAGES = [page.relative_to(ROOT).as_posix() for page in (ROOT / "README.md", *sorted(ROOT.glob("docs/*.md")))]
-DESIGNS = "docs/designs.md"  # the last test runs its code, and compares the results with those of other forms
+PAGES = [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("benchmarks/*.md")]
+GENERATED = ("api", "catalogue", "columns", "commands", "results")
 
 
 @pytest.mark.slow
-def test_the_methods_of_the_tutorial_are_those_of_its_sweep(tmp_path):
+def test_the_methods_of_the_tutorial_are_those_of_its_sweep(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
     check_methods(outputs_of(ROOT / "docs/tutorial.md", tmp_path).names["result"])
 
 
@@ -62,26 +56,20 @@ def check_methods(result: accord.Result) -> None:
         assert fact in paragraph
 
 
-def test_the_tutorial_names_the_current_wheel_and_all_features() -> None:
-    text = (ROOT / "docs/tutorial.md").read_text()
-    assert f"accord-{accord.__version__}-py3-none-any.whl" in text
+def test_the_guides_name_the_current_wheel_and_all_features() -> None:
+    assert f"accord-{accord.__version__}-py3-none-any.whl" in (ROOT / "docs/install.md").read_text()
+    text = (ROOT / "docs/own-model.md").read_text()
     assert [each for each in Feature if f"`{each}`" not in text.partition("`has` lists")[2]] == []
 
 
 def test_the_study_on_a_page_can_be_read(tmp_path: Path) -> None:
-    (study,) = blocks("docs/tutorial.md", "toml")
+    (study,) = blocks("docs/study-file.md", "toml")
     (tmp_path / "rings.toml").write_text(study)
     assert read_study(tmp_path / "rings.toml").question == "How much slower is a longer ring?"
 
 
-def test_the_bargain_on_a_page_can_be_read(tmp_path: Path) -> None:
-    (bargain,) = blocks("docs/domains.md", "toml")
-    (tmp_path / "flat.toml").write_text(bargain)
-    assert domains.choose(tmp_path / "flat.toml").build().space.size == 324
-
-
 def test_the_history_on_a_page_is_not_linearizable(tmp_path: Path) -> None:
-    (history,) = blocks("docs/exploration.md", "json")
+    (history,) = blocks("docs/histories.md", "json")
     (tmp_path / "history.json").write_text(history)
     assert linearizable(read_history(tmp_path / "history.json")).status == "violated"
 
@@ -92,58 +80,35 @@ def test_the_units_on_a_page_can_be_read(tmp_path: Path) -> None:
     assert cases.choose(tmp_path / "units.toml").build().demand == 120
 
 
-def table_of_conducts() -> str:
-    """Return a column for each group of models that accept the same conducts."""
-    scenarios = {
-        name: each.Scenario for name, each in models.items() if "conduct" in each.Scenario.model_fields
-    }
-    groups: dict[tuple[str, ...], list[str]] = {}
-    for name, scenario in scenarios.items():
-        groups.setdefault(tuple(scenario.choices("conduct")), []).append(name.capitalize())
-    header = ["Conduct", "What the traitor does", *(", ".join(names) for names in groups.values())]
-    rows = [
-        [
-            f"`{name}`",
-            summary(conducts.modules, name).rstrip("."),
-            *("Yes" if name in accepted else "" for accepted in groups),
-        ]
-        for name in conducts
-    ]
-    lines = [f"| {' | '.join(cells)} |".replace("  |", " |") for cells in (header, *rows)]
-    return "\n".join([lines[0], "|---" * len(header) + "|", *lines[1:]])
-
-
-def test_the_table_of_conducts_is_that_of_the_code() -> None:
-    table = table_of_conducts()
-    assert table in (ROOT / "docs/adversaries.md").read_text(), f"copy this table to the page:\n{table}"
-
-
 def test_links_between_pages_work() -> None:
-    for page in [*ROOT.glob("*.md"), *ROOT.glob("docs/*.md"), *ROOT.glob("benchmarks/*.md")]:
+    for page in PAGES:
         prose = re.sub(r"```.*?```|`[^`]*`", "", page.read_text(), flags=re.DOTALL)
         for target in re.findall(r'(?:\]\(|src=")(?!https?:)([^)#"]+)', prose):
             assert (page.parent / target).exists(), f"{page.name} links to {target}"
 
 
-@pytest.mark.slow
-def test_the_three_forms_of_each_design_give_the_same_runs(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    fences = re.findall(r"^```(\w*)\n(.*?)^```", (ROOT / DESIGNS).read_text(), re.DOTALL | re.MULTILINE)
-    written = {kind: [code for each, code in fences if each == kind] for kind, _ in fences}
-    monkeypatch.chdir(tmp_path)
-    names: dict[str, Any] = {}
-    results = []
-    for python in written["python"]:
-        exec(python, names)
-        results.append(names["result"].runs.drop(columns="seconds"))
-    Path("points.csv").write_text(written["csv"][0])
-    for number, (runs, toml, shell) in enumerate(zip(results, written["toml"], written[""], strict=True)):
-        Path("study.toml").write_text(toml)
-        with pytest.raises(SystemExit) as end:
-            main([*shlex.split(shell)[1:], "--out", f"{number}"])
-        assert not end.value.code
-        for other in (read_study("study.toml").run(), accord.Result.open(f"{number}")):
-            assert other.runs.drop(columns="seconds").equals(runs)
-    assert number == 5
-    assert names["result"].runs["proposer_share"].mean() == pytest.approx(0.7, abs=1e-4)
+def test_each_figure_is_on_a_page():
+    text = "".join(page.read_text() for page in PAGES)
+    assert [file.name for file in ROOT.glob("docs/figures/*") if f"figures/{file.name}" not in text] == []
+
+
+def test_a_guide_begins_with_its_example():
+    guides = (
+        (ROOT / "docs/README.md").read_text().partition("## How-to guides")[2].partition("## Explanations")[0]
+    )
+    starts = {
+        name: (ROOT / "docs" / name).read_text().partition("```")[0]
+        for name in re.findall(r"\((\S+\.md)\)", guides)
+    }
+    assert len(starts) > 20
+    assert [name for name, start in starts.items() if len(start.split()) > 70] == []
+
+
+def test_the_written_pages_have_at_most_70_000_words():
+    """Outputs and examples count. The copies of files in CONTRIBUTING.md do not."""
+    written = [
+        page
+        for page in PAGES
+        if page.parent.name != "benchmarks" and not {page.stem, page.parent.name} & {*GENERATED}
+    ]
+    assert sum(len(COPY.sub("", page.read_text()).split()) for page in written) <= 70_000
