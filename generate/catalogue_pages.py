@@ -17,6 +17,10 @@ __all__ = ["catalogue_pages", "commands_page", "parameter_table"]
 
 _PLURALS = {kind: f"{kind}s" for kind in KINDS if kind != "study"}
 _PLURALS |= {"weights": "weights", "data": "data", "loss": "losses", "recovery": "recoveries"}
+_USES = {
+    "measure": '\n\n`accord.analysis.measures.measures["NAME"].of(result)` gives the table of a measure.',
+    "figure": '\n\n`result.plot(figure="NAME")` draws a figure.',
+}
 _INTRODUCTION = """# Catalogues
 
 You choose models and their parts by name, with optional parameters: `conduct="bluff(share=0.3)"`. These pages describe
@@ -32,7 +36,9 @@ def catalogue_pages() -> dict[str, str]:
         index.append(f"- [{plural.capitalize()}]({file}): {', '.join(f'`{name}`' for name in entries)}")
         links = [f"- [{name}](#{name}): {inline(summary(entries.modules, name))}" for name in entries]
         blocks = [block for name in entries for block in _entry(kind, name) if block]
-        pages[file] = "\n\n".join([f"# Catalogue of {plural}", "\n".join(links), *blocks]) + "\n"
+        pages[file] = (
+            "\n\n".join([f"# Catalogue of {plural}{_USES.get(kind, '')}", "\n".join(links), *blocks]) + "\n"
+        )
     return {"catalogue.md": "\n".join(index) + "\n", **pages}
 
 

@@ -1,7 +1,7 @@
 """What an agent knows when it deals, and how accord calls its methods.
 
 An agent gets all that it may know as an argument, so its own attributes, such as ``price``, stay free. The methods
-that accord calls are the hooks. The page docs/agents.md lists them.
+that accord calls are the hooks. The page docs/agent-interface.md lists them.
 """
 
 from collections.abc import Iterator, Mapping, Sequence

@@ -149,8 +149,7 @@ def _limits(
             text = f"claims {number(claimed[0], short=True)}"
             if np.isfinite(true[0]):
                 text += f", truly {number(true[0], short=True)}"
-            side: Any = "bottom" if claimed[0] < true[0] else "top"
-            yield Mark("text", "", "", [(0.3 * ends[1], claimed[0])], [text], side=side)
+            yield Mark("text", "", "", [(0.3 * ends[1], claimed[0])], [text], side="inside")
 
 
 def _limit(table: Table, profile: Profile, scale: Any, steps: Any) -> Any:

@@ -330,7 +330,7 @@ def _explained(roles: _Roles, estimates: Estimates, by_seaborn: bool) -> list[st
             sentences.append("A cross on the axis marks a setting without a value.")
         among = [each for each in estimates.numbers[means.notna()].get("among", ()) if each]
         if len(among) > 1:  # their labels may have no room
-            sentences.append(f"A share counts as few as {min(among, key=lambda each: int(each.split()[0]))}.")
+            sentences.append(f"One share rests on only {min(among, key=lambda text: int(text.split()[0]))}.")
         if _shows_runs(roles.x, estimates):
             sentences.append("Grey dots are single runs, in ascending order.")
     if roles.combined and roles.is_sample:

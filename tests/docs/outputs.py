@@ -123,6 +123,7 @@ def _checksum(figure: Figure) -> str:
         for bar in ax.patches
         if type(bar) is Rectangle
     ]
+    data.append(figure.get_size_inches().round(1))
     numbers = [
         f"{round(value, 9):z.4g}" for part in data for value in np.ravel(np.asarray(part, float)).tolist()
     ]

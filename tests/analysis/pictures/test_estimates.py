@@ -72,4 +72,4 @@ def test_numbers_of_runs_do_not_overlap(levels: int, labels: int) -> None:
     result.runs["agreement"], result.runs["vacuous"] = "held", ["", "agreement"] * levels
     grid = result.plot("agreement")
     assert len(grid.ax.texts) == labels
-    assert "as few as 1 of 2 runs" in " ".join(grid.figure.get_suptitle().split())
+    assert "rests on only 1 of 2 runs" in " ".join(grid.figure.get_suptitle().split())
