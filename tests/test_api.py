@@ -11,9 +11,13 @@ from pathlib import Path
 
 import accord
 import pytest
-from accord.generate.api_page import PACKAGES, api_page, exports
+from accord.agents.party.dealing import HOOKS
+from accord.generate.api_page import PACKAGES, api_page, detail_pages, exports
+from accord.generate.catalogue_pages import catalogue_pages, commands_page
 from accord.generate.model_stub import model_stub
 from accord.models.catalogue import models
+
+from .docs.copies import COPY
 
 ROOT = Path(accord.__file__).resolve().parent
 STUB = "models/typed.pyi"
@@ -26,7 +30,7 @@ def text_of(page: str) -> str:
     text = (ROOT / page).read_text(encoding="utf-8")
     if page.endswith(".ipynb"):
         return "\n".join("".join(cell["source"]) for cell in json.loads(text)["cells"])
-    return text
+    return COPY.sub("", text)  # recipes add files inside the package, which may use internal names
 
 
 def is_public(package: str, name: str) -> bool:
@@ -54,6 +58,26 @@ def test_the_generated_files_are_current() -> None:
         name for name, text in (("docs/api.md", api_page()), (STUB, model_stub())) if text_of(name) != text
     ]
     assert not stale, "run python -m generate"
+
+
+@pytest.mark.slow
+def test_the_generated_reference_is_current() -> None:
+    pages = catalogue_pages() | detail_pages() | {"commands.md": commands_page()}
+    files = {
+        f"{folder}/{file.name}" for folder in ("api", "catalogue") for file in ROOT.glob(f"docs/{folder}/*")
+    }
+    assert files <= pages.keys(), "delete the pages of removed names"
+    assert not [name for name, text in pages.items() if text_of(f"docs/{name}") != text], (
+        "run python -m generate"
+    )
+
+
+def test_the_page_lists_the_methods_that_a_subclass_defines() -> None:
+    page = text_of("docs/api.md")
+    assert re.search(
+        r"^- `accord.agents.Tactic`.*\n  - Must define `bid\(view\)`: Return", page, re.MULTILINE
+    )
+    assert {*re.findall(r"Can define `(\w+)", page)} == {*HOOKS, "step"}
 
 
 def test_the_page_has_all_names_of_star_imports_with_a_description() -> None:
