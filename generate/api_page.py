@@ -8,7 +8,6 @@ import ast
 import inspect
 import re
 from collections.abc import Iterator
-from enum import Enum
 from importlib import import_module
 from itertools import pairwise
 from pathlib import Path
@@ -19,14 +18,12 @@ from typing import Any
 from accord.agents.catalogue import Catalogue
 from accord.agents.parameters import Parameters, is_of_accord
 from accord.agents.party import Party
-from accord.agents.party.acting import Acting
 from accord.lazy import public_names
-from accord.models.agreement import AgreementModel
 from accord.models.catalogue import models
-from accord.released.calls import OLD_KEYWORD
 
 from .catalogue_pages import parameter_table
 from .docstrings import markdown
+from .signatures import signature_of
 
 __all__ = ["PACKAGES", "api_page", "detail_pages", "exports"]
 
@@ -92,7 +89,6 @@ _HOOKS = {  # the methods that accord calls if an agent has them, each with its 
     "step()": ("Negotiator Server Client General Traitor", "Change the opinion, or send messages."),
 }
 _INTERNAL = ("halves", "matrix_cache")  # modules in the folder of the theory that state no result
-_MOST = 8  # parameters of a class that is no model
 
 
 def _public() -> dict[str, tuple[str, Any]]:
@@ -154,18 +150,18 @@ def _rows(path: str, home: str, value: Any) -> Iterator[str]:
     )
     content = f" It has {', '.join(f'`{name}`' for name in names)}." if names else ""
     content += f" [Details](api/{value.__name__}.md)." if _has_page(path, value) else ""
-    yield f"- `{path}{_signature(value)}`: {_sentence(_docstring(path, home, value))}{content}"
+    yield f"- `{path}{signature_of(value)}`: {_sentence(_docstring(path, home, value))}{content}"
     yield from (f"  {item}" for item in _to_define(value))
     for name in _MEMBERS.get(path, "").split():
         member = getattr(value, name)
-        yield f"  - `.{name}{_signature(member)}`: {_sentence(inspect.getdoc(member) or '')}"
+        yield f"  - `.{name}{signature_of(member)}`: {_sentence(inspect.getdoc(member) or '')}"
 
 
 def _to_define(value: Any) -> Iterator[str]:
     """Yield a list item for each method that a subclass must define, and for each hook of a class of agents."""
     for name in sorted(value.__abstractmethods__) if inspect.isabstract(value) else ():
         member = getattr(value, name)
-        yield f"- Must define `{name}{_signature(member)}`: {_sentence(inspect.getdoc(member) or '')}"
+        yield f"- Must define `{name}{signature_of(member)}`: {_sentence(inspect.getdoc(member) or '')}"
     for hook, (classes, meaning) in _HOOKS.items():
         if inspect.isclass(value) and issubclass(value, Party) and value.__name__ in classes.split():
             yield f"- Can define `{hook}`: {meaning}"
@@ -184,7 +180,7 @@ def detail_pages() -> dict[str, str]:
 
 def _details(path: str, value: Any) -> Iterator[str]:
     """Yield the blocks of the page on a function or class."""
-    yield from (f"# {path}", f"`{path}{_signature(value)}`", markdown(inspect.getdoc(value) or ""))
+    yield from (f"# {path}", f"`{path}{signature_of(value)}`", markdown(inspect.getdoc(value) or ""))
     yield from (parameter_table(value), "\n".join(_to_define(value)))
     bases = [base for base in getattr(value, "__mro__", ()) if is_of_accord(base)]
     if Party in bases[1:]:
@@ -193,47 +189,8 @@ def _details(path: str, value: Any) -> Iterator[str]:
     for name in sorted({name for base in bases if base is not Parameters for name in vars(base)}):
         member = inspect.getattr_static(value, name)
         if name[0] != "_" and (inspect.isroutine(member) or isinstance(member, property)):
-            yield f"## {name}\n\n`.{name}{_signature(getattr(value, name))}`"
+            yield f"## {name}\n\n`.{name}{signature_of(getattr(value, name))}`"
             yield markdown(inspect.getdoc(getattr(value, name)) or "")
-
-
-def _signature(value: Any) -> str:
-    """Return the parameters of a function or class, without types. Base classes that users never call have none."""
-    if inspect.isfunction(value) or inspect.ismethod(value):
-        return f"({', '.join(_parameters(value))})"
-    if (
-        not inspect.isclass(value)
-        or not is_of_accord(value)
-        or issubclass(value, Enum | Exception | dict | Acting)
-    ):
-        return ""
-    if issubclass(value, AgreementModel) and value in models.values():
-        return f"(*, {', '.join(value.Scenario.model_fields)})"
-    if value is not AgreementModel and (inspect.isabstract(value) or vars(value).get("_is_protocol")):
-        return ""
-    shown = [*value.model_fields] if issubclass(value, Parameters) else _parameters(value)
-    return f"({', '.join([*shown[:_MOST], '...'] if shown[_MOST:] else shown)})" if shown else ""
-
-
-def _parameters(function: Any) -> list[str]:
-    shown: list[str] = []
-    for name, each in inspect.signature(function).parameters.items():
-        stars = {"VAR_POSITIONAL": "*", "VAR_KEYWORD": "**"}.get(each.kind.name, "")
-        if each.default is OLD_KEYWORD:
-            continue
-        if each.kind is each.KEYWORD_ONLY and not any(part[0] == "*" for part in shown):
-            shown.append("*")
-        if name != "self":
-            shown.append(stars + name + ("" if each.default is each.empty else f"={_default(each.default)}"))
-    return shown
-
-
-def _default(value: Any) -> str:
-    if isinstance(value, tuple):
-        return f"({', '.join(map(_default, value))}{',' * (len(value) == 1)})"
-    if isinstance(value, str):
-        return f'"{value}"'
-    return repr(value) if isinstance(value, int | float | None) else "..."
 
 
 def _docstring(path: str, home: str, value: Any) -> str:

@@ -1,11 +1,8 @@
-"""The pages of the catalogues and of the commands. They have what `accord show NAME` and `--help` print."""
+"""The pages of the catalogues. They have what `accord show NAME` prints."""
 
 from collections.abc import Iterator
-from inspect import cleandoc
 from typing import Any
 
-import typer
-from accord.__main__ import EXIT_CODES, TASKS, app
 from accord.agents.catalogue import summary
 from accord.agents.fields import explained
 from accord.analysis.reports.catalogue_entries import KINDS, PARTIAL, catalogue, explain, models_with
@@ -13,7 +10,7 @@ from accord.analysis.runs.quantities import quantities
 
 from .docstrings import inline, markdown, table
 
-__all__ = ["catalogue_pages", "commands_page", "parameter_table"]
+__all__ = ["catalogue_pages", "parameter_table"]
 
 _PLURALS = {kind: f"{kind}s" for kind in KINDS if kind != "study"}
 _PLURALS |= {"weights": "weights", "data": "data", "loss": "losses", "recovery": "recoveries"}
@@ -73,27 +70,3 @@ def parameter_table(owner: Any) -> str:
         shown = "required" if form.endswith(", required") else f"`{default or repr('')}`"
         rows.append((f"`{name}`", shown, f"{inline(meaning)} ({inline(allowed)})"))
     return table("Parameter, Default, Meaning", rows) if rows else ""
-
-
-def commands_page() -> str:
-    """Return the help of all commands as Markdown."""
-    group: Any = typer.main.get_command(app)
-    introduction = "`python -m generate` writes this page from the texts of `accord COMMAND --help`."
-    blocks = ["# Commands", introduction, inline(EXIT_CODES), _options(group, group.context_class(group))]
-    for task, functions in TASKS.items():
-        blocks.append(f"## {task}")
-        for name in (function.__name__.rstrip("_") for function in functions):
-            command = group.commands[name]
-            context = command.context_class(command)
-            usage = " ".join(command.collect_usage_pieces(context))
-            blocks += [f"### accord {name}", f"`accord {name} {usage}`"]
-            for paragraph in cleandoc(f"{command.help}\n\n{command.epilog or ''}").strip().split("\n\n"):
-                is_example = paragraph.startswith("\b")
-                blocks.append(f"```bash{paragraph[1:]}\n```" if is_example else inline(paragraph))
-            blocks.append(_options(command, context))
-    return "\n\n".join(blocks) + "\n"
-
-
-def _options(command: Any, context: Any) -> str:
-    records = filter(None, (parameter.get_help_record(context) for parameter in command.params))
-    return "\n".join(f"- `{name}`: {inline(meaning)}" for name, meaning in records)

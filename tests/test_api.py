@@ -13,7 +13,8 @@ import accord
 import pytest
 from accord.agents.party.dealing import HOOKS
 from accord.generate.api_page import PACKAGES, api_page, detail_pages, exports
-from accord.generate.catalogue_pages import catalogue_pages, commands_page
+from accord.generate.catalogue_pages import catalogue_pages
+from accord.generate.commands_page import commands_page
 from accord.generate.model_stub import model_stub
 from accord.models.catalogue import models
 

@@ -40,7 +40,8 @@ def first_block(language: str) -> str:
 def test_the_grid_of_the_page():
     names = {}
     exec(first_block("python"), names)
-    check_forms(names["result"], first_block("toml"), first_block("bash"))
+    command = first_block("console").splitlines()[0].removeprefix("$ ")
+    check_forms(names["result"], first_block("toml"), command)
 
 
 def test_nested_factors():

@@ -294,10 +294,10 @@ def test_a_folder_from_before_copies_of_files_lacks_none(tmp_path: Path) -> None
 def test_the_page_of_upgrades_names_714d4108_for_the_corrections_that_it_lacks(tmp_path: Path) -> None:
     included = Result.open(released("714d4108", tmp_path) / "zip").manifest["corrections"]
     page = (Path(__file__).parents[3] / "docs" / "upgrading.md").read_text()
-    commits = dict(re.findall(r"^\| `([\w-]+)` \| (.*?) \|", page, re.MULTILINE))
-    assert [name for name in CORRECTIONS if not re.search("all|714d4108|c6e0ccd0", commits[name])] == included
+    versions = dict(re.findall(r"^\| `([\w-]+)` \| (.*?) \|", page, re.MULTILINE))
+    assert [name for name in CORRECTIONS if not re.search(r"0\.[12]\.0|714d4108", versions[name])] == included
     included = Result.open(released("pairs", tmp_path)).manifest["corrections"]
-    assert [name for name in CORRECTIONS if "c6e0ccd0" not in commits[name]] == included
+    assert [name for name in CORRECTIONS if "0.2.0" not in versions[name]] == included
     assert set(CORRECTIONS) - set(included) <= {*LATER, *OWN, "checked-tables"}  # see test_inputs.py
 
 

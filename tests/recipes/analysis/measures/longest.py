@@ -1,6 +1,8 @@
-"""The longest run of each network."""
+"""The longest run of each setting."""
 
 from accord.analysis.measures import measure
+from accord.analysis.runs.scenarios import described
+from accord.analysis.statistics.summary import factors
 from pandas import DataFrame
 
 __all__ = ["longest"]
@@ -13,8 +15,9 @@ def longest(runs: DataFrame) -> DataFrame:
     Returns
     -------
     DataFrame
-        `network`, the finished `runs`, the `failed` ones, and the greatest number of `steps`.
+        `network`, the other settings that vary, the finished `runs`, the `failed` ones, and the most `steps`.
     """
+    runs = described(runs)
     ok = runs["status"] == "ok"
-    table = runs.assign(runs=ok, failed=~ok).groupby("network", sort=False)
+    table = runs.assign(runs=ok, failed=~ok).groupby(factors(runs, "network"), sort=False, dropna=False)
     return table.agg({"runs": "sum", "failed": "sum", "steps": "max"}).reset_index()
