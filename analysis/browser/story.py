@@ -1,9 +1,10 @@
 """The text around a run: the question of its scene, what happened so far, and what to notice and to try."""
 
 import re
+from collections.abc import Callable
 from dataclasses import replace
 from html import escape
-from threading import Event
+from threading import Event, Thread
 
 import solara
 from solara.alias import rv
@@ -19,7 +20,7 @@ from .scenes import Scene, Side, scenes_of
 __all__ = ["Answer", "Changed", "Happened", "Question", "Told", "happened"]
 
 Told = tuple[Scene, Side]
-_REST = 0.2  # seconds without a step, after which the run without lies is computed
+_REST = 0.5  # seconds without a step, after which the run without lies is computed
 _CHANCE = "This is one seed, so a difference can be due to chance. “Compare many runs” shows means."
 
 
@@ -62,17 +63,22 @@ def _dated(model: AgreementModel) -> Verdict:
 @solara.component
 def Happened(playback: Playback, frame: int, is_playing: bool) -> None:
     """Show what happened up to the present step, and tiles about the deals. Screen readers read each single step."""
+    (moment, compared), set_compared = solara.use_state((None, {}))
     with playback.lock:
         model, step = playback.model, playback.step
-        rests = not is_playing and bool(honest_settings(model))
 
-        def compare(cancelled: Event) -> dict[int, dict[str, float]]:  # no step waits for this
-            return {} if not rests or cancelled.wait(_REST) else {model.clock: without_lies(model, cancelled)}
+        def compare() -> Callable[[], None]:  # no step waits for this, and only its result redraws the page
+            def later() -> None:
+                if not left.wait(_REST) and (usual := without_lies(model, left)) and not left.is_set():
+                    set_compared(((model, step), usual))
 
-        compared = solara.use_thread(
-            compare, dependencies=[model, rests, rests and step], intrusive_cancel=False
-        )
-        shown = tiles(model, (compared.value or {}).get(step))
+            left = Event()
+            if not is_playing and honest_settings(model):
+                Thread(target=later, daemon=True).start()
+            return left.set
+
+        solara.use_effect(compare, [model, is_playing, is_playing or step])
+        shown = tiles(model, compared if moment == (model, step) and not is_playing else None)
         story = happened(model, shown)
     now = "" if is_playing else f"Step {playback.step}. "
     live = "off" if shown and is_playing else "polite"

@@ -41,6 +41,7 @@ def VerdictPanel(playback: Playback, frame: int, to: Callable[[int], None]) -> N
         f"{heading(each.name)}: {each.in_words(judgement.status, vacuous=judgement.vacuous)}."
         for each, judgement in zip(verdict.properties, verdict.judgements, strict=True)
         if judgement.status is not Status.INCONCLUSIVE or not playback.running
+        if not (judgement.vacuous and verdict.deal_counts)
     ]
     rv.Html(tag="p", class_="accord-spoken", attributes={"aria-live": "polite"}, children=[" ".join(decided)])
     if verdict.caveat:
