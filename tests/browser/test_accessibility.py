@@ -42,11 +42,8 @@ def test_a_page_suits_light_dark_and_phones(visitor: Visitor, path: str) -> None
     assert violations(visitor) == {}
     colours.click()  # the system's colours again
     with visitor.window(390, 800):
-        visitor.page.wait_for_timeout(300)
-        assert visitor.page.evaluate("document.documentElement.scrollWidth") <= 390
-        for box in visitor.boxes(".accord-card, .accord-transport button, .accord-chart"):
-            assert box["x"] >= 0
-            assert box["x"] + box["width"] <= 390
+        visitor.wait("() => document.documentElement.scrollWidth <= 390")
+        visitor.wait_until_inside(".accord-card, .accord-transport button, .accord-chart", 390)
 
 
 def test_the_keyboard_controls_a_run(visitor: Visitor) -> None:

@@ -3,6 +3,7 @@
 from pathlib import Path
 from typing import Any
 
+from ..waiting import PATIENCE
 from .visitor import Visitor
 
 
@@ -12,6 +13,7 @@ def test_a_film_plays_without_a_server(visitor: Visitor, browser: Any, tmp_path:
         visitor.button("Film").click()
     saved.value.save_as(tmp_path / "film.html")
     page = browser.new_context(offline=True).new_page()
+    page.set_default_timeout(1000 * PATIENCE)
     troubles: list[str] = []
     page.on("pageerror", lambda error: troubles.append(str(error)))
     page.goto((tmp_path / "film.html").as_uri())

@@ -17,18 +17,16 @@ def test_everything_fits_in_the_window_and_has_light_and_dark_colours(visitor: V
     visitor.switch_to(RUN)
     for width, height in ((1280, 800), (820, 1180)):  # a laptop and a tablet
         with visitor.window(width, height):
-            visitor.page.wait_for_timeout(300)
-            assert visitor.page.evaluate("document.documentElement.scrollWidth") <= width
+            visitor.wait_until_inside(".accord-chart", width)
+            visitor.wait_until_inside(".accord-transport button", width, height)
+            visitor.wait("width => document.documentElement.scrollWidth <= width", width)
             if width > 1000:  # only the settings and the run scroll, and not the page around them
-                assert visitor.page.evaluate("document.documentElement.scrollHeight") <= height
+                visitor.wait("height => document.documentElement.scrollHeight <= height", height)
             for name in TRANSPORT:
                 box = visitor.button(name).bounding_box()
                 assert box["x"] >= 0
                 assert box["x"] + box["width"] <= width
                 assert box["y"] + box["height"] <= height
-            for box in visitor.boxes(".accord-chart"):
-                assert box["x"] >= 0
-                assert box["x"] + box["width"] <= width
             visitor.control("traitors").scroll_into_view_if_needed()
             visitor.page.evaluate("scrollTo(0, 0)")
     looks = set()

@@ -19,9 +19,9 @@ def test_solara_viz_shows_steps_and_resets_a_model(browser: Any, tmp_path: Path)
         visitor.goto("/")
         visitor.wait("() => document.querySelectorAll('.solara-content-main img').length > 1")
         visitor.page.get_by_text("Step: 0").wait_for()
-        for _ in range(2):
+        for step in (1, 2):
             visitor.page.get_by_role("button", name="Step").click()
-        visitor.page.get_by_text("Step: 2").wait_for()
+            visitor.page.get_by_text(f"Step: {step}").wait_for()
         visitor.page.get_by_role("button", name="Reset").click()
         visitor.page.get_by_text("Step: 0").wait_for()
         assert not visitor.page.get_by_text("Traceback").count()

@@ -6,14 +6,16 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from functools import cache
 from importlib.util import find_spec
+from math import inf
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
+
+from ..waiting import PATIENCE, wait_until
 
 UNUSED_FEATURES = (
     # the browser's own pages, such as the list below its address bar, need a second in each new window
@@ -55,9 +57,6 @@ STILL = """addEventListener("DOMContentLoaded", () => document.head.insertAdjace
   *, ::before, ::after { transition: none !important; animation: none !important; }
   .v-ripple__container { display: none !important; }
 </style>`))"""
-PATIENCE = int(
-    os.environ.get("PATIENCE", 20_000)
-)  # ms; long, because other programs may slow the machine down
 
 
 @cache
@@ -75,7 +74,7 @@ def chromium() -> str | None:
 def missing() -> str:
     """Return a message about missing software. It is empty if nothing is missing."""
     if any(find_spec(each) is None for each in ("solara", "playwright")):
-        return 'needs Solara and Playwright: pip install -e ".[test]"'
+        return 'needs Solara and Playwright: pip install -e ".[test-all]"'
     return "" if chromium() else "needs Chromium: apt-get install chromium"
 
 
@@ -103,11 +102,10 @@ def serving(command: Sequence[str] = WATCH) -> Iterator[tuple[str, int]]:
                 env=os.environ | {"PYTHONUNBUFFERED": "1"},
             )
         try:
-            until = time.monotonic() + 180  # the machine can be very busy
-            while not (found := re.search(r"http://\S+?:\d+", output.read_text())):
-                assert server.poll() is None, f"the server has stopped: {output.read_text()}"
-                assert time.monotonic() < until, f"the server does not start: {output.read_text()}"
-                time.sleep(0.02)
+            address = re.compile(r"http://\S+?:\d+")
+            wait_until(lambda: address.search(output.read_text()) or server.poll() is not None)
+            found = address.search(output.read_text())
+            assert found, f"the server has stopped: {output.read_text()}"
             yield found[0], server.pid
         finally:
             server.terminate()
@@ -121,7 +119,9 @@ def browsing() -> Iterator[Any]:
     from playwright.sync_api import sync_playwright
 
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=chromium(), args=[*FLAGS])
+        browser = playwright.chromium.launch(
+            executable_path=chromium(), args=[*FLAGS], timeout=1000 * PATIENCE
+        )
         yield browser
         browser.close()
 
@@ -150,7 +150,7 @@ class Visitor:
         width, height = size
         self.address = address
         self.context = browser.new_context(viewport={"width": width, "height": height}, **settings)
-        self.context.set_default_timeout(PATIENCE)
+        self.context.set_default_timeout(1000 * PATIENCE)
         self.page = self.context.new_page()
         self.troubles: list[str] = []
         self.page.on("console", self._logged)
@@ -226,10 +226,18 @@ class Visitor:
 
     def wait_for(self, happened: Callable[[], bool]) -> None:
         """Wait until a condition outside the page is true."""
-        until = time.monotonic() + PATIENCE / 1000
-        while not happened():
-            assert time.monotonic() < until
-            self.page.wait_for_timeout(20)  # processes the browser's events meanwhile
+        wait_until(
+            happened, lambda: self.page.wait_for_timeout(20)
+        )  # processes the browser's events meanwhile
+
+    def wait_until_inside(self, selector: str, width: float, height: float = inf) -> None:
+        """Wait until elements lie within a width and a height. The layout follows a new window size with a delay."""
+        self.wait_for(
+            lambda: all(
+                box["x"] >= 0 and box["x"] + box["width"] <= width and box["y"] + box["height"] <= height
+                for box in self.boxes(selector)
+            )
+        )
 
     @property
     def frame(self) -> str:

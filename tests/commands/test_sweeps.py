@@ -4,13 +4,14 @@ import os
 import signal
 import subprocess
 import sys
-import time
 from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 
 import pytest
 from accord.experiments import Result
+
+from ..waiting import PATIENCE, wait_until
 
 Called = Callable[..., int]
 QUICK = ["network=petersen", "max_steps=20"]
@@ -109,12 +110,10 @@ def test_a_stopped_sweep_says_how_to_go_on_and_resume_does(tmp_path: Path) -> No
         # a test run in the background ignores SIGINT, and so would its subprocesses
         preexec_fn=partial(signal.signal, signal.SIGINT, signal.SIG_DFL),
     ) as process:
-        deadline = time.monotonic() + 60
         journal = tmp_path / "long" / "journal-00000"
-        while not (journal.exists() and journal.stat().st_size) and time.monotonic() < deadline:
-            time.sleep(0.05)
+        wait_until(lambda: journal.exists() and journal.stat().st_size)
         os.kill(process.pid, signal.SIGINT)
-        _, said = process.communicate(timeout=60)
+        _, said = process.communicate(timeout=PATIENCE)
     assert process.returncode == 130
     assert said.startswith("accord: stopped after ")
     assert "long" in said

@@ -8,6 +8,7 @@ import accord
 import pytest
 
 from ..browser.visitor import browsing, missing
+from ..waiting import PATIENCE
 
 SITE = Path(accord.__file__).resolve().parent / "build" / "site"
 SEARCHES = {
@@ -38,6 +39,7 @@ def phone() -> Iterator[Any]:
     troubles: list[str] = []
     with browsing() as browser:
         page = browser.new_page(viewport={"width": 390, "height": 844}, offline=True)
+        page.set_default_timeout(1000 * PATIENCE)
         page.on(
             "request",
             lambda request: request.url.startswith(("file:", "data:")) or troubles.append(request.url),

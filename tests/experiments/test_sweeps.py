@@ -18,6 +18,8 @@ from accord.experiments import Result, resume, sweep
 from accord.experiments.designs.design import paired
 from accord.experiments.executors.copies import Copy
 
+from ..waiting import PATIENCE
+
 FACTORS: dict[str, Any] = {"drift": [0.0, 1.0], "length": [2, 5], "trouble": ["none", "raise"]}
 
 
@@ -131,7 +133,7 @@ def test_pairs_run_side_by_side(walk: Any) -> None:
 def test_points_that_are_left_out_have_no_runs(walk: Any, tmp_path: Path) -> None:
     factors = {"drift": [0, 1, 2], "length": [2, 3]}
     whole = sweep(walk, factors, replicates=2).runs
-    result = sweep(walk, factors, where="drift < length - 1", replicates=2, out=tmp_path, time_limit=60)
+    result = sweep(walk, factors, where="drift < length - 1", replicates=2, out=tmp_path, time_limit=PATIENCE)
     wanted = whole[whole["drift"] < whole["length"] - 1]
     assert len(wanted) == 6
     for column in ("drift", "length", "replicate", "end"):
@@ -182,7 +184,7 @@ def test_kill_9_loses_only_the_runs_under_way(
         children = psutil.Process(killed.pid).children()
         os.kill(killed.pid, signal.SIGKILL)
     assert len(children) == (workers if workers > 1 else 0)
-    assert not psutil.wait_procs(children, timeout=20)[1], "nobody works on for a parent that has gone"
+    assert not psutil.wait_procs(children, timeout=PATIENCE)[1], "nobody works on for a parent that has gone"
     assert "Traceback" not in errors.read_text(), "the workers end quietly"
     kept = len(Result.open(tmp_path).runs)
     assert 0 < kept < 50
@@ -259,7 +261,7 @@ print(result.runs["value"].tolist(), set(result.runs["threads"]), result.counts)
 def test_a_script_without_a_guard_sweeps_its_own_model_in_workers(tmp_path: Path) -> None:
     (tmp_path / "mine.py").write_text(MAIN)
     with script(str(tmp_path / "mine.py"), inline=False) as ran:
-        out, err = ran.communicate(timeout=60)
+        out, err = ran.communicate(timeout=PATIENCE)
     assert (out.strip(), err) == ("[2.0, 3.0, 4.0, 5.0] {'1'} {'ok': 4}", "")
 
 
@@ -286,5 +288,5 @@ from accord.experiments.studies import studies
 print(sorted({"mesa", "pandas", "pyarrow", "matplotlib", "scipy"} & set(sys.modules)))
 """
     with script(text) as ran:
-        out, err = ran.communicate(timeout=60)
+        out, err = ran.communicate(timeout=PATIENCE)
     assert (out.strip(), err) == ("[]", "")

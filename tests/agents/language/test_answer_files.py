@@ -10,6 +10,8 @@ import pytest
 from accord.agents.errors import InputError
 from accord.agents.language.answer_files import AnswerFiles
 
+from ...waiting import PATIENCE
+
 ONE, TWO = "1" * 64, "2" * 64
 YES, NO = {"text": "yes\nü", "tokens": 1}, {"text": "no", "tokens": 2}
 
@@ -59,7 +61,7 @@ def test_the_first_answer_wins_without_hard_links(tmp_path: Path, monkeypatch: p
     together = Barrier(4)
 
     def refuse(*_: object, **__: object) -> None:
-        together.wait(60)
+        together.wait(PATIENCE)
         raise OSError(errno.EPERM, "Operation not permitted")
 
     monkeypatch.setattr(os, "link", refuse)

@@ -1,7 +1,6 @@
 """The part of the page that compares many runs: suggested levels, errors, and the map."""
 
 import json
-import time
 from collections.abc import Callable
 from typing import Any
 
@@ -15,6 +14,8 @@ from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.scenes import scenes_of
 from accord.analysis.browser.small_sweep import SmallSweep
 from accord.models.catalogue import models
+
+from ...waiting import wait_until
 
 
 @pytest.mark.parametrize("name", ["averaging", "chain", "legislature", "swarm"])
@@ -36,10 +37,7 @@ def test_a_click_computes_the_map(rendered: Callable[..., Any]) -> None:
 
     every = rendered(Page())
     next(each for each in every() if isinstance(each, vw.Btn) and "Run" in each.children).click()
-    until = time.monotonic() + 20
-    while not any("All runs are finished." in getattr(each, "children", ()) for each in every()):
-        assert time.monotonic() < until
-        time.sleep(0.05)
+    wait_until(lambda: any("All runs are finished." in getattr(widget, "children", ()) for widget in every()))
     (chart,) = (each for each in every() if hasattr(each, "option"))
     assert chart.name == "Agreed and stayed valid (share of runs)"
     assert len(json.loads(chart.option)["series"][0]["data"]) == 5

@@ -1,6 +1,5 @@
 import json
 import threading
-import time
 from collections.abc import Callable
 from functools import cache
 from pathlib import Path
@@ -14,6 +13,8 @@ from accord import sweep
 from accord.analysis.browser import results_page
 from accord.analysis.browser.results_page import ResultsPage
 from accord.analysis.browser.site import SITE
+
+from ...waiting import wait_until
 
 Rendered = Callable[[Any], Callable[[], list[Any]]]
 
@@ -87,10 +88,7 @@ def test_an_invalid_address_is_reported_on_the_page(rendered: Rendered, folder: 
 def test_figures_are_drawn_when_they_are_asked_for(rendered: Rendered, folder: Path) -> None:
     filled(folder)
     page = rendered(ResultsPage("?results&figure=message-cost"))
-    for _ in range(200):
-        if "does not fit these runs" in alerts(page()):
-            break
-        time.sleep(0.05)
+    wait_until(lambda: "does not fit these runs" in alerts(page()))
     assert "Message cost does not fit these runs" in alerts(page())
 
 

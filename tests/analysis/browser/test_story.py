@@ -1,7 +1,6 @@
 """The text around a run: question, answer, and one sentence about what happened."""
 
 from collections.abc import Callable
-from time import monotonic, sleep
 from typing import Any
 
 import pytest
@@ -10,6 +9,8 @@ from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.scenes import named
 from accord.analysis.browser.story import Answer, Happened, Question, happened
 from accord.models.catalogue import models
+
+from ...waiting import wait_until
 
 
 def texts(every: list[Any]) -> str:
@@ -118,9 +119,7 @@ def test_people_who_exchange_coins_miss_no_price() -> None:
 def test_tiles_are_compared_when_the_run_rests(rendered: Callable[..., Any]) -> None:
     playback = Playback(models["market"], named("broken-deals").side.address.at(20))
     playing, resting = (rendered(Happened(playback, 0, is_playing)) for is_playing in (True, False))
-    end = monotonic() + 30
-    while "without lies" not in texts(resting()) and monotonic() < end:
-        sleep(0.05)
+    wait_until(lambda: "without lies" in texts(resting()))
     assert "Efficiency <b>28 %</b> 94 % without lies" in texts(resting())
     assert "due to chance" in texts(resting())
     assert "Deals broken <b>72</b>" in texts(playing())

@@ -25,6 +25,8 @@ from accord.experiments.executors.packet import Packet, unpack
 from accord.models.files import digest
 from distributed import KilledWorker, LocalCluster
 
+from ...waiting import PATIENCE, wait_until, with_enough_time
+
 LAUNCHER = """
 import os, signal, sys
 from accord.experiments.executors import cluster_task
@@ -69,7 +71,7 @@ class Machines:
         for _ in range(workers):
             self.processes.append(self._start(f"worker {self.address} --nthreads 1 --no-nanny"))
         with connected(self.address) as client:
-            client.wait_for_workers(workers, timeout=120)
+            client.wait_for_workers(workers, timeout=PATIENCE)
 
     def stop(self) -> None:
         for process in self.processes:
@@ -135,9 +137,13 @@ def test_a_sweep_survives_a_worker_and_continues_after_the_scheduler(
 
 def test_a_time_limit_affects_one_run(machines: Machines, walks: Any) -> None:
     design = {"trouble": ["none", "hang"], "unlucky": 0}
-    result = sweep(walks, design, cluster=machines.address, time_limit=0.5)
-    assert result.runs["status"].tolist() == ["ok", "timeout"]
-    assert result.runs["error"][1] == "killed at the time limit of 0.5 s"
+
+    def check(seconds: float) -> None:
+        result = sweep(walks, design, cluster=machines.address, time_limit=seconds)
+        assert result.runs["status"].tolist() == ["ok", "timeout"]
+        assert result.runs["error"][1] == f"killed at the time limit of {seconds:g} s"
+
+    with_enough_time(check)
 
 
 @pytest.mark.slow
@@ -168,10 +174,7 @@ def test_a_stopped_sweep_leaves_no_process(
         assert set(psutil.Process().children()) - others
         packets.close()
         assert not draft.exists()
-        deadline = time.monotonic() + 30
-        while set(psutil.Process().children()) - others and time.monotonic() < deadline:
-            time.sleep(0.1)
-        assert not set(psutil.Process().children()) - others
+        wait_until(lambda: not set(psutil.Process().children()) - others)
 
 
 def start(

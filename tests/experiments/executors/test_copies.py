@@ -13,6 +13,8 @@ import pytest
 from accord.experiments.executors import processes
 from accord.experiments.executors.copies import copyable
 
+from ...waiting import PATIENCE
+
 # a process without threads, unlike that of some test runners
 SCRIPT = """
 import os, signal, subprocess, sys
@@ -70,7 +72,7 @@ def test_a_process_with_threads_or_a_library_for_graphics_processors_is_not_copi
 
 @pytest.mark.skipif(sys.platform != "linux", reason="only Linux has copies")
 def test_a_copy_is_killed_before_it_has_a_process_group(monkeypatch):
-    monkeypatch.setattr(os, "setsid", lambda: time.sleep(5))
+    monkeypatch.setattr(os, "setsid", lambda: time.sleep(PATIENCE))
     worker = processes._Worker(processes.Copy(lambda: None), b"", SimpleQueue())
     worker.kill()
     assert worker.bury() == -signal.SIGKILL

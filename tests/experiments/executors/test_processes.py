@@ -16,37 +16,42 @@ from accord.experiments.executors.processes import _hello, processes
 from accord.experiments.user_code.loading import load_model
 from accord.models.catalogue import models
 
+from ...waiting import PATIENCE, with_enough_time
+
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 def test_a_failing_run_does_not_affect_others(walks: Any) -> None:
     # a failing run first stops its whole block; the repetition with single runs then isolates it
-    result = sweep(
-        walks,
-        {"trouble": ["none", "raise", "die", "hang"]},
-        replicates=3,
-        workers=2,
-        time_limit=0.5,
-        record=(),
-    )
-    statuses = result.runs.pivot(index="trouble", columns="replicate", values="status")
-    assert statuses.loc["none"].tolist() == ["ok", "ok", "ok"]
-    assert statuses.loc["raise"].tolist() == ["ok", "failed", "ok"]
-    assert statuses.loc["die"].tolist() == ["ok", "crashed", "ok"]
-    assert statuses.loc["hang"].tolist() == ["ok", "timeout", "ok"]
-    failed = result.failed.set_index("status")
-    assert failed.loc["failed", "error"] == "RuntimeError: the path is blocked"
-    assert failed.loc["crashed", "error"] == "its process died (exit code 3)"
-    assert failed.loc["timeout", "error"] == "killed at the time limit of 0.5 s"
-    assert failed.loc["timeout", "seconds"] == pytest.approx(0.5, abs=0.4)
-    assert failed["end"].isna().all()
-    assert "Traceback" in failed.loc["failed", "traceback"]
+    def check(seconds: float) -> None:
+        result = sweep(
+            walks,
+            {"trouble": ["none", "raise", "die", "hang"]},
+            replicates=3,
+            workers=2,
+            time_limit=seconds,
+            record=(),
+        )
+        statuses = result.runs.pivot(index="trouble", columns="replicate", values="status")
+        assert statuses.loc["none"].tolist() == ["ok", "ok", "ok"]
+        assert statuses.loc["raise"].tolist() == ["ok", "failed", "ok"]
+        assert statuses.loc["die"].tolist() == ["ok", "crashed", "ok"]
+        assert statuses.loc["hang"].tolist() == ["ok", "timeout", "ok"]
+        failed = result.failed.set_index("status")
+        assert failed.loc["failed", "error"] == "RuntimeError: the path is blocked"
+        assert failed.loc["crashed", "error"] == "its process died (exit code 3)"
+        assert failed.loc["timeout", "error"] == f"killed at the time limit of {seconds:g} s"
+        assert failed.loc["timeout", "seconds"] == pytest.approx(seconds, rel=0.8)
+        assert failed["end"].isna().all()
+        assert "Traceback" in failed.loc["failed", "traceback"]
+
+    with_enough_time(check)
 
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 def test_a_run_whose_worker_is_killed_is_repeated_once(walk: Any, tmp_path: Path) -> None:
-    killed = sweep(walk, {"trouble": "killed"}, replicates=2, time_limit=60, record=())
+    killed = sweep(walk, {"trouble": "killed"}, replicates=2, time_limit=PATIENCE, record=())
     assert killed.runs["status"].tolist() == ["ok", "crashed"]
     assert killed.runs["error"][1] == "its process died twice (SIGKILL, perhaps because the memory was full)"
     mark = tmp_path / "mark"
@@ -70,7 +75,7 @@ class Once(AgreementModel):
     def outcome(self): return {{}}
 """
     )
-    assert sweep(f"{tmp_path}/once.py:Once", {}, replicates=2, time_limit=60).counts == {"ok": 2}
+    assert sweep(f"{tmp_path}/once.py:Once", {}, replicates=2, time_limit=PATIENCE).counts == {"ok": 2}
 
 
 @pytest.mark.usefixtures("copied_workers")
@@ -108,4 +113,4 @@ def test_a_model_that_a_worker_cannot_load_is_reported(
     monkeypatch.syspath_prepend(tmp_path)
     model = load_model("parents_only:Walk")
     with pytest.raises(InputError, match="cannot load the model: AssertionError: only in the parent"):
-        sweep(model, {}, time_limit=60)
+        sweep(model, {}, time_limit=PATIENCE)

@@ -11,11 +11,13 @@ from accord.agents.language.scripted import any_valid, scripted_server
 from accord.agents.language.waiting import waiting_for
 from accord.experiments.executors.threads import in_threads
 
+from ...waiting import PATIENCE
+
 FACTORS = {"tactic": "language-model(model=scripted)", "deadline": [3, 4]}
 
 
 def test_as_many_tasks_wait_together_as_the_limit_allows() -> None:
-    together, active, seen = Barrier(3, timeout=30), set(), []
+    together, active, seen = Barrier(3, timeout=PATIENCE), set(), []
 
     def work(task: int) -> int:
         active.add(task)
@@ -47,12 +49,12 @@ def test_ctrl_c_does_not_wait_for_open_requests() -> None:
     def work(task: int) -> None:
         with waiting_for("key"):
             waits.set()
-            answered.wait(30)
+            answered.wait(PATIENCE)
         went_on.append(task)
 
     def tasks() -> Any:
         yield 0
-        waits.wait(30)
+        waits.wait(PATIENCE)
         raise KeyboardInterrupt
 
     with pytest.raises(KeyboardInterrupt):
@@ -69,7 +71,7 @@ def test_a_sweep_asks_in_threads_and_has_the_results_of_one_thread(monkeypatch: 
         # the first request is the test, and the second is answered only after a third has arrived
         if server.requests > 2:
             met.set()
-        assert server.requests == 1 or met.wait(30)
+        assert server.requests == 1 or met.wait(PATIENCE)
         return any_valid(request)
 
     with scripted_server(script) as server:

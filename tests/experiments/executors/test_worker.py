@@ -14,6 +14,8 @@ from accord.experiments.executors.parcel import Parcel
 from accord.experiments.user_code.loading import load_model
 from accord.models.seeds import Seed
 
+from ...waiting import PATIENCE
+
 LOUD = """
 import os, subprocess, sys
 from accord.models.agreement import AgreementModel
@@ -57,7 +59,7 @@ def test_a_worker_serves_one_block_and_ends_with_its_parent(tmp_path: Path) -> N
         assert (packet.runs, packet.statuses) == ((3,), ("ok",))
         assert b'"read": [""], "threads": ["1"]' in packet.payload
         worker.stdin.close()
-        assert worker.wait(timeout=30) == 0
+        assert worker.wait(timeout=PATIENCE) == 0
         assert worker.stderr.read().decode().splitlines() == ["to python's output", "to the process's output"]
 
 

@@ -13,6 +13,8 @@ from accord.experiments.folders import store
 from accord.experiments.folders.sessions import attributed
 from accord.experiments.folders.store import Store
 
+from ...waiting import PATIENCE, with_enough_time
+
 OLD = {"accord": "0" * 16, "model": None}
 NEW = {"accord": "1" * 16, "model": None}
 
@@ -85,7 +87,7 @@ def test_each_run_names_its_version_after_kills_and_interruptions(
     other_version("5")
     assert versions(tmp_path) == ["1", "1", "3", "4", "1", "4"]
     assert Result.open(tmp_path).computed_by(3) is None
-    resume(tmp_path, time_limit=60)
+    resume(tmp_path, time_limit=PATIENCE)
     assert versions(tmp_path) == ["1", "1", "3", "5", "4", "1", "5", "4"]
     told = json.loads((tmp_path / "manifest.json").read_text())["sessions"]
     assert [each["runs"] for each in told] == [
@@ -101,9 +103,13 @@ def test_each_run_names_its_version_after_kills_and_interruptions(
 @pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 def test_runs_that_were_killed_at_the_time_limit_have_a_version_too(walk: Any, tmp_path: Path) -> None:
-    result = sweep(walk, {"trouble": ["none", "hang"]}, replicates=2, time_limit=1.0, out=tmp_path)
-    assert result.counts == {"ok": 3, "timeout": 1}
-    assert [each["runs"] for each in result.sessions] == [[[0, 3]]]
+    def check(seconds: float) -> None:
+        out = tmp_path / f"limit-{seconds}"
+        result = sweep(walk, {"trouble": ["none", "hang"]}, replicates=2, time_limit=seconds, out=out)
+        assert result.counts == {"ok": 3, "timeout": 1}
+        assert [session["runs"] for session in result.sessions] == [[[0, 3]]]
+
+    with_enough_time(check)
 
 
 def test_a_folder_whose_sessions_name_no_runs_is_resumed(

@@ -14,6 +14,8 @@ from accord.experiments import Result, sweep
 from accord.experiments.user_code.loading import address, imported, known_model, load_model
 from accord.experiments.user_code.provenance import user_code
 
+from ...waiting import PATIENCE
+
 LOOK = """
 from importlib.util import find_spec
 from first_of_mine import FIRST
@@ -42,7 +44,7 @@ def test_a_file_finds_what_it_names_also_in_another_process(tmp_path: Path, walk
     before = [*sys.path]
     look = load_model(f"{tmp_path}/mine.py:Look")
     assert look(rng=1).run().outcome()["turns"] == 321
-    runs = sweep(look, {"length": 3}, time_limit=100).runs  # the time limit needs a worker process
+    runs = sweep(look, {"length": 3}, time_limit=PATIENCE).runs  # the time limit needs a worker process
     assert runs[["turns", "far"]].values.tolist() == [[321, False]]
     assert sys.path == before
 

@@ -15,6 +15,8 @@ from accord.experiments import Result, read_run, read_study, resume, sweep, writ
 from accord.experiments.user_code.own_parts import import_parts
 from accord.models import Averaging, Generals
 
+from ...waiting import PATIENCE
+
 RULE = '''
 from accord.agents import Rule
 
@@ -202,7 +204,7 @@ def test_a_rule_of_reputation_works_in_workers_and_in_a_replay(place: Path) -> N
     }
     levels = import_parts(["own", "rules.py:Strikes(strikes=1)", "rules.py:Strikes"])
     # the time limit needs a worker process
-    result = sweep("market", {**market, "reputation": levels}, seed=1, time_limit=100, out=place / "out")
+    result = sweep("market", {**market, "reputation": levels}, seed=1, time_limit=PATIENCE, out=place / "out")
     own, once, twice = result.runs["honest_gain"]
     assert own == once != twice
     as_object = OWN["rules.py:Strikes"]()

@@ -9,6 +9,8 @@ from accord.agents.errors import InputError
 from accord.experiments import resume, sweep
 from accord.models.mesa_model.constructor import constructor
 
+from ...waiting import PATIENCE
+
 
 class Room(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 has no types
     def __init__(self, width: int = 10, height: int = 5, rng: Any = None) -> None:
@@ -77,7 +79,7 @@ def test_parameters_of_parent_classes_reach_them() -> None:
 def test_a_constructor_that_keeps_all_parameters_accepts_any(tmp_path: Any) -> None:
     factors = {"colour": ["red", "blue"], "max_steps": 1}
     # the time limit needs a worker process
-    result = sweep(Attic, factors, replicates=2, time_limit=100, out=tmp_path / "out")
+    result = sweep(Attic, factors, replicates=2, time_limit=PATIENCE, out=tmp_path / "out")
     assert [result.replay(run).mesa_model.colour for run in (0, 2)] == ["red", "blue"]
     assert len(result.select(colour="blue").runs) == 2
     (tmp_path / "out" / "runs-00000.parquet").unlink()

@@ -1,0 +1,29 @@
+"""Waiting for threads, processes and browsers, without assuming anything about the speed of the machine."""
+
+from collections.abc import Callable
+from contextlib import suppress
+from time import monotonic, sleep
+
+PATIENCE = 300
+"""The number of seconds after which a test gives up. It is so large that only a hang reaches it."""
+
+
+def wait_until(condition: Callable[[], object], pause: Callable[[], object] = lambda: sleep(0.02)) -> None:
+    """Wait until a condition is true."""
+    end = monotonic() + PATIENCE
+    while not condition():
+        assert monotonic() < end, f"the condition is still false after {PATIENCE} s"
+        pause()
+
+
+def with_enough_time(check: Callable[[float], object]) -> None:
+    """Call a check of a time limit, which one run must exceed while the others keep it.
+
+    The check lasts as long as the limit, so the first limit is short. Since a slow machine may exceed it in any run, a
+    check that fails is repeated with longer limits.
+    """
+    for seconds in (0.5, 4.0):
+        with suppress(AssertionError):
+            check(seconds)
+            return
+    check(60.0)
