@@ -1,7 +1,5 @@
 """Results of economic dispatch by price consensus: agreement, balance of supply and demand, and cost."""
 
-from functools import lru_cache
-
 import numpy as np
 from pandas import DataFrame, concat
 
@@ -68,12 +66,14 @@ def dispatch(runs: DataFrame) -> DataFrame:
     """
     runs = described(runs)
     nodes = runs["nodes"].fillna(0) if "nodes" in runs.columns else [0] * len(runs)
+    networks = list(zip(runs["network"], nodes, strict=True))
+    tolerated = {network: _tolerated(*network) for network in set(networks)}
     runs = runs.assign(
         traitor_truth=honest_gains(runs),
         # version 0.1 did not record this column
         misallocation=runs["misallocation"] if "misallocation" in runs.columns else np.nan,
         conduct=runs["conduct"].where(runs["traitors"] > 0, _HONEST),
-        bears=[_tolerated(*each) for each in zip(runs["network"], nodes, strict=True)],
+        bears=[tolerated[network] for network in networks],
     )
     return summarise(
         runs,
@@ -95,7 +95,6 @@ def dispatch(runs: DataFrame) -> DataFrame:
     )
 
 
-@lru_cache(maxsize=64)
 def _tolerated(text: str, nodes: int) -> float:
     """Return the number of traitors that W-MSR provably tolerates on a network, which is given as text."""
     try:

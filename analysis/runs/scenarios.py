@@ -452,7 +452,10 @@ def scenario_of(kind: Any, row: Row, *, exact: bool = True) -> Any:
     files = _files(row)
 
     def made_of(levels: dict[str, Any]) -> Any:
-        return _made(kind, json.dumps(files.located(levels, exact=exact), default=str))
+        given = json.dumps(files.located(levels, exact=exact), default=str)
+        # the label of a network or table from Python can stand for another object after the next folder is opened
+        make = _made.__wrapped__ if "#" in given else _made
+        return make(kind, given, tuple(files.checksums.values()))
 
     # the parameters of rivals that did not play are empty
     empty = [name for name in row if str(name).startswith("rivals.") and np.all(pd.isna(row[name]))]
@@ -460,7 +463,8 @@ def scenario_of(kind: Any, row: Row, *, exact: bool = True) -> Any:
 
 
 @lru_cache(maxsize=4096)  # all replicates of a design point have the same scenario
-def _made(kind: Any, given: str) -> Any:
+def _made(kind: Any, given: str, _checksums: tuple[str, ...]) -> Any:
+    """Return a scenario. It can depend on the content of its files, as the network of a trust matrix does."""
     return kind.Scenario(**json.loads(given))
 
 

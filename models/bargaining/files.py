@@ -81,12 +81,11 @@ def read(
         If a file is missing, unreadable, empty, malformed or too large, or its content is invalid.
     """
     every = [checked_path(each) for each in (path, *profiles)]
-    changed = tuple((file.stat().st_mtime_ns, file.stat().st_size) for file in every)
-    return _read(tuple(every), levels, rounds, changed)
+    return _read(tuple(every), levels, rounds, tuple(map(files.digest, every)))
 
 
 @lru_cache(maxsize=4)
-def _read(every: tuple[Path, ...], levels: int, rounds: int | None, _changed: object) -> Bargain:
+def _read(every: tuple[Path, ...], levels: int, rounds: int | None, _checksums: tuple[str, ...]) -> Bargain:
     file, *profiles = every
     if file.suffix.lower() == ".xml":
         return genius.read(file, profiles, levels=levels, rounds=rounds)

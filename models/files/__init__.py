@@ -16,6 +16,7 @@ from contextlib import contextmanager, suppress
 from functools import lru_cache
 from logging import getLogger
 from pathlib import Path
+from time import time
 from typing import Any, Final, NoReturn
 
 from ...agents.errors import InputError, quoted, shortened
@@ -39,6 +40,7 @@ __all__ = [
 ]
 
 _MARKS = {codecs.BOM_UTF8: "utf-8-sig", codecs.BOM_UTF16_LE: "utf-16", codecs.BOM_UTF16_BE: "utf-16"}
+_SETTLED = 2.0  # seconds between two times of change on the coarsest file system, which is FAT
 _LEVELS = 50  # maximum for the levels of a key in a TOML file
 
 _LOG = getLogger(__name__)
@@ -89,8 +91,19 @@ def checked_path(path: str, limits: Mapping[str, tuple[int, str]], suffix: str |
 
 def digest(file: Path) -> str:
     """Return the SHA-256 of a file's bytes, in hexadecimal digits."""
+    return _digest(file, _version(file))
+
+
+def _version(file: Path) -> object:
+    """Return a key of a cache that changes with the content of a file.
+
+    Size and time of modification are not enough, because copies and archives preserve this time. A file that has just
+    changed can also change again before the clock of the file system advances. It gets a new key at every call.
+    """
     state = file.stat()
-    return _digest(file, state.st_mtime_ns, state.st_size)
+    if any(abs(time() - moment) < _SETTLED for moment in (state.st_mtime, state.st_ctime)):
+        return object()
+    return file.absolute(), state.st_ino, state.st_mtime_ns, state.st_ctime_ns, state.st_size
 
 
 def has_checksum(path: str, sha256: str) -> bool:
@@ -119,8 +132,7 @@ def line_end_forms(content: bytes) -> tuple[bytes, bytes]:
 
 def line_end_digests(file: Path) -> tuple[str, str]:
     """Return the SHA-256 checksums of the two `line_end_forms` of a file."""
-    state = file.stat()
-    return _line_end_digests(file, state.st_mtime_ns, state.st_size)
+    return _line_end_digests(file, _version(file))
 
 
 def as_recorded(content: bytes, sha256: str | None) -> bytes | None:
@@ -133,7 +145,7 @@ def as_recorded(content: bytes, sha256: str | None) -> bytes | None:
 
 
 @lru_cache(maxsize=64)
-def _line_end_digests(file: Path, _changed: int, _size: int) -> tuple[str, str]:
+def _line_end_digests(file: Path, _key: object) -> tuple[str, str]:
     unix, windows = hashlib.sha256(), hashlib.sha256()
     with file.open("rb") as stream:
         while part := stream.read(2**20):
@@ -147,7 +159,7 @@ def _line_end_digests(file: Path, _changed: int, _size: int) -> tuple[str, str]:
 
 
 @lru_cache(maxsize=64)
-def _digest(file: Path, _changed: int, _size: int) -> str:
+def _digest(file: Path, _key: object) -> str:
     with file.open("rb") as stream:
         return hashlib.file_digest(stream, "sha256").hexdigest()
 

@@ -211,16 +211,19 @@ def _tactic(agent: Any) -> Any:
 
 
 def _conduct(agent: Any) -> Any:
-    return _checked(conducts.choose(choice)) if (choice := _attribute(agent, "conduct")) else _HONEST
+    if not (choice := _attribute(agent, "conduct")):
+        return _HONEST
+    conduct = conducts.choose(choice)
+    _check(conduct)
+    return conduct
 
 
-@lru_cache(maxsize=64)
-def _checked(conduct: Any) -> Any:
+@lru_cache(maxsize=64)  # it returns no conduct, because equal conducts can have different states
+def _check(conduct: Any) -> None:
     for part in (conduct, *conduct.singles):
         if isinstance(part, Agents | PerParty) or part.schemes or part.needs_briefing:
             raise InputError(f"conduct={conduct} works only in accord's models; define honours instead")
     conduct.check_dealing()
-    return conduct
 
 
 def _attribute(agent: Any, name: str) -> Any:

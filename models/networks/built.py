@@ -7,6 +7,7 @@ from typing import Any
 
 import numpy as np
 
+from ...agents.by_party import parts_of
 from ...agents.errors import InputError
 from ...agents.parameters import is_of_accord
 from ..seeds import numbers_for
@@ -15,19 +16,24 @@ from .network import Network
 __all__ = ["Same", "build", "build_undirected", "check_traitors", "size_of"]
 
 
-_written = JSONEncoder(sort_keys=True).encode  # `json.dumps` creates an encoder at each call
+_written = JSONEncoder().encode  # `json.dumps` creates an encoder at each call
 
 
 class Same:
     """A part of a scenario, as a key of a cache.
 
-    Two keys are equal if all parameters are equal. If the part is a file, its content must also be equal. A network
-    that was made in Python must also have the same name, notes and positions, although they change no run.
+    The canonical form of a part identifies its runs in a folder: it has all parameters, and the checksums of files. A
+    cache needs a stricter key, because it returns the same object for equal keys. The key therefore also has the class
+    of the part, and all details of the networks, matrices and bargains in it. This also applies to its inner parts.
     """
 
     def __init__(self, part: Any) -> None:
         self.part = part
-        self._key = _written(part.canonical()), _looks(part)
+        self._key = (
+            _written(part.canonical()),
+            _details(part),
+            *(_details(inner) for _, inner in parts_of(part)),
+        )
 
     def __eq__(self, other: object) -> bool:
         return isinstance(other, Same) and self._key == other._key
@@ -36,12 +42,19 @@ class Same:
         return hash(self._key)
 
 
-def _looks(part: Any) -> tuple[Any, ...]:
-    """Return what reports and figures show of the network in a part, if this network was made in Python."""
-    fields = vars(part)
-    if isinstance(network := fields.get("network"), Network):
-        return network.name, network.notes, None if network.positions is None else network.positions.tobytes()
-    return _looks(fields["of"]) if hasattr(fields.get("of"), "canonical") else ()
+def _details(part: Any) -> tuple[Any, ...]:
+    """Return what the canonical form of a part leaves out, without regard to its inner parts."""
+    details: list[Any] = [type(part)]  # two classes can have the same name, for example in a notebook
+    for field in type(part).__pydantic_fields__:
+        value = part.__dict__[field]
+        if type(value) in (str, bool):
+            # `Given` has only the resulting links in its canonical form, but an option such as `undirected` adds a note
+            details.append(value)
+        elif isinstance(value, Network):
+            details.append(value.fingerprint)
+        elif hasattr(type(value), "digest"):  # a bargain or a matrix, whose digest leaves these out
+            details.append(repr([getattr(value, name, None) for name in ("name", "notes", "labels")]))
+    return tuple(details)
 
 
 def build(part: Any, rng: np.random.Generator, *, changing: bool = False) -> Any:

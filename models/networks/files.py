@@ -41,9 +41,8 @@ def read(
     unreadable, empty, malformed or too large, or does not contain a network.
     """
     file = checked_path(path)
-    state = file.stat()
     try:
-        return _read(path, weight, directed, asked or Asked(), state.st_mtime_ns, state.st_size)
+        return _read(path, weight, directed, asked or Asked(), files.digest(file))
     except MemoryError:
         raise InputError(
             f"{path}: the file is too large for this machine's memory; use a part of it"
@@ -51,9 +50,7 @@ def read(
 
 
 @lru_cache(maxsize=4)
-def _read(
-    path: str, weight: str | None, directed: bool | None, asked: Asked, _changed: int, _size: int
-) -> Network:
+def _read(path: str, weight: str | None, directed: bool | None, asked: Asked, _checksum: str) -> Network:
     file = Path(path).expanduser()
     suffix = _format(path, file)
     kind = "table" if asked.ends and suffix == ".adjlist" else _READERS[suffix]

@@ -13,12 +13,14 @@ names are stored as labels.
 
 import hashlib
 import json
+import pickle
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field, fields, replace
 from functools import cached_property
 from itertools import compress
 from pathlib import PurePath
 from typing import TYPE_CHECKING, Any, Final, Literal
+from uuid import uuid4
 
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
@@ -548,6 +550,16 @@ class Network:
         if self.directed:  # undirected networks keep the digests that older versions of accord stored
             content.update(b"directed")
         return content.hexdigest()
+
+    @cached_property
+    def fingerprint(self) -> str:
+        """A checksum of all fields, for the keys of caches. Unlike `digest`, it can differ between processes."""
+        in_digest = ("indptr", "indices", "edge_weights", "labels", "directed")
+        others = [getattr(self, entry.name) for entry in fields(self) if entry.name not in in_digest]
+        try:
+            return hashlib.sha256(self.digest.encode() + pickle.dumps(others)).hexdigest()
+        except Exception:  # attributes can be any objects; such a network shares nothing with another one
+            return uuid4().hex
 
     @property
     def summary(self) -> str:

@@ -2,8 +2,9 @@
 
 The text form of such a network has its name and the beginning of its digest, such as ``given(trade#95074eb2)``. The
 digest leads to the file, which scipy can also read as an adjacency matrix. accord searches all folders that this
-process has opened. Networks that follow from other parameters, such as the links of a trust matrix, have no file. The
-process keeps the latest ones.
+process has opened. It begins with the latest, because the digest does not cover the attributes of nodes, which can
+differ between folders. Networks that follow from other parameters, such as the links of a trust matrix, have no file.
+The process keeps the latest ones.
 """
 
 import json
@@ -19,6 +20,7 @@ from zipfile import BadZipFile
 import numpy as np
 from scipy.sparse import save_npz
 
+from .. import files
 from .formats.matrix import matrix_in
 from .network import Network
 from .roster import Roster
@@ -26,7 +28,7 @@ from .roster import Roster
 __all__ = ["contents", "find", "is_intact", "keep", "search_in"]
 
 _DETAILS: Final = "details"  # the array with everything that is not in the matrix, as JSON
-_folders: list[Path] = []
+_folders: list[Path] = []  # the latest first
 _kept: dict[str, Network] = {}  # by their digests, the oldest first
 _MOST: Final = 100
 
@@ -37,14 +39,15 @@ def contents(networks: Iterable[Network]) -> dict[str, bytes]:
 
 
 def search_in(folder: Path) -> None:
-    """Let `find` search a folder."""
-    if folder not in _folders and folder.is_dir():
-        _folders.append(folder)
+    """Let `find` search a folder before all others."""
+    if folder.is_dir():
+        _folders[:] = [folder, *(known for known in _folders if known != folder)]
 
 
 def keep(network: Network) -> Network:
     """Let `find` return a network without a file, and return this network."""
-    _kept[network.digest] = _kept.pop(network.digest, network)
+    _kept.pop(network.digest, None)
+    _kept[network.digest] = network
     if len(_kept) > _MOST:
         del _kept[next(iter(_kept))]
     return network
@@ -56,15 +59,20 @@ def find(text: str) -> Network | None:
     if not digest.isalnum():
         return None
     kept = next((network for known, network in _kept.items() if known.startswith(digest)), None)
-    if kept is not None:
+    if kept is not None and kept.name == name:
         return kept
     file = next((file for folder in _folders for file in folder.glob(f"{digest}*.npz")), None)
-    return None if file is None else _read(file, name)
+    if file is None:
+        return kept
+    try:
+        return _cached(file, name, files.digest(file)) or kept
+    except OSError:
+        return kept
 
 
 def is_intact(file: Path) -> bool:
     """Return whether a file contains the network that its name says."""
-    return _read.__wrapped__(file, file.stem) is not None  # the file can have changed since it was last read
+    return _read(file, file.stem) is not None
 
 
 def _content(network: Network) -> bytes:
@@ -85,6 +93,10 @@ def _content(network: Network) -> bytes:
 
 
 @lru_cache(maxsize=16)
+def _cached(file: Path, name: str, _checksum: str) -> Network | None:
+    return _read(file, name)
+
+
 def _read(file: Path, name: str) -> Network | None:
     """Return the network in a file; None if the file is damaged, or contains another network than its name says."""
     try:

@@ -16,6 +16,7 @@ from ...agents.by_party import parts_of
 from ...agents.errors import InputError, quoted
 from ...agents.parameters import Parameters, changed, name_of, written
 from .. import files
+from ..networks.built import Same
 from ..networks.roster import Roster
 from ..networks.stored import find, keep
 from ..spreadsheets import Spreadsheet, checked_table
@@ -163,10 +164,11 @@ def table_parts(part: Parameters) -> Iterator[FromTable]:
 
 def notes_on(part: FromTable) -> tuple[str, ...]:
     """Return one sentence with all notes on a table; empty without notes."""
-    notes = _notes(part, part.canonical()["sha256"], part.frame.notes if isinstance(part, FromFrame) else ())
+    notes = _notes(Same(part))
     return (f"notes on {part.title}: {'; '.join(notes)}",) if notes else ()
 
 
 @lru_cache(maxsize=32)  # each run asks for the notes
-def _notes(part: FromTable, _checksum: str, _of_frame: tuple[str, ...]) -> tuple[str, ...]:
+def _notes(same: Same) -> tuple[str, ...]:
+    part: FromTable = same.part
     return part.notes

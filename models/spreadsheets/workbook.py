@@ -18,6 +18,7 @@ from typing import Any, Final
 from zipfile import BadZipFile, ZipFile
 
 from ...agents.errors import InputError, UnknownNameError, quoted, shortened
+from ..files import digest
 from ..files.unpacking import ZIP
 from .decimals import has_two_readings
 
@@ -50,13 +51,12 @@ def workbook_text(file: Path, sheet: str | None, most: int) -> tuple[str, tuple[
     in `sheet`, the first visible sheet with content is read. The text can have at most `most` characters. Raises
     InputError if the workbook is damaged or too large, or has no such sheet.
     """
-    state = file.stat()
-    size = max(state.st_size, sum(_sizes(file).values()))
+    size = max(file.stat().st_size, sum(_sizes(file).values()))
     if size > MOST_BYTES:
         raise InputError(
             f"{file}: the unpacked workbook has {size:.2g} bytes, and the limit is {MOST_BYTES:.2g}; {_ADVICE}"
         )
-    text, notes, left = _read(file.absolute(), sheet, state.st_mtime_ns, state.st_size)
+    text, notes, left = _read(file.absolute(), sheet, digest(file))
     if len(text) > most:
         raise InputError(f"{file}: the sheet has more than {most:.2g} characters; use a part of it")
     return text, notes, left
@@ -77,7 +77,7 @@ def with_other_sheets(file: Path, sheet: str | None, prefix: str = "") -> Iterat
 
 
 @lru_cache(maxsize=4)
-def _read(file: Path, sheet: str | None, _changed: int, _size: int) -> tuple[str, tuple[str, ...], int]:
+def _read(file: Path, sheet: str | None, _checksum: str) -> tuple[str, tuple[str, ...], int]:
     found = _answer(file, sheet)
     if "name" not in found:
         if sheet is None:

@@ -1,10 +1,10 @@
 """The disagreement of the parties by step, with theoretical predictions."""
 
 from dataclasses import replace
-from functools import lru_cache
 from inspect import signature
 from math import floor, isfinite, log10
 from typing import Any
+from weakref import WeakKeyDictionary
 
 import numpy as np
 
@@ -15,8 +15,6 @@ from ....models.catalogue.matching import Matching
 from ....models.declarations import Theory
 from ....models.matching.matchings.replacement import Replacement
 from ....models.records import Column
-from ....models.scenario import Scenario
-from ....models.seeds import Seed
 from ...drawing.style import BLUE, GREY
 from ...runs.delay_bounds import stability
 from ...subjects.bargaining import proposer_share
@@ -97,6 +95,9 @@ def _tolerance(model: AgreementModel) -> float:
 # Predictions ------------------------------------------------------------------------------------
 
 
+_PREDICTIONS: WeakKeyDictionary[Any, Decay | None] = WeakKeyDictionary()  # a run is drawn at every step
+
+
 def _theory(playback: Playback) -> Decay | None:
     """Return the prediction of spectral theory for the run.
 
@@ -105,13 +106,11 @@ def _theory(playback: Playback) -> Decay | None:
     model: Any = playback.model
     if Theory.SPECTRUM not in model.theory or model.network.n > _MOST:
         return None
-    kind: Any = playback.kind
-    return _line(kind, model.scenario, model.seed)
-
-
-@lru_cache(maxsize=64)  # the chart is drawn again at every step
-def _line(kind: Any, scenario: Scenario, seed: Seed) -> Decay | None:
-    return decay(kind(scenario, rng=seed))  # a prediction needs the model before its first step
+    if model not in _PREDICTIONS:
+        kind: Any = playback.kind
+        # a prediction needs the model before its first step
+        _PREDICTIONS[model] = decay(kind(model.scenario, rng=model.seed))
+    return _PREDICTIONS[model]
 
 
 def _marks(model: Any) -> dict[str, float]:

@@ -39,10 +39,10 @@ def space(playback: Playback) -> Chart:
     graph = getattr(where_they_are, "G", None)
     edges = []
     if graph is not None:
-        net, nodes = _laid_out(graph)
+        nodes = _laid_out(graph, tuple(graph))
         order = {node: place for place, node in enumerate(graph)}
         where = nodes[[order[at] for _, at in agents]].astype(float)
-        drawn: Any = SimpleNamespace(network=net)
+        drawn: Any = SimpleNamespace(network=Network.from_networkx(graph))
         edges = [links(drawn, nodes)]
     else:
         places = np.array([at for _, at in agents], dtype=float).reshape(-1, 2)
@@ -67,9 +67,9 @@ def space(playback: Playback) -> Chart:
 
 
 @lru_cache(maxsize=4)
-def _laid_out(graph: Any) -> tuple[Network, NDArray[np.int64]]:
-    net = Network.from_networkx(graph)
-    return net, np.rint(SIDE * layout(net)).astype(np.int64)
+def _laid_out(graph: Any, _nodes: tuple[Any, ...]) -> NDArray[np.int64]:
+    """Return the positions of the nodes. They stay the same if a model changes only the links of its graph."""
+    return np.rint(SIDE * layout(Network.from_networkx(graph))).astype(np.int64)
 
 
 def _coloured(model: Any, agents: Sequence[Any]) -> tuple[list[Any], dict[str, Any]]:

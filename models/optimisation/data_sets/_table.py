@@ -10,6 +10,7 @@ from pydantic import Field, model_validator
 
 from ....agents.errors import InputError, UnknownNameError, quoted, shortened
 from ....agents.parameters import is_complete
+from ...networks.built import Same
 from ...networks.names import spelled_like
 from ...networks.network import Network
 from ...networks.phrases import count
@@ -82,7 +83,7 @@ class Tabulated(FromTable, DataSet):
         )
 
     def _content(self) -> _Content:
-        return _read(self, self.canonical()["sha256"])
+        return _read(Same(self))
 
 
 def _owners(table: Spreadsheet, network: Network) -> NDArray[np.intp] | None:
@@ -107,7 +108,8 @@ def _owners(table: Spreadsheet, network: Network) -> NDArray[np.intp] | None:
 
 
 @lru_cache(maxsize=4)  # each run needs the samples
-def _read(part: Tabulated, _checksum: str) -> _Content:
+def _read(same: Same) -> _Content:
+    part: Tabulated = same.part
     target, party = part.target, part.party
     table = part.spreadsheet((target, party))
     for column, field in ((target, "target"), *([(party, "party")] if party != PARTY else [])):
