@@ -115,7 +115,8 @@ class _Log(logging.Handler):
     """Shows what a command has read, in one line for each file, and notes on the model."""
 
     def emit(self, record: logging.LogRecord) -> None:
-        typer.echo(f"{'note' if record.levelno > logging.INFO else 'read':<8} {record.getMessage()}")
+        label = "note" if record.levelno > logging.INFO else "read"
+        typer.echo(f"{label:<8} {record.getMessage()}", err=getattr(record, "stderr", False))
 
 
 @contextmanager

@@ -7,6 +7,7 @@ import typer
 from accord.commands.options import (
     MoreSettings,
     Out,
+    Overwrite,
     SeedOption,
     Settings,
     TimeLimit,
@@ -60,6 +61,7 @@ def attack(
     seed: SeedOption = 0,
     workers: Workers = 1,
     out: Out = None,
+    overwrite: Overwrite = False,
     time_limit: TimeLimit = None,
 ) -> None:
     """Search for the strategy of the traitors that does the greatest damage.
@@ -90,6 +92,7 @@ def attack(
         seed=seed or 0,
         workers=workers,
         out=folder,
+        overwrite=overwrite,
         time_limit=time_limit,
     )
     report, worst = write_attack(found, folder)
@@ -107,6 +110,7 @@ def incentives(
     seed: SeedOption = 0,
     workers: Workers = 1,
     out: Out = None,
+    overwrite: Overwrite = False,
     time_limit: TimeLimit = None,
 ) -> None:
     """Search for the lie that pays most for one party, and find how many will tell it.
@@ -125,5 +129,7 @@ def incentives(
     folder = out or Path("results") / file_name(f"incentives-{model.rpartition(':')[2].lower()}")
     factors = with_own_parts(levels_of(settings, more) or {})
     sizes: dict[str, Any] = {"budget": budget, "replicates": replicates, "checks": checks, "seed": seed or 0}
-    found = search(model, factors, **sizes, workers=workers, out=folder, time_limit=time_limit)
+    found = search(
+        model, factors, **sizes, workers=workers, out=folder, overwrite=overwrite, time_limit=time_limit
+    )
     show_report(write_incentives(found, folder))

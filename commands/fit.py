@@ -10,6 +10,7 @@ from accord.commands.options import (
     ModelName,
     MoreSettings,
     Out,
+    Overwrite,
     SeedOption,
     Settings,
     TimeLimit,
@@ -78,6 +79,7 @@ def fit(
     seed: SeedOption = 0,
     workers: Workers = 1,
     out: Out = None,
+    overwrite: Overwrite = False,
     time_limit: TimeLimit = None,
 ) -> None:
     """Find the values of parameters with which a model reproduces observed data.
@@ -107,6 +109,7 @@ def fit(
         seed=seed or 0,
         workers=workers,
         out=out or Path("results") / file_name(f"fit-{model.rpartition(':')[2].lower()}-{data.stem}"),
+        overwrite=overwrite,
         time_limit=time_limit,
     )
     report, run = write_fit(found)

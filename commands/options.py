@@ -20,6 +20,7 @@ __all__ = [
     "MoreSettings",
     "Most",
     "Out",
+    "Overwrite",
     "PartOption",
     "Points",
     "Replicates",
@@ -119,6 +120,14 @@ Out = Annotated[
     typer.Option(
         metavar="FOLDER",
         help="Folder for the results. If it already contains runs of this sweep, only the missing runs are computed.",
+    ),
+]
+Overwrite = Annotated[
+    bool,
+    typer.Option(
+        "--overwrite",
+        help="If the folder has results that cannot be continued, rename it to FOLDER.old-N and start afresh. "
+        "Nothing is deleted.",
     ),
 ]
 PartOption = Annotated[

@@ -7,6 +7,7 @@ from accord.commands.options import (
     ModelName,
     MoreSettings,
     Out,
+    Overwrite,
     Replicates,
     SeedOption,
     Settings,
@@ -43,6 +44,7 @@ def sensitivity(
     seed: SeedOption = 0,
     workers: Workers = 1,
     out: Out = None,
+    overwrite: Overwrite = False,
     time_limit: TimeLimit = None,
 ) -> None:
     """Find out which parameter of a model matters most for a response.
@@ -69,6 +71,7 @@ def sensitivity(
             seed=seed or 0,
             workers=workers,
             out=out,
+            overwrite=overwrite,
             time_limit=time_limit,
         )
     except ResponseError as error:

@@ -22,6 +22,7 @@ from accord.commands.options import (
     MoreSettings,
     Most,
     Out,
+    Overwrite,
     PartOption,
     Points,
     Replicates,
@@ -80,6 +81,7 @@ def run(
     workers: Workers = 1,
     cluster: Cluster = None,
     out: Out = None,
+    overwrite: Overwrite = False,
     time_limit: TimeLimit = None,
     part: PartOption = None,
     small: Annotated[
@@ -134,6 +136,7 @@ def run(
             workers=1 if cluster else workers,  # with a cluster, they only draw the figures
             cluster=cluster,
             out=folder,
+            overwrite=overwrite,
             time_limit=time_limit,
             part=part,
             budget=budget_of(budget),
@@ -158,6 +161,7 @@ def sweep(
     workers: Workers = 1,
     cluster: Cluster = None,
     out: Out = None,
+    overwrite: Overwrite = False,
     record: Annotated[
         list[str] | None,
         typer.Option(
@@ -185,7 +189,8 @@ def sweep(
     accord sweep mine.py:MyModel --set size=10,20 --workers 2
     """
     import_libraries()
-    from accord.experiments import sweep as sweep_
+    from accord.experiments.designs.planning import planned
+    from accord.experiments.executors.running import run_plan
 
     if model in catalogue("study") and model not in catalogue("model"):
         raise InputError(
@@ -195,23 +200,29 @@ def sweep(
     details = [name for name in dict.fromkeys(items_of(record or ["steps"])) if name not in ("", "none")]
     factors, nested = nested_levels_of(settings, more, design)
     with _dry_if(dry_run):
-        result = sweep_(
+        plan = planned(
             model,
             factors or {},
+            replicates or 1,
+            seed or 0,
+            details,
             design=design or "grid",
             points=points,
             nested=nested,
             where=condition_of(where),
             control=levels_of(control, None),
-            replicates=replicates or 1,
             until=widths_of(until),
             most=most,
-            seed=seed or 0,
+        )
+        # `accord.sweep` would pass `overwrite` to a model that has a parameter of this name
+        result = run_plan(
+            plan,
             workers=workers,
             cluster=cluster,
             out=folder,
-            record=details,
+            overwrite=overwrite,
             time_limit=time_limit,
+            progress=None,
             part=part,
             budget=budget_of(budget),
         )

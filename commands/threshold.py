@@ -9,6 +9,7 @@ from accord.agents.errors import NoEffectWarning, quoted
 from accord.commands.options import (
     MoreSettings,
     Out,
+    Overwrite,
     SeedOption,
     Settings,
     TimeLimit,
@@ -78,6 +79,7 @@ def threshold(
     seed: SeedOption = None,
     workers: Workers = 1,
     out: Out = None,
+    overwrite: Overwrite = False,
     time_limit: TimeLimit = None,
 ) -> None:
     """Find the level of a factor at which agreement breaks.
@@ -114,6 +116,7 @@ def threshold(
         confidence=confidence,
         workers=workers,
         out=folder,
+        overwrite=overwrite,
         time_limit=time_limit,
     )
     report = Report(folder / "report.md")

@@ -145,6 +145,7 @@ class Study(Parameters):
         workers: int = 1,
         cluster: Any = None,
         out: Path | str | None = None,
+        overwrite: bool = False,
         time_limit: float | None = None,
         progress: bool | None = None,
         part: str | None = None,
@@ -171,6 +172,7 @@ class Study(Parameters):
             part=part,
             study=record,
             budget=budget,
+            overwrite=overwrite,
         )
 
     def __str__(self) -> str:

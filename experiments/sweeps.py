@@ -8,6 +8,7 @@ from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, ParamSpec
 
 from ..agents.errors import InputError, UnknownNameError
+from ..models.mesa_model import accepting
 from ..models.records import Detail
 from .designs.design import Design
 from .designs.levels import restored
@@ -18,7 +19,7 @@ from .executors.packet import RunStatus
 from .executors.running import run_plan
 from .folders.manifest import files_of, read_manifest, recover
 from .result import Result
-from .user_code.loading import trusted_model
+from .user_code.loading import load_model, trusted_model
 from .user_code.own_parts import trust_parts
 
 if TYPE_CHECKING:
@@ -70,6 +71,7 @@ def sweep(
     workers: int = 1,
     cluster: Any = None,
     out: Path | str | None = None,
+    overwrite: bool | None = None,
     record: Iterable[str] = (Detail.STEPS,),
     time_limit: float | None = None,
     progress: bool | None = None,
@@ -142,6 +144,11 @@ def sweep(
     out
         Folder for the results. It also gets copies of your files that the runs read, such as networks, and of the code
         of your own model. With None, the folder is temporary and is deleted together with the result.
+    overwrite
+        With True, a results folder that cannot be continued is renamed to OUT.old-1, OUT.old-2 and so on, and the sweep
+        starts afresh. The logger "accord" names the new place. Nothing is deleted, and a folder that can be continued
+        is continued. By default, such a folder is refused. If your model has a parameter `overwrite` that `factors`
+        does not list, this argument gives its levels instead.
     record
         Details to record in addition to one row for each run: "steps" (one row for each step), "parties" (one row for
         each party, at the first and the last step), "trajectories" (one row for each party and step). Only `Averaging`,
@@ -180,7 +187,7 @@ def sweep(
     Raises
     ------
     InputError
-        If a name is unknown, if a level is invalid, or if the folder contains another sweep. No run has started then.
+        If a name is unknown, if a level is invalid, or if the folder cannot be continued. No run has started then.
     StorageError
         If results cannot be written to the folder. Results that were written before remain there.
 
@@ -194,6 +201,8 @@ def sweep(
     2  ring(n=8)         0     ok      held
     3  ring(n=8)         1     ok      held
     """
+    if overwrite is not None and _is_factor(model, factors, overwrite):
+        levels["overwrite"], overwrite = overwrite, None
     if levels:
         if not isinstance(factors, Mapping) or levels.keys() & factors.keys():
             raise InputError(
@@ -213,7 +222,18 @@ def sweep(
         progress=progress,
         part=part,
         budget=budget,
+        overwrite=False if overwrite is None else overwrite,
     )
+
+
+def _is_factor(model: Any, factors: Mapping[str, Any] | Design, overwrite: object) -> bool:
+    """Return whether the argument `overwrite` is meant for the model, as it was before sweeps had this option."""
+    if not isinstance(factors, Mapping) or "overwrite" in factors:
+        return False
+    kind = load_model(model)
+    if not isinstance(overwrite, bool):
+        kind = accepting(kind, ["overwrite"])
+    return "overwrite" in kind.Scenario.model_fields
 
 
 def resume(

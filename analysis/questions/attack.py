@@ -30,7 +30,7 @@ from ...experiments.user_code.loading import load_model
 from ...models.catalogue.market import Market
 from ..statistics.intervals import mean_interval
 from ..subjects.guarantees import guaranteed
-from .repeated_sweeps import claim, notes_once
+from .repeated_sweeps import claim, notes_once, overwritable
 from .response import Response
 from .stages import FINALISTS, Stages, check_sizes, warn_of_settings
 from .strategies import Strategies, Strategy
@@ -91,6 +91,7 @@ class Attack:
     searched: tuple[Mapping[str, int], ...] = ()
 
 
+@overwritable
 def attack(
     model: Any,
     factors: Mapping[str, Any],
@@ -103,6 +104,7 @@ def attack(
     seed: int = 0,
     workers: int = 1,
     out: Path | str | None = None,
+    overwrite: bool = False,
     time_limit: float | None = None,
     progress: bool | None = None,
 ) -> Attack:
@@ -131,7 +133,7 @@ def attack(
         Number of runs with new random numbers for each of the best strategies.
     seed
         A non-negative integer.
-    workers, time_limit, progress
+    workers, overwrite, time_limit, progress
         As in `accord.sweep`.
     out
         Folder for the runs. If it already contains runs of this search, only the missing runs are computed.

@@ -24,7 +24,7 @@ from ..measures.incentives import incentives as measure
 from ..reports.catalogue_entries import models_with
 from ..runs.verdicts import ATTACK
 from ..subjects.incentives import by_role, estimate, pairs_of
-from .repeated_sweeps import claim, notes_once, resumable
+from .repeated_sweeps import claim, notes_once, overwritable, resumable
 from .stages import FINALISTS, Stages, check_sizes, warn_of_settings
 from .strategies import Strategies, Strategy
 
@@ -65,6 +65,7 @@ class Incentives:
         return f"{text} {_outlook(self.equilibria, 'joining the gang' if self.is_gang else 'this lie')}"
 
 
+@overwritable
 def incentives(
     model: Any,
     factors: Mapping[str, Any],
@@ -75,6 +76,7 @@ def incentives(
     seed: int = 0,
     workers: int = 1,
     out: Path | str | None = None,
+    overwrite: bool = False,
     time_limit: float | None = None,
     progress: bool | None = None,
 ) -> Incentives:

@@ -1,27 +1,51 @@
 """Repeated sweeps: what all searches share that answer one question with many sweeps."""
 
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
+from functools import partial, wraps
 from logging import LogRecord, getLogger
 from pathlib import Path
-from typing import Any
+from typing import Any, ParamSpec, TypeVar
 from warnings import catch_warnings
 
 import numpy as np
 
-from ...agents.errors import InputError, SettingWarning
-from ...experiments.executors.running import run_plan
+from ...agents.errors import SettingWarning
+from ...experiments.executors.running import check_options, run_plan
 from ...experiments.folders.links import check_links
-from ...experiments.folders.manifest import MANIFEST, common
+from ...experiments.folders.manifest import MANIFEST, common, difference
 from ...experiments.folders.other_programs import protect
+from ...experiments.folders.overwriting import continued_or_afresh
 from ...experiments.folders.questions import QUESTION, read_search_file
+from ...experiments.folders.refusal import ANOTHER_FOLDER, CannotContinueError
 from ...experiments.folders.writing import atomically
 from ...experiments.user_code.stored_files import line_end_variants
 
-__all__ = ["claim", "notes_once", "recorded", "resumable", "round_seed"]
+__all__ = ["claim", "notes_once", "overwritable", "recorded", "resumable", "round_seed"]
 
 recorded = read_search_file  # its name in a released version
+
+Given = ParamSpec("Given")
+Found = TypeVar("Found")
+
+
+def overwritable(search: Callable[Given, Found]) -> Callable[Given, Found]:
+    """Carry out the argument `overwrite` of a search that has the keywords `out` and `overwrite`.
+
+    Each sweep of a search depends on the earlier ones. If one of them cannot be continued, the whole folder is
+    therefore renamed, and the search is called again.
+    """
+
+    @wraps(search)
+    def call(*given: Given.args, **named: Given.kwargs) -> Found:
+        out: Any = named.get("out")
+        overwrite = named.get("overwrite", False)
+        check_options(named.get("workers", 1), named.get("time_limit"), overwrite)
+        attempt = partial(search, *given, **named)
+        return attempt() if out is None else continued_or_afresh(attempt, Path(out), bool(overwrite))
+
+    return call
 
 
 @contextmanager
@@ -86,12 +110,12 @@ def claim(folder: Path, question: Mapping[str, Any]) -> None:
         before = read_search_file(path)
         for name, value in asked.items():
             if not any(_is_same(name, before.get(name), each) for each in line_end_variants(value)):
-                raise InputError(
-                    f"{folder} contains another search: {name} was {before.get(name)!s:.80} and is now "
-                    f"{value!s:.80}; give another folder for the argument `out`, or delete this one"
+                change = difference(before.get(name), value, name) or f"{name} has changed"
+                raise CannotContinueError(
+                    f"{folder} contains another search: {change}", ANOTHER_FOLDER, folder
                 )
     elif (folder / MANIFEST).exists():
-        raise InputError(f"{folder} contains a sweep; give another folder for the argument `out`")
+        raise CannotContinueError(f"{folder} contains a sweep", ANOTHER_FOLDER, folder)
     else:
         folder.mkdir(parents=True, exist_ok=True)
         atomically(path, lambda file: file.write(json.dumps(asked, indent=2).encode()))

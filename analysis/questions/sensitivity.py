@@ -19,7 +19,9 @@ from ...agents.parameters import name_of
 from ...experiments.designs.design import Design
 from ...experiments.designs.levels import labels
 from ...experiments.designs.plan import MOST_RUNS, Plan
+from ...experiments.designs.planning import planned
 from ...experiments.designs.rounding import rounded
+from ...experiments.executors.running import run_plan
 from ...experiments.frames.columns import schema
 from ...experiments.frames.outcomes import NO_OUTCOMES
 from ...experiments.result import Result
@@ -63,6 +65,7 @@ def sensitivity(
     seed: int = 0,
     workers: int = 1,
     out: Path | str | None = None,
+    overwrite: bool = False,
     time_limit: float | None = None,
 ) -> Sensitivity:
     """Find out which parameter of a model matters most for a response.
@@ -93,7 +96,7 @@ def sensitivity(
         Number of runs at each point. Replicate k uses the same random numbers at every point.
     seed
         Seed of the samples and of the runs.
-    workers, time_limit
+    workers, overwrite, time_limit
         As in `accord.sweep`.
     out
         Folder for the runs, the table, the figure and the report. Default: ``results/MODEL-METHOD``, and
@@ -145,15 +148,13 @@ def sensitivity(
     columns = {factor: each.at(points[:, place]) for place, (factor, each) in enumerate(varying.items())}
     distinct, numbers = _distinct(columns)
     record = needed_record([response])
-    result = sweep(
-        kind,
-        rounded(kind, first | distinct, drawn),
-        replicates=replicates,
-        seed=seed,
+    result = run_plan(
+        planned(kind, rounded(kind, first | distinct, drawn), replicates, seed, record),
         workers=workers,
         out=Path("results") / file_name("-".join([name_of(kind), method, *record])) if out is None else out,
-        record=record,
+        overwrite=overwrite,
         time_limit=time_limit,
+        progress=None,
     )
     of_points, tally = _responses(result, response)
     responses = of_points[numbers]

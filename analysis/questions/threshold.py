@@ -21,7 +21,7 @@ from ...experiments.executors.progress import bar
 from ...experiments.studies import studies
 from ...experiments.study import Study, read_study
 from ..subjects.guarantees import expected_share
-from .repeated_sweeps import claim, notes_once, resumable
+from .repeated_sweeps import claim, notes_once, overwritable, resumable
 from .response import check_response
 from .searches import Search, are_numbers, run_searches, searches_of
 from .tally import undecided
@@ -34,6 +34,7 @@ _SAVED = 10  # the search needs at most a tenth of the runs of the grid
 _REPLICATES = 100  # runs at each point of the grid of a model without a study
 
 
+@overwritable
 def threshold(
     study: Any,
     factor: str,
@@ -49,6 +50,7 @@ def threshold(
     confidence: float = 0.95,
     workers: int = 1,
     out: Path | str | None = None,
+    overwrite: bool = False,
     time_limit: float | None = None,
     progress: bool | None = None,
 ) -> Threshold:
@@ -84,7 +86,7 @@ def threshold(
         Seed of all random numbers. The default is that of the study, and 0 for a model.
     confidence
         Confidence level of the interval. Its coverage is at least this level.
-    workers, out, time_limit, progress
+    workers, out, overwrite, time_limit, progress
         As in `accord.sweep`.
 
     Raises

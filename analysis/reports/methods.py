@@ -156,14 +156,16 @@ def _commands(result: "Result", of_question: bool) -> Iterator[str]:
 def _words(line: str, is_part: bool) -> tuple[str, ...]:
     """Return the words of a recorded command. It loses `--part` if the folder has the whole sweep.
 
-    >>> _words("/bin/accord sweep chain --part 1/2 --seed 3", False)
+    It also loses `--overwrite`, which does not affect the results.
+
+    >>> _words("/bin/accord sweep chain --part 1/2 --overwrite --seed 3", False)
     ('accord', 'sweep', 'chain', '--seed', '3')
     """
     program, *arguments = shlex.split(line)
     kept = (
         word
         for before, word in pairwise(["", *arguments])
-        if is_part or "--part" not in (before, word.partition("=")[0])
+        if word != "--overwrite" and (is_part or "--part" not in (before, word.partition("=")[0]))
     )
     return (Path(program).name, *kept)
 

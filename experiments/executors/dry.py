@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 
-__all__ = ["dry_run", "end_if_dry"]
+__all__ = ["dry_run", "end_if_dry", "is_dry"]
 
 _is_dry: ContextVar[bool] = ContextVar("is_dry", default=False)
 
@@ -31,7 +31,12 @@ def dry_run(show: Callable[[str], object] = print) -> Iterator[None]:
         _is_dry.reset(token)
 
 
+def is_dry() -> bool:
+    """Return whether the caller is inside `dry_run`."""
+    return _is_dry.get()
+
+
 def end_if_dry(text: Callable[[], str]) -> None:
     """Inside `dry_run`, leave its block with the text that the function returns."""
-    if _is_dry.get():
+    if is_dry():
         raise _Ended(text())

@@ -30,12 +30,16 @@ from ..designs.plan import Plan
 from ..designs.run_warnings import warn_of_runs
 from ..folders.file_names import MANIFEST
 from ..folders.links import check_links
-from ..folders.manifest import NETWORKS, read_manifest, recover
+from ..folders.manifest import NETWORKS, claimed, read_manifest, recover
+from ..folders.overwriting import continued_or_afresh
+from ..folders.refusal import CannotContinueError
 from ..folders.shards import read_statuses
 from ..folders.store import Store
 from ..folders.writing import atomically
 from ..maintenance.answers import lost_answers
+from ..maintenance.growing import places_in_larger
 from ..maintenance.meanings import changes, recorded_meanings
+from ..maintenance.mixtures import check_mixture
 from ..result import Result
 from .block import Block, grouped
 from .dry import end_if_dry
@@ -44,7 +48,7 @@ from .packet import RunStatus
 from .progress import Clock, bar
 from .rehearsal import check_workers, preview, rehearse
 
-__all__ = ["run_plan"]
+__all__ = ["check_options", "run_plan"]
 
 _LOG = getLogger(__name__)
 _STOPPED = "; the sweep stopped after "
@@ -62,17 +66,16 @@ def run_plan(
     study: Mapping[str, Any] | None = None,
     retry: Collection[str] = (),
     budget: Mapping[str, float] | None = None,
+    overwrite: bool | None = None,
 ) -> Result:
     """Run a plan.
 
     `study` is the description of the study for the manifest. Finished runs with a status in `retry` are repeated.
+    `overwrite` is None if the caller has no such option, which a refusal then does not name.
     """
-    if not isinstance(workers, int) or isinstance(workers, bool) or workers < 1:
-        raise InputError(f"workers={workers!r:.80} must be an integer of at least 1")
+    check_options(workers, time_limit, overwrite)
     if cluster is not None and workers != 1:
         raise InputError(f"workers={workers} has no effect with a cluster; remove it, or remove the cluster")
-    if time_limit is not None and (not isinstance(time_limit, int | float) or not time_limit > 0):
-        raise InputError(f"time_limit={time_limit!r:.80} must be a number of seconds greater than 0, or None")
     if plan.until is not None and not issubclass(plan.model, MesaModel):  # whose outcomes are not declared
         plan.until.check(plan.layout.columns["runs"])
     Meter(budget)  # checks the budget
@@ -91,8 +94,10 @@ def run_plan(
                 "until cannot be combined with part; run the parts with a fixed number of replicates"
             )
         plan, out = replace(plan, part=chosen), Path(out) / chosen.folder
+    asked = plan  # a new folder must not inherit the points and seeds of an old one
     if out is not None:
-        plan = _with_the_seeds_of(Path(out), _with_the_points_of(Path(out), plan))
+        with suppress(CannotContinueError):  # the attempt below handles it
+            plan = _as_begun(Path(out), asked)
     networks = plan.networks()
     for line in networks:
         _LOG.info(line)
@@ -102,11 +107,16 @@ def run_plan(
     plan.warn_of_settings()
     if note := plan.model.note_on(plan.record):
         _LOG.warning(note)
-    end_if_dry(partial(_preview, plan, out))
+    end_if_dry(partial(_preview, plan, out, bool(overwrite)))
     run_rounds = partial(_run_metered, budget)
     shown = partial(bar, shown=progress, clock=Clock())
     if out is not None:
-        return run_rounds(Path(out), plan, workers, cluster, time_limit, shown, study, retry)
+        place, how = Path(out), (workers, cluster, time_limit, shown, study, retry, bool(overwrite))
+
+        def attempt() -> Result:
+            return run_rounds(place, _as_begun(place, asked), *how)
+
+        return attempt() if overwrite is None else continued_or_afresh(attempt, place, overwrite, asked.files)
     folder = Path(mkdtemp(prefix="accord-"))
     try:
         result = run_rounds(folder, plan, workers, cluster, time_limit, shown, study)
@@ -121,6 +131,16 @@ def run_plan(
             reason = str(error).rpartition(_STOPPED)[0] or error
             raise HaltError(f"{reason}; no results are kept; to keep them, give a folder for `out`") from None
         raise
+
+
+def check_options(workers: object, time_limit: object, overwrite: object) -> None:
+    """Raise InputError if one of these arguments of a sweep or a search is invalid."""
+    if not isinstance(workers, int) or isinstance(workers, bool) or workers < 1:
+        raise InputError(f"workers={workers!r:.80} must be an integer of at least 1")
+    if time_limit is not None and (not isinstance(time_limit, int | float) or not time_limit > 0):
+        raise InputError(f"time_limit={time_limit!r:.80} must be a number of seconds greater than 0, or None")
+    if not isinstance(overwrite, bool | None):  # the text "no" would count as true
+        raise InputError(f"overwrite={overwrite!r:.80} must be True or False")
 
 
 def _run_metered(budget: Mapping[str, float] | None, folder: Path, plan: Plan, *how: Any) -> Result:
@@ -138,12 +158,32 @@ def _shared(folder: Path, plan: Plan) -> Path | None:
     return folder.parent if isinstance(plan.part, Part) and folder.name == plan.part.folder else None
 
 
-def _preview(plan: Plan, out: Path | str | None) -> str:
+def _preview(plan: Plan, out: Path | str | None, overwrite: bool) -> str:
     """Return the text of a dry run."""
+    if out is not None and overwrite:
+        try:
+            _check_continuable(Path(out), plan, ())
+        except CannotContinueError as error:
+            return f"{error.reason}, so its runs and answers do not count.\n{_preview(plan, None, False)}"
     if out is None:
         return preview(plan, np.flatnonzero(plan.layout.wanted).tolist(), [])
     folders = [AnswerFiles(each) for each in (Path(out), _shared(Path(out), plan)) if each]
     return preview(plan, _to_do(Path(out), plan, ())[0], folders)
+
+
+def _check_continuable(folder: Path, plan: Plan, retry: Collection[str]) -> None:
+    """Raise the CannotContinueError that the store would raise with `overwrite`, but do not change the folder."""
+    if (folder / MANIFEST).exists():
+        if plan.until is not None:
+            plan = replace(plan, replicates=max(plan.replicates, read_manifest(folder)[1].replicates))
+        check_mixture(folder, plan, retry, overwrite=True)
+        if places_in_larger(folder, plan) is None:
+            claimed(folder, replace(plan, opened={str(folder)}))  # the store gives the warnings
+
+
+def _as_begun(folder: Path, plan: Plan) -> Plan:
+    """Return the plan with the points and seeds with which an earlier version has begun it in a folder."""
+    return _with_the_seeds_of(folder, _with_the_points_of(folder, plan))
 
 
 def _begun(folder: Path, plan: Plan) -> list[Design]:
@@ -222,11 +262,15 @@ def _run_into(
     shown: Callable[[str, int, int], Any],
     study: Mapping[str, Any] | None,
     retry: Collection[str] = (),
+    overwrite: bool = False,
 ) -> Result:
     meanings, job, threads = recorded_meanings(folder), plan.job, 1
     tested: dict[str, Answer] = {}
     cautions: dict[int, tuple[str, ...]] = {}
     if plan.speaking:
+        if overwrite and folder.is_dir():  # so that the user pays for the test request only once
+            recover(folder)
+            _check_continuable(folder, plan, retry)
         shared = _shared(folder, plan)
         job = replace(job, answers=AnswerFiles(folder, shared), meter=meter)
         threads = most_requests()
@@ -238,7 +282,7 @@ def _run_into(
         with (
             _stopped_by_sigterm(),
             _connected(cluster) as client,
-            Store(folder, plan, study, retry) as store,
+            Store(folder, plan, study, retry, overwrite) as store,
         ):
             _store_networks(folder / NETWORKS, plan)
             store.add_answers(tested, job.answers)

@@ -51,6 +51,7 @@ from .file_names import MANIFEST, MANIFEST_COPY, shard_files
 from .layout import Layout
 from .locking import LOCK_FILES, Lock
 from .other_programs import is_left_over, protect
+from .refusal import ANOTHER_FOLDER, CannotContinueError
 from .writing import atomically
 
 __all__ = [
@@ -58,6 +59,8 @@ __all__ = [
     "NETWORKS",
     "add_code_of_levels",
     "another_run",
+    "check_code_of_levels",
+    "check_files",
     "claimed",
     "common",
     "copy_is_damaged",
@@ -66,6 +69,7 @@ __all__ = [
     "files_of",
     "first_defaults",
     "fixed",
+    "has_manifest",
     "level_text",
     "manifest_text",
     "read_manifest",
@@ -81,6 +85,7 @@ _LOG = getLogger(__name__)
 NETWORKS = "networks"
 """The folder with the networks that were made in Python, in a folder of results."""
 _FORMAT = 1
+_LONG = 120  # a message shows an old and a new value only if they have at most this many characters together
 _ARCS_ARE_EDGES = ("undirected", "either")  # how versions without this parameter read the file of a network
 _FORMER_DEFAULTS = {"trade": {"low": 0.0, "high": 100.0}, "chatterjee-samuelson": {"k": 0.5}}  # now None
 
@@ -158,18 +163,28 @@ def _report_edit(path: Path, _checksum: str) -> None:
     _LOG.warning("%s is not as accord wrote it; if you did not edit it, restore it from a backup", path)
 
 
-def _without_manifest(folder: Path) -> str:
-    """Return an error message for a folder that has no manifest."""
+def has_manifest(folder: Path) -> bool:
+    """Return whether accord has written a manifest to a folder, in any format. Other programs use this name too."""
+    found = (_parsed(folder / name) for name in (MANIFEST, MANIFEST_COPY))
+    return any(manifest.keys() >= {"format", "identity", "plan"} for manifest in found)
+
+
+def _without_manifest(folder: Path) -> InputError:
+    """Return the error for a folder that has no manifest."""
     if _is_damaged(folder):
-        return f"{folder} has lost its {MANIFEST}; restore it from its copy with {command('accord', 'resume', folder)}"
-    if Part.in_folder(folder):
-        return f"{folder} contains parts of a sweep; combine them first: {command('accord', 'merge', folder)}"
-    if shard_files(folder):
-        return (
-            f"{folder} has runs, but has lost its {MANIFEST}, which describes them; restore this file from a backup, "
-            "or read the runs with pandas.read_parquet"
+        return InputError(
+            f"{folder} has lost its {MANIFEST}; restore it from its copy with {command('accord', 'resume', folder)}"
         )
-    return f"{folder} holds no results, because it has no {MANIFEST}; give the folder of a sweep"
+    if Part.in_folder(folder):
+        remedy = f"combine them first: {command('accord', 'merge', folder)}"
+        return CannotContinueError(f"{folder} contains parts of a sweep", remedy, folder)
+    if shard_files(folder):
+        return CannotContinueError(
+            f"{folder} has runs, but has lost its {MANIFEST}, which describes them",
+            "restore this file from a backup, or read the runs with pandas.read_parquet",
+            folder,
+        )
+    return InputError(f"{folder} holds no results, because it has no {MANIFEST}; give the folder of a sweep")
 
 
 def read_manifest(folder: Path) -> tuple[dict[str, Any], Layout]:
@@ -219,20 +234,22 @@ def read_manifest(folder: Path) -> tuple[dict[str, Any], Layout]:
                 design, replicates, seed, columns, plan["model"], part, plan["model_name"]
             )
     except FileNotFoundError:
-        reason = _without_manifest(folder)
+        missing = _without_manifest(folder)
         if path.exists():  # another process has just written it
             return read_manifest(folder)
-        raise InputError(reason) from None
+        raise missing from None
     except (OSError, ValueError, KeyError, TypeError, AttributeError, RecursionError) as error:
-        way_out = (
-            f"restore it from its copy with {command('accord', 'resume', folder)}"
-            if _is_damaged(folder)
-            else "check that a sweep wrote this file"
-        )
-        raise InputError(f"{path} cannot be read ({type(error).__name__}: {error}); {way_out}") from error
-    raise InputError(
-        f"{path} has format {number}, and this version of accord reads format {_FORMAT}; "
-        "use the version that wrote it"
+        reason = f"{path} cannot be read ({type(error).__name__}: {error})"
+        if _is_damaged(folder):
+            resume = command("accord", "resume", folder)
+            raise InputError(f"{reason}; restore it from its copy with {resume}") from error
+        # a fault of the disk or the network can pass, and is no reason to start afresh
+        refused = None if isinstance(error, OSError) else folder
+        raise CannotContinueError(reason, "check that a sweep wrote this file", refused) from error
+    raise CannotContinueError(
+        f"{path} has format {number}, and this version of accord reads format {_FORMAT}",
+        "use the version that wrote it",
+        folder,
     )
 
 
@@ -268,13 +285,7 @@ def claimed(folder: Path, plan: Plan) -> dict[str, Any]:
         identity, description, files = stored.original_text([identity, description, files])
         identity = stored.with_recorded_checksums(identity)
         files = {path: stored.recorded_checksum(path, each) for path, each in files.items()}
-        for path in files.keys() & stored.checksums.keys():
-            if files[path] != stored.checksums[path]:
-                raise InputError(
-                    f"{path} has changed since the first runs in {folder}; restore the file"
-                    + (f" from {stored.copy(path)}" if stored.copy(path).exists() else "")
-                    + ", or give another folder for the argument `out`"
-                )
+        check_files(folder, stored, files)
         is_same_code = len(set(model_sources([manifest["identity"], identity]))) == 1
         if not is_same_code:
             _check_code(folder, manifest, description["model"])
@@ -287,25 +298,17 @@ def claimed(folder: Path, plan: Plan) -> dict[str, Any]:
         )
         # a changed value also keeps a sweep from growing, so it comes before other differences
         for name in changed([manifest["identity"], identity], VALUE) if is_same_code else ():
-            raise InputError(
-                f"{name} has changed since the first runs in {folder}, and your code reads it; restore it, or give "
-                "another folder for the argument `out`"
-            )
+            reason = f"{name} has changed since the first runs in {folder}, and your code reads it"
+            raise CannotContinueError(reason, "restore it", folder)
         if other:
-            raise InputError(
-                f"{folder} contains another sweep: {other}; give another folder for the argument `out`, "
-                "or delete this one"
-            )
-        for name in changed_levels([manifest["identity"], identity]):
-            raise InputError(
-                f"{folder} contains runs of another version of the source code of {name}, which is in a level; restore "
-                "that code (including comments), or give another folder for the argument `out`"
-            )
+            raise CannotContinueError(f"{folder} contains another sweep: {other}", ANOTHER_FOLDER, folder)
+        check_code_of_levels(folder, manifest["identity"], identity)
         if not is_same_code:
             edited = ", ".join(changed([manifest["identity"], identity], CODE)[:3])
-            raise InputError(
-                f"{folder} contains runs of another version of this model's source code; restore that code "
-                f"(including comments){edited and f' of {edited}'}, or give another folder for the argument `out`"
+            raise CannotContinueError(
+                f"{folder} contains runs of another version of this model's source code",
+                f"restore that code (including comments){edited and f' of {edited}'}",
+                folder,
             )
         if str(folder) not in plan.opened:
             warn_of_unchecked(folder, manifest["identity"], identity)
@@ -318,13 +321,11 @@ def claimed(folder: Path, plan: Plan) -> dict[str, Any]:
             known.update({name: each for name, each in columns.items() if name in known})
         return manifest
     if Part.in_folder(folder) or shard_files(folder):
-        raise InputError(_without_manifest(folder))
+        raise _without_manifest(folder)
     names = [each.name for each in folder.iterdir() if not is_left_over(each.name)]
     strangers = [each for each in names if each not in LOCK_FILES and not each.endswith(".tmp")]
     if strangers:
-        raise InputError(
-            f"{folder} contains {min(strangers)}, but no sweep; give another folder for the argument `out`"
-        )
+        raise CannotContinueError(f"{folder} contains {min(strangers)}, but no sweep", ANOTHER_FOLDER, folder)
     return {
         "format": _FORMAT,
         "identity": identity,
@@ -333,6 +334,25 @@ def claimed(folder: Path, plan: Plan) -> dict[str, Any]:
         "sessions": [],
         "counts": {},
     }
+
+
+def check_files(folder: Path, stored: StoredFiles, files: Mapping[str, str]) -> None:
+    """Refuse a folder if a file of the user has changed. `files` has the present checksums, by path."""
+    for path in sorted(files.keys() & stored.checksums.keys()):
+        if stored.recorded_checksum(path, files[path]) != stored.checksums[path]:
+            copy = stored.copy(path)
+            remedy = "restore the file" + (f" from {copy}" if copy.exists() else "")
+            raise CannotContinueError(f"{path} has changed since the first runs in {folder}", remedy, folder)
+
+
+def check_code_of_levels(folder: Path, recorded: Mapping[str, Any], identity: Mapping[str, Any]) -> None:
+    """Refuse a folder if the code of a class or function in a level has changed."""
+    for name in changed_levels([recorded, identity]):
+        raise CannotContinueError(
+            f"{folder} contains runs of another version of the source code of {name}, which is in a level",
+            "restore that code (including comments)",
+            folder,
+        )
 
 
 def add_code_of_levels(folder: Path, recorded: dict[str, Any], identity: Mapping[str, Any]) -> None:
@@ -371,10 +391,10 @@ def _check_code(folder: Path, manifest: Mapping[str, Any], model: str) -> None:
         now = ModelSource.of(address, loaded=True)
         if (file := now.changed_file(source)) is not None and file in now.files:
             copy = copies(folder, source) / file
-            raise InputError(
-                f"{file} has changed since the first runs in {folder}; restore that code (including comments)"
-                + (f" from {copy}" if copy.exists() else "")
-                + ", or give another folder for the argument `out`"
+            raise CannotContinueError(
+                f"{file} has changed since the first runs in {folder}",
+                "restore that code (including comments)" + (f" from {copy}" if copy.exists() else ""),
+                folder,
             )
 
 
@@ -471,10 +491,12 @@ def difference(recorded: Any, current: Any, name: str = "") -> str:
             "the code of accord has changed" if name == "code.accord" else "the code of the model has changed"
         )
     before, now = _short(recorded), _short(current)
+    if name.startswith("level ") and len(before + now) > _LONG:  # a list inside a level has no levels
+        return f"{name} has changed"
     if (
         isinstance(recorded, list)
         and isinstance(current, list)
-        and (before == now or " levels" in before + now)
+        and (before == now or " levels" in before + now or len(before + now) > _LONG)
     ):
         for place, (old, new) in enumerate(zip(recorded, current, strict=False)):
             if level_text(common(old, new)) != level_text(common(new, old)):
@@ -482,7 +504,11 @@ def difference(recorded: Any, current: Any, name: str = "") -> str:
                 return difference(old, new, f"level {place + 1}{sizes} of {name}")
     if before == now:
         before, now = level_text(recorded), level_text(current)
-    return f"{name} was {before} and is now {now}"
+    if len(before + now) <= _LONG:
+        return f"{name} was {before} and is now {now}"
+    if isinstance(recorded, list) and isinstance(current, list) and len(recorded) != len(current):
+        return f"{name} had {len(recorded)} levels and now has {len(current)}"
+    return f"{name} has changed"
 
 
 def level_text(level: Any) -> str:

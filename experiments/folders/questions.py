@@ -5,8 +5,8 @@ import re
 from pathlib import Path
 from typing import Any, Final
 
-from ...agents.errors import InputError
 from .file_names import MANIFEST, MANIFEST_COPY, shard_files
+from .refusal import CannotContinueError
 
 __all__ = ["QUESTION", "SWEEP", "is_question", "read_search_file", "sweeps_in"]
 
@@ -45,6 +45,6 @@ def read_search_file(path: Path) -> Any:
     try:
         return json.loads(path.read_text(encoding="utf-8"))
     except (ValueError, RecursionError):
-        raise InputError(
-            f"{path} is damaged; delete this file, and repeat the search to write it again"
+        raise CannotContinueError(
+            f"{path} is damaged", "delete this file, and repeat the search to write it again", path
         ) from None

@@ -76,6 +76,7 @@ class Store:
         plan: Plan,
         study: Mapping[str, Any] | None = None,
         retry: Collection[str] = (),
+        overwrite: bool = False,
     ) -> None:
         self.folder = folder
         self._layout = plan.layout
@@ -89,7 +90,7 @@ class Store:
                     complete(folder)
                     restore_manifest(folder)
                 if (folder / MANIFEST).exists():
-                    check_mixture(folder, plan, retry)
+                    check_mixture(folder, plan, retry, overwrite)
                 is_mended = (folder / MANIFEST).exists() and grow(folder, plan)
             self._manifest = claimed(folder, plan)
             plan.opened.add(str(folder))

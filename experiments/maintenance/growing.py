@@ -21,6 +21,8 @@ from ..folders.layout import Layout
 from ..folders.manifest import (
     add_code_of_levels,
     another_run,
+    check_code_of_levels,
+    check_files,
     common,
     difference,
     files_of,
@@ -38,7 +40,7 @@ from ..user_code.provenance import VALUE, changed, model_sources
 from .rewriting import rewritten
 from .verifying import mend
 
-__all__ = ["grow"]
+__all__ = ["grow", "places_in_larger"]
 
 _LOG = getLogger(__name__)
 
@@ -49,24 +51,12 @@ def grow(folder: Path, plan: Plan) -> bool:
     Faulty shards are removed first, so that their runs are repeated. Nothing changes if the folder contains the same
     sweep, or runs that the given sweep lacks. The function returns whether the results have changed.
     """
+    places = places_in_larger(folder, plan)
+    if places is None:
+        return False
     manifest, layout = read_manifest(folder)
     recorded, identity = manifest["identity"], json.loads(json.dumps(plan.identity()))
     identity = files_of(folder, manifest).with_recorded_checksums(identity)
-    is_same = not another_run(recorded, identity) and layout.design.levels == plan.layout.design.levels
-    if is_same or len(set(model_sources([recorded, identity]))) > 1 or changed([recorded, identity], VALUE):
-        return False
-    if another_run(fixed(recorded), fixed(identity)) or layout.replicates > plan.replicates:
-        return False
-    levels = [recorded["factors"], identity["factors"]]
-    if "trade-range" not in manifest.get("corrections", ()):  # such runs never derived a range or a k
-        levels = with_former_defaults(levels)
-    places = _places(layout.design, levels[0], plan.layout.design, levels[1])
-    if places is None:
-        return False
-    if plan.design.own_seeds and not np.array_equal(
-        layout.design.seeds(np.arange(len(layout.design)), layout.seed), plan.design.seeds(places, plan.seed)
-    ):
-        return False  # other points of the sample have these seeds now
     numbers = np.arange(layout.total)
     numbers = places[numbers // layout.replicates] * plan.replicates + numbers % layout.replicates
     mend(folder, manifest, layout)
@@ -99,6 +89,34 @@ def grow(folder: Path, plan: Plan) -> bool:
             shards.add(_with_new_numbers(tables, numbers, layout, plan.layout))
         write_manifest(folder, larger, shards.folder)
     return True
+
+
+def places_in_larger(folder: Path, plan: Plan) -> NDArray[np.int64] | None:
+    """Return the number that each point of a folder has in a plan; None if the plan is not a larger sweep.
+
+    The folder does not change. If it could grow, but a file or the code of a level has changed, it is refused.
+    """
+    manifest, layout = read_manifest(folder)
+    recorded, stored = manifest["identity"], files_of(folder, manifest)
+    identity = stored.with_recorded_checksums(json.loads(json.dumps(plan.identity())))
+    is_same = not another_run(recorded, identity) and layout.design.levels == plan.layout.design.levels
+    if is_same or len(set(model_sources([recorded, identity]))) > 1 or changed([recorded, identity], VALUE):
+        return None
+    if another_run(fixed(recorded), fixed(identity)) or layout.replicates > plan.replicates:
+        return None
+    levels = [recorded["factors"], identity["factors"]]
+    if "trade-range" not in manifest.get("corrections", ()):  # such runs never derived a range or a k
+        levels = with_former_defaults(levels)
+    places = _places(layout.design, levels[0], plan.layout.design, levels[1])
+    if places is None:
+        return None
+    if plan.design.own_seeds and not np.array_equal(
+        layout.design.seeds(np.arange(len(layout.design)), layout.seed), plan.design.seeds(places, plan.seed)
+    ):
+        return None  # other points of the sample have these seeds now
+    check_files(folder, stored, stored.original_text(plan.files()))
+    check_code_of_levels(folder, recorded, identity)
+    return places
 
 
 def _places(

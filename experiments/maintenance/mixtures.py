@@ -20,6 +20,7 @@ from ..designs.plan import Plan
 from ..folders.file_names import shard_numbers
 from ..folders.layout import Layout
 from ..folders.manifest import read_manifest
+from ..folders.refusal import CannotContinueError
 from ..folders.shards import read_shards, read_statuses
 from .corrections import ANY, CORRECTIONS, MESA, NESTED, Correction
 from .inputs import are_read_differently
@@ -32,17 +33,22 @@ _COLLECTION_IN_TABLE = r'[\[ ]"\w*[\[({]|\\n'  # the same inside JSON
 _LOG = getLogger(__name__)
 
 
-def check_mixture(folder: Path, plan: Plan, retry: Collection[str] = ()) -> None:
+def check_mixture(folder: Path, plan: Plan, retry: Collection[str] = (), overwrite: bool = False) -> None:
     """Raise InputError if new runs would not fit those in a folder, because they include a correction.
 
-    Finished runs with a status in `retry` will be repeated. For a Mesa model, the logger "accord" only warns.
+    Finished runs with a status in `retry` will be repeated. For a Mesa model, the logger "accord" only warns. A
+    complete folder needs no new runs. It is refused only with `overwrite`, so that its wrong runs are replaced.
     """
     manifest, layout = read_manifest(folder)
     is_mesa = issubclass(plan.model, MesaModel)
     missing = _missing(manifest, plan)
-    statuses = read_statuses(folder, layout)[1] if missing else []
+    try:
+        statuses = read_statuses(folder, layout)[1] if missing else []
+    except InputError as error:
+        reason, _, remedy = str(error).partition("; ")
+        raise CannotContinueError(reason, remedy, folder) from error
     kept = sum(status not in retry for status in statuses)
-    if not 0 < kept < int(plan.layout.wanted.sum()):
+    if not kept or (kept >= plan.layout.wanted.sum() and not overwrite):
         return
     if is_mesa and all(correction.model == MESA for correction in missing):
         if columns := collections_in(folder, layout):
@@ -59,9 +65,11 @@ def check_mixture(folder: Path, plan: Plan, retry: Collection[str] = ()) -> None
             if each.model == ANY
             else any(map(each.concerns, scenarios))
         ):
-            raise InputError(
+            raise CannotContinueError(
                 f"{folder} has runs from before a correction of accord, and new runs would not fit them: "
-                f"{each.meaning}; to compute all runs again, repeat the sweep with another folder"
+                f"{each.meaning}",
+                "to compute all runs again, repeat the sweep with another folder",
+                folder,
             )
     if "model_source" not in manifest["identity"]["code"]:  # all later commits record this key
         _LOG.warning(

@@ -31,7 +31,7 @@ from ....experiments.designs.plan import check_integer, check_seed
 from ....experiments.executors.progress import bar
 from ....experiments.result import Result
 from ....experiments.user_code.loading import load_model
-from ..repeated_sweeps import claim, notes_once, resumable
+from ..repeated_sweeps import claim, notes_once, overwritable, resumable
 from ..response import needed_record, statistic_outcome, statistic_values
 from ..tally import marks_of, tally_of
 from .diagnosis import FITS, UNBIASED, bias_of, check_of, p_value, table_of, warnings_of
@@ -51,6 +51,7 @@ MOST_STATISTICS = 2_000
 _DRAWS = 2000
 
 
+@overwritable
 def fit(
     model: Any,
     parameters: Mapping[str, Any],
@@ -67,6 +68,7 @@ def fit(
     seed: int = 0,
     workers: int = 1,
     out: Path | str | None = None,
+    overwrite: bool = False,
     time_limit: float | None = None,
     progress: bool | None = None,
 ) -> Fit:
@@ -107,7 +109,7 @@ def fit(
         column for each statistic, and the numbers of the runs as its index.
     seed
         Seed of the samples and of the runs.
-    workers, out, time_limit, progress
+    workers, out, overwrite, time_limit, progress
         As in `accord.sweep`.
 
     Raises

@@ -41,7 +41,7 @@ def test_other_parameters_are_refused_and_named(walk: Any, folder: Path, change:
     with pytest.raises(InputError, match=complaint) as caught:
         sweep(walk, given.pop("factors"), out=folder, **given)
     assert "\n" not in str(caught.value)
-    assert "another folder for the argument `out`, or delete this one" in str(caught.value)
+    assert "another folder for the argument `out`, or use overwrite=True (--overwrite)" in str(caught.value)
     assert contents(folder) == before
 
 
@@ -62,7 +62,7 @@ def edited(folder: Path, *place: str, value: Any) -> None:
         (
             "code",
             {"model": "0"},
-            "another version of this model's source code; restore that code .*, or give another folder",
+            "another version of this model's source code; restore that code .*, or use overwrite=True",
         ),
         ("model", "0", "model was 0 and is now walk"),
     ],
@@ -90,7 +90,7 @@ def test_a_changed_file_of_the_user_is_named(walks_file: Path, tmp_path: Path, n
     (tmp_path / name).write_text(files[name] + "# another version\n")
     (copy,) = out.glob(f"files/*/{name}")
     complaint = (
-        rf"^{name} has changed since the first runs in .*; restore that code \(.*\) from {copy}, or give"
+        rf"^{name} has changed since the first runs in .*; restore that code \(.*\) from {copy}, or use"
     )
     for change in ({}, {"replicates": 2}, {"factors": {"drift": [0, 1]}}, {"seed": 1}):
         with pytest.raises(InputError, match=complaint):

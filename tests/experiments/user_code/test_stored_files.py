@@ -117,9 +117,7 @@ def test_a_folder_without_copies_opens_and_gets_them(network: Path, tmp_path: Pa
     assert len(described(Result.open(tmp_path / "results").runs)) == 1
     with pytest.raises(InputError, match=r"mine.csv has changed or is missing"):
         Result.open(tmp_path / "results").replay(0)
-    with pytest.raises(
-        InputError, match=r"mine.csv has changed since the first runs .*; restore the file, or"
-    ):
+    with pytest.raises(InputError, match=r"mine.csv has changed since the first runs .*; restore the file$"):
         resume(tmp_path / "results")
     network.write_text(RING)
     resume(tmp_path / "results")

@@ -1,0 +1,124 @@
+"""Overwriting: rename a results folder that cannot be continued, and start afresh. Nothing is deleted.
+
+The new name is beside the old one, so the relative paths in the manifest still lead to the user's files. Reports,
+figures and recorded answers move with the runs that they belong to.
+"""
+
+import os
+import sys
+from collections.abc import Callable, Iterable
+from itertools import count
+from logging import getLogger
+from pathlib import Path
+from types import ModuleType
+from typing import TypeVar
+
+from ...agents.errors import InputError
+from ...agents.language.answer_files import ANSWERS
+from ..designs.parts import Part
+from ..executors.dry import is_dry
+from ..maintenance.contents import besides_results
+from .file_names import shard_files
+from .locking import Lock
+from .manifest import has_manifest
+from .other_programs import ATTRIBUTES, paths_in
+from .questions import QUESTION, sweeps_in
+from .refusal import ANOTHER_FOLDER, CannotContinueError
+
+__all__ = ["continued_or_afresh"]
+
+_LOG = getLogger(__name__)
+_OPTION = "use overwrite=True (--overwrite) to rename the old folder and start afresh"
+
+Found = TypeVar("Found")
+
+
+def continued_or_afresh(
+    attempt: Callable[[], Found], folder: Path, overwrite: bool, inputs: Callable[[], Iterable[str]] = tuple
+) -> Found:
+    """Return the result of `attempt`, which writes to a folder, and handle its `CannotContinueError`.
+
+    With `overwrite`, the folder is renamed, and the attempt is repeated. Without it, the error names this option,
+    provided that the option would help. `inputs` returns the paths of the user's files that the attempt reads.
+    """
+    try:
+        return attempt()
+    except CannotContinueError as error:
+        if error.path is None or not error.path.is_relative_to(folder) or is_dry():
+            raise
+        obstacle = _obstacle(folder, inputs())
+        if obstacle or not overwrite:
+            error.args = InputError(_refusal(error, obstacle, overwrite)).args
+            raise
+        reason = error.reason
+    old = _renamed(folder)
+    has_answers = any(path.is_dir() for path in old.rglob(ANSWERS))
+    _LOG.warning(
+        "%s; accord has renamed the folder to %s, and starts afresh%s",
+        *(reason, old, "; the recorded answers stay there, so models are asked again" if has_answers else ""),
+        extra={"stderr": True},
+    )
+    try:
+        return attempt()
+    except (InputError, OSError):
+        if not os.path.lexists(folder):  # for example, the server of a language model does not answer
+            old.rename(folder)
+            _LOG.warning("no run has started, so %s is again called %s", old, folder, extra={"stderr": True})
+        raise
+
+
+def _refusal(error: CannotContinueError, obstacle: str, overwrite: bool) -> str:
+    """Return one sentence that says what has changed, and what the user can do."""
+    if not obstacle:
+        return f"{error.reason}; {error.remedy}, or {_OPTION}"
+    remedy = error.remedy if "another folder" in error.remedy else f"{error.remedy}, or {ANOTHER_FOLDER}"
+    if overwrite:
+        return f"{error.reason}; accord does not rename the folder, because {obstacle}; {remedy}"
+    return f"{error.reason}; {remedy}"
+
+
+def _obstacle(folder: Path, inputs: Iterable[str]) -> str:
+    """Return why a folder must keep its name; empty if it can be renamed."""
+    place = folder.resolve()
+    if not _has_only_results(folder):
+        return "it is not a results folder, or has other files too"
+    if Path.cwd().is_relative_to(place):
+        return "it is or contains the working directory"
+    if folder.is_symlink() or folder.name == "..":
+        return f"this path is only a link to {place}"
+    if folder in Part.in_folder(folder.parent).values():
+        return f"the other parts in {folder.parent} would not fit the new one"
+    modules = [module for module in list(sys.modules.values()) if type(module) is ModuleType]
+    for file in (*inputs, *(vars(module).get("__file__") for module in modules)):
+        if isinstance(file, str) and Path(file).expanduser().resolve().is_relative_to(place):
+            return f"it contains {file}, which is in use"
+    return ""
+
+
+def _has_only_results(folder: Path) -> bool:
+    """Return whether a folder belongs to accord.
+
+    A sweep begins only in an empty folder, so its manifest is proof. A search or a part can begin in any folder, and
+    anyone can copy a file of runs. Such folders must therefore have no other files.
+    """
+    if has_manifest(folder):
+        return True
+    inner = [*(folder / name for name in sweeps_in(folder)), *Part.in_folder(folder).values()]
+    is_search = (folder / QUESTION).exists() and (folder / ATTRIBUTES).exists()
+    has_runs = shard_files(folder) or any(has_manifest(sweep) or shard_files(sweep) for sweep in inner)
+    # the subfolder `files` has the copies of the user's code
+    others = [name for name in besides_results(folder) if "files" not in Path(name).parts[:-1]]
+    return bool(is_search or has_runs) and not others
+
+
+def _renamed(folder: Path) -> Path:
+    """Give a folder a free name, and return it. Raise InputError if another process writes to the folder."""
+    for path in paths_in(folder):
+        if path.name == ".writer":  # the sweeps of a search and the parts of a sweep have their own locks
+            Lock(path.parent).release()  # Windows cannot rename a folder with an open file
+    names = (folder.with_name(f"{folder.name}.old-{number}") for number in count(1))
+    old = next(name for name in names if not os.path.lexists(name))
+    try:
+        return folder.rename(old)
+    except OSError as error:
+        raise InputError(f"{folder} cannot be renamed ({error.strerror}); {ANOTHER_FOLDER}") from None
