@@ -1,20 +1,26 @@
 # make run    install accord in .venv, run the studies bluffs, traitors and reputation (small version), and write results/
 # make watch  install the packages for the browser, and open the page with all models
-# make quick  install the packages for the tests, and run those without the marker `slow` (at most four minutes)
-# make test   run all tests
+# make test   run the quick tier of the tests (at most five minutes); SEED=7 tries another order and other examples
+# make test-all  run all tests, including the browser, the site, the studies and the optional packages
+# make test-rest  run the tests that make test leaves out
+# make test-oldest, make test-newest  run the contract tests with the oldest and the newest versions of the dependencies
 # make lint   check style and types
 # make docs   build the manual as a site; open build/site/index.html
 # make bench  run the benchmarks (more than an hour)
-# make mutations ARGS="--seed 5"  plant faults in the economic code, and count those that the quick tests catch
+# make mutations ARGS="--seed 5"  plant faults in the economic code, and count those that make test catches
 # make clean  remove the environment and build files
 
 # By default, use the first interpreter that is new enough. To choose another one: make test PYTHON=python3.12
 PYTHON ?= $(shell for each in python3 python3.14 python3.13 python3.12 python3.11; do \
 	$$each -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null && echo $$each && break; done)
+# The newest versions of Mesa need Python 3.12. To choose the interpreter: make test-newest NEWER=python3.13
+NEWER ?= $(shell for python in python3.12 python3.13 python3.14 "$${PYENV_ROOT:-$$HOME/.pyenv}"/versions/3.1[2-9]*/bin/python; do \
+	"$$python" -c 'import sys; sys.exit(sys.version_info < (3, 12))' 2>/dev/null && echo "$$python" && break; done)
 VENV ?= .venv
 STUDY ?= traitors
 OUT ?= results/$(STUDY)
 WORKERS ?= 2
+SEED ?= 0
 ARGS ?=
 
 export PIP_DISABLE_PIP_VERSION_CHECK = 1
@@ -22,34 +28,55 @@ unexport PYTHONDONTWRITEBYTECODE # let Python store compiled modules, because th
 # without --no-compile, pip would compile many modules that accord never imports, which takes minutes
 INSTALL = $(VENV)/bin/python -m pip install --quiet --no-compile --constraint constraints.txt --editable
 
-.PHONY: run watch quick test lint docs bench mutations clean
+.PHONY: run watch test quick test-all test-rest test-oldest test-newest tools lint docs bench mutations clean
 run: $(VENV)/with-run
 ifeq ($(origin STUDY) $(origin OUT),file file) # neither was given
-	$(VENV)/bin/accord run bluffs --out results/bluffs --workers $(WORKERS) $(ARGS)
+	$(VENV)/bin/accord run bluffs --out results/bluffs --overwrite --workers $(WORKERS) $(ARGS)
 endif
-	$(VENV)/bin/accord run $(STUDY) --out $(OUT) --workers $(WORKERS) $(ARGS)
+	$(VENV)/bin/accord run $(STUDY) --out $(OUT) --overwrite --workers $(WORKERS) $(ARGS)
 ifeq ($(origin STUDY) $(origin OUT),file file) # neither was given
-	$(VENV)/bin/accord run reputation --small --out results/reputation --workers $(WORKERS) $(ARGS)
+	$(VENV)/bin/accord run reputation --small --out results/reputation --overwrite --workers $(WORKERS) $(ARGS)
 endif
 
 watch: $(VENV)/with-browser
 	$(VENV)/bin/accord watch $(ARGS)
 
+TESTING = test test-all test-rest test-oldest test-newest mutations
 # The tests keep all cores busy, so further threads for matrices would only wait for each other.
-test quick mutations: export OPENBLAS_NUM_THREADS = 1
+$(TESTING): export OPENBLAS_NUM_THREADS = 1
 # glibc keeps freed memory (64 and 256 MB), instead of asking the kernel again for each array or figure.
-test quick mutations: export MALLOC_TOP_PAD_ = 67108864
-test quick mutations: export MALLOC_TRIM_THRESHOLD_ = 268435456
+$(TESTING): export MALLOC_TOP_PAD_ = 67108864
+$(TESTING): export MALLOC_TRIM_THRESHOLD_ = 268435456
 # The tests write many small files, which is faster in memory. Linux has this folder, but containers give it little room.
 ifneq ($(shell df -Pk /dev/shm 2>/dev/null | awk 'NR == 2 && $$4 > 8000000'),)
-test quick mutations: export TMPDIR ?= /dev/shm
+$(TESTING): export TMPDIR ?= /dev/shm
 endif
 
-test: $(VENV)/with-test
-	$(VENV)/bin/python -m pytest -n logical $(ARGS)
+PYTEST = -m pytest --randomly-seed=$(SEED) --hypothesis-seed=$(SEED)
 
-quick: $(VENV)/with-test
-	$(VENV)/bin/python -m pytest -n logical --assert=plain -m "not slow" $(ARGS)
+# The other tiers keep Python's random hashes, so that they notice results that differ between processes.
+test: export PYTHONHASHSEED = $(SEED)
+test: $(VENV)/with-test
+	$(VENV)/bin/python $(PYTEST) --numprocesses logical --tier quick $(ARGS)
+
+quick: test
+
+test-all test-rest: test-%: $(VENV)/with-test-all docs
+	$(VENV)/bin/python $(PYTEST) --numprocesses logical --tier $* $(ARGS)
+
+# Protocols, rules and theory hardly use other packages, so their tests are not repeated with other versions.
+CONTRACTS = tests/contracts/test_models.py tests/contracts/test_mesa_habits.py tests/models/test_agreement.py \
+	tests/models/test_mesa_bridge.py tests/models/mesa_model tests/experiments/test_sweeps.py
+
+test-oldest: $(VENV)-oldest/ready
+	$(VENV)-oldest/bin/python $(PYTEST) -p no:cacheprovider -W ignore::DeprecationWarning $(CONTRACTS) $(ARGS)
+
+test-newest: $(VENV)-newest/ready
+	$(VENV)-newest/bin/python $(PYTEST) -p no:cacheprovider $(CONTRACTS) tests/models/networks \
+		$(patsubst %,tests/agents/party/test_%.py,acting machine stage) tests/models/opinions/test_stepped.py $(ARGS)
+
+# Install everything for CI, one part after another, because two installations of accord disturb each other.
+tools: $(VENV)/with-test-all $(VENV)/with-lint $(VENV)-oldest/ready $(VENV)-newest/ready
 
 lint: $(VENV)/with-lint .types/accord
 	$(VENV)/bin/ruff check .
@@ -68,7 +95,7 @@ mutations: $(VENV)/with-mutations
 	$(VENV)/bin/python -m benchmarks.mutations $(ARGS)
 
 clean:
-	rm -rf $(VENV) .types build *.egg-info
+	rm -rf $(VENV) $(VENV)-oldest $(VENV)-newest .types build *.egg-info
 
 $(VENV)/bin/python:
 	@test -n "$(PYTHON)" || { echo "accord needs Python 3.11 or newer; name one with make PYTHON=..." >&2; exit 1; }
@@ -80,6 +107,30 @@ $(VENV)/with-run: $(VENV)/bin/python pyproject.toml constraints.txt
 
 $(VENV)/with-%: $(VENV)/bin/python pyproject.toml constraints.txt
 	$(INSTALL) '.[fast,$*]'
+	touch $@
+
+# Both extras include others, which make need not install again.
+$(VENV)/with-test: $(VENV)/bin/python pyproject.toml constraints.txt
+	$(INSTALL) '.[test]'
+	touch $@ $(VENV)/with-run
+
+$(VENV)/with-test-all: $(VENV)/bin/python pyproject.toml constraints.txt
+	$(INSTALL) '.[test-all]'
+	touch $@ $(addprefix $(VENV)/with-,run browser docs test)
+
+UV = $(VENV)/bin/uv --quiet
+RUNNERS = pytest pytest-randomly pytest-xdist hypothesis openpyxl psutil
+
+$(VENV)-oldest/ready: $(VENV)/with-test-all
+	$(UV) venv --clear --python $(VENV)/bin/python $(@D)
+	$(UV) pip install --python $(@D) --resolution lowest-direct --editable .
+	$(UV) pip install --python $(@D) --constraint constraints.txt $(RUNNERS)
+	touch $@
+
+$(VENV)-newest/ready: $(VENV)/with-test-all
+	@test -n "$(NEWER)" || { echo "this needs Python 3.12 or newer; name one with make NEWER=..." >&2; exit 1; }
+	$(UV) venv --clear --python "$(NEWER)" $(@D)
+	$(UV) pip install --python $(@D) --constraint constraints.txt --editable . $(RUNNERS)
 	touch $@
 
 # a link that lets mypy treat the repository root as the package accord

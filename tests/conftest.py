@@ -1,7 +1,7 @@
-"""Run the tests of a file in one process, and those of a folder too, because they share expensive fixtures.
+"""The choice and order of the tests, and the fixtures that keep them independent of each other.
 
-Otherwise each of several processes would create its own sweeps of all models, or start its own server and browser.
-These folders take longest, so they begin first. Files with slow tests follow, so that all processes end together.
+The tests of a file run in one process, and so do those of the folders in `SHARED`, because they share expensive
+fixtures. Otherwise each of several processes would create its own sweeps of all models, or start its own browser.
 """
 
 import gc
@@ -12,31 +12,59 @@ from functools import cache
 from importlib import import_module
 from io import BytesIO
 
+import hypothesis
 import pytest
+from hypothesis.internal.conjecture import providers
+
+from .tiers import has_quick_tests
+from .waiting import PATIENCE
 
 SHARED = ("tests/browser/", "tests/analysis/", "tests/experiments/studies/")
+# These take longest, so they begin first, and all processes end at about the same time.
+LONGEST = (*SHARED, "tests/docs/", "tests/contracts/", "tests/models/market/", "tests/models/catalogue/")
 
 gc.disable()  # until all tests are collected: modules and tests stay, so that there is nothing to free
 
+# Neither the speed of the machine nor the examples of earlier runs may decide whether a test passes.
+hypothesis.settings.register_profile(
+    "accord", deadline=None, database=None, suppress_health_check=[hypothesis.HealthCheck.too_slow]
+)
+hypothesis.settings.load_profile("accord")
+# Hypothesis also draws constants from the modules that happen to be imported, so that a seed alone would not repeat its
+# examples. It has no public setting for this.
+providers._get_local_constants = lambda: providers._local_constants
 
-@pytest.hookimpl(
-    wrapper=True
-)  # xdist reads the marks in the same hook, and pytest-randomly shuffles the tests
-def pytest_collection_modifyitems(items):
+
+def pytest_addoption(parser):
+    parser.addoption("--tier", choices=("quick", "rest", "all"), default="all", help="see tests/tiers.py")
+
+
+def pytest_ignore_collect(collection_path, config):
+    """Do not even import the other files for the quick tier, because they can need packages that it lacks."""
+    if config.option.tier == "quick" and not has_quick_tests(collection_path):
+        return True
+    return None
+
+
+@pytest.hookimpl(wrapper=True)  # xdist reads the marks in this hook, and pytest-randomly shuffles the tests
+def pytest_collection_modifyitems(config, items):
+    if config.option.tier != "all":
+        quick_files = set(filter(has_quick_tests, {item.path for item in items}))
+        tiers = {"quick": [], "rest": []}
+        for item in items:
+            is_quick = item.path in quick_files and not item.get_closest_marker("slow")
+            tiers["quick" if is_quick else "rest"].append(item)
+        items[:] = tiers[config.option.tier]
     for item in items:
         file = item.nodeid.partition("::")[0]
         group = next((folder for folder in SHARED if file.startswith(folder)), file)
         item.add_marker(pytest.mark.xdist_group(group))
-        if group == "tests/browser/":  # the server and the browser alone need seconds to start
-            item.add_marker(pytest.mark.slow)
-    for item in items:  # generated settings cause warnings now and then
-        if hasattr(getattr(item, "obj", None), "hypothesis"):
+        if hasattr(
+            getattr(item, "obj", None), "hypothesis"
+        ):  # generated settings cause warnings now and then
             item.add_marker(pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning"))
     yield
-    slow = {item.path for item in items if item.get_closest_marker("slow")}
-    items.sort(
-        key=lambda item: [*(not item.nodeid.startswith(folder) for folder in SHARED), item.path not in slow]
-    )
+    items.sort(key=lambda item: [not item.nodeid.startswith(folder) for folder in LONGEST])
 
 
 def pytest_collection_finish() -> None:
@@ -53,6 +81,13 @@ def _own_configuration(tmp_path_factory: pytest.TempPathFactory) -> None:
     os.environ["XDG_CONFIG_HOME"] = str(tmp_path_factory.mktemp("configuration"))
     for name in ("ACCORD_LLM_URL", "ACCORD_LLM_KEY"):  # also for fixtures that several tests share
         os.environ.pop(name, None)
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _time_for_robustness() -> None:
+    """Let the analysis finish computing the robustness of a network, however busy the machine is."""
+    for name in ("measures.robustness", "subjects.guarantees", "subjects.robustness"):
+        import_module(f"accord.analysis.{name}")._SECONDS = PATIENCE
 
 
 @pytest.fixture

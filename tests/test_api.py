@@ -61,7 +61,6 @@ def test_the_generated_files_are_current() -> None:
     assert not stale, "run python -m generate"
 
 
-@pytest.mark.slow
 def test_the_generated_reference_is_current() -> None:
     pages = catalogue_pages() | detail_pages() | {"commands.md": commands_page()}
     files = {
@@ -88,7 +87,6 @@ def test_the_page_has_all_names_of_star_imports_with_a_description() -> None:
     assert [path for path, sentence in page.items() if not sentence.endswith(".")] == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("page", PAGES)
 def test_the_docs_use_only_public_names(page: str) -> None:
     assert [*internal_names(text_of(page))] == []

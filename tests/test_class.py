@@ -8,7 +8,6 @@ from pathlib import Path
 from typing import Any
 
 import accord
-import pytest
 from accord.models.catalogue import models
 
 NOTEBOOK = Path(accord.__file__).with_name("docs") / "class.ipynb"
@@ -24,7 +23,6 @@ def last_value(source: str, names: dict[str, Any]) -> Any:
     return None if last is None else eval(compile(ast.Expression(last.value), "cell", "eval"), names)
 
 
-@pytest.mark.slow
 def test_every_cell_runs_and_shows_what_the_text_says() -> None:
     cells = [each for each in CELLS if each["cell_type"] == "code"]
     names: dict[str, Any] = {}

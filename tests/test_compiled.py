@@ -43,7 +43,6 @@ def run(folder, **environment):
     return subprocess.run(program, env=os.environ | environment, capture_output=True, text=True, check=True)
 
 
-@pytest.mark.slow
 def test_a_compiled_function_is_stored_until_a_part_of_it_changes(folder) -> None:
     pytest.importorskip("numba")
     first, second = run(folder), run(folder)
@@ -123,7 +122,6 @@ print(sweep("averaging" if is_copied else Mine, {{"rule": "w-msr"}}, replicates=
 """
 
 
-@pytest.mark.slow
 def test_runs_do_not_need_a_numba_that_works(folder, run_with_mesa) -> None:
     (folder / "program.py").write_text(ONE_RUN)
     expected = Averaging(rule="w-msr", network="ring(n=9)", traitors=1, rng=1).run().opinions.tolist()
@@ -134,7 +132,6 @@ def test_runs_do_not_need_a_numba_that_works(folder, run_with_mesa) -> None:
     assert "repair numba with: pip install --upgrade numba" in found.stderr
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("copied", [True, False])
 def test_only_one_of_many_workers_says_that_numba_is_broken(folder, run_with_mesa, copied: bool) -> None:
     (folder / "program.py").write_text(MANY_RUNS.format(copied))
@@ -158,7 +155,6 @@ print(sweep(Mine, {"max_steps": 1}, replicates=8, workers=2, progress=False).cou
 """
 
 
-@pytest.mark.slow
 def test_only_one_of_many_workers_says_that_it_compiles(folder, run_with_mesa) -> None:
     pytest.importorskip("numba")
     (folder / "program.py").write_text(COMPILING)

@@ -17,7 +17,6 @@ MODULES = ["accord", "accord.lazy", "accord.moved"] + [
 ]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "name", [name for name in MODULES if ">>>" in Path(find_spec(name).origin).read_text()]
 )

@@ -12,7 +12,6 @@ from accord.models import Matching
 EXAMPLES = Path(accord.__file__).resolve().parent / "docs" / "examples"
 
 
-@pytest.mark.slow
 def test_the_business_of_florence(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     result = read_study(EXAMPLES / "trade.toml").at_small_size().run()

@@ -154,10 +154,12 @@ def test_the_version_is_said_once() -> None:
 def test_tested_versions_are_pinned() -> None:
     project = PROJECT["project"]
     extras = project["optional-dependencies"]
-    own = {each for each in extras["test"] if each.startswith("accord[")}
+    own = {name for name in (*extras["test"], *extras["test-all"]) if name.startswith("accord[")}
     wanted = {
         *project["dependencies"],
         *extras["test"],
+        *extras["test-all"],
+        *extras["grid"],
         *(
             each
             for extra in ("browser", "cluster", "docs", "fast", "learning", "search", "sensitivity")

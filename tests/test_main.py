@@ -46,7 +46,6 @@ def test_a_parameter_as_an_option_gets_the_right_form(capsys: pytest.CaptureFixt
     assert "VALUE" not in capsys.readouterr().err
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "environment", "shown"),
     [

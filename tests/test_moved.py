@@ -22,7 +22,6 @@ def forgotten() -> object:
     sys.modules.update(before)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("old", "new"), MOVED.items())
 def test_an_old_path_leads_to_the_current_module(old: str, new: str, forgotten: object) -> None:
     new = current_name(f"accord.{new}")  # a module can move more than once
@@ -67,7 +66,6 @@ def test_pickles_of_earlier_versions_open(forgotten: object) -> None:
         assert pickle.loads(old) == WMSR(f=2)
 
 
-@pytest.mark.slow
 def test_an_old_path_can_be_run_as_a_program() -> None:
     """The module has relative imports, which start from its new folder."""
     command = [sys.executable, "-W", "ignore", "-m", "accord.experiments.column_page"]

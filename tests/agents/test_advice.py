@@ -51,14 +51,12 @@ def size(model: Any) -> int:
     return int(model.scenario.count_parties() if network is None else network.n)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("model", sorted(models.keys() - WITHOUT_SIZE))
 def test_a_number_of_parties(model: str) -> None:
     n = 600 if model in ("sampling", "shards") else 7
     assert size(made(model, num_agents=n)) == n
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("model", WITH_NETWORK)
 def test_other_words_for_the_network(model: str) -> None:
     assert str(made(model, topology="complete").scenario.network).startswith("complete")
@@ -75,7 +73,6 @@ def test_other_words_for_traitors_and_their_shares(model: str) -> None:
         assert abs(found.scenario.traitors - share * size(found)) <= 0.5
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "given", "meant"),
     [
@@ -127,7 +124,6 @@ def test_buyers_and_sellers(model: str, given: dict[str, int], sides: tuple[int,
     assert (schedules.buyers, schedules.sellers) == sides
 
 
-@pytest.mark.slow
 def test_sweeps_keep_all_levels() -> None:
     assert swept("averaging", liars=[0, 2])["traitors"].tolist() == [0, 2]
     assert swept("averaging", n=[5, 8])["nodes"].tolist() == [5, 8]
@@ -203,7 +199,6 @@ def test_a_factor_applies_to_the_levels_that_have_it() -> None:
     assert sweep("averaging", factors, where="rule == 'w-msr'").runs["rule.f"].tolist() == [1, 2]
 
 
-@pytest.mark.slow
 def test_the_name_of_a_figure_or_a_factor_can_be_plotted() -> None:
     factors = {"network": "ring", "reputation": ["none", "accusers"], "conduct": "breach", "traitors": [0, 2]}
     result = sweep("market", factors)

@@ -71,7 +71,6 @@ def test_no_name_leads_out_of_the_folder(name: str) -> None:
         rules[name]
 
 
-@pytest.mark.slow
 def test_names_are_read_without_importing_the_entries() -> None:
     code = (
         "import sys; from accord.agents.opinions.rules import rules; list(rules); "

@@ -138,7 +138,6 @@ def test_a_state_does_not_count_for_equality() -> None:
 PIECES = [*"()[]{},=:+'\" \n", "ring", "n", "1e999", "-1", "None", "\x1b[1m", "x" * 5_000, "[" * 500]
 
 
-@pytest.mark.slow
 @settings(derandomize=True, deadline=None, max_examples=300)
 @given(st.lists(st.sampled_from(PIECES)).map("".join))
 def test_any_text_is_read_or_refused(text: str) -> None:

@@ -8,7 +8,6 @@ import pytest
 Called = Callable[..., int]
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_attack_writes_a_run_file_that_replay_reads(
     called: Called, capsys: pytest.CaptureFixture[str]

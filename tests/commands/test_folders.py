@@ -34,7 +34,6 @@ def test_verify_lists_what_is_not_a_result(
     assert (link, last) == ("link        report.md", "verified    a")
 
 
-@pytest.mark.slow
 def test_compare_is_like_diff(called: Callable[..., int], capsys: pytest.CaptureFixture[str]) -> None:
     for name, rule in (("a", "linear"), ("b", "w-msr")):
         called("sweep", "averaging", "network=petersen", "max_steps=5", f"rule={rule}", "--out", name)

@@ -43,7 +43,6 @@ def ask(called: Called) -> Callable[..., None]:
     return ask
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("question", QUESTIONS)
 def test_a_question_is_verified_packed_and_compared(
     ask: Callable[..., None],
@@ -85,7 +84,6 @@ def test_a_question_is_verified_packed_and_compared(
     assert compare(folder, there).empty
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("question", ["threshold", "fit"])
 def test_a_question_continues_after_git_has_converted_its_input(
     ask: Callable[..., None], question: str
@@ -97,7 +95,6 @@ def test_a_question_continues_after_git_has_converted_its_input(
     assert {file: file.stat().st_mtime_ns for file in Path("q").rglob("*.parquet")} == before
 
 
-@pytest.mark.slow
 def test_differences_and_losses_are_named(
     ask: Callable[..., None], called: Called, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -5,11 +5,9 @@ import subprocess
 import sys
 
 import mesa  # noqa: F401
-import pytest
 from accord.commands.libraries import import_libraries
 
 
-@pytest.mark.slow
 def test_later_garbage_is_still_collected() -> None:
     code = (
         "import gc, sys, weakref\n"
@@ -22,7 +20,6 @@ def test_later_garbage_is_still_collected() -> None:
     subprocess.run([sys.executable, "-c", code], check=True)
 
 
-@pytest.mark.slow
 def test_the_objects_of_another_program_are_left_alone() -> None:
     before = gc.get_freeze_count()
     import_libraries()

@@ -38,7 +38,6 @@ def test_list_without_a_kind_fits_on_one_screen_and_its_examples_work(
     assert [called(*each.split()) for each in re.findall("as in: accord (.*)", shown)] == [0, 0]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", list(KINDS))
 def test_show_explains_every_entry(called: Called, kind: str, capsys: pytest.CaptureFixture[str]) -> None:
     for name in catalogue(kind):
@@ -115,7 +114,6 @@ def test_show_has_parameters_bounds_defaults_and_references(
     assert "  draft: passable | selfish | utilitarian, default passable" in capsys.readouterr().out
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_the_network_of_a_file_is_described(
     called: Called, tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
@@ -133,7 +131,6 @@ def test_the_network_of_a_file_is_described(
     assert "there is no such file" in capsys.readouterr().err
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "name", ["out.club", "links.ncol", "karate (1).csv", "club [new].save", "data/out.club"]
 )
@@ -253,7 +250,6 @@ def test_an_unknown_name_is_answered_with_the_three_closest(
     assert re.fullmatch(f"accord: {told}\n", capsys.readouterr().err)
 
 
-@pytest.mark.slow
 def test_a_search_imports_no_entry() -> None:
     code = (
         "import sys\n"

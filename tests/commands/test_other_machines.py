@@ -91,7 +91,6 @@ def lose_runs(folder: str) -> None:
         file.unlink()
 
 
-@pytest.mark.slow
 def test_git_changes_no_byte_of_a_folder_or_a_bundle(cloned: Callable[..., None]) -> None:
     Path("net.csv").write_bytes(LINKS)
     sweep("averaging", SETTINGS, out="r")
@@ -104,7 +103,6 @@ def test_git_changes_no_byte_of_a_folder_or_a_bundle(cloned: Callable[..., None]
     assert resume("r").counts == {"ok": 1}
 
 
-@pytest.mark.slow
 def test_converted_answers_need_no_server(cloned: Callable[..., None], called: Called) -> None:
     with scripted_server():
         for part in ("1/2", "2/2"):
@@ -122,7 +120,6 @@ def test_converted_answers_need_no_server(cloned: Callable[..., None], called: C
     assert Path("whole/answers/packed.txt").read_bytes() == packed
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 @pytest.mark.parametrize("for_windows", [True, False])
 def test_converted_files_and_code_count_as_unchanged(
@@ -163,7 +160,6 @@ def test_converted_files_and_code_count_as_unchanged(
     assert verify("r") == verify("parts") == []
 
 
-@pytest.mark.slow
 def test_converted_run_files_networks_and_copies_without_originals(cloned: Callable[..., None]) -> None:
     Path("net.csv").write_bytes(LINKS)
     checksum = sweep("averaging", SETTINGS).manifest["files"]["net.csv"]
@@ -202,7 +198,6 @@ def litter(folder: Path) -> None:
     (folder / ".git" / "hook").symlink_to("elsewhere")
 
 
-@pytest.mark.slow
 def test_files_of_file_managers_disturb_nothing(called: Called, capsys: pytest.CaptureFixture[str]) -> None:
     Path("net.csv").write_bytes(LINKS)
     settings = {**SETTINGS, "network": ["net.csv", nx.path_graph(4)]}
@@ -231,7 +226,6 @@ def test_code_cannot_hide_behind_the_names_of_file_managers(tmp_path: Path) -> N
     assert besides_results(tmp_path) == {"._other.py": "code", ".DS_Store": "code"}
 
 
-@pytest.mark.slow
 def test_names_in_a_bundle_are_legal_on_windows(caplog: pytest.LogCaptureFixture) -> None:
     names = ["why?.csv", "con.csv", "net.csv", "NET.csv"]
     for name in names:
@@ -306,7 +300,6 @@ def test_the_import_of_accord_makes_output_safe() -> None:
     assert done.stdout.strip() == rb"\u0141ukasz"
 
 
-@pytest.mark.slow
 def test_text_files_have_an_encoding_and_fixed_line_ends() -> None:
     root = Path(accord.__file__).parent
     layers = ("agents", "models", "experiments", "analysis", "commands")

@@ -47,7 +47,6 @@ def test_levels_may_be_texts_with_commas_inside(called: Called) -> None:
     assert Result.open("a").runs["network"].tolist() == ["watts-strogatz(n=20, k=6, p=0.2)", "karate"]
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 def test_a_user_model_is_swept_from_its_file(called: Called, tmp_path: Path) -> None:
     (tmp_path / "mine.py").write_text(
@@ -80,7 +79,6 @@ def test_runs_that_fail_end_with_one_and_the_rest_is_kept(
     assert "connected='giant'" in told.err
 
 
-@pytest.mark.slow
 def test_a_stopped_sweep_says_how_to_go_on_and_resume_does(tmp_path: Path) -> None:
     arguments = [
         "sweep",
@@ -129,7 +127,6 @@ def test_resume_of_a_finished_sweep_runs_nothing(called: Called, capsys: pytest.
     assert Result.open("first").runs.equals(before)
 
 
-@pytest.mark.slow
 def test_run_writes_results_figures_and_a_report(
     study: str, called: Called, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -180,7 +177,6 @@ def test_a_setting_without_effect_gets_a_line(
     assert line.startswith("warning  conduct=misreport has no effect")
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_a_sweep_prints_its_summary_and_a_study_its_answer(
     called: Callable[..., int], capsys: pytest.CaptureFixture[str], tmp_path: Path

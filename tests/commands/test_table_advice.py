@@ -41,7 +41,6 @@ def workbook(table: dict[str, Any]) -> None:
         pd.DataFrame(table).to_excel(writer, sheet_name="Data", index=False)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "settings", "advice", "column", "expected"),
     [
@@ -75,7 +74,6 @@ def test_settings(
     assert accord.Result.open("out").runs[column].tolist() == pytest.approx([expected])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("network", ["two.csv", "frame"])
 def test_the_giant_component_in_sweeps_and_questions(network: Any) -> None:
     given = pd.read_csv("two.csv") if network == "frame" else network
@@ -92,7 +90,6 @@ def test_the_giant_component_in_sweeps_and_questions(network: Any) -> None:
     assert found.table["parameter"].tolist() == ["rule.mu"]
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_a_study_needs_quotes_around_a_dotted_name(called: Callable[..., int]) -> None:
     text = 'question = "?"\nmodel = "averaging"\n[factors]\nnetwork = "two.csv"\n'
@@ -126,7 +123,6 @@ def test_the_sheet_of_points(
     assert read_study(tmp_path / "study.toml").run(progress=False).runs["traitors"].tolist() == [0, 2]
 
 
-@pytest.mark.slow
 def test_the_sheet_and_the_columns_of_observed_data(called: Callable[..., int], blank_figures: None) -> None:
     workbook({"No.": [1, 2], "Date": ["May", "June"], "disagreement@1": [0.2, 0.3]})
     with pytest.raises(InputError, match="--ignore 'Date'"):
@@ -169,7 +165,6 @@ def test_rounded_votes_fit_the_solver() -> None:
     load_model("legislature").Scenario(weights=[round(each / divisor) for each in weights])
 
 
-@pytest.mark.slow
 def test_parameters_say_how_a_data_frame_of_links_is_read(monkeypatch: pytest.MonkeyPatch) -> None:
     links = pd.DataFrame({"a": [*"xyz"], "b": [*"yzx"], "trust": [1, 2, 3], "age": [7, 8, 9]})
     reading = {

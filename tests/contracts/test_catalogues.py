@@ -84,7 +84,6 @@ def each(entries: list[tuple[Catalogue[type[Parameters]], str]]) -> Any:
     return pytest.mark.parametrize(("catalogue", "name"), entries, ids=[f"{c.noun}:{n}" for c, n in entries])
 
 
-@pytest.mark.slow
 @each(ENTRIES)
 def test_a_file_holds_one_public_object_named_after_it(
     catalogue: Catalogue[type[Parameters]], name: str
@@ -92,7 +91,6 @@ def test_a_file_holds_one_public_object_named_after_it(
     assert name_of(catalogue[name]) == name
 
 
-@pytest.mark.slow
 @each(ENTRIES)
 def test_file_class_and_parameters_are_documented(catalogue: Catalogue[type[Parameters]], name: str) -> None:
     entry = catalogue[name]
@@ -104,7 +102,6 @@ def test_file_class_and_parameters_are_documented(catalogue: Catalogue[type[Para
     assert all(field.description for field in entry.model_fields.values())
 
 
-@pytest.mark.slow
 @each(BUILT)
 def test_text_form_and_pickle_give_it_back(catalogue: Catalogue[type[Parameters]], name: str) -> None:
     part = made(catalogue, name)
@@ -114,7 +111,6 @@ def test_text_form_and_pickle_give_it_back(catalogue: Catalogue[type[Parameters]
     assert hash(part) == hash(made(catalogue, name))
 
 
-@pytest.mark.slow
 @each(BUILT)
 def test_parameters_are_frozen_and_unknown_ones_refused(
     catalogue: Catalogue[type[Parameters]], name: str

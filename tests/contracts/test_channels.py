@@ -63,14 +63,12 @@ def test_alone(choice: str) -> None:
     assert channel.among(4, 4).among(4, 4) == channel.among(4, 4)
 
 
-@pytest.mark.slow
 @given(ROWS, st.integers(0, 1000))
 @settings(deadline=None, max_examples=60)
 def test_in_a_row(text: str, seed: int) -> None:
     keeps_its_promise(channels.choose(text), seed)
 
 
-@pytest.mark.slow
 @given(ROWS, ROWS, ROWS)
 @settings(deadline=None, max_examples=30)
 def test_rows_are_associative(one: str, two: str, three: str) -> None:

@@ -137,7 +137,6 @@ def signatures(part: Any) -> Iterator[Signature]:
             yield from signatures(getattr(part, field.name))
 
 
-@pytest.mark.slow
 @each_conduct
 @each_protocol
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
@@ -162,7 +161,6 @@ def test_promises_hold_at_the_bound_and_nobody_forges_a_signature(protocol: str,
     assert again.recorded() == first.recorded()
 
 
-@pytest.mark.slow
 @each_conduct
 @pytest.mark.parametrize("protocol", ["bracha", "phase-king", "dolev-strong", "ben-or-byzantine"])
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
@@ -193,7 +191,6 @@ def heard_without_lies(conduct: str) -> list[list[Any]]:
     return list(heard(conduct))
 
 
-@pytest.mark.slow
 @each_conduct
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_it_makes_a_difference_if_it_lies(conduct: str) -> None:

@@ -52,7 +52,6 @@ def _of_figure(name: str, **changes: Any) -> Result:
     return _sweep(model, **{factor: first for factor, (first, _) in (FACTORS[model] | own).items()} | changes)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", _POINTS)
 def test_a_measure_counts_cut_and_failed_runs(name: str) -> None:
     measure, (model, point) = measures[name], _POINTS[name]
@@ -67,7 +66,6 @@ def test_a_measure_counts_cut_and_failed_runs(name: str) -> None:
         assert not _NO_NUMBER.search(" ".join([measure.answer(table), *markdown(measure.digest(table))]))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", _POINTS)
 def test_undecided_properties_decide_no_share_of_a_measure(name: str) -> None:
     measure, (model, point) = measures[name], _POINTS[name]
@@ -99,7 +97,6 @@ def test_undecided_properties_decide_no_share_of_a_measure(name: str) -> None:
         assert not _NO_NUMBER.search(" ".join([measure.answer(table), *markdown(measure.digest(table))]))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", SHOWN)
 def test_a_figure_draws_cut_runs_or_refuses_them(name: str) -> None:
     with suppress(InputError):
@@ -107,7 +104,6 @@ def test_a_figure_draws_cut_runs_or_refuses_them(name: str) -> None:
         assert not _NO_NUMBER.search(" ".join(map(_texts, page.axes)))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "name", [each for each in SHOWN if {"agreement", "termination"} & {*figures[each].needs}]
 )

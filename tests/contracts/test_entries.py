@@ -89,7 +89,6 @@ def remedies(name: str, setting: dict[str, Any], patience: int = 2) -> Iterator[
         yield from found
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("name", "field"), FIELDS)
 def test_an_offered_entry_works_in_some_setting(name: str, field: str) -> None:
     for entry in sorted({*models[name].Scenario.choices(field)} - NEED_INPUT):
@@ -101,7 +100,6 @@ def test_an_offered_entry_works_in_some_setting(name: str, field: str) -> None:
         assert works, refusal(name, setting)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("name", "field"), FIELDS)
 def test_the_refusal_of_another_entry_recommends_only_offered_ones(name: str, field: str) -> None:
     scenario = models[name].Scenario
@@ -120,7 +118,6 @@ def test_networks_with_delays_or_changes_are_offered_if_they_work(name: str) -> 
         assert works == (entry in scenario.choices("network")), entry
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["averaging", "vectors"])
 @pytest.mark.parametrize(
     "links",

@@ -443,7 +443,6 @@ def in_memory(result: Result) -> Result:
     return result
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", SHOWN)
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 @pytest.mark.filterwarnings("ignore:the tactic chatterjee-samuelson")  # its k varies without the procedure's

@@ -21,8 +21,6 @@ from accord.models import Schedules
 from hypothesis import HealthCheck, Phase, assume, given, reject, seed, settings
 from hypothesis import strategies as st
 
-pytestmark = pytest.mark.slow
-
 TRADERS = [
     "truthful",
     "shaded(share=0.3)",

@@ -175,7 +175,6 @@ def acts(name: str, field: str, conduct: str, number: int, seeds: int) -> bool:
     return False
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("name", "field", "conduct"), PAIRS)
 def test_a_conduct_acts_or_the_model_names_one_that_does(name: str, field: str, conduct: str) -> None:
     for number, setting in enumerate(SETTINGS[name, field]):

@@ -12,7 +12,6 @@ def test_only_the_broken_lock_lets_two_threads_in(name: str) -> None:
     assert found["progress"].result == "proved"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", locks)
 def test_locks_are_fair_if_and_only_if_they_promise_it(name: str) -> None:
     # J. M. Mellor-Crummey, M. L. Scott (1991): threads enter in the order of their requests with ticket and MCS locks

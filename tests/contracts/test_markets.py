@@ -41,7 +41,6 @@ def played(
     ).run()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("institution", "trader", "valuation"), MARKETS)
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_money_goods_and_the_honest_are_safe(institution: str, trader: str, valuation: str) -> None:
@@ -79,7 +78,6 @@ def test_money_goods_and_the_honest_are_safe(institution: str, trader: str, valu
             assert row["breached"] == 0 or Catch.SETTLEMENT in model.caught.values(), told
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("institution", "trader", "valuation"), MARKETS)
 def test_same_seed_same_run(institution: str, trader: str, valuation: str) -> None:
     for number, lie in enumerate(["", "random", "breach(p=0.5)"]):

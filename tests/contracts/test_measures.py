@@ -398,7 +398,6 @@ def test_every_measure_is_tested() -> None:
     assert set(_POINTS) == set(measures)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", _POINTS)
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_separates_every_setting(name: str, tmp_path: Path) -> None:

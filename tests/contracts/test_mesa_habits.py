@@ -134,7 +134,6 @@ def test_other_agents_can_come_and_go(name: str) -> None:
     assert observer not in model.agents
 
 
-@pytest.mark.slow
 def test_a_data_collector_of_the_user_works(name: str) -> None:
     def setup(model: Any) -> None:
         models[name].setup(model)

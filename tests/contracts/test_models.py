@@ -49,7 +49,6 @@ def test_a_scenario_can_be_sent_and_tells_everything(model: type[AgreementModel]
     json.dumps(scenario.canonical())
 
 
-@pytest.mark.slow
 def test_the_offered_choices_are_those_that_a_run_accepts(model: type[AgreementModel]) -> None:
     for parameter in model.Scenario.model_fields.keys() & {"conduct", "protocol"}:
         known = entries(model.Scenario.model_fields[parameter])
@@ -66,7 +65,6 @@ def test_the_offered_choices_are_those_that_a_run_accepts(model: type[AgreementM
         assert (offered | refused, offered & refused) == (set(known), set()), parameter
 
 
-@pytest.mark.slow
 def test_every_run_ends_in_the_same_form(model: type[AgreementModel]) -> None:
     run = model(rng=1, max_steps=50).run()
     row = run.recorded().run
@@ -87,7 +85,6 @@ def test_the_frame_of_steps_has_the_columns_that_are_declared(model: type[Agreem
     assert len({len(values) for values in frame.values()}) == 1
 
 
-@pytest.mark.slow
 def test_the_frame_of_parties_has_the_columns_that_are_declared(model: type[AgreementModel]) -> None:
     for record in ("parties", "trajectories"):
         frame = model(rng=1, max_steps=20, record=[record]).run().recorded().parties
@@ -95,7 +92,6 @@ def test_the_frame_of_parties_has_the_columns_that_are_declared(model: type[Agre
         assert len({len(values) for values in frame.values()}) == 1
 
 
-@pytest.mark.slow
 def test_the_documentation_names_the_models_that_record_parties_at_several_steps(
     model: type[AgreementModel],
 ) -> None:
@@ -117,7 +113,6 @@ def test_parties_can_be_read_at_any_time_without_a_record(model: type[AgreementM
         unrecorded.run()
 
 
-@pytest.mark.slow
 def test_many_runs_are_single_runs_to_the_last_bit(model: type[AgreementModel]) -> None:
     seeds = [Seed(3, replicate) for replicate in range(3)]
     record = ["steps", "trajectories"]
@@ -130,7 +125,6 @@ def test_many_runs_are_single_runs_to_the_last_bit(model: type[AgreementModel]) 
 _LISTS = ("witnesses", "traitor_nodes", "biased_nodes", "odd_cycle")
 
 
-@pytest.mark.slow
 def test_parties_with_names_are_listed_by_their_names(model: type[AgreementModel]) -> None:
     fields = model.Scenario.model_fields
     lists = [each for each in _LISTS if each in ("witnesses", *model.outcomes)]
@@ -147,7 +141,6 @@ def test_parties_with_names_are_listed_by_their_names(model: type[AgreementModel
             assert found.run[name] == re.sub(r"\b(\d+)\b", r"'Ann \1'", str(plain.run[name]))
 
 
-@pytest.mark.slow
 def test_a_replay_ends_as_recorded(model: type[AgreementModel], caplog: pytest.LogCaptureFixture) -> None:
     result = sweep(model, {"max_steps": [30]}, replicates=2)
     caplog.clear()
@@ -156,7 +149,6 @@ def test_a_replay_ends_as_recorded(model: type[AgreementModel], caplog: pytest.L
     assert caplog.messages == ["run 1 ended as recorded"]
 
 
-@pytest.mark.slow
 def test_looking_changes_nothing(model: type[AgreementModel]) -> None:
     looked_at = model(rng=5, max_steps=30, record=["steps", "parties"])
     while looked_at.running:
@@ -166,7 +158,6 @@ def test_looking_changes_nothing(model: type[AgreementModel]) -> None:
     assert looked_at.recorded() == model(rng=5, max_steps=30, record=["steps", "parties"]).run().recorded()
 
 
-@pytest.mark.slow
 def test_runs_leave_no_model_in_memory(model: type[AgreementModel]) -> None:
     # Mesa 3.3 would keep every model that ever had an agent
     runs = []
@@ -183,7 +174,6 @@ def test_runs_leave_no_model_in_memory(model: type[AgreementModel]) -> None:
     assert not [each for each in runs if each() is not None]
 
 
-@pytest.mark.slow
 def test_recording_does_not_change_the_outcome(model: type[AgreementModel]) -> None:
     run, silent = (model(rng=1, record=record).run().recorded().run for record in (("steps", "parties"), ()))
     assert {name: str(value) for name, value in run.items()} == {

@@ -99,7 +99,6 @@ def rational(sat: Table) -> bool:
 # Acceptance conditions --------------------------------------------------------------------------------
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("condition", CONDITIONS)
 @settings(deadline=None, max_examples=50)
 @given(st.lists(st.tuples(*[st.sampled_from(VALUES)] * 3), min_size=1), st.sampled_from([0.0, 0.3, 2.0]))
@@ -116,7 +115,6 @@ def test_many_offers_are_answered_as_each_alone_and_none_below_the_reservation(
 # Tactics ----------------------------------------------------------------------------------------------
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("tactic", TACTICS, ids=str)
 @settings(deadline=None, max_examples=25)
 @given(data=st.data())
@@ -150,7 +148,6 @@ def test_every_act_is_an_acceptable_outcome_or_an_answer(tactic: Tactic, data: s
         assert profile.utilities[act] >= profile.reservation
 
 
-@pytest.mark.slow
 @settings(deadline=None, max_examples=100)
 @given(bargains(low=-1.0), planned, deadlines)
 def test_a_plan_is_what_it_bids_round_by_round(bargain: Bargain, tactic: Tactic, deadline: int) -> None:
@@ -162,7 +159,6 @@ def test_a_plan_is_what_it_bids_round_by_round(bargain: Bargain, tactic: Tactic,
         assert plan.tolist() == bids
 
 
-@pytest.mark.slow
 @settings(deadline=None, max_examples=100)
 @given(bargains(low=-1.0), planned, deadlines)
 def test_a_planning_tactic_never_raises_its_demand(bargain: Bargain, tactic: Tactic, deadline: int) -> None:
@@ -175,7 +171,6 @@ def test_a_planning_tactic_never_raises_its_demand(bargain: Bargain, tactic: Tac
 # Procedures -------------------------------------------------------------------------------------------
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("procedure", list(procedures))
 @settings(deadline=None, max_examples=60)
 @given(data=st.data())
@@ -200,7 +195,6 @@ def test_a_table_is_closed_in_time_and_at_nobodys_cost(procedure: str, data: st.
     assert [move[:2] + move[3:4] for move in sat.transcript if move.kind == "offer"] == sat.offers
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("procedure", [name for name in procedures if procedures.choose(name).rules])
 @settings(deadline=None, max_examples=25)
 @given(data=st.data())
@@ -227,7 +221,6 @@ def test_a_table_with_a_language_model_is_closed_in_time_and_at_no_other_partys_
         assert all(sat.pays(seat, sat.agreed, sat.deal.round) for seat in sat.seats if seat != speaker)
 
 
-@pytest.mark.slow
 @settings(deadline=None, max_examples=300)
 @given(bargains(low=-1.0), planned, planned, deadlines)
 def test_playing_at_once_is_playing_round_by_round(
@@ -256,7 +249,6 @@ def test_unpredictable_sessions_are_not_settled_in_advance(why: str) -> None:
     assert (sat.deal, sat.offers) == (None, [])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("procedure", ["alternating-offers", "monotonic-concession"])
 @settings(deadline=None, max_examples=150)
 @given(bargains(ties=False), nameless, nameless, deadlines, st.randoms(use_true_random=False))

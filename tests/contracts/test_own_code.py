@@ -179,7 +179,6 @@ def states() -> str:
     return str((random.getstate(), np.random.get_state(legacy=False)))
 
 
-@pytest.mark.slow
 def test_replicate_k_draws_the_same_numbers_everywhere(case: Any) -> None:
     model, settings = case
     before = states()
@@ -207,7 +206,6 @@ def test_replicate_k_draws_the_same_numbers_everywhere(case: Any) -> None:
         assert not differing, f"{how}: {run[differing[0]]} is not {known[differing[0]]}"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("case", ["rule", "tactic", "model"], indirect=True)
 def test_workers_draw_the_same_numbers_too(case: Any, request: pytest.FixtureRequest) -> None:
     model, settings = case

@@ -143,7 +143,6 @@ def as_text(values: Any) -> Any:
     return np.asarray(values).astype(str)  # so that missing values are equal
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "parameter"),
     [

@@ -71,7 +71,6 @@ def test_no_source_puts_a_raw_argument_into_a_command() -> None:
     assert found == _SAFE
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_the_next_commands_work(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]

@@ -109,7 +109,6 @@ def said(protocol: Protocol, rng: np.random.Generator, number: int) -> Iterator[
         yield int(rng.integers(N)), replace(message, **changes)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("node", [0, 1])
 @pytest.mark.parametrize("name", list(protocols))
 def test_machines_survive_any_message_from_anybody(name: str, node: int) -> None:

@@ -185,7 +185,6 @@ def saved(content: Any, place: Path, name: str = "table.csv") -> Any:
     return str(place / name)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("oddity", ODDITIES)
 @pytest.mark.parametrize("kind", KINDS)
 def test_each_oddity_gives_the_values_of_the_plain_table(kind, oddity, tmp_path, caplog):
@@ -297,7 +296,6 @@ STYLES = {
 WORDS = st.text("abcXYZéŁ中 ,;|\"'#%-.()", min_size=1, max_size=8).map(lambda word: f"P{word}".strip())
 
 
-@pytest.mark.slow
 @settings(
     max_examples=300,
     derandomize=True,

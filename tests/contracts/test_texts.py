@@ -182,14 +182,12 @@ def check_page(element: Any) -> None:
     page.close()
 
 
-@pytest.mark.slow
 def test_all_files_of_a_report_are_in_its_folder(report: Path) -> None:
     files = [each for each in report.parents[3].rglob("*") if each.is_file()]
     assert all(each.is_relative_to(report.parent) for each in files)
     check_names([each.relative_to(report.parent).as_posix() for each in files])
 
 
-@pytest.mark.slow
 def test_a_report_shows_the_names_and_finds_its_files(report: Path) -> None:
     html = MarkdownIt("commonmark").enable("table").render(report.read_text("utf-8"))
     check_html(html)
@@ -201,7 +199,6 @@ def test_a_report_shows_the_names_and_finds_its_files(report: Path) -> None:
     assert pictures == {each for each in files if each.startswith("figures/")} != set()
 
 
-@pytest.mark.slow
 def test_tables_have_no_formulas_and_keep_all_settings_apart(result: Result, report: Path) -> None:
     cells = [
         cell for each in report.parent.glob("tables/*.csv") for cell in check_csv(each.read_text("utf-8"))
@@ -211,7 +208,6 @@ def test_tables_have_no_formulas_and_keep_all_settings_apart(result: Result, rep
     assert len(set(rows)) == len(result.design)
 
 
-@pytest.mark.slow
 def test_latex_has_only_the_syntax_of_its_table(result: Result, report: Path) -> None:
     for text in (result.latex(), *(each.read_text("utf-8") for each in report.parent.glob("tables/*.tex"))):
         assert r"\$5 or 10\% of \$50" in text
@@ -221,7 +217,6 @@ def test_latex_has_only_the_syntax_of_its_table(result: Result, report: Path) ->
         assert len({line.count("&") for line in plain.splitlines() if line.endswith(r"\\")}) == 1
 
 
-@pytest.mark.slow
 def test_the_pictures_of_a_sweep_show_the_names(result: Result) -> None:
     assert PRICE in drawn_texts(result.plot().figure)
     pages = []
@@ -233,7 +228,6 @@ def test_the_pictures_of_a_sweep_show_the_names(result: Result) -> None:
     assert any("$5" in each for each in pages) or result.runs["model"][0].endswith("Shop")
 
 
-@pytest.mark.slow
 def test_notebooks_show_the_names(result: Result, report: Path) -> None:
     for html in (result._repr_html_(), report._repr_html_()):
         check_html(html)
@@ -241,13 +235,11 @@ def test_notebooks_show_the_names(result: Result, report: Path) -> None:
     assert 'base64,"' not in report._repr_html_()
 
 
-@pytest.mark.slow
 def test_the_page_of_a_sweep_shows_the_names(result: Result, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(SITE, "results", result.folder)
     check_page(ResultsPage("?results"))
 
 
-@pytest.mark.slow
 def test_a_bundle_has_legal_names_and_opens(result: Result, report: Path, tmp_path: Path) -> None:
     with ZipFile(bundle(result.folder, tmp_path / "all.zip")) as archive:
         check_names(archive.namelist())
@@ -257,7 +249,6 @@ def test_a_bundle_has_legal_names_and_opens(result: Result, report: Path, tmp_pa
     assert len(Result.open(manifest.parent).summary()) == len(result.design)
 
 
-@pytest.mark.slow
 def test_messages_have_one_line_without_effects(result: Result) -> None:
     for name in (*NAMES[:4], "two\nlines \x1b[2J"):
         with pytest.raises(InputError, match="unknown") as error:
@@ -265,7 +256,6 @@ def test_messages_have_one_line_without_effects(result: Result) -> None:
         assert str(error.value).isprintable()
 
 
-@pytest.mark.slow
 def test_the_picture_of_a_run_shows_the_names(playback: Playback) -> None:
     assert "$5" in drawn_texts(playback.model.plot())
     html = playback.model._repr_html_()
@@ -273,7 +263,6 @@ def test_the_picture_of_a_run_shows_the_names(playback: Playback) -> None:
     assert "<img alt" in html
 
 
-@pytest.mark.slow
 def test_the_page_of_a_run_shows_the_names(playback: Playback) -> None:
     check_page(ModelPage(playback.kind, playback.here))
 

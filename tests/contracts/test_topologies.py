@@ -88,7 +88,6 @@ def test_size_is_known_before(topology: Topology) -> None:
     assert built.m == (pytest.approx(edges, rel=0.5) if isinstance(topology, RandomTopology) else edges)
 
 
-@pytest.mark.slow
 def test_same_seed_same_network(topology: Topology) -> None:
     one, two, other = (topology.build(np.random.default_rng(seed)) for seed in (7, 7, 8))
     assert one == two

@@ -16,8 +16,6 @@ PAGE = (ROOT / "docs" / "designs.md").read_text(encoding="utf-8")
 LEGISLATURE = 'model = "legislature"\nquestion = "How much does the proposer get?"\n'
 POINTS = pd.DataFrame({"network.n": [3, 5], "discount": [0.5, 0.8], "quota": ["majority", "unanimity"]})
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture(autouse=True)
 def _in_an_empty_folder(tmp_path, monkeypatch):

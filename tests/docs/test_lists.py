@@ -138,7 +138,6 @@ def test_a_passage_has_all_names(
     assert {*re.findall(name, "\n".join(re.findall(passage, text(page))), re.MULTILINE)} == {*names()}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("word", WORDS)
 def test_names_in_the_text_exist(word: str) -> None:
     known, before = {*WORDS[word]()}, word.replace(" ", r"\s+")

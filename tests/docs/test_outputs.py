@@ -13,14 +13,9 @@ WITH_EXAMPLES = {
 }
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("name", WITH_EXAMPLES)
-def test_a_page_shows_the_outputs_of_its_examples(name, tmp_path):
-    page, advice = WITH_EXAMPLES[name], f"run python -m tests.docs.outputs {name}"
-    found = outputs_of(page, tmp_path)
-    assert found.page == page.read_text(encoding="utf-8"), advice
-    assert stale(found.figures) == [], advice
-    assert found.missing == []
+@pytest.mark.parametrize("name", [name for name in WITH_EXAMPLES if name != "README.md"])
+def test_a_page_shows_the_outputs_of_its_examples(name, check_outputs):
+    check_outputs(name)
 
 
 def test_each_example_that_draws_saves_its_figure():

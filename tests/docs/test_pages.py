@@ -4,7 +4,6 @@ import re
 from pathlib import Path
 
 import accord
-import pytest
 from accord.experiments import read_study
 from accord.models.declarations import Feature
 from accord.models.dispatch.cases import cases
@@ -25,7 +24,6 @@ PAGES = [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("benchmarks/
 GENERATED = ("api", "catalogue", "columns", "commands", "results")
 
 
-@pytest.mark.slow
 def test_the_methods_of_the_tutorial_are_those_of_its_sweep(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     check_methods(outputs_of(ROOT / "docs/tutorial.md", tmp_path).names["result"])

@@ -26,8 +26,6 @@ WIDE = [
     "docs/tutorial",
 ]
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture(scope="module")
 def phone() -> Iterator[Any]:

@@ -109,7 +109,6 @@ def old_folder(tmp_path: Path) -> Path:
     return tmp_path
 
 
-@pytest.mark.slow
 def test_runs_of_other_versions_are_replayed_and_compared(old_folder: Path) -> None:
     result = Result.open(old_folder)
     row = result.runs[result.runs["agreement"] == "violated"].iloc[0]
@@ -171,7 +170,6 @@ def test_a_folder_without_results_is_reported(tmp_path: Path) -> None:
         Result.open(tmp_path)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("old", [False, True])
 @pytest.mark.parametrize("harm", ["truncate", "remove"])
 def test_damaged_shards_are_named_with_a_way_out(tmp_path: Path, harm: str, old: bool) -> None:
@@ -268,7 +266,6 @@ def test_runs_with_user_parts_are_replayed_from_the_result(tmp_path: Path) -> No
     )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("run", [None, "a", 0.5, 0.0, True, -1, 1])
 def test_runs_are_numbered_by_integers(run: Any, tmp_path: Path) -> None:
     result = sweep("generals", {}, out=tmp_path)
@@ -279,7 +276,6 @@ def test_runs_are_numbered_by_integers(run: Any, tmp_path: Path) -> None:
         result.replay(run)
 
 
-@pytest.mark.slow
 def test_a_run_can_be_shrunk(tmp_path: Path) -> None:
     result = sweep("generals", SPLIT, replicates=12, out=tmp_path)
     runs = result.runs

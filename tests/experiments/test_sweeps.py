@@ -71,7 +71,6 @@ def assert_same(one: Result, two: Result) -> None:
         assert left.equals(right), frame
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 def test_frames_do_not_depend_on_the_number_of_workers(walk: Any, walks: Any) -> None:
     settings: Any = {"replicates": 4, "seed": 2, "record": ("steps", "parties")}
@@ -128,7 +127,6 @@ def test_pairs_run_side_by_side(walk: Any) -> None:
     assert list(zip(runs["drift"], runs["steps"], strict=True)) == [(0, 2), (1, 5)]
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 def test_points_that_are_left_out_have_no_runs(walk: Any, tmp_path: Path) -> None:
     factors = {"drift": [0, 1, 2], "length": [2, 3]}
@@ -169,7 +167,6 @@ def assert_steps_equal(one: Result, two: Result) -> None:
     assert one.steps.equals(two.steps)
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 @pytest.mark.parametrize("workers", [1, 2])
 def test_kill_9_loses_only_the_runs_under_way(
@@ -198,7 +195,6 @@ def test_kill_9_loses_only_the_runs_under_way(
     assert_same(again, sweep(walk, factors, **settings))  # type: ignore[arg-type]
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 @pytest.mark.parametrize(("workers", "stop"), [(1, signal.SIGTERM), (2, signal.SIGINT)])
 def test_ctrl_c_and_sigterm_keep_finished_runs_and_explain_how_to_continue(

@@ -42,6 +42,7 @@ def test_too_many_statistics_of_a_fit() -> None:
         fit("averaging", {"tolerance": "0.1..0.2", "max_steps": 3000}, data)
 
 
+@pytest.mark.slow  # needs an optional package
 def test_too_many_samples_of_a_sensitivity_analysis() -> None:
     pytest.importorskip("SALib")
     with pytest.raises(InputError, match="each sample needs 4 runs"):

@@ -57,7 +57,6 @@ def entry(file: Path) -> tuple[str, str]:
     return kind, file.stem.replace("_", "-")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("file", FILES, ids=lambda file: str(file.relative_to(HERE)))
 def test_list_and_show_find_it(file: Path, capsys: pytest.CaptureFixture[str]) -> None:
     kind, name = entry(file)
@@ -68,7 +67,6 @@ def test_list_and_show_find_it(file: Path, capsys: pytest.CaptureFixture[str]) -
         assert name in capsys.readouterr().out
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "factor", "level", "others"),
     [
@@ -100,7 +98,6 @@ def test_a_sweep_takes_it_as_a_level(model: str, factor: str, level: Any, others
     assert set(runs[factor]) == {level}
 
 
-@pytest.mark.slow
 def test_a_study_writes_a_report_with_its_measure_and_figure(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -112,7 +109,6 @@ def test_a_study_writes_a_report_with_its_measure_and_figure(
     assert list(tmp_path.rglob("longest*.pdf"))
 
 
-@pytest.mark.slow
 def test_contract_tests_cover_it(tmp_path: Path, pytestconfig: pytest.Config) -> None:
     """Copy the package, add the files to its folders, and run the contract tests of the new entries."""
     copy = tmp_path / "accord"

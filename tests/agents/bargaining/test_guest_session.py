@@ -51,7 +51,6 @@ def seeded(kind: Any) -> type:
     return type(f"Seeded{kind.__name__}", (kind,), {"__call__": call})
 
 
-@pytest.mark.slow
 def test_guests_reach_their_native_deals_in_56_of_56_sessions(sao: Any) -> None:
     from negmas import MappingUtilityFunction, make_issue, make_os
 
@@ -179,7 +178,6 @@ def test_a_guest_learns_its_outside_option(sao: Any) -> None:
     assert 1 <= model.outcome()["deals"] <= 2
 
 
-@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_guests_can_have_every_conduct(sao: Any) -> None:
     settings = {

@@ -14,7 +14,6 @@ def given(*conducts: str | None) -> dict[str, Any]:
     return {"parties": table, "conduct": "attribute(name=conduct)"}
 
 
-@pytest.mark.slow
 def test_each_traitor_has_its_own_conduct_and_nobody_counts_them() -> None:
     model = Averaging(**given("stubborn(value=7)", None, "Honest", "stubborn(value=-2)"), rng=1)
     model.step()
@@ -22,7 +21,6 @@ def test_each_traitor_has_its_own_conduct_and_nobody_counts_them() -> None:
     assert (model.quotes(0), model.quotes(3)) == ({1: 7, 2: 7}, {1: -2, 2: -2})
 
 
-@pytest.mark.slow
 def test_batches_equal_single_runs() -> None:
     scenario = Averaging.Scenario(
         **given("random", "", "", "silent", "", "drift"), rule="median", max_steps=20

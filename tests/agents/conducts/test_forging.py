@@ -75,7 +75,6 @@ def test_it_parts_the_camps_below_the_bound_of_phase_king_whenever_the_last_king
     assert [disagreements(4 * f, first), disagreements(4 * f + 1, first)] == [0, 0]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("weakened", "broken"),
     [

@@ -360,7 +360,6 @@ def test_verifying_never_raises(root: Any, index: Any, size: Any, leaf: Any, pro
         assert (found and found[0][-1]) == led
 
 
-@pytest.mark.slow
 @settings(deadline=None, max_examples=200)
 @given(st.data(), st.integers(1, 41))
 def test_genuine_proofs_with_anything_else_in_one_place(data: st.DataObject, size: int) -> None:

@@ -155,7 +155,6 @@ def test_what_would_not_act_is_refused(kind, given, message):
         kind(**given)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", sorted({*models} - {"averaging", "generals"}))
 def test_no_other_model_ignores_a_class(name):
     for field, kind in {"rule": Haggler, "protocol": Voter, "conduct": Liar}.items():
@@ -163,7 +162,6 @@ def test_no_other_model_ignores_a_class(name):
             models[name](**{field: kind})
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_a_class_in_a_file_works_in_the_shell_and_in_a_reopened_folder(mine, capsys):
     rules = "rule=linear,mine.py:Haggler(speed=0.3),mine.py:Haggler + mine.py:Hard(only=[0])"
@@ -195,7 +193,6 @@ def test_a_class_in_a_file_works_in_a_study(mine):
     assert accord.read_study("a.toml").run(progress=False).runs["agreement"].tolist() == ["held"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "field", "name"), [("averaging", "rule", "Haggler"), ("generals", "protocol", "Voter")]
 )
@@ -214,7 +211,6 @@ def test_a_class_in_a_file_has_a_page_and_a_picture(mine, model, field, name):
     assert models[model](**settings).run().plot().axes
 
 
-@pytest.mark.slow
 def test_classes_of_a_notebook_run_in_two_workers_and_an_edit_is_noticed(tmp_path):
     script = f"""
 def sweep(code, **options):

@@ -6,7 +6,6 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 
-@pytest.mark.slow
 @given(st.data())
 def test_it_behaves_as_a_tuple_does(data: st.DataObject) -> None:
     logs: list[tuple[Log[int], tuple[int, ...]]] = [(Log(), ())]

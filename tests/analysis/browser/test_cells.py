@@ -53,7 +53,6 @@ def test_a_cell_has_the_mean_of_its_runs(result: Result) -> None:
     assert other.column == 1
 
 
-@pytest.mark.slow
 def test_a_latency_is_marked_if_commands_got_no_answer() -> None:
     faults = {
         "conduct": "crash(at=50)",
@@ -83,7 +82,6 @@ def same_numbers(result: Result, figure: str, measure: str, column: str) -> list
     return values
 
 
-@pytest.mark.slow
 def test_the_map_of_traitors_is_that_of_the_figure_and_the_report() -> None:
     factors = {"network": ["petersen", "ring(n=6)"], "rule": ["linear", "median"], "traitors": [0, 1, 4]}
     found = sweep("averaging", {**factors, "conduct": "stubborn(value=2)", "max_steps": 300}, replicates=3)
@@ -93,7 +91,6 @@ def test_the_map_of_traitors_is_that_of_the_figure_and_the_report() -> None:
     assert [float(each.get_text()) / 100 for each in panel.texts[: len(values)]] == values
 
 
-@pytest.mark.slow
 def test_the_map_of_concessions_is_that_of_the_figure_and_the_report() -> None:
     found = studies["concession"].at_small_size().run()
     values = same_numbers(found, "concession", "bargaining", "agreed")
@@ -102,7 +99,6 @@ def test_the_map_of_concessions_is_that_of_the_figure_and_the_report() -> None:
     assert panel.collections[0].get_array().ravel().tolist() == pytest.approx(values)
 
 
-@pytest.mark.slow
 def test_the_map_of_quotas_is_that_of_the_figure_and_the_report() -> None:
     found = studies["quota"].at_small_size().run()
     values = same_numbers(found, "proposer-share", "proposer-share", "proposer_share")
@@ -111,7 +107,6 @@ def test_the_map_of_quotas_is_that_of_the_figure_and_the_report() -> None:
     assert np.concatenate(marks).tolist() == pytest.approx(values)
 
 
-@pytest.mark.slow
 def test_a_cell_shows_the_most_harmful_settings_like_the_figure_and_the_report() -> None:
     attacks = {"placement": ["last", "first"], "conduct": ["corrupting", "silent"]}
     below = {"network.n": [3, 4], "network": "complete", "f": 1, "allow_below_bound": True}
@@ -178,7 +173,6 @@ def labels(shown: Cells) -> list[str]:
     return [each["label"]["formatter"] for each in shown.option["series"][0]["data"]]
 
 
-@pytest.mark.slow
 def test_runs_without_a_clear_result_are_marked_and_counted() -> None:
     # with 30 liars, no voter decides
     found = sweep("sampling", {"voters": 100, "traitors": [0, 30], "max_steps": 60}, replicates=2)

@@ -74,7 +74,6 @@ def test_joined_and_inner_parts_have_one_control(model: str, path: str, text: st
     assert changed(scenario, {path: control.value}) == scenario
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", models)
 def test_setting_a_control_to_its_present_value_changes_nothing(name: str) -> None:
     scenario = models[name].Scenario()

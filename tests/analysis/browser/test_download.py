@@ -25,7 +25,6 @@ def unpacked(playback: Playback) -> tuple[dict[str, pd.DataFrame], str]:
         return frames, archive.read("address.txt").decode().strip()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", models)
 def test_the_frames_are_those_of_the_run_so_far(name: str) -> None:
     playback = Playback(models[name], Address(name, seed=1, step=2))
@@ -64,7 +63,6 @@ def test_the_deals_are_in_a_table() -> None:
     assert np.isnan(frames["prices"].iloc[0, 1:].to_numpy(float)).all()  # nobody has traded yet
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "name", ["averaging", "dispatch", "exchange", "optimisation", "settlement", "vectors"]
 )

@@ -5,7 +5,6 @@ import json
 import re
 from base64 import b64decode
 
-import pytest
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.film import film
 from accord.analysis.browser.playback import Playback
@@ -33,7 +32,6 @@ def test_a_film_has_the_charts_of_all_steps() -> None:
     assert playback.step == 2  # the page itself has not moved
 
 
-@pytest.mark.slow
 def test_a_long_run_has_evenly_spaced_steps() -> None:
     address = Address("averaging", {"network": "ring(n=20)", "max_steps": "300"}, seed=1)
     frames = content(film(Playback(models["averaging"], address)))["frames"]

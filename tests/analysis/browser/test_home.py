@@ -10,7 +10,6 @@ from accord.analysis.reports.games import hindsight
 from accord.models.catalogue import models
 
 
-@pytest.mark.slow
 def test_the_first_page_shows_scenes_and_all_models(rendered: Callable[..., Any]) -> None:
     every = rendered(Home())()
     told = [each.unsafe_innerHTML for each in every if getattr(each, "tag", "") == "b"]

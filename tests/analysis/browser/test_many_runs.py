@@ -26,7 +26,6 @@ def test_suggested_levels_are_valid(name: str) -> None:
             SmallSweep(playback, {each.path: suggested(each, playback.scenario)}, 1)
 
 
-@pytest.mark.slow
 def test_a_click_computes_the_map(rendered: Callable[..., Any]) -> None:
     playback = Playback(models["averaging"], Address("averaging", {"network": "petersen", "max_steps": "5"}))
 

@@ -9,7 +9,6 @@ from mesa.visualization import draw_space
 from mesa.visualization.components import AgentPortrayalStyle
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", models)
 def test_every_model_has_steps_reporters_and_a_space(name: str) -> None:
     shown = for_solara_viz(models[name](rng=0))

@@ -16,7 +16,6 @@ def At(address: str) -> None:
     Page()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["averaging", "market"])
 def test_an_address_opens_its_model(rendered: Callable[..., Any], name: str) -> None:
     every = rendered(At(f"/?model={name}&seed=2&step=3"))()
@@ -39,7 +38,6 @@ def test_an_address_opens_a_scene_or_a_run(search: str, expected: tuple[Address,
     assert opened(search) == expected
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("query", "told"),
     [

@@ -12,7 +12,6 @@ def result() -> Result:
     return sweep("averaging", {"network": ["petersen", "ring(n=5)"]}, replicates=2)
 
 
-@pytest.mark.slow
 def test_a_figure_of_some_runs_is_an_image(result: Result) -> None:
     before = dict(mpl.rcParams)
     whole = picture(result, "disagreement")

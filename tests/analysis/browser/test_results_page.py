@@ -52,7 +52,6 @@ def filled(folder: Path) -> None:
         (folder / name).write_bytes(content)
 
 
-@pytest.mark.slow
 def test_a_sweep_has_a_map_and_the_runs_behind_a_cell(rendered: Rendered, folder: Path) -> None:
     filled(folder)
     every = rendered(ResultsPage("?results"))()
@@ -71,7 +70,6 @@ def test_the_networks_of_the_user_are_described(rendered: Rendered, folder: Path
     assert "given: 3 nodes, 2 edges, 1 parallel edge merged" in texts(rendered(ResultsPage("?results"))())
 
 
-@pytest.mark.slow
 def test_the_page_names_what_is_held_fixed_and_what_is_combined(rendered: Rendered, folder: Path) -> None:
     factors = {"network": ["petersen", "ring(n=5)"], "traitors": [0, 1], "rule": ["linear", "median"]}
     sweep("averaging", {**factors, "max_steps": 2}, out=folder)
@@ -164,7 +162,6 @@ def test_an_unreadable_folder_is_reported(
     assert "Traceback" not in message
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("model", ["no-longer-there", "gone.py:Model", "os:System"])
 def test_results_of_an_unknown_model_are_shown_without_links_to_runs(
     rendered: Rendered, folder: Path, model: str
@@ -188,7 +185,6 @@ def test_results_of_other_versions_are_shown_with_a_warning(rendered: Rendered, 
     assert [each for each in every if hasattr(each, "option")]
 
 
-@pytest.mark.slow
 def test_an_unfinished_sweep_can_be_reloaded(rendered: Rendered, folder: Path) -> None:
     filled(folder)
     kept = {shard: shard.read_bytes() for shard in folder.glob("*.parquet")}
@@ -205,7 +201,6 @@ def test_an_unfinished_sweep_can_be_reloaded(rendered: Rendered, folder: Path) -
     assert [each for each in page() if hasattr(each, "option")]
 
 
-@pytest.mark.slow
 def test_a_sweep_is_read_while_it_is_being_written(folder: Path) -> None:
     def run() -> None:
         sweep("averaging", {"network": "petersen", "traitors": [0, 1]}, replicates=40, out=folder)

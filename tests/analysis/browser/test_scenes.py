@@ -725,7 +725,6 @@ def faults(scene: Scene, run: Run, other: Run) -> list[str]:
     return unchecked + [f"not {value}" for value in quantities if not any(says(n, value) for n, _ in numbers)]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", scenes())
 def test_a_scene_shows_what_it_says(name: str) -> None:
     scene, run = named(name), ran(name)
@@ -733,7 +732,6 @@ def test_a_scene_shows_what_it_says(name: str) -> None:
     assert scene.step <= run.n
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", scenes())
 def test_one_change_turns_the_result_around(name: str) -> None:
     scene, run, other = named(name), ran(name), ran(name, changed=True)
@@ -783,7 +781,6 @@ def differs(run: Run, scenario: Scenario, seed: int) -> bool:
     )
 
 
-@pytest.mark.slow
 @pytest.mark.filterwarnings(
     "ignore::accord.agents.errors.SettingWarning", "ignore::accord.agents.errors.NoEffectWarning"
 )

@@ -21,7 +21,6 @@ def playback() -> Playback:
     return Playback(models["averaging"], Address("averaging", SETTINGS, seed=3))
 
 
-@pytest.mark.slow
 def test_the_command_has_the_same_runs(playback: Playback) -> None:
     sweep = SmallSweep(playback, {"traitors": "0..2", "rule": "linear,w-msr"}, 2)
     assert list(sweep.compute()) == list(range(1, 13))
@@ -103,7 +102,6 @@ def test_runs_without_a_clear_result_are_marked_and_counted() -> None:
     assert "2 did not test this" in sweep.endings("agreement")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", list(models))
 def test_the_map_of_each_model_starts_with_its_headlines(name: str) -> None:
     sweep = SmallSweep(Playback(models[name], Address(name)), {"max_steps": "2"}, 1)

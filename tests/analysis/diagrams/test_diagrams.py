@@ -16,7 +16,6 @@ def test_the_first_chart_tells_what_the_figure_tells(name: str) -> None:
     assert chart["title"][0]["text"] == playback.model.plot().axes[0].get_title() != ""
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "name",
     ["negotiation", "market", "matching", "legislature", "coalition", "treaty", "exchange", "dispatch"],

@@ -9,7 +9,6 @@ from accord.analysis.drawing.fitting import check_place, fit
 from accord.analysis.drawing.style import Page, style
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "ticks",
     [

@@ -85,7 +85,6 @@ def test_nodes_on_a_straight_line_keep_their_names() -> None:
     assert [text.get_visible() for text in page.axes[0].texts] == [True] * 5
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", scenes())
 def test_no_labels_overlap_in_the_main_picture_of_a_scene(name: str) -> None:
     scene = named(name)

@@ -22,7 +22,6 @@ def _stress(links: csr_array, where: NDArray[np.float64]) -> float:
     return float(np.mean((scale * near / far - 1) ** 2))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "bound"),
     [
@@ -52,7 +51,6 @@ def test_nodes_with_the_same_neighbours_do_not_hide_each_other(name: str) -> Non
     assert pdist(where).min() > 0.002 * np.ptp(where, axis=0).max()
 
 
-@pytest.mark.slow
 def test_components_lie_side_by_side() -> None:
     links = _links("erdos-renyi(n=600, p=0.002, connected='any')")
     where = stress_layout(links)

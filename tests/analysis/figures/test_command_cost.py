@@ -18,7 +18,6 @@ RUNS = pd.DataFrame(
 ).assign(model="servers")  # fmt: skip
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("cost", "counted", "formulas"),
     [

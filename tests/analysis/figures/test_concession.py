@@ -36,7 +36,6 @@ def test_maps(quantity: str | None, expected: list[list[float]]) -> None:
     assert [each.get_text() for each in ax.get_yticklabels()] == ["0.2", "2"]
 
 
-@pytest.mark.slow
 def test_runs_without_a_deadline_have_their_own_panels() -> None:
     tactics = {"tactic": "time-dependent", "rivals": "time-dependent"}
     result = sweep("negotiation", {**tactics, "deadline": [10, None], "max_steps": 20}, record=())

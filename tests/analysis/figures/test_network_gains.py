@@ -47,7 +47,6 @@ def test_several_runs_are_refused(ax: Axes) -> None:
         network_gains(parties([0, 1], [0, 1]), ax=ax, network=network("path(n=3)"))
 
 
-@pytest.mark.slow
 def test_a_page_has_a_panel_for_each_network_and_institution() -> None:
     factors = {"network": ["path(n=3)", "karate"], "matching": ["replacement(rounds=3)", "leaving"]}
     result = sweep("matching", factors, replicates=2, seed=1, record=("parties",))

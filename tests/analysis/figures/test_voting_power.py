@@ -14,7 +14,6 @@ def result() -> Result:
     return sweep("legislature", {"weights": "[50, 20, 20, 10]", "quota": "20..100"}, record=["parties"])
 
 
-@pytest.mark.slow
 def test_each_group_of_members_has_all_quotas_on_one_axis(result: Result) -> None:
     panels = voting_power.page(result).axes
     titles = ["Member 0 with 50 votes", "Member 1 and 1 more, 20 votes each", "Member 3 with 10 votes"]

@@ -61,7 +61,6 @@ def test_a_majority_of_five() -> None:
     assert availability.digest(table)["p=0.1"].item() == pytest.approx(0.99144)  # computed independently
 
 
-@pytest.mark.slow
 def test_a_ledger_is_available_while_a_majority_is_up() -> None:
     result = sweep(
         "servers",

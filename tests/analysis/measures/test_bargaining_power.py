@@ -56,7 +56,6 @@ def test_centrality_uses_the_values_of_the_links(tmp_path: Path) -> None:
     assert (row.degree, row.betweenness, row.eigenvector) == pytest.approx((1, 1, 1))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("one", "other", "parts"),
     [

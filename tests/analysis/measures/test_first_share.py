@@ -29,7 +29,6 @@ def test_share_beside_theory() -> None:
     assert digest["deadline"].tolist() == ["None", "2", "1"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "other",
     [

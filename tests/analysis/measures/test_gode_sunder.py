@@ -23,7 +23,6 @@ def result() -> Result:
     return sweep("market", factors, replicates=3, seed=1)
 
 
-@pytest.mark.slow
 def test_values_are_near_those_of_the_paper(result: Result) -> None:
     # D. K. Gode, S. Sunder, Journal of Political Economy 101 (1993) 119-137, tables 2 and 3
     table = gode_sunder(result.runs).set_index(["trader", "market"])
@@ -77,7 +76,6 @@ def test_other_markets_are_refused(result: Result) -> None:
         gode_sunder(result.runs[result.runs["valuation"] == "smith"])
 
 
-@pytest.mark.slow
 def test_other_traders_have_no_values_in_the_paper(result: Result) -> None:
     table = gode_sunder(result.runs[result.runs["trader"] == "truthful"])
     assert table["efficiency_paper"].isna().all()

@@ -23,7 +23,6 @@ def row(answer: str) -> Any:
     return language_models.of(result).squeeze()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("text", "agrees"), [("I pay 90.", 1), ("I pay 40.", 0)])
 def test_a_buyer_that_pays_too_much(text: str, agrees: int) -> None:
     found = row(json.dumps({"move": "offer", "offer": {"price": 90}, "text": text}))

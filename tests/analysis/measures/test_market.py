@@ -1,7 +1,6 @@
 """Markets compared with their equilibrium: means, the first and the last period, and theory."""
 
 import pandas as pd
-import pytest
 from accord import sweep
 from accord.analysis.measures.market import market
 
@@ -47,7 +46,6 @@ def test_the_deadweight_loss_stands_beside_the_realised_loss() -> None:
     assert "deadweight_loss" not in market.digest(market.of(result.select(tax=0.0)))
 
 
-@pytest.mark.slow
 def test_the_theoretical_revenue_stands_beside_the_revenue_of_auctions() -> None:
     settings = {"institution": "first-price", "valuation": "private-values(buyers=4)", "periods": 1}
     result = sweep("market", {**settings, "trader": ["equilibrium", "truthful"]}, replicates=20, seed=1)

@@ -71,7 +71,6 @@ def whole(measure: Measure, own: Result) -> pd.DataFrame:
     return table
 
 
-@pytest.mark.slow
 def test_returns_a_table_with_counts_and_an_answer(measure: Measure, own: Result) -> None:
     table = whole(measure, own)
     assert {"runs", "failed"} <= set(table.columns)
@@ -82,7 +81,6 @@ def test_returns_a_table_with_counts_and_an_answer(measure: Measure, own: Result
     assert len(measure.digest(table))
 
 
-@pytest.mark.slow
 def test_counts_failed_runs(measure: Measure, own: Result) -> None:
     runs = own.runs.copy()
     lost = runs.index[runs["replicate"] == 0]
@@ -94,7 +92,6 @@ def test_counts_failed_runs(measure: Measure, own: Result) -> None:
     assert measure.answer(table)
 
 
-@pytest.mark.slow
 def test_names_the_column_that_is_missing(measure: Measure, own: Result) -> None:
     for column in measure.needs:
         with pytest.raises(InputError, match=f"'{column}'"):
@@ -107,7 +104,6 @@ def test_names_the_column_that_is_missing(measure: Measure, own: Result) -> None
         measure.of(own, own.runs[:0])
 
 
-@pytest.mark.slow
 def test_measures_or_refuses_runs_of_other_models(
     measure: Measure, own: Result, sweeps: tuple[Result, ...]
 ) -> None:
@@ -117,7 +113,6 @@ def test_measures_or_refuses_runs_of_other_models(
                 measure.of(other)
 
 
-@pytest.mark.slow
 def test_settings_need_not_be_factors() -> None:
     usual = sweep("generals", {"traitors": [0, 1]}, replicates=2)
     named = sweep("generals", {"traitors": [0, 1], "protocol": "bracha"}, replicates=2)
@@ -145,7 +140,6 @@ def test_runs_without_traitors_have_a_table(result: Result) -> None:
     assert "traitors" in measures["tolerance"](result.runs[result.runs["traitors"] == 0])
 
 
-@pytest.mark.slow
 def test_listing_names_does_not_import_pandas() -> None:
     code = (
         "import sys; from accord.analysis.measures import measures; "

@@ -40,7 +40,6 @@ def test_latencies_come_with_the_share_of_unanswered_commands() -> None:
     ]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("judged", ["agreement", "linearizability", "durability", "termination"])
 def test_a_violated_guarantee_fails_the_check(judged: str) -> None:
     table = nemesis(pd.DataFrame([run(4, **{judged: "violated"}), run(4)]).assign(model="servers"))

@@ -37,7 +37,6 @@ def test_shares_bounds_and_worst_attacks() -> None:
     assert table["worst_attack"].tolist()[1:] == ["", ""]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("judged", ["agreement", "validity", "integrity", "termination"])
 def test_a_violated_guarantee_fails_the_check(judged: str) -> None:
     runs = pd.DataFrame([*BELOW, *GOOD, run(6, 7, traitors=2, **{judged: "violated"})]).assign(

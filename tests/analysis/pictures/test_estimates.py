@@ -46,7 +46,6 @@ def test_long_runs_are_thinned_out() -> None:
     assert "of 1,501 steps" in found.note
 
 
-@pytest.mark.slow
 def test_the_axis_does_not_magnify_errors_of_convergence_or_small_changes_of_a_fraction() -> None:
     grid = sweep("biased-averaging", {"bias": [0, 0.2]}, replicates=3, record=()).plot()
     assert grid.ax.get_ylim()[1] >= 1e-6
@@ -54,7 +53,6 @@ def test_the_axis_does_not_magnify_errors_of_convergence_or_small_changes_of_a_f
     assert sweep("negotiation", {"deadline": [9, 10]}, replicates=3, record=()).plot().ax.get_ylim()[0] <= 0
 
 
-@pytest.mark.slow
 def test_a_share_with_cut_runs_has_a_range_and_a_lower_bound_no_upper_end() -> None:
     factors = {**VOTERS, "network": "complete", "network.n": [10, 80], "max_steps": 30}
     result = sweep("averaging", factors, replicates=30, record=())
@@ -64,7 +62,6 @@ def test_a_share_with_cut_runs_has_a_range_and_a_lower_bound_no_upper_end() -> N
     assert bar[:, 1].max() == pytest.approx(26.93, abs=0.01)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("levels", "labels"), [(2, 2), (12, 0)])
 def test_numbers_of_runs_do_not_overlap(levels: int, labels: int) -> None:
     factors = {"network": "petersen", "max_steps": range(1, levels + 1)}

@@ -48,14 +48,12 @@ def test_a_property_is_the_share_of_runs_in_which_it_held(result: Result) -> Non
         assert bar == pytest.approx([float(each) for each in share_interval(count, 6)])
 
 
-@pytest.mark.slow
 def test_further_factors_have_colours_and_panels(result: Result) -> None:
     grid = draw(result)
     assert grid.axes.size == 2  # by network
     assert [each.get_text() for each in grid.legend.get_texts()] == ["linear", "w-msr"]
 
 
-@pytest.mark.slow
 def test_values_over_time(result: Result) -> None:
     grid = draw(result, "disagreement", x="step", by="rule")
     assert grid.axes.shape == (2, 3)
@@ -103,7 +101,6 @@ def test_the_factor_of_the_colours_is_not_the_default_axis(result: Result) -> No
     assert draw(result.select(network="petersen"), "steps", by="traitors").ax.get_xlabel() == "Rule"
 
 
-@pytest.mark.slow
 def test_equal_replicates_have_no_interval_and_a_remark(result: Result) -> None:
     factors = {"network": "ring(n=3)", "initial": "given(values=[0, 1, 2])", "max_steps": [1, 99]}
     equal = accord.sweep("averaging", factors, replicates=3, progress=False)
@@ -125,7 +122,6 @@ def test_the_default_is_the_first_headline_with_the_numbers_of_the_summary() -> 
     assert bars == table[["efficiency_low", "efficiency_high"]].to_numpy().tolist()
 
 
-@pytest.mark.slow
 def test_cut_runs_are_counted_and_marked() -> None:
     cut = accord.sweep("averaging", {"network": "petersen", "max_steps": [2, 500]}, replicates=3)
     grid = cut.plot("steps")
@@ -148,7 +144,6 @@ def test_a_missing_headline_is_named(result: Result, monkeypatch: pytest.MonkeyP
     )
 
 
-@pytest.mark.slow
 def test_without_a_factor_the_runs_stand_behind_their_mean() -> None:
     voters = accord.sweep("averaging", {"network": "complete(n=6)", "rule": "voter"}, replicates=9)
     ax = voters.plot("steps").ax
@@ -157,7 +152,6 @@ def test_without_a_factor_the_runs_stand_behind_their_mean() -> None:
     assert voters.plot().ax.get_ylabel() == "Share of runs: agreed and stayed valid"
 
 
-@pytest.mark.slow
 def test_only_samples_are_scattered() -> None:
     fixed = {"network": "petersen", "rule": "deffuant", "max_steps": 5}
     grid = accord.sweep("averaging", {**fixed, "rule.epsilon": [k / 20 for k in range(1, 14)]}, replicates=2)
@@ -181,7 +175,6 @@ def test_one_panel_is_drawn_on_given_axes(result: Result) -> None:
     assert ax.get_legend().get_window_extent().y0 > highest
 
 
-@pytest.mark.slow
 def test_four_factors_with_long_labels_fit_a_column(flaws: Callable[[Any], list[str]]) -> None:
     factors = {
         "network": ["complete(n=10)", "watts-strogatz(n=10, p=0.25)", "barabasi-albert(n=10)"],
@@ -195,7 +188,6 @@ def test_four_factors_with_long_labels_fit_a_column(flaws: Callable[[Any], list[
         assert flaws(result.plot("steps", by="network", width=3.4).figure) == []
 
 
-@pytest.mark.slow
 def test_a_list_of_results_and_their_paired_differences() -> None:
     factors = {"conduct": "breach", "traitors": [0, 2, 8], "periods": 1}
     result = accord.sweep("market", factors, replicates=3, record=())

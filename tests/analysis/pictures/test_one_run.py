@@ -8,7 +8,6 @@ from accord.models.catalogue import models
 from matplotlib.colors import to_rgba
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", models)
 def test_every_model_has_a_picture_before_and_during_its_run(name: str) -> None:
     model = models[name](rng=1)
@@ -37,7 +36,6 @@ def test_equal_opinions_have_equal_colours() -> None:
     assert nodes.get_clim() == pytest.approx((first.min(), first.max()))  # and not those of the last opinions
 
 
-@pytest.mark.slow
 def test_each_kind_of_model_has_its_own_panels() -> None:
     negotiation = Negotiation(domain="pie", rng=1, deadline=5).run()
     assert picture(negotiation).axes[0].get_ylabel() == "Share of party 0"

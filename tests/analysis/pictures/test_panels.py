@@ -15,7 +15,6 @@ def result() -> accord.Result:
     return accord.sweep("negotiation", factors, replicates=2)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("cropped", ["standard", "tight"])
 def test_the_saved_file_has_the_width(result: accord.Result, tmp_path: Path, cropped: str) -> None:
     with mpl.rc_context({"savefig.bbox": cropped}):
@@ -42,7 +41,6 @@ def test_options_and_methods_of_seaborn_arrange_the_grid(result: accord.Result) 
     assert grid.refline(y=0.5).set(ylim=(0, 2)).ax.get_ylim() == (0, 2)
 
 
-@pytest.mark.slow
 def test_levels_that_are_no_finite_numbers_are_names() -> None:
     result = accord.sweep("averaging", {"network": "petersen", "max_steps": [None, 3]})
     ax = result.plot("steps").ax

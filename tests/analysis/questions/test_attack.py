@@ -44,7 +44,6 @@ def test_the_reported_runs_have_random_numbers_that_the_search_did_not_use(found
     assert runs[0].max() == runs[0][found.run]
 
 
-@pytest.mark.slow
 def test_an_interrupted_search_continues_with_the_same_strategies(
     found: Attack, searched: Searched, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -75,7 +74,6 @@ def test_a_folder_has_one_question(found: Attack, searched: Searched) -> None:
         searched(budget=23, out=found.check.folder.parent, smallest=True)
 
 
-@pytest.mark.slow
 def test_a_search_cannot_break_what_is_proven() -> None:
     robust = {"network": "complete(n=5)", "rule": "w-msr", "traitors": 1, "max_steps": 20}
     answer = attack("averaging", robust, "validity", **FEW)
@@ -83,7 +81,6 @@ def test_a_search_cannot_break_what_is_proven() -> None:
     assert (set(answer.proven), answer.broken) == ({"validity", "agreement"}, ())
 
 
-@pytest.mark.slow
 def test_small_values_can_be_the_aim_and_violated_guarantees_are_reported(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

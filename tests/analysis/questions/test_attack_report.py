@@ -17,7 +17,6 @@ from accord.analysis.statistics.endings import Outcome
 from accord.experiments import Result
 
 
-@pytest.mark.slow
 def test_the_report_names_the_strategy_and_a_run_that_can_be_repeated(found: Attack, tmp_path: Path) -> None:
     report, run = write_attack(found, tmp_path)
     text = report.read_text()
@@ -64,7 +63,6 @@ SHORT = {"network": "path(n=5)", "traitors": 1, "conduct": "stubborn(value=0..9)
 SMALL = {"budget": 3, "replicates": 1, "checks": 2}
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_cut_runs_do_not_show_that_agreement_is_safe(tmp_path: Path) -> None:
     found = attack("averaging", SHORT, "agreement", **SMALL, out=tmp_path)
@@ -78,7 +76,6 @@ def test_cut_runs_do_not_show_that_agreement_is_safe(tmp_path: Path) -> None:
     assert "| (2 inconclusive) |" in text
 
 
-@pytest.mark.slow
 def test_a_strategy_that_stalls_runs_is_named_although_none_violates_the_property() -> None:
     point = {"network": "complete(n=4)", "traitors": 1, "conduct": ["silent", "random"], "max_steps": 60}
     with patch.object(Response, "outcome", _stalled_by_random):
@@ -96,7 +93,6 @@ def _stalled_by_random(_: Response, runs: pd.DataFrame) -> Outcome:
     return Outcome(pd.Series(0.0, index=runs.index).mask(stalled), True, {"inconclusive": stalled})
 
 
-@pytest.mark.slow
 def test_a_delay_beyond_the_limit_is_a_lower_bound() -> None:
     # a traitor that says something new in each step keeps the others moving; honest parties agree in a few steps
     point = {"network": "complete(n=4)", "traitors": 1, "conduct": ["random", "silent"], "max_steps": 60}

@@ -14,7 +14,6 @@ CALL = {**TRUTHFUL, "valuation": VALUES, "institution": "call-auction", "conduct
 BIDDERS = {**TRUTHFUL, "valuation": "private-values(buyers=3)", "placement": "first"}
 
 
-@pytest.mark.slow
 def test_a_weak_buyer_gains_most_although_the_strong_one_is_richest():
     found = accord.incentives("market", CALL, budget=10, replicates=2, checks=2)
     assert found.best["temptation"] == pytest.approx(1.9)
@@ -32,7 +31,6 @@ def test_a_weak_buyer_gains_most_although_the_strong_one_is_richest():
     assert "`accord incentives`" in " ".join(answer(richest))
 
 
-@pytest.mark.slow
 def test_a_bidder_gains_under_the_first_price_but_not_under_the_second():
     factors, sizes = {**BIDDERS, "conduct": "misreport(factor=1.5)"}, {"budget": 1, "replicates": 2}
     first = accord.incentives("market", {**factors, "institution": "first-price"}, **sizes, checks=60)
@@ -43,7 +41,6 @@ def test_a_bidder_gains_under_the_first_price_but_not_under_the_second():
     assert "equilibrium" not in str(second)
 
 
-@pytest.mark.slow
 def test_it_chooses_among_the_parameters_of_an_own_traitor():
     class Thief(accord.Traitor):
         def __init__(self, model, kind="honest"):

@@ -20,7 +20,6 @@ def damage(strategy: Strategy) -> float:
     return -abs(getattr(strategy["conduct"], "at", 1000) - 70)
 
 
-@pytest.mark.slow
 def test_proposals_improve(space: Strategies) -> None:
     optimiser, found = Optimiser(space, 1), list[Strategy]()
     for _ in range(4):

@@ -27,7 +27,6 @@ def test_the_indices_are_those_of_salib_for_the_runs(analysed: Sensitivity, cube
     assert (table["runs"] == 320).all()
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_another_response_or_more_samples_repeat_no_run(tmp_path: Path, ishigami: Any, cube: Any) -> None:
     first = sensitivity(ishigami, cube, "y", samples=4, out=tmp_path / "a")
@@ -151,7 +150,6 @@ def test_the_response_can_be_a_value_at_a_step(tmp_path: Path, monkeypatch: pyte
     assert found.result.folder.name == "averaging-morris-steps"
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_the_response_of_a_property_is_its_share_among_the_runs_that_decided_it(tmp_path: Path) -> None:
     # two parties that start with 0 or 1 have nothing to agree on in about half of the runs
@@ -163,7 +161,6 @@ def test_the_response_of_a_property_is_its_share_among_the_runs_that_decided_it(
     assert f"{untested} did not test this" in found.answer
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_cut_durations_are_lower_bounds(tmp_path: Path) -> None:
     found = sensitivity(

@@ -49,7 +49,6 @@ def test_the_first_screen_counts_the_settings_and_keeps_the_bounds(found: Thresh
     assert first_screen(replace(found, table=found.table[2:])).answer[0].startswith("No threshold is known")
 
 
-@pytest.mark.slow
 def test_the_report_has_the_table_and_the_figure(found: Threshold, tmp_path: Path) -> None:
     report = write_report(found, tmp_path).read_text()
     assert "The search needed 20 runs. The full grid has 400." in report

@@ -124,7 +124,6 @@ class Counting(mesa.Model):
         self.datacollector.collect(self)
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_a_model_can_use_the_names_of_the_counts(tmp_path: Path) -> None:
     result = accord.sweep(Counting, {"runs": [1, 2], "max_steps": 2}, replicates=3)

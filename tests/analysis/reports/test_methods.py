@@ -27,7 +27,6 @@ def test_points_can_have_different_numbers_of_replicates() -> None:
     assert number_of_replicates(result) == "2 to 4 replicates"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "options",
     [
@@ -60,7 +59,6 @@ def test_a_sample_from_a_notebook_has_a_command_that_repeats_it(tmp_path: Path) 
 FIRST, LARGER = "accord sweep averaging --out r", "accord sweep averaging --replicates 2 --out r"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("commands", "shown"),
     [

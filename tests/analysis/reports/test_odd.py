@@ -30,7 +30,6 @@ def sections(path: Path) -> dict[str, str]:
     return dict(zip(parts[1::2], parts[2::2], strict=True))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", models)
 def test_every_model_has_a_complete_description(name: str, tmp_path: Path) -> None:
     path = write_odd(models[name], tmp_path)

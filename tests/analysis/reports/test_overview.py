@@ -9,7 +9,6 @@ from accord.__main__ import main
 from mesa.examples import BoltzmannWealth
 
 
-@pytest.mark.slow
 def test_the_report_of_a_mesa_model_has_the_baseline_of_the_user(tmp_path: Path, capsys) -> None:
     factors = {"n": [10, 100], "width": [10, 11], "max_steps": 30}
     accord.sweep(BoltzmannWealth, factors, replicates=6, out=tmp_path / "wealth", progress=False)
@@ -25,7 +24,6 @@ def test_the_report_of_a_mesa_model_has_the_baseline_of_the_user(tmp_path: Path,
         assert (tmp_path / "wealth" / file).stat().st_size > 0
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_the_report_of_a_market_is_about_its_headlines(tmp_path: Path) -> None:
     result = accord.sweep("market", {"conduct": "breach", "traitors": [0, 8]}, replicates=5, record=())
@@ -37,7 +35,6 @@ def test_the_report_of_a_market_is_about_its_headlines(tmp_path: Path) -> None:
     assert "agreement_inconclusive" in (tmp_path / "tables" / "means.csv").read_text()
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_a_sample_is_shown_by_factor(tmp_path: Path) -> None:
     factors = {"width": "5..30", "n": "2..40", "max_steps": 2}

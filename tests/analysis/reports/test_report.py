@@ -30,7 +30,6 @@ def report(result: Result, tmp_path_factory: pytest.TempPathFactory) -> Path:
     )
 
 
-@pytest.mark.slow
 def test_begins_with_one_figure_and_one_table_and_ends_with_the_checks(report: Path) -> None:
     text = report.read_text(encoding="utf-8")
     title, first, *_, last = text.split("\n## ")
@@ -47,7 +46,6 @@ def test_begins_with_one_figure_and_one_table_and_ends_with_the_checks(report: P
     assert (report.parent / "citations.bib").read_text(encoding="utf-8").startswith("@misc{accord,")
 
 
-@pytest.mark.slow
 def test_the_page_contains_all_figures(report: Path) -> None:
     page = report.with_suffix(".html").read_text(encoding="utf-8")
     pictures = [b64decode(text) for text in re.findall(r'src="data:image/png;base64,(.*?)"', page)]
@@ -93,7 +91,6 @@ def test_an_answer_is_shown_only_if_it_holds(names: tuple[str, ...], tmp_path: P
         assert report.first_screen.caveats[0] == "The study's answer does not fit these runs."
 
 
-@pytest.mark.slow
 def test_writes_every_table_and_figure(report: Path) -> None:
     for name in studies["traitors"].measures:
         assert name in measures
@@ -110,7 +107,6 @@ def test_writes_every_table_and_figure(report: Path) -> None:
         )
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_is_the_same_after_a_network_file_has_changed(tmp_path: Path) -> None:
     network = tmp_path / "mine.csv"
@@ -125,7 +121,6 @@ def test_is_the_same_after_a_network_file_has_changed(tmp_path: Path) -> None:
     assert tables[1].equals(tables[0])
 
 
-@pytest.mark.slow
 def test_is_the_same_when_written_again(result: Result, tmp_path: Path) -> None:
     asked = study(measures=("tolerance", "capture", "validity"), figures=("tolerance-map",))
     for workers in (1, 2):
@@ -135,7 +130,6 @@ def test_is_the_same_when_written_again(result: Result, tmp_path: Path) -> None:
     assert all(one.read_bytes() == two.read_bytes() for one, two in zip(once, again, strict=True))
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_a_study_that_names_nothing_still_has_a_report(result: Result, tmp_path: Path) -> None:
     text = write_report(result, study(measures=()), tmp_path).read_text(encoding="utf-8")
@@ -148,7 +142,6 @@ def test_a_study_that_names_nothing_still_has_a_report(result: Result, tmp_path:
     assert "## How to reproduce" in text
 
 
-@pytest.mark.slow
 def test_the_runs_determine_which_measures_and_figures_fit(agreements: Result) -> None:
     fit = fitting(agreements)
     assert {"connectivity", "protocol-threshold", "message-cost"} <= set(fit["measure"])
@@ -173,7 +166,6 @@ def test_levels_that_are_lists_are_told(tmp_path: Path) -> None:
     assert "| domain.discount | `[0.9, 0.8]`, `[0.5, 0.5]` |" in text
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_figures_that_were_drawn_before_are_told(tmp_path: Path) -> None:
     result = sweep("averaging", {"network": "petersen", "traitors": [0, 1], "max_steps": 9})
@@ -184,7 +176,6 @@ def test_figures_that_were_drawn_before_are_told(tmp_path: Path) -> None:
     assert "earlier report" not in again.read_text(encoding="utf-8")
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_one_that_fails_does_not_cost_the_rest(
     result: Result, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
@@ -211,7 +202,6 @@ def test_frames_that_were_not_recorded_are_told(tmp_path: Path) -> None:
     assert "![Opinion network]" in text  # made again
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_failed_runs_are_told(tmp_path: Path) -> None:
     factors = {"network": "erdos-renyi(n=12, p=0.05)", "traitors": [0, 1]}
@@ -255,7 +245,6 @@ def test_the_levels_are_also_in_latex(tmp_path: Path) -> None:
     assert r"traitors & \texttt{0}, \texttt{1} \\" in lines
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_a_report_of_some_levels_says_so(result: Result, tmp_path: Path) -> None:
     asked = study(measures=("tolerance",), figures=("disagreement",))

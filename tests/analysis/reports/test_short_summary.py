@@ -16,7 +16,6 @@ def test_it_has_the_first_settings_and_marks_lower_bounds() -> None:
     assert "≥ 2.0" in result._repr_html_()
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 @pytest.mark.parametrize("replicates", [1, 2])
 def test_one_replicate_promises_no_intervals(replicates: int, tmp_path: Path) -> None:

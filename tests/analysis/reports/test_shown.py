@@ -9,7 +9,6 @@ pytestmark = pytest.mark.usefixtures("blank_figures", "no_suggestions")
 FACTORS = {"deadline": [3, 6]}
 
 
-@pytest.mark.slow
 def test_the_report_is_next_to_the_results_and_a_notebook_shows_it(tmp_path: Path) -> None:
     report = accord.sweep("negotiation", FACTORS, out=tmp_path / "<b>").report()
     assert report == tmp_path / "<b>" / "report.md"
@@ -20,7 +19,6 @@ def test_the_report_is_next_to_the_results_and_a_notebook_shows_it(tmp_path: Pat
     assert report.parent._repr_html_() is None
 
 
-@pytest.mark.slow
 def test_the_report_of_a_temporary_result_stays_and_replaces_no_other(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

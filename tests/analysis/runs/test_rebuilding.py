@@ -52,7 +52,6 @@ def test_rebuilt_generals_are_those_of_the_runs(agreements: Result) -> None:
     assert " ".join(map(str, model.traitors)) == row["traitor_nodes"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "factors"),
     [

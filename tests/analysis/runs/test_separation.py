@@ -1,6 +1,5 @@
 import numpy as np
 import pandas as pd
-import pytest
 from accord import Result, sweep
 from accord.analysis.figures import figures
 from accord.analysis.runs.separation import described_choice, unmixed
@@ -58,7 +57,6 @@ def test_a_frame_with_several_rules_is_not_mixed(result: Result) -> None:
     assert np.array_equal(ax.collections[0].get_array(), alone.collections[0].get_array())
 
 
-@pytest.mark.slow
 def test_the_page_of_selected_levels_shows_them() -> None:
     result = sweep("averaging", {"network": "petersen", "weights": ["metropolis", "uniform"]})
     assert (

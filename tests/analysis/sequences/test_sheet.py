@@ -31,7 +31,6 @@ LAST = Line(2.0, "decision", (12,), "decides 1")
 CROWD = SequenceChart((LONG, BOTH, LOST, BOTH, LAST), tuple(range(13)), (1,))
 
 
-@pytest.mark.slow
 def test_texts_of_a_figure_stay_on_it_and_hide_no_mark_and_no_text(split: Any) -> None:
     for told in (SequenceChart.of(split), CROWD):
         figure = told.figure()
@@ -59,7 +58,6 @@ def test_texts_of_a_figure_stay_on_it_and_hide_no_mark_and_no_text(split: Any) -
             assert not any(box.overlaps(other) for other in (*marks, *boxes[at + 1 :])), ax.texts[at]
 
 
-@pytest.mark.slow
 def test_parties_have_the_names_of_the_browser() -> None:
     model = Servers(network="complete(n=3)", clients=2, commands=1, traced=True, rng=1)
     model.run()
@@ -75,7 +73,6 @@ def test_parties_have_the_names_of_the_browser() -> None:
     assert [each["value"].replace("\n", " ") for each in heading][-2:] == [labels[3], labels[4]]
 
 
-@pytest.mark.slow
 def test_files_are_cut_only_where_they_are_very_long(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sequence_chart, "MOST_IN_FILE", 20)
     lines = [Line(float(time), "message", (1,), f"note({time})", 0) for time in range(22)]
@@ -86,7 +83,6 @@ def test_files_are_cut_only_where_they_are_very_long(tmp_path: Path, monkeypatch
     assert "3 lines left out" in long
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("suffix", [".svg", ".pdf", ".png"])
 def test_equal_charts_make_equal_files(split: Any, tmp_path: Path, suffix: str) -> None:
     told = SequenceChart.of(split)

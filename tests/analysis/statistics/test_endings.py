@@ -98,7 +98,6 @@ def test_a_run_that_ended_keeps_its_value_and_a_cut_run_has_none() -> None:
     assert np.array_equal(table[7], np.where(cut, np.nan, 0), equal_nan=True)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("model", "column"), [(BoltzmannWealth, "Gini"), ("locks", "turns")])
 def test_a_model_that_runs_to_its_limit_has_no_later_values(model: Any, column: str) -> None:
     result = accord.sweep(model, {"max_steps": 200})

@@ -15,7 +15,6 @@ from accord.analysis.subjects.guarantees import (
 from accord.models import Averaging, Generals
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "factors", "names"),
     [

@@ -53,7 +53,6 @@ def test_equal_values_are_exact_but_one_value_is_not():
     assert np.isnan(estimate(game([2]))["temptation_low"])
 
 
-@pytest.mark.slow
 def test_intervals_cover_the_share_of_bluffers_on_a_ring():
     rng, covered = np.random.default_rng(1), 0
     for _ in range(20):

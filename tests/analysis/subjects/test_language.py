@@ -9,7 +9,6 @@ from accord.agents.language.scripted import scripted_server
 from accord.analysis.subjects.language import agrees, spoken
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("discounting", ["all", "deals"])
 def test_the_gain_is_that_of_the_model_s_party(discounting: str) -> None:
     factors = {

@@ -86,7 +86,6 @@ def test_examples_differ_only_in_their_tactics() -> None:
     ]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("count", [2, 6])
 def test_examples_without_their_like(count: int) -> None:
     betas = [f"time-dependent(beta={beta})" for beta in range(1, count + 1)]

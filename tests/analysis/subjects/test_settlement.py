@@ -16,7 +16,6 @@ FACTORS = {
 }
 
 
-@pytest.mark.slow
 def test_the_bound_is_that_of_the_runs_and_it_holds() -> None:
     runs = sweep("settlement", FACTORS, replicates=3, seed=1, record=()).runs
     bounds = imbalance_bound.of(runs).astype(float)

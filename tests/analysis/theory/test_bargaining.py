@@ -41,14 +41,12 @@ def test_stahl(rounds: int, share: float) -> None:
     assert stahl(rounds, 0.9, 0.9) == pytest.approx(share, abs=5e-7)  # Stahl 1972
 
 
-@pytest.mark.slow
 @given(st.integers(1, 60), st.floats(0.01, 1), st.floats(0.01, 1))
 @settings(deadline=None, max_examples=200)
 def test_stahl_is_backward_induction(rounds: int, own: float, other: float) -> None:
     assert stahl(rounds, own, other) == pytest.approx(backwards(rounds, own, other), abs=1e-12)
 
 
-@pytest.mark.slow
 @given(discounts, discounts)
 @settings(deadline=None, max_examples=100)
 def test_long_games_come_near_the_endless_one_from_both_sides(own: float, other: float) -> None:

@@ -64,7 +64,6 @@ def test_a_command_takes_as_many_and_as_long(protocol: str, n: int) -> None:
             assert one["latency"] == delays(protocol, n, f)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("protocol", sorted(set(MESSAGES) & set(protocols) - LEDGERS))
 def test_runs_send_as_many_and_take_as_long(protocol: str) -> None:
     for f in (0, 1, 2):

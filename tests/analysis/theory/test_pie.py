@@ -55,7 +55,6 @@ def test_linear_utilities() -> None:
     assert surplus_split(30, (20, 10)) == (20, 10)
 
 
-@pytest.mark.slow
 @given(powers, powers)
 @settings(deadline=None, max_examples=40)
 def test_solutions_are_what_a_search_finds(a: float, b: float) -> None:
@@ -70,7 +69,6 @@ def test_solutions_are_what_a_search_finds(a: float, b: float) -> None:
         assert share == pytest.approx(SHARES[np.argmax(aim)], abs=2e-5)
 
 
-@pytest.mark.slow
 @given(st.floats(0.1, 1), st.floats(0.1, 0.95), st.floats(0.1, 10))
 @settings(deadline=None, max_examples=60)
 def test_utilitarian_is_what_a_search_finds(a: float, b: float, scale: float) -> None:

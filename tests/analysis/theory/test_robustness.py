@@ -68,7 +68,6 @@ def test_known_r(name):
     assert r_robustness(build(name)) == R[name]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", R)
 @pytest.mark.usefixtures("by_programs")
 def test_known_r_by_programs(name):
@@ -182,7 +181,6 @@ def test_the_answer_falls_back_on_r_at_the_time_limit(monkeypatch):
 # directed networks: for each pair of sets, by definition
 
 
-@pytest.mark.slow
 @settings(deadline=None, max_examples=15)
 @given(st.integers(0, 10_000), st.booleans())
 def test_directed_robustness_by_definition(seed: int, program: bool) -> None:

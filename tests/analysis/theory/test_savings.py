@@ -48,7 +48,6 @@ def test_runs_have_the_exact_variance(n: int, s: float, tax: float) -> None:
     assert stats.ttest_1samp(means, savings_variance(n, s, tax)).pvalue > 1e-3
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("s", [0, 0.5, 0.8])
 def test_wealth_is_close_to_the_gamma_distribution(s: float) -> None:
     # Patriarca, Chakraborti and Kaski (2004). A sample of this size has a distance above 0.015 with probability 2e-4.

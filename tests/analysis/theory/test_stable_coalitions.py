@@ -8,7 +8,6 @@ from accord.analysis.theory.stable_coalitions import gap_closed, stable_coalitio
 from accord.models.treaties.abatement import Abatement, Indifferent
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("n", "indifferent", "minimum", "size"),
     [(10, "stay", 2, 3), (10, "leave", 2, 2), (2, "stay", 2, 2), (6, "leave", 3, 3), (6, "stay", 5, 5)],

@@ -11,7 +11,6 @@ from accord.experiments.designs.planning import planned
 DENSE = "erdos-renyi(n=5, p=0.8)"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "factors", "reason"),
     [

@@ -229,7 +229,6 @@ def test_only_brief_runs_have_large_blocks() -> None:
     assert sizes == [256, 64, 64, 64, 64]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("factors", "point"),
     [

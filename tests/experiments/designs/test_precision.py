@@ -29,7 +29,6 @@ def test_intervals_are_those_of_scipy() -> None:
         assert (low[1], high[1]) == (0, 1)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["normal", "rare"])
 def test_the_interval_contains_the_mean_when_the_replicates_end(kind: str) -> None:
     # with the usual 95 % interval in each round, 5.7 % of the normal points would miss their mean
@@ -69,7 +68,6 @@ FACTORS = {"drift": [0, 1], "length": [2, 30]}
 HOW = {"replicates": 8, "until": {"end": 5.0}, "most": 64}
 
 
-@pytest.mark.slow
 def test_a_sweep_adds_replicates_only_where_they_are_needed(walk: Any, tmp_path: Path) -> None:
     result = sweep(walk, FACTORS, **HOW, out=tmp_path)
     found = estimates(result)
@@ -82,7 +80,6 @@ def test_a_sweep_adds_replicates_only_where_they_are_needed(walk: Any, tmp_path:
     assert first["end"].tolist() == fixed["end"].tolist()
 
 
-@pytest.mark.slow
 def test_interruptions_do_not_change_the_number_of_replicates(walk: Any, tmp_path: Path) -> None:
     whole = sweep(walk, FACTORS, **HOW, out=tmp_path)
     ends = whole.runs["end"].tolist()

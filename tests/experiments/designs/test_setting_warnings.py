@@ -40,7 +40,6 @@ def test_sentences_that_differ_only_in_numbers_are_issued_once() -> None:
     assert [each.partition(" ")[0] for each in said] == ["conduct=misreport(factor=2.0)", "conduct=ring"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "factors", "sentences"),
     [
@@ -88,7 +87,6 @@ def test_a_model_warns_once_at_the_line_of_its_user() -> None:
         Negotiation(Negotiation.Scenario(traitors=1), rng=1)
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_such_a_folder_resumes_and_replays_and_its_report_has_the_warning(tmp_path: Path) -> None:
     [sentence] = warned("negotiation", LIAR, out=tmp_path)

@@ -103,7 +103,6 @@ def same(one: Result, other: Result) -> bool:
     return runs[0].equals(runs[1]) and one.steps.equals(other.steps)
 
 
-@pytest.mark.slow
 def test_a_sweep_survives_a_worker_and_continues_after_the_scheduler(
     machines: Machines, walks: Any, tmp_path: Path
 ) -> None:
@@ -146,7 +145,6 @@ def test_a_time_limit_affects_one_run(machines: Machines, walks: Any) -> None:
     with_enough_time(check)
 
 
-@pytest.mark.slow
 def test_a_stopped_sweep_leaves_no_process(
     walks: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -221,7 +219,6 @@ main(sys.argv[1:])
 """
 
 
-@pytest.mark.slow
 def test_a_scheduler_without_accord_is_reported(walks: Any, tmp_path: Path) -> None:
     local = "--host 127.0.0.1 --port 0 --dashboard-address 127.0.0.1:0 --no-dashboard --scheduler-file"
     file = tmp_path / "scheduler.json"

@@ -19,7 +19,6 @@ from accord.models.catalogue import models
 from ...waiting import PATIENCE, with_enough_time
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 def test_a_failing_run_does_not_affect_others(walks: Any) -> None:
     # a failing run first stops its whole block; the repetition with single runs then isolates it
@@ -48,7 +47,6 @@ def test_a_failing_run_does_not_affect_others(walks: Any) -> None:
     with_enough_time(check)
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 def test_a_run_whose_worker_is_killed_is_repeated_once(walk: Any, tmp_path: Path) -> None:
     killed = sweep(walk, {"trouble": "killed"}, replicates=2, time_limit=PATIENCE, record=())
@@ -103,7 +101,6 @@ def test_a_model_that_cannot_be_sent_is_reported(walk: Any) -> None:
         sweep(Unsendable, {}, replicates=2, workers=2)
 
 
-@pytest.mark.slow
 def test_a_model_that_a_worker_cannot_load_is_reported(
     tmp_path: Path, walks_file: Path, monkeypatch: Any
 ) -> None:

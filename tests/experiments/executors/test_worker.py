@@ -8,7 +8,6 @@ from pathlib import Path
 from typing import Any
 
 import cloudpickle
-import pytest
 from accord.experiments.executors.block import Job
 from accord.experiments.executors.parcel import Parcel
 from accord.experiments.user_code.loading import load_model
@@ -34,7 +33,6 @@ class Loud(AgreementModel):
 """
 
 
-@pytest.mark.slow
 def test_a_worker_serves_one_block_and_ends_with_its_parent(tmp_path: Path) -> None:
     (tmp_path / "loud.py").write_text(LOUD)
     model: Any = load_model(f"{tmp_path}/loud.py:Loud")

@@ -37,7 +37,6 @@ def test_a_tail_cut_at_any_byte_costs_only_its_own_entry(tmp_path: Path) -> None
         assert list(read_journal(path)) == ENTRIES[: sum(end <= cut for end in ends)]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("number", range(3))
 def test_one_flipped_bit_costs_only_its_own_entry(tmp_path: Path, number: int) -> None:
     path = tmp_path / "j"

@@ -22,7 +22,6 @@ def contents(folder: Path) -> dict[Path, bytes]:
     return {path: path.read_bytes() for path in folder.rglob("*") if path.is_file()}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("change", "complaint"),
     [
@@ -76,7 +75,6 @@ def test_runs_of_another_model_are_refused(
     assert "\n" not in str(caught.value)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["mine.py", "helper_of_mine.py"])
 def test_a_changed_file_of_the_user_is_named(walks_file: Path, tmp_path: Path, name: str) -> None:
     files = {"mine.py": f"import helper_of_mine\n{walks_file.read_text()}", "helper_of_mine.py": "X = 1\n"}
@@ -228,7 +226,6 @@ def test_it_describes_the_sweep(walk: Any, folder: Path, walks_file: Path) -> No
     assert layout.columns["runs"]["turns"].dtype == "Int64"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "change",
     [
@@ -251,7 +248,6 @@ def test_a_manifest_changed_by_hand_is_reported(folder: Path, change: dict[str, 
         read_manifest(folder)
 
 
-@pytest.mark.slow
 def test_a_lost_or_damaged_manifest_is_restored_from_its_copy(
     walk: Any, folder: Path, caplog: pytest.LogCaptureFixture
 ) -> None:

@@ -62,7 +62,6 @@ def versions(folder: Path) -> list[str]:
     return [result.computed_by(run)["versions"]["accord"] for run in result.runs["run"]]  # type: ignore[index]
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 def test_each_run_names_its_version_after_kills_and_interruptions(
     walk: Any, tmp_path: Path, other_version: Any, monkeypatch: pytest.MonkeyPatch
@@ -100,7 +99,6 @@ def test_each_run_names_its_version_after_kills_and_interruptions(
     assert [each["code"]["accord"] for each in told] == ["111", "222", "333", "444", "555"]
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 def test_runs_that_were_killed_at_the_time_limit_have_a_version_too(walk: Any, tmp_path: Path) -> None:
     def check(seconds: float) -> None:

@@ -18,7 +18,6 @@ def test_the_pages_are_up_to_date() -> None:
     assert written == pages(), "run python -m accord.experiments.frames.column_page docs"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", models)
 def test_every_column_is_on_a_page_with_its_unit(name: str) -> None:
     text = pages()["columns.md"] + pages()[f"columns/{name}.md"]

@@ -67,14 +67,12 @@ def test_only_runs_with_speakers_have_counts(first: Result) -> None:
     assert not {"requests", "results_folder"} & {*sweep("negotiation", {"deadline": 3}).runs}
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 @pytest.mark.parametrize("workers", [1, 2])
 def test_all_runs_repeat_without_a_server(first: Result, copy: Path, workers: int) -> None:
     assert_same(first, sweep("negotiation", FACTORS, out=without_runs(copy), workers=workers, **HOW))
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 def test_workers_record_the_answers_that_they_use(tmp_path: Path) -> None:
     with scripted_server(fickle):
@@ -83,7 +81,6 @@ def test_workers_record_the_answers_that_they_use(tmp_path: Path) -> None:
     assert_same(shared, resume(without_runs(shutil.copytree(shared.folder, tmp_path / "b"))))
 
 
-@pytest.mark.slow
 def test_a_bundle_announces_its_prompts_and_repeats_elsewhere(
     first: Result, tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
@@ -107,7 +104,6 @@ def test_a_sweep_grows_with_its_answers(first: Result, copy: Path) -> None:
     assert larger.replay(6).recorded_answers == first.replay(0).recorded_answers != {}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("problem", ["damaged", "missing"])
 def test_lost_answers_are_named_and_asked_again(copy: Path, problem: str) -> None:
     file = copy / "answers" / "packed.txt"
@@ -128,7 +124,6 @@ def test_lost_answers_are_named_and_asked_again(copy: Path, problem: str) -> Non
     ].tolist()
 
 
-@pytest.mark.slow
 def test_parts_share_their_answers_and_others_are_refused(tmp_path: Path) -> None:
     with scripted_server(fickle):
         for folder, part in (("a", "1/2"), ("a", "2/2"), ("b", "2/2")):

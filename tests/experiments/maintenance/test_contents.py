@@ -13,7 +13,6 @@ from accord.experiments.maintenance.contents import besides_results
 from accord.models import Generals
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_accord_knows_all_files_that_it_writes(tmp_path: Path) -> None:
     study = Study(

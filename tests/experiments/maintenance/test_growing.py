@@ -24,7 +24,6 @@ def assert_equal(one: Result, two: Result) -> None:
 SMALL = {"drift": [0, 1], "length": [2, 3]}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("first", "then"),
     [
@@ -88,7 +87,6 @@ def test_the_runs_keep_the_defaults_of_the_first_session(
     assert grown.runs["steps"].iloc[1] == 4
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("harm", ["missing", "flipped bit"])
 def test_damaged_runs_are_repeated(
     walk: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture, harm: str

@@ -21,7 +21,6 @@ SWEEPS = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", SWEEPS)
 def test_a_folder_gets_new_runs_only_if_its_table_was_read_correctly(name, tmp_path, monkeypatch):
     with tarfile.open(Path(__file__).with_name("released_714d4108.tar.xz")) as archive:

@@ -31,7 +31,6 @@ def aged(folder: Path) -> None:
     (folder / "manifest.json").write_text(json.dumps(manifest))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "factors", "told"),
     [

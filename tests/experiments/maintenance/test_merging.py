@@ -61,7 +61,6 @@ def test_parts_of_different_sweeps_are_refused(walk: Any, tmp_path: Path) -> Non
         sweep(walk, FACTORS, part="1/2")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("harm", ["missing", "flipped bit", "journal"])
 def test_a_damaged_part_is_refused_before_anything_changes(
     walk: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, harm: str

@@ -234,7 +234,6 @@ def versions_of(result: Result) -> list[str]:
     return [result.computed_by(run)["versions"]["accord"] for run in result.runs["run"]]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("commit", COMMITS)
 def test_a_folder_of_each_commit_works_and_keeps_its_version(
     tmp_path: Path, commit: str, caplog: pytest.LogCaptureFixture
@@ -259,7 +258,6 @@ def test_a_folder_of_each_commit_works_and_keeps_its_version(
     assert not verify(folder)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("commit", COMMITS[1:])
 def test_an_old_part_merges_with_a_new_one(tmp_path: Path, commit: str) -> None:
     folder = released(commit, tmp_path) / "parts"
@@ -343,7 +341,6 @@ def test_runs_of_c6e0ccd0_with_own_code_grow_unless_their_results_have_changed(
         assert len(own_sweep(name, 3, folder).runs) == 3
 
 
-@pytest.mark.slow
 def test_correct_runs_of_c6e0ccd0_grow_and_lack_only_the_new_columns(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     deals = later_sweep("one-liar", 4, released("one-liar", tmp_path)).deals
@@ -359,7 +356,6 @@ def test_correct_runs_of_c6e0ccd0_grow_and_lack_only_the_new_columns(tmp_path, m
         later_sweep("pairs", 5, folder, institution="call-auction(price_rule=competitive)")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("ends", ["low=0", "low=0, high=100"])
 def test_old_runs_grow_if_the_script_gives_the_former_default_range(tmp_path, monkeypatch, ends):
     monkeypatch.chdir(tmp_path)
@@ -367,7 +363,6 @@ def test_old_runs_grow_if_the_script_gives_the_former_default_range(tmp_path, mo
     assert len(later_sweep("one-liar", 4, folder, domain=f"trade(value=80, cost=20, {ends})").runs) == 4
 
 
-@pytest.mark.slow
 def test_old_runs_with_a_capacity_name_the_rival_that_played(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     folder = released("played-rivals", tmp_path)
@@ -388,7 +383,6 @@ def test_runs_from_before_a_correction_open_but_get_no_new_ones(tmp_path: Path, 
     assert CORRECTIONS[name].meaning in str(caught.value)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["idle-shouts", "idle-inputs"])
 def test_runs_with_an_idle_setting_replay_resume_and_grow(tmp_path: Path, name: str) -> None:
     folder, (model, factors) = released(name, tmp_path), SWEEPS[name]
@@ -400,7 +394,6 @@ def test_runs_with_an_idle_setting_replay_resume_and_grow(tmp_path: Path, name: 
         assert len(sweep(model, factors, replicates=4, out=folder, record=()).runs) == 4
 
 
-@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_a_level_without_a_later_parameter_equals_only_its_default(tmp_path: Path) -> None:
     folder, (model, factors) = released("idle-shouts", tmp_path), SWEEPS["idle-shouts"]

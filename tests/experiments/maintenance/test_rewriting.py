@@ -36,7 +36,6 @@ def test_many_small_shards_are_combined(folder: Path, monkeypatch: pytest.Monkey
     assert verify(folder) == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("moved", range(3))
 def test_the_next_session_completes_a_replacement(
     folder: Path, monkeypatch: pytest.MonkeyPatch, moved: int
@@ -120,7 +119,6 @@ def interrupted(folder: Path, patch: pytest.MonkeyPatch, moved: int) -> None:
     patch.undo()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("moved", "name", "kept"),
     [

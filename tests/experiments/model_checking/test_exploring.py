@@ -49,7 +49,6 @@ def test_a_fixed_coin_never_ends() -> None:
     assert model.outcome()["decided"] == 0
 
 
-@pytest.mark.slow
 def test_inputs_that_make_a_protocol_fail_are_found() -> None:
     one = explore("ben-or(coin=zero)", inputs=[0, 0, 1, 1], crashes=1)
     assert one.is_totally_correct  # n - f = 3 messages cannot show a majority for 1, so all decide 0

@@ -28,7 +28,6 @@ def result(tmp_path: Path) -> Result:
     return sweep("averaging", factors, **given, out=tmp_path / "out")
 
 
-@pytest.mark.slow
 def test_the_study_repeats_the_sweep(result: Result, tmp_path: Path) -> None:
     (tmp_path / "study.toml").write_text(study(result.manifest))
     assert compare(result, read_study(tmp_path / "study.toml").run()).empty
@@ -39,7 +38,6 @@ def test_some_sweeps_are_no_study(tmp_path: Path) -> None:
     assert study(sweep("averaging", paired({"max_steps": [1, 2], "traitors": [0, 1]})).manifest) == ""
 
 
-@pytest.mark.slow
 def test_the_versions_are_those_of_the_runs(result: Result) -> None:
     here = constraints(result, ["hypothesis"]).splitlines()
     assert {f"numpy=={version('numpy')}", f"hypothesis=={version('hypothesis')}"} <= {*here}

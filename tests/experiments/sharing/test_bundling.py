@@ -51,7 +51,6 @@ def texts(folder: Path) -> str:
     )
 
 
-@pytest.mark.slow
 def test_another_user_can_continue_without_the_files_of_the_author(
     home: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -93,7 +92,6 @@ def test_another_user_can_continue_without_the_files_of_the_author(
     assert resume(folder).runs["value"].equals(frame["value"])
 
 
-@pytest.mark.slow
 def test_the_archive_has_the_model_and_no_paths_in_tracebacks(
     walks_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -113,7 +111,6 @@ def test_the_archive_has_the_model_and_no_paths_in_tracebacks(
     assert result.replay(0, result.model).clock == 3
 
 
-@pytest.mark.slow
 def test_nothing_is_written_if_something_is_wrong(home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def stopped(*_: object) -> str:
         raise KeyboardInterrupt
@@ -158,7 +155,6 @@ def test_a_folder_of_unknown_origin_cannot_add_other_files(walks_file: Path, tmp
         bundle(out)
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_the_report_of_a_smaller_sweep_gets_a_warning(
     tmp_path: Path, caplog: pytest.LogCaptureFixture

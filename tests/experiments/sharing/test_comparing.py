@@ -61,7 +61,6 @@ def test_only_means_are_compared_if_seeds_differ(walk: Any, walked: Result) -> N
     assert [row["low"], row["high"]] == pytest.approx([*welch])
 
 
-@pytest.mark.slow
 def test_failures_are_shares(walk: Any) -> None:
     fine, failed = (sweep(walk, {"trouble": each}, replicates=4) for each in ("none", "raise"))
     table = compare(fine, failed).set_index("column")
@@ -77,7 +76,6 @@ def test_failures_are_shares(walk: Any) -> None:
     assert pd.isna(table.loc["end", "b"])
 
 
-@pytest.mark.slow
 def test_files_match_by_content_and_parts_by_meaning(tmp_path: Path) -> None:
     for name in "ab":
         (tmp_path / f"{name}.csv").write_text("1,2\n2,3\n3,1\n")
@@ -136,7 +134,6 @@ def test_levels_are_not_compared_in_pairs(monkeypatch: pytest.MonkeyPatch) -> No
     assert len(calls) == 200
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", [0, 1])
 def test_inconclusive_runs_are_counted_and_are_no_failures(seed: int) -> None:
     long = sweep("averaging", {"network": "path(n=4)", "max_steps": 500}, replicates=3, seed=0)

@@ -42,7 +42,6 @@ def test_all_changes_and_the_outcome_are_reported_in_one_line(model: Any) -> Non
     assert told(lambda: model, OLD, NEW, row) == [f"{MADE}these columns differ: arrival, end, turns"]
 
 
-@pytest.mark.slow
 def test_parties_may_be_recorded_by_their_node_ids() -> None:
     model = Averaging(network="florentine-families", traitors=2, rng=1).run()
     row = model.recorded().run

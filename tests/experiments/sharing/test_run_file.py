@@ -79,7 +79,6 @@ def test_runs_with_clients_are_read_again(model: Any, tmp_path: Path) -> None:
     assert tuple(again.simulation.trace) == Schedule.of(run).choices
 
 
-@pytest.mark.slow
 def test_a_shrunk_run_with_clients_is_read_again(tmp_path: Path) -> None:
     settings = {"network": "complete(n=3)", "protocol": "abd(quorum=1)", "commands": 4}
     runs = (Registers(**settings, channel="exponential", rng=1, replicate=each).run() for each in range(20))

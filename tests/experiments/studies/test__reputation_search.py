@@ -1,6 +1,5 @@
 """The search for attacks on reputation: a known share of gains, and a known attack."""
 
-import pytest
 from accord.experiments.studies._reputation_search import attacks, kept, search
 
 
@@ -8,7 +7,6 @@ def test_the_search_measures_no_loss_without_traitors() -> None:
     assert kept("usual", "none", 0, ("breach", "last"), 1) == 1
 
 
-@pytest.mark.slow
 def test_the_search_finds_that_slanderers_ban_the_only_seller() -> None:
     found = search("one seller", "three", 3, rounds=[(1, 1)])
     assert found in attacks("one seller", "three", 3)

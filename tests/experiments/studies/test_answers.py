@@ -66,7 +66,6 @@ def test_a_pooled_mean_is_noticed() -> None:
     assert _strangers("from 0.33 to 100 %, and 0.665 on average", np.array([0.3301, 1])) == ["0.665"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", studies)
 def test_the_answer_of_a_study_holds_and_has_only_cells(name: str, small) -> None:
     study, answer = studies[name], studies[name].answer
@@ -93,7 +92,6 @@ def test_the_answer_of_a_study_holds_and_has_only_cells(name: str, small) -> Non
         assert measures[measure].answer(table).startswith(f"{measures[measure].title}\n")
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 @pytest.mark.parametrize("case", _SWEEPS)
 def test_the_answer_of_a_sweep_has_only_cells(case: str, tmp_path) -> None:

@@ -1,10 +1,8 @@
 """The study of collusion: learning bidders pay less in a first-price auction."""
 
-import pytest
 from accord.analysis.measures.collusion import collusion
 
 
-@pytest.mark.slow
 def test_bidders_settle_below_the_price_of_the_second_price_auction(small) -> None:
     result = small("collusion")
     first, second = collusion.of(result).to_dict("records")

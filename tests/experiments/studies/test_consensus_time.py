@@ -1,10 +1,8 @@
 """The study of consensus times: the spectral bound holds, and the fastest weights need the fewest steps."""
 
-import pytest
 from accord.analysis.measures.agreement_time import agreement_time
 
 
-@pytest.mark.slow
 def test_its_small_size_confirms_the_bounds(small) -> None:
     table = agreement_time.of(small("consensus-time"))
     assert (table["agreed"] == 1).all()

@@ -1,6 +1,5 @@
 """The study of message costs: the counted messages equal the formulas."""
 
-import pytest
 from accord.agents.messages.protocols import protocols
 from accord.analysis.measures.message_cost import message_cost
 from accord.experiments.designs.design import grid
@@ -24,7 +23,6 @@ def test_its_design_is_complete() -> None:
     assert len(points) == 12 * len(STUDY.factors["network.n"]) + 8 + 4
 
 
-@pytest.mark.slow
 def test_its_small_size_matches_the_formulas(small) -> None:
     table = message_cost(small("cost").runs)
     assert (table["exact"] == 1).all()

@@ -1,10 +1,8 @@
 """The study of deadlocks: only some recoveries end them."""
 
-import pytest
 from accord.analysis.measures.recovery import recovery
 
 
-@pytest.mark.slow
 def test_its_small_size_matches_theory(small) -> None:
     result = small("deadlock")
     assert set(result.runs["status"]) == {"ok"}

@@ -6,7 +6,6 @@ from accord.experiments.studies import studies
 from accord.experiments.studies._deterrence_search import worst
 
 
-@pytest.mark.slow
 def test_a_deposit_takes_the_gain_of_three_late_thefts() -> None:
     study = studies["deterrence"].at_small_size()
     table = deterrence.of(study.but(where="traitors == 1").run()).set_index("rule")
@@ -18,7 +17,6 @@ def test_a_deposit_takes_the_gain_of_three_late_thefts() -> None:
     assert 0.9 < table.loc[ban, "peace"] < 1.05
 
 
-@pytest.mark.slow
 def test_the_search_finds_the_published_lie() -> None:
     assert (
         worst("own", False, "call-auction(price_rule=pairs)", "first", 1)[1] == "breach(start=21, lure=true)"

@@ -1,10 +1,8 @@
 """The study of flocks: noise destroys the common direction."""
 
-import pytest
 from accord.analysis.measures.flock_order import flock_order
 
 
-@pytest.mark.slow
 def test_its_small_size_shows_the_answer(small) -> None:
     result = small("flocks")
     assert set(result.runs["status"]) == {"ok"}

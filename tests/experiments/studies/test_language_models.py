@@ -8,7 +8,6 @@ from accord.experiments.studies import studies
 STUDY = studies["language-models"]
 
 
-@pytest.mark.slow
 def test_its_small_size_has_all_games_and_says_that_a_script_answered(small) -> None:
     result = small("language-models")
     assert set(result.runs["status"]) == {"ok"}

@@ -1,6 +1,5 @@
 """The study of liars in markets: honest traders lose from broken deals, and the traitors that break them are caught."""
 
-import pytest
 from accord.analysis.measures.liars import liars
 from accord.experiments.studies import studies
 
@@ -12,7 +11,6 @@ def test_its_design_is_complete() -> None:
     assert (min(STUDY.factors["traitors"]), max(STUDY.factors["traitors"])) == (1, 6)  # of twelve traders
 
 
-@pytest.mark.slow
 def test_its_small_size_shows_the_effect_of_each_lie(small) -> None:
     result = small("market-liars")
     assert set(result.runs["status"]) == {"ok"}

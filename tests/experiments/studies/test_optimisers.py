@@ -1,10 +1,8 @@
 """The study of optimisers: only trimming keeps the result valid if one party lies."""
 
-import pytest
 from accord.analysis.measures.optimisers import optimisers
 
 
-@pytest.mark.slow
 def test_its_small_size_shows_the_answer(small) -> None:
     result = small("optimisers")
     assert set(result.runs["status"]) == {"ok"}

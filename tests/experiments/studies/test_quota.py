@@ -1,6 +1,5 @@
 """The study of quotas: the proposer's share equals the theoretical value."""
 
-import pytest
 from accord.analysis.measures.proposer_share import proposer_share
 from accord.experiments.studies import studies
 
@@ -13,7 +12,6 @@ def test_its_design_is_complete() -> None:
     assert max(STUDY.factors["network.n"]) == 101
 
 
-@pytest.mark.slow
 def test_its_small_size_matches_theory(small) -> None:
     result = small("quota")
     assert set(result.runs["status"]) == {"ok"}

@@ -9,7 +9,6 @@ from accord.experiments.studies import studies
 STUDY = studies["settlement"]
 
 
-@pytest.mark.slow
 def test_every_found_conduct_runs_at_every_place() -> None:
     design = planned(STUDY.model, STUDY.factors, 1, 1, (), where=STUDY.where, control=STUDY.control).design
     places = design.places(np.arange(len(design)))
@@ -17,7 +16,6 @@ def test_every_found_conduct_runs_at_every_place() -> None:
     assert pairs >= {(conduct, placement) for conduct in range(3) for placement in range(4)}
 
 
-@pytest.mark.slow
 def test_its_small_size_shows_what_each_defence_prevents() -> None:
     result = STUDY.at_small_size().but(factors={"traitors": [0, 4, 8]}, replicates=2).run()
     assert set(result.runs["status"]) == {"ok"}

@@ -4,7 +4,6 @@ import pytest
 from accord.analysis.measures.defences import defences
 
 
-@pytest.mark.slow
 def test_its_small_size_shows_when_averaging_helps_and_when_it_harms(small) -> None:
     result = small("settlement-networks")
     assert set(result.runs["status"]) == {"ok"}

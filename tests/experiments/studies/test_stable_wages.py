@@ -4,7 +4,6 @@ import pytest
 from accord.analysis.measures.stable_prices import stable_prices
 
 
-@pytest.mark.slow
 def test_its_small_size_shows_the_expected_wages(small) -> None:
     table = stable_prices.of(small("stable-wages")).query("conduct == 'honest'")
     wages = table.groupby(["procedure", "sellers"])["price"].min()

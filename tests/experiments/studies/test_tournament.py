@@ -6,7 +6,6 @@ from accord.analysis.measures.tournament import tournament
 from accord.experiments.studies import studies
 
 
-@pytest.mark.slow
 def test_its_small_size_ranks(small) -> None:
     study = studies["tournament"]
     assert study.factors["tactic"] == study.factors["rivals"]

@@ -1,6 +1,5 @@
 """The study of treaties: no conflicts if any two quorums share an honest party, and the theoretical shares of deals."""
 
-import pytest
 from accord.analysis.measures.ratification import ratification
 from accord.experiments.studies import studies
 
@@ -13,7 +12,6 @@ def test_its_design_is_complete() -> None:
     assert max(STUDY.factors["network.n"]) == 16
 
 
-@pytest.mark.slow
 def test_its_small_size_matches_theory(small) -> None:
     result = small("treaty")
     assert set(result.runs["status"]) == {"ok"}

@@ -86,7 +86,6 @@ def load(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Callable[.
         sys.modules.pop(module.__name__, None)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("form", FORMS)
 def test_a_sweep_continues_only_with_the_same_code_of_its_levels(
     load: Any, tmp_path: Path, form: str
@@ -115,7 +114,6 @@ def test_a_sweep_can_get_more_levels_with_code(load: Any, tmp_path: Path) -> Non
         sweep(Town, {"income": [savers.Saver, load(name="others").Saver]}, out=out)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("form", ["class", "function", "partial"])
 def test_folders_of_earlier_versions_continue_with_a_message(
     load: Any, tmp_path: Path, caplog: pytest.LogCaptureFixture, form: str
@@ -171,7 +169,6 @@ def paying(amount: int) -> type:
     return Employer
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("design", ["grid", "paired"])
 @pytest.mark.parametrize("level", [Wage, paying, lambda k: lambda: k, lambda k: [Wage(k)]])
 def test_levels_that_print_alike_get_two_labels(level: Any, design: str) -> None:

@@ -84,7 +84,6 @@ def test_a_rule_has_one_name_in_the_shell_in_results_and_in_replays(
     assert "agreement" in run(capsys, "replay", "averaging", "rule=mine.py:Midrange", "max_steps=3")
 
 
-@pytest.mark.slow
 def test_a_moved_folder_has_the_code_of_its_rules(
     place: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -192,7 +191,6 @@ def test_two_files_of_one_name_are_not_mixed_up(place: Path) -> None:
     assert rules.choose("mine.py:Midrange").step == 0.25
 
 
-@pytest.mark.slow
 def test_a_rule_of_reputation_works_in_workers_and_in_a_replay(place: Path) -> None:
     recipe = Path(__file__).parents[2] / "recipes/agents/reputation/rules/strikes.py"
     (place / "rules.py").write_text(recipe.read_text())

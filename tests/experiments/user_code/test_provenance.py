@@ -55,7 +55,6 @@ def printed(sources: list[str], tmp_path: Path, *, typed: bool) -> list[str]:
     return done.stdout.split()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("typed", [False, True], ids=["script", "prompt"])
 def test_the_fingerprint_of_a_script_includes_the_code_that_its_model_uses(
     tmp_path: Path, typed: bool
@@ -91,7 +90,6 @@ print(provenance.user_code([Mine]), provenance.user_code([Mine], portable=True))
 """
 
 
-@pytest.mark.slow
 def test_a_portable_fingerprint_is_the_same_under_another_python(tmp_path: Path) -> None:
     here, portable, there, portable_there, _, other, *_ = printed(
         [DATACLASS, DATACLASS.replace("value: int", "worth: int")], tmp_path, typed=False

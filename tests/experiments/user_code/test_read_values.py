@@ -128,9 +128,7 @@ def test_a_value_without_a_checksum_warns_whenever_the_folder_continues(script: 
     [
         ("Mover.seen", ("", "self.opinion = len(self.seen); self.seen.add(self.opinion)", "seen = set()"), 1),
         ("rng", ("rng = np.random.default_rng(1)", "self.opinion = rng.random()"), 1),
-        pytest.param(
-            "Mover.seen", ("", "self.seen[len(self.seen)] = 1", "seen = {}"), 2, marks=pytest.mark.slow
-        ),
+        ("Mover.seen", ("", "self.seen[len(self.seen)] = 1", "seen = {}"), 2),
     ],
 )
 def test_a_state_that_carries_over_warns(script: Script, name: str, cells: Any, workers: int) -> None:

@@ -34,7 +34,6 @@ def changed(path: Path) -> None:
     path.write_text(RING + CHORDS)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("change", [changed, Path.unlink])
 @pytest.mark.parametrize("refined", [False, True])
 def test_runs_are_rebuilt_with_the_content_of_the_sweep(
@@ -65,7 +64,6 @@ values.rent = [0, 1]
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "factor", "name", "content"),
     [
@@ -169,7 +167,6 @@ def test_copies_replace_files_in_settings_of_any_form(tmp_path: Path) -> None:
     assert files.original_text(f"file(path={copy!r})") == "file(path=a.csv)"
 
 
-@pytest.mark.slow
 def test_folders_and_run_files_contain_no_absolute_paths(tmp_path: Path) -> None:
     project = tmp_path / "old"
     project.mkdir()

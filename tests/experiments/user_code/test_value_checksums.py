@@ -90,7 +90,6 @@ def test_the_rest_of_an_object_with_a_lock_counts() -> None:
     assert first.endswith(INCOMPLETE)
 
 
-@pytest.mark.slow
 def test_the_order_of_sets_does_not_count() -> None:
     code = (
         "from accord.experiments.user_code.value_checksums import value_checksum\n"

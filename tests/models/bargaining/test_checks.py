@@ -5,9 +5,7 @@ from accord import sweep
 from accord.agents.errors import InputError
 
 
-@pytest.mark.parametrize(
-    "network", ["ring(n=5)", pytest.param("erdos-renyi(n=5, p=0.9)", marks=pytest.mark.slow)]
-)
+@pytest.mark.parametrize("network", ["ring(n=5)", "erdos-renyi(n=5, p=0.9)"])
 @pytest.mark.parametrize(
     ("settings", "fault"),
     [

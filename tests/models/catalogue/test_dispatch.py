@@ -318,7 +318,6 @@ def test_the_size_of_a_random_network_is_checked_when_it_is_drawn() -> None:
         case30(network="erdos-renyi(n=9, p=0.9)")
 
 
-@pytest.mark.slow
 def test_a_large_case_with_a_given_feedback_needs_no_dense_matrix() -> None:
     n = 2000
     case = {"name": "given", "units": [[0.01, 2, 0, 0, 90]] * n, "demand": 40 * n}

@@ -44,7 +44,6 @@ def test_with_one_exponent_rates_come_to_that_of_the_contract_curve(a: float) ->
     assert model.verdict.agreement == model.verdict.termination == "held"
 
 
-@pytest.mark.slow
 def test_with_several_exponents_rates_come_together_elsewhere_than_at_the_price_of_walras() -> None:
     off = []
     for seed in range(5):
@@ -82,7 +81,6 @@ def islands(count: int, links: list[tuple[int, int]]) -> dict[str, Any]:
     return {"name": "given", "network": every, "connected": "any"}
 
 
-@pytest.mark.slow
 def test_few_with_few_coins_have_them_in_all_ways_alike() -> None:
     # 3 parties on a path, 4 coins, 15 ways; the chi-square of 14 degrees of freedom is beyond 42 in 1 of 10,000 seeds
     model = run(
@@ -324,7 +322,6 @@ def test_of_money_there_is_nothing_to_claim_and_no_price_to_quote(
     assert (lied.units != truth_about_money.units).any() == matters
 
 
-@pytest.mark.slow
 def test_a_silent_party_keeps_its_goods_and_is_caught() -> None:
     for rule in exchanges:
         model = run(exchange=rule, traitors=5, conduct="silent", max_steps=50)

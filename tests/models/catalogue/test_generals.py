@@ -170,7 +170,6 @@ def test_the_worst_placement_is_kept() -> None:
     assert violated("worst(draws=8)") > violated("random")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("scheduler", ["earliest", "random"])
 @pytest.mark.parametrize(
     ("channel", "pace"), [("constant(delay=0.7)", 0.7), ("constant(delay=1.1) + constant(delay=2.2)", 3.3)]

@@ -122,7 +122,6 @@ def test_the_first_proposal_passes_as_theory_says(
     assert model.passed.votes[model.passed.partners].all()
 
 
-@pytest.mark.slow
 @given(
     size=sizes,
     discount=st.floats(0.01, 1),
@@ -161,7 +160,6 @@ def test_whatever_members_do_what_passes_is_valid(
     )
 
 
-@pytest.mark.slow
 @given(
     st.sampled_from(
         ["path(n=6)", "star(n=7)", "ring(n=8)", "karate", "erdos-renyi(n=9, p=0.4)", "barbell(m1=4)"]

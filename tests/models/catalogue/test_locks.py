@@ -10,7 +10,6 @@ def test_fair_locks_have_constant_waiting_times(lock: str) -> None:
     assert (row["mean_wait"], row["variance_wait"], row["longest_wait"]) == (4, 0, 4)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("lock", ["test-and-set", "test-and-test-and-set"])
 def test_other_locks_have_geometric_waiting_times(lock: str) -> None:
     row = Locks(lock=lock, threads=4, rng=1, max_steps=6000).run().outcome()

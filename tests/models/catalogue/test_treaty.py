@@ -218,7 +218,6 @@ def test_a_party_that_votes_against_its_interest_is_seen(monkeypatch: pytest.Mon
     assert model.verdict["rationality"].witnesses == (2,)
 
 
-@pytest.mark.slow
 @settings(deadline=None, max_examples=40)
 @given(data=st.data())
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")

@@ -27,7 +27,6 @@ def together_and_alone(
     return together, [Exchange(scenario, rng=seed, record=record).run().recorded() for seed in SEEDS]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("rule", ["coin", "split"])
 @pytest.mark.parametrize(
     ("graph", "traitors"),
@@ -75,7 +74,6 @@ def test_the_pairs_of_several_steps_are_those_of_single_steps(name: str) -> None
     assert second.tolist() == [each[1][0].tolist() for each in single]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "settings",
     [

@@ -72,7 +72,6 @@ def test_a_thread_can_wait_forever_for_an_unfair_lock(name: str) -> None:
     assert 0 < len({each[:8] for each in fairness.repeated if each.endswith("and enters")}) < 3
 
 
-@pytest.mark.slow
 def test_numbers_that_grow_do_not_prevent_a_proof() -> None:
     # with one thread: it has no ticket, has the called one, is inside, or leaves; at first, no word is used
     assert accord.explore("ticket", n=1).states == 6

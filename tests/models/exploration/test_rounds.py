@@ -34,7 +34,6 @@ def test_the_scheduler_keeps_a_bivalent_state_forever() -> None:
     assert len(path) == 3  # one round has two phases
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("n", "f", "rounds"), [(3, 1, 5), (4, 1, 9), (5, 2, 17)])
 def test_expected_rounds_of_ben_or_under_the_worst_scheduler(n: int, f: int, rounds: float) -> None:
     # 2^(n-1) + 1 for n <= 2f + 2; one round for equal inputs

@@ -68,7 +68,6 @@ def test_a_file_that_is_not_toml(tmp_path: Path, text: str, told: str) -> None:
 REFUSED = "this server reads only files that were named on its command line"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "path",
     [

@@ -80,7 +80,6 @@ def test_it_is_stable_and_balanced_or_there_is_an_odd_cycle(seed: int, edges: in
     assert gains[partners < 0] == pytest.approx(0, abs=1e-5)
 
 
-@pytest.mark.slow
 @given(st.integers(0, 2**32 - 1))
 @settings(deadline=None, max_examples=20)
 def test_between_buyers_and_sellers_some_outcome_is_always_stable(seed: int) -> None:

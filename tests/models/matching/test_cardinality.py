@@ -14,7 +14,6 @@ def pairs(graph: "nx.Graph[int]") -> set[frozenset[int]]:
 
 
 # links for each node: trees, cycles, and nested blossoms
-@pytest.mark.slow
 @pytest.mark.parametrize("density", [1.0, 1.3, 3.0])
 def test_ties_are_broken_as_in_networkx(monkeypatch: pytest.MonkeyPatch, density: float) -> None:
     monkeypatch.setattr(balanced, "is_worthwhile", lambda _: True)

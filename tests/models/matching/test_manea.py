@@ -78,7 +78,6 @@ def test_the_shares_of_patient_parties(choice: object, shares: str) -> None:
     assert " ".join(map(str, limit_shares(Links.of(network(choice))))) == shares
 
 
-@pytest.mark.slow
 def test_many_nodes_need_no_large_capacities() -> None:
     # the product of nodes and partners, 70,001 x 35,000, exceeds the 32 bits of a capacity
     shares = limit_shares(Links.of(network("path(n=70001)")))
@@ -112,7 +111,6 @@ def test_the_equilibrium_solves_its_equation(seed: int, discount: float) -> None
     assert hoped == pytest.approx(iterated(links, discount, 2500), abs=1e-9)
 
 
-@pytest.mark.slow
 @given(st.integers(0, 2**32 - 1))
 @settings(deadline=None, max_examples=30)
 def test_patience_leads_to_the_shortest_vector_that_no_link_blocks(seed: int) -> None:

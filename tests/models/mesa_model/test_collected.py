@@ -115,7 +115,6 @@ class NotAtTheStart(Climb):
         self.notes = self.collector()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "heights"),
     [

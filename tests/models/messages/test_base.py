@@ -107,7 +107,6 @@ def test_the_worst_placement_is_looked_for(make: Any) -> None:
     assert isinstance(model.harm(), tuple)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "settings"),
     [

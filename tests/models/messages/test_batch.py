@@ -66,7 +66,6 @@ def test_inputs_may_be_any_numbers(protocol: str, conduct: str) -> None:
     assert Generals.run_many(given, SEEDS) == [Generals(given, rng=seed).run().recorded() for seed in SEEDS]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "settings",
     [

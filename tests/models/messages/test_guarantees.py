@@ -167,7 +167,6 @@ def test_how_many_are_reckoned_with(protocol: str, conduct: str, faulty: int, bo
     assert are_bound(scenario) is bound
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "n", "loses"),
     [("raft", 3, "memory"), ("raft", 5, "memory"), ("hotstuff", 4, "memory"), ("pbft", 4, "nothing")],
@@ -187,7 +186,6 @@ def test_all_servers_may_restart_in_turn(protocol: str, n: int, loses: str) -> N
         assert [model.simulation.states[node].memory.number for node in range(n)] == [loses == "memory"] * n
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "n"), [("abd", 3), ("abd(repair=false)", 5), ("dissemination", 4), ("masking", 5)]
 )

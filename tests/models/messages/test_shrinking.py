@@ -219,7 +219,6 @@ def test_a_search_can_be_stopped() -> None:
         shrink(violating(**WEAK), watch=stop)
 
 
-@pytest.mark.slow
 def test_dependent_choices_are_removed_together() -> None:
     # phase-king below its bound: what traitors hear matters to nobody, and is a third of all messages
     model = violating(

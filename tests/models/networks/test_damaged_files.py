@@ -45,7 +45,6 @@ def damaged(text: str, draw: random.Random) -> str:
     return text
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("suffix", SAMPLES)
 def test_damaged_files(tmp_path: Path, suffix: str) -> None:
     draw = random.Random(suffix)  # noqa: S311
@@ -61,7 +60,6 @@ def test_damaged_files(tmp_path: Path, suffix: str) -> None:
     assert all(message.isprintable() and len(message) < 400 for message in messages)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("suffix", "text"),
     [

@@ -358,7 +358,6 @@ def zipped(content: bytes) -> bytes:
     return stream.getvalue()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("pack", [bytes, gzip.compress, bz2.compress, lzma.compress, zipped])
 @pytest.mark.parametrize(
     "content",

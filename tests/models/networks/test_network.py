@@ -30,7 +30,6 @@ def test_self_loops_and_parallel_edges_are_repaired_and_told() -> None:
     assert weighted.adjacency.toarray().tolist() == [[0, 7, 0], [7, 0, 0.5], [0, 0.5, 0]]
 
 
-@pytest.mark.slow
 @settings(deadline=None, max_examples=60)
 @given(
     st.integers(1, 9).flatmap(

@@ -69,7 +69,6 @@ def test_reference_networks(name):
     assert matrix(network, everything).min() >= -1e-15
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", CLOSED_FORMS)
 def test_closed_forms(name):
     assert design(build(name)).rate == pytest.approx(CLOSED_FORMS[name], abs=1e-7)
@@ -98,7 +97,6 @@ def test_karate_needs_a_negative_weight():
     assert design(build("karate")).neighbour_weights.min() == pytest.approx(-0.313, abs=1e-3)
 
 
-@pytest.mark.slow
 def test_a_few_hundred_edges_are_proven_optimal():
     network = build("watts-strogatz(n=100, k=6, p=0.2)")
     for kind in (None, "edges", "all"):

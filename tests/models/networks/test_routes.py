@@ -75,7 +75,6 @@ def test_routes_of_the_petersen_graph_are_as_short_as_can_be() -> None:
     assert {tuple(len(route) - 1 for route in each) for each in routes.between.values()} == {(2, 3, 3)}
 
 
-@pytest.mark.slow
 @settings(deadline=None, max_examples=40)
 @given(n=st.integers(3, 9), p=st.floats(0.2, 0.9), seed=st.integers(0, 2**20), most=st.integers(1, 6))
 def test_routes_are_simple_disjoint_and_as_many_as_there_are(n: int, p: float, seed: int, most: int) -> None:

@@ -105,7 +105,6 @@ def test_one_node_has_no_lambda_2():
         spectrum(Network.from_edges(1, [], []))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "lambda_2", "lambda_n"),
     [

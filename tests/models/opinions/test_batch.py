@@ -49,7 +49,6 @@ def test_by_default_a_run_continues_if_theory_expects_agreement() -> None:
     assert model.clock == pytest.approx(path_steps(20, short), abs=2)
 
 
-@pytest.mark.slow
 def test_an_unfinished_run_names_the_expected_number_of_steps() -> None:
     model = Averaging(network="path(n=300)", rng=1).run()
     assert model.clock == 1000  # theory expects more than 50,000 steps
@@ -242,7 +241,6 @@ def test_a_mean_that_slips_by_a_millionth_is_not_conserved() -> None:
     assert slipping.verdict.average == VIOLATED
 
 
-@pytest.mark.slow
 def test_a_great_lie_is_no_divergence() -> None:
     model = Averaging(
         network="petersen",

@@ -61,7 +61,6 @@ def test_a_step_is_a_loop_over_its_meetings(rule: Rule, traitors: int) -> None:
         assert np.array_equal(engine.now[:, 0], x)
 
 
-@pytest.mark.slow
 @settings(deadline=None, max_examples=200)
 @given(st.data())
 def test_groups_respect_the_order_of_meetings(data: st.DataObject) -> None:

@@ -43,7 +43,6 @@ def workbook(file: Path, table: pd.DataFrame) -> str:
     return str(file)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("form", ["frame", "workbook", "gz"])
 @pytest.mark.parametrize("part", KINDS)
 def test_a_folder_needs_only_its_copies(
@@ -69,7 +68,6 @@ def test_a_folder_needs_only_its_copies(
     assert accord.Result.open(out).replay(1).outcome()[column] == pytest.approx(expected)
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 def test_two_workers_get_nested_data_frames(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     factors = {"valuation": [MARKET, [MARKET, MARKET.assign(value=[8, 4])]], "institution": "call-auction"}

@@ -66,7 +66,6 @@ def test_same_order(
     assert (found.status, found.witnesses, found.vacuous) == (status, witnesses, vacuous)
 
 
-@pytest.mark.slow
 @given(st.dictionaries(st.integers(0, 9), st.text("ab", max_size=4), max_size=4))
 @settings(deadline=None, max_examples=300)
 def test_same_order_is_that_of_any_two_one_begins_with_the_other(ledgers: dict[int, str]) -> None:

@@ -188,7 +188,6 @@ def test_a_value_that_comes_but_once_is_not_left_too_soon() -> None:
     assert linearizable([*pending, *reads, read(20, 0, 30, 31)], budget=100).status is VIOLATED
 
 
-@pytest.mark.slow
 def test_long_histories_need_no_deep_recursion() -> None:
     assert linearizable(sequence(20_000, keys=1)).status is HELD
 
@@ -287,7 +286,6 @@ def test_is_what_the_definition_says(history: list[Operation]) -> None:
     assert found.status is not INCONCLUSIVE
 
 
-@pytest.mark.slow
 @given(st.lists(operations(keys="xy"), max_size=5))
 @settings(deadline=None, max_examples=100)
 def test_is_local(history: list[Operation]) -> None:  # Herlihy and Wing, theorem 1
@@ -318,7 +316,6 @@ def test_a_window_cannot_be_explained_and_nothing_of_it_can_be_left_out(history:
         assert has_order(rest), each
 
 
-@pytest.mark.slow
 @given(st.lists(operations(), min_size=1, max_size=6))
 @settings(deadline=None, max_examples=100)
 def test_a_violation_is_told_as_of_the_first_return_that_shows_it(history: list[Operation]) -> None:
@@ -336,7 +333,6 @@ def test_a_violation_is_told_as_of_the_first_return_that_shows_it(history: list[
     assert found.status is HELD
 
 
-@pytest.mark.slow
 @given(histories, st.randoms(use_true_random=False))
 @settings(deadline=None, max_examples=100)
 def test_does_not_depend_on_the_order_in_which_operations_are_told(

@@ -51,7 +51,6 @@ def mark(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
 NAMES = pytest.mark.parametrize("name", ["marking:Guest", "marking.py:Guest"])
 
 
-@pytest.mark.slow
 @NAMES
 def test_a_received_folder_imports_nothing_until_the_user_allows_it(
     name: str, mark: Path, monkeypatch: pytest.MonkeyPatch

@@ -1,7 +1,6 @@
 """Yard-sale exchange (Chakraborti 2002)."""
 
 import numpy as np
-import pytest
 from accord.agents.exchange.exchanges import TradingPairs
 from accord.agents.exchange.exchanges.yard_sale import YardSale
 from accord.models import Exchange
@@ -14,7 +13,6 @@ def test_a_fair_coin_moves_a_share_of_the_smaller_holding() -> None:
     assert YardSale(0.25).transfer(pairs).tolist() == [[2, 2, -2, 0]]
 
 
-@pytest.mark.slow
 def test_the_chance_to_win_everything_is_the_initial_share() -> None:
     # Wealth is a martingale. The bound is 4 standard errors, so correct code fails with probability 1e-4.
     scenario = Exchange.Scenario(

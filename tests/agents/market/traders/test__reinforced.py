@@ -46,7 +46,6 @@ def test_works_in_a_mix_on_a_network_with_theft_and_a_tax(name: str) -> None:
     assert set(mind.scores) <= {node for node, kind in enumerate(market.types) if kind == name} != set()
 
 
-@pytest.mark.slow
 def test_runs_of_a_sweep_learn_like_single_runs(name: str) -> None:
     result = sweep("market", {"trader": name, "periods": 4, "shouts": 40}, replicates=30, seed=1)
     assert result.runs["surplus"].iloc[29] == result.replay(29).run().outcome()["surplus"]

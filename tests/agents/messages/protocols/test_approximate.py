@@ -122,7 +122,6 @@ def test_cost(n: int, f: int, channel: str) -> None:
     assert outcome["messages"] == rounds * n * (n - 1)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("conduct", ["silent", "equivocating", None])
 @pytest.mark.parametrize(("n", "f"), [(4, 1), (7, 2), (11, 2)])
 def test_traitors_break_nothing_at_the_bound(n: int, f: int, conduct: str | None, two_faced: Conduct) -> None:

@@ -195,7 +195,6 @@ def test_rounds_under_random_schedules(
     assert best_rounds(n).min() <= np.mean(rounds) <= worst_rounds(n, f).max()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("conduct", ["silent", "equivocating"])
 @pytest.mark.parametrize("channel", ["constant", "uniform(high=9)"])
 def test_f_silent_parties_hold_nobody_up_and_liars_are_not_covered(conduct: str, channel: str) -> None:
@@ -248,7 +247,6 @@ def test_thresholds_that_two_of_three_cannot_reach_never_end(mutant: str) -> Non
     assert model.outcome()["ended"] in ("event-limit", "step-limit")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("mutant", ["propose=2", "adopt=2"])
 def test_monitors_catch_mutants(mutant: str) -> None:
     assert any(

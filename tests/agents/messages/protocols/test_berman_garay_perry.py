@@ -54,7 +54,6 @@ def test_the_second_and_the_third(proposals: list[int], king: object, value: int
 # Known answers: 3t + 3 rounds (the paper's abstract); two exchanges and the king's word in each of f + 1 phases
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("n", "f", "messages"), [(2, 0, 5), (4, 1, 54), (7, 2, 270), (10, 3, 756), (31, 10, 20790)]
 )
@@ -127,7 +126,6 @@ def test_mutants_are_broken(name: str, value: int, in_rounds: Callable) -> None:
     assert found(in_rounds, 4, 0 if name == "phases" else 1, 1000, **{name: value})
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("mutant", "traitor"), [("support=4", 1), ("adopt=1", 0), ("keep=4", 1), ("phases=1", 0)]
 )

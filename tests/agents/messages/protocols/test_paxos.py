@@ -145,7 +145,6 @@ _ODD = st.one_of(
 )
 
 
-@pytest.mark.slow
 @given(
     st.lists(
         st.tuples(
@@ -211,7 +210,6 @@ def test_the_bound_of_crashes_is_borne(f: int, conduct: str, channel: str) -> No
         assert model.verdict.termination == "held"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(10))
 @pytest.mark.parametrize("scheduler", ["earliest", "random", "omniscient", "blind(victims=[0, 2])"])
 def test_crashes_with_amnesia(seed: int, scheduler: str) -> None:
@@ -260,7 +258,6 @@ def test_without_a_bound_it_is_safe_and_owes_nothing() -> None:
 # Flexible quorums: mutants are caught exactly where quorums of the two phases may miss each other
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("n", [3, 4, 5, 6])
 def test_agreement_breaks_iff_quorums_may_miss_each_other(n: int) -> None:
     for phase1, phase2 in product(range(1, n + 1), range(1, n)):

@@ -71,7 +71,6 @@ def test_votes_are_more_than_half_and_f() -> None:
 # Known answers
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("n", "f", "messages"), [(2, 0, 3), (5, 1, 48), (9, 2, 240), (13, 3, 672), (41, 10, 18480)]
 )
@@ -123,7 +122,6 @@ def test_at_4f_one_value_of_all_honest_is_lost_too(two_faced: Conduct) -> None:
     assert {"agreement", "validity"} <= set(model.verdict.violated)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("traitor", [0, 1, 4])
 def test_random_lies_break_nothing_at_the_bound(traitor: int, in_rounds: Callable) -> None:  # type: ignore[type-arg]
     for seed in range(200):
@@ -134,7 +132,6 @@ def test_random_lies_break_nothing_at_the_bound(traitor: int, in_rounds: Callabl
         assert not play.is_broken
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("mutant", "traitor"), [("keep=3", 0), ("keep=3", 1), ("keep=5", 1), ("phases=1", 0)]
 )

@@ -179,7 +179,6 @@ def test_a_participants_crash_blocks_unless_the_coordinator_loses_patience(condu
     assert impatient.verdict.termination == "held"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(25))
 @pytest.mark.parametrize("protocol", ["two-phase-commit", "two-phase-commit(timeout=2)"])
 @pytest.mark.parametrize(

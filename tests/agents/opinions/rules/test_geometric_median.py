@@ -73,7 +73,6 @@ def test_no_place_is_better_whatever_coincides(points: np.ndarray, scale: float)
     assert unheld(points, points[near][0] if near.any() else found) < 1e-9
 
 
-@pytest.mark.slow
 @settings(deadline=None, max_examples=100)
 @given(lattice(1))
 def test_with_one_coordinate_it_is_the_median(points: np.ndarray) -> None:
@@ -106,7 +105,6 @@ def test_weights_do_not_count() -> None:
     assert np.array_equal(GeometricMedian()(own, heard, [0, 0]), GeometricMedian()(own, heard, [0.3, 0.6]))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("f", [1, 2, 3])
 def test_liars_cannot_move_it_beyond_the_proven_distance(f: int) -> None:
     rng, n = np.random.default_rng(f), 9

@@ -39,7 +39,6 @@ def test_the_slowest_mode_of_the_karate_club_decays_at_the_known_rate() -> None:
         assert model.disagreement == pytest.approx((1 + (1 - rate) * step) * rate**step, rel=1e-4)
 
 
-@pytest.mark.slow
 def test_it_is_faster_than_averaging_on_a_long_path() -> None:
     settings = {"network": "path(n=20)", "tolerance": 1e-3, "rng": 1}
     fast = Averaging(rule="momentum(omega=1.75)", **settings).run()

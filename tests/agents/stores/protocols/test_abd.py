@@ -186,7 +186,6 @@ def test_a_quorum_too_small_reads_what_is_stale() -> None:
     assert "consistency" in caught(10, protocol="abd(quorum=1)", channel="uniform(low=0, high=5)")
 
 
-@pytest.mark.slow
 def test_an_inversion_is_caught_where_an_atomic_register_is_promised() -> None:
     class Hasty(ABD):
         """Promises what it does only with repair."""

@@ -654,7 +654,6 @@ def violated(seeds: int, **given: Any) -> set[str]:
     }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("n", [3, 4, 5])
 def test_a_quorum_one_smaller_than_a_majority_splits(n: int) -> None:
     halves = [[*range(n // 2), n], [*range(n // 2, 2 * (n // 2)), n + 1]]  # each with a client
@@ -853,7 +852,6 @@ def test_nobody_agrees_to_an_election_while_it_hears_from_a_leader() -> None:
     assert spoken(machine.receive(state, 1, _RequestPreVote(1, 1, 1))[1]) == [((1,), _PreVote(1, False))]
 
 
-@pytest.mark.slow
 def test_a_server_after_a_partition_does_not_depose_the_leader() -> None:
     def terms(protocol: str) -> list[int]:
         cut = "partition(groups=[[4]], at=30, until=150)"

@@ -143,7 +143,6 @@ def test_is_what_the_definition_says(sets: list[frozenset[int]], f: int, purpose
         assert quorums.transversal(len(faulty) - 1) is None  # no fewer would do
 
 
-@pytest.mark.slow
 @given(systems, st.integers(0, 63))
 @settings(deadline=None, max_examples=200)
 def test_within(sets: list[frozenset[int]], heard: int) -> None:

@@ -38,7 +38,6 @@ def _told(chart: Any, label: str) -> dict[str, Any]:
     raise AssertionError(label)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", sorted(name for name, kind in models.items() if "network" in kind.has))
 def test_every_model_with_a_network_has_a_reproducible_drawing(name: str) -> None:
     for step in (0, 3):

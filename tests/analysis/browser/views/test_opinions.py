@@ -85,7 +85,6 @@ def test_many_parties_are_counted_by_opinion() -> None:
     assert chart["visualMap"]["max"] == round(np.log10(300), 2)
 
 
-@pytest.mark.slow
 def test_long_runs_have_a_limited_number_of_columns() -> None:
     playback = _playback("averaging", 700, network="ring(n=200)")
     chart: Any = opinions(playback)

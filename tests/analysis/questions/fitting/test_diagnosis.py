@@ -17,7 +17,6 @@ def test_the_table_has_the_values_of_the_ranges(line: Any) -> None:
     assert second == pytest.approx([2, 2, 2, 0.75])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("parameters", "observed", "expected"),
     [

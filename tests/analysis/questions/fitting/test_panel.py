@@ -38,7 +38,6 @@ def simulated(text: str, parameters: dict[str, Any]) -> dict[Any, float]:
     return panel_values(result, found.panel).iloc[1].to_dict()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("more", [{}, {"parties": "people.csv"}, {"max_steps": 9}])
 def test_the_first_wave_starts_the_run_and_names_find_their_nodes(more: dict[str, Any]) -> None:
     expected = {"opinion[a]@1": 1, "opinion[c]@1": 5, "opinion[a]@3": 3 - 3 * (2 / 3) ** 3}
@@ -56,7 +55,6 @@ def test_a_run_that_ended_keeps_its_opinions() -> None:
     assert simulated("party,step,opinion\na,2000,1\nb,2000,5\na,2020,2\n", {}) == {"opinion[a]@20": 3}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("missing", "expected"), [("drop", 1.5), ("mean", 1), (9, 1)])
 def test_a_node_without_answers_is_a_gap_in_the_first_wave(missing: Any, expected: float) -> None:
     text = "party,step,opinion\na,0,0\nb,0,3\na,1,1\n"
@@ -105,7 +103,6 @@ def test_other_tables_and_models() -> None:
         read_panel(pd.DataFrame({"party": ["a"], "step": [1], "opinion": [1]}), Vectors, {})
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_groups_have_their_own_predictions_and_the_answer_names_the_rival() -> None:
     rows = [("A", "a", 0), ("A", "b", 4), ("B", "a", 2), ("B", "b", 8), ("B", "c", 5)]
@@ -121,7 +118,6 @@ def test_groups_have_their_own_predictions_and_the_answer_names_the_rival() -> N
     assert len(pd.read_csv("out/tables/check.csv")) == 5
 
 
-@pytest.mark.slow
 def test_a_fit_can_drop_persons_without_a_first_answer() -> None:
     Path("panel.csv").write_text("party,step,opinion\na,0,0\nb,0,4\na,1,1\nb,1,3\nc,1,7\n")
     rule = {"rule": "friedkin-johnsen", "rule.susceptibility": "0..1", "parties.missing": "drop"}
@@ -129,7 +125,6 @@ def test_a_fit_can_drop_persons_without_a_first_answer() -> None:
     assert found.table["median"].tolist() == pytest.approx([0.5], abs=0.02)
 
 
-@pytest.mark.slow
 def test_noise_without_influence_is_not_reported_as_influence() -> None:
     rng = np.random.default_rng(3)
     answers = (rng.uniform(2, 6, 30) + rng.normal(0, 0.7, (3, 30))).round()

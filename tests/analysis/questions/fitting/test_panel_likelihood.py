@@ -23,7 +23,6 @@ def shrinking(waves: int, first_error: float, error: float | None = None) -> tup
     return found, Posterior.of(found.log, 1, 200, rng).draws(1000, rng)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("first_error", [0, 0.5])
 def test_errors_of_the_first_wave_cause_no_bias(first_error: float) -> None:
     found, draws = shrinking(3, first_error)
@@ -41,7 +40,6 @@ def test_two_waves_cannot_show_errors_of_the_first_one() -> None:
     assert "cannot tell whether the first wave has errors" in found.measurement.warnings[0]
 
 
-@pytest.mark.slow
 def test_a_given_error_sets_the_width_and_tests_the_model() -> None:
     assert shrinking(2, 0, error=1)[1].std() == pytest.approx(1 / np.sqrt(1857), rel=0.15)
     right, small = (shrinking(2, 0, error)[0].misfit(np.array([[0.6]]))[0] for error in (0.5, 0.25))

@@ -151,7 +151,6 @@ def test_the_fix_of_a_warning_works() -> None:
             Negotiation.Scenario(**given)
 
 
-@pytest.mark.slow
 def test_a_given_range_is_another_level_than_a_derived_one(tmp_path) -> None:
     levels = ["trade", Trade(low=0, high=100, steps=100, value=None, cost=None, discount=1)]
     limits = {"domain.value": 8000, "domain.cost": 3000}

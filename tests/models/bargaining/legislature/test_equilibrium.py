@@ -78,7 +78,6 @@ def test_some_mixture_of_cheapest_coalitions_gives_the_values(seed: int) -> None
     assert linprog(np.zeros(len(columns)), A_eq=np.transpose(columns), b_eq=[*values, *[1] * n]).success
 
 
-@pytest.mark.slow
 def test_many_different_members() -> None:
     weights = np.random.default_rng(1).integers(1, 60, 100)
     found = solve(game(int(weights.sum()) // 2 + 1, weights, discounts=0.95))

@@ -30,7 +30,6 @@ def efficiency(number: int, constrained: bool, runs: int = RUNS, **but: Any) -> 
     ]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("number", "expected"), list(enumerate([99.9, 99.8, 99.6, 99.5, 96.9], 1)))
 def test_constrained_traders_of_gode_and_sunder(number: int, expected: float) -> None:
     # Gode, Sunder 1993, table 2: 99.9 99.2 99.0 98.2 97.1; a plain double auction with 2000 shouts makes the numbers
@@ -100,7 +99,6 @@ def test_learners_of_cliff_find_the_equilibrium_within_four_days(kind: str) -> N
     assert alphas[:, 3].mean() < alphas[:, 0].mean() / 2
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("trader", "learns"), [("zip", True), ("gjerstad-dickhaut", True), ("zero-intelligence", False)]
 )

@@ -16,7 +16,6 @@ def test_it_is_the_call_auction_with_k_0() -> None:
         Market.Scenario(institution="uniform-price(k=1)")
 
 
-@pytest.mark.slow
 def test_three_units_for_six_buyers_bring_nine_sevenths() -> None:
     # Vickrey 1961: the price is the fourth highest of six values, whose mean is 3/7
     valuation = "private-values(buyers=6, units=3, high=1, redraw=true)"

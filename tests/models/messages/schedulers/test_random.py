@@ -9,7 +9,6 @@ from accord.models import Generals
 from scipy.stats import chisquare
 
 
-@pytest.mark.slow
 def test_first_to_arrive_is_uniform_whatever_the_delays(watch: Any) -> None:
     def first(seed: int) -> tuple[int, int]:
         went = watch("random", "exponential(mean=9)", n=3, rounds=0, seed=seed).went

@@ -24,7 +24,6 @@ CHANNELS = [
 every_scheduler = pytest.mark.parametrize("scheduler", schedulers)
 
 
-@pytest.mark.slow
 @every_scheduler
 @given(st.sampled_from(CHANNELS), st.integers(0, 1000), st.integers(0, 3), st.integers(0, 3), st.booleans())
 @settings(deadline=None, max_examples=40)
@@ -52,7 +51,6 @@ def test_promises(
             assert time <= max(seen.came[order][0], stable) + bound
 
 
-@pytest.mark.slow
 @every_scheduler
 @pytest.mark.parametrize("channel", CHANNELS)
 def test_a_seed_says_it_all(watch: Any, scheduler: str, channel: str) -> None:

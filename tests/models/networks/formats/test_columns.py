@@ -60,7 +60,6 @@ def run(*words):
     assert not end.value.code
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("rows", "n", "m"), ENDS + OF_FILES)
 def test_advice_on_the_ends(rows, n, m, request, capsys):
     advice = re.search(r'network=".*?\)"', refusal(saved(rows, request)))[0]
@@ -85,7 +84,6 @@ def test_advice_on_the_ends_of_a_data_frame(rows, n, m):
     assert (found.n, found.m) == (n, m)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("rows", "advice", "n", "m"), OTHERS)
 def test_other_advice(rows, advice, n, m, request, capsys):
     file, frame = saved(rows, request), pd.read_csv(StringIO(rows.replace("|", "\n")))

@@ -7,7 +7,6 @@ from accord.models.networks.topologies.file import File
 from openpyxl import Workbook
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("as_frame", [False, True])
 @pytest.mark.parametrize(
     ("rows", "expected", "note"),

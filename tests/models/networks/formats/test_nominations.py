@@ -12,7 +12,6 @@ def test_a_code_is_no_friend_and_hides_none(links, code, as_frame):
     assert links(rows, as_frame=as_frame)[0] == "1-2 1-3 2-3 2-4 5"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rows", "expected", "note"),
     [

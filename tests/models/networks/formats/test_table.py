@@ -24,7 +24,6 @@ def described(network: Network) -> str:
     return ", ".join(sorted(f"{names[u]}{sign}{names[v]} {weight:g}" for u, v, weight in edges))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "edges"),
     [

@@ -1,7 +1,6 @@
 """Ties that adapt to opinions."""
 
 import numpy as np
-import pytest
 from accord.models import Averaging
 from accord.models.networks.topologies.adaptive import Adaptive
 
@@ -30,7 +29,6 @@ def test_opinions_on_a_grid_that_are_exactly_epsilon_apart_are_close() -> None:
     assert topology.step(network, network, 1, opinions, np.random.default_rng(1)) is network
 
 
-@pytest.mark.slow
 def test_voters_can_split_into_groups_that_agree_internally() -> None:
     settings = {"rule": "voter", "initial": "halves", "max_steps": 300, "rng": 1}
     network = "random-regular(n=30, d=4, seed=1)"

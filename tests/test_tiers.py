@@ -1,0 +1,32 @@
+"""The quick tier names existing tests, and covers what `make test` promises."""
+
+import pytest
+
+from .tiers import EXCEPTIONS, QUICK, TESTS, has_quick_tests
+
+
+def test_the_tiers_name_existing_files_and_folders():
+    assert [name for name in (*QUICK, *EXCEPTIONS) if not (TESTS / name).exists()] == []
+
+
+@pytest.mark.parametrize(
+    ("name", "is_quick"),
+    [
+        ("models/market/test_judge.py", True),
+        ("models/opinions/test_engine.py", False),
+        ("contracts", True),
+        ("contracts/test_models.py", True),
+        ("contracts/test_figures.py", False),
+        ("browser", False),
+        ("experiments/studies/test_bluffs.py", False),
+    ],
+)
+def test_a_path_has_the_tier_of_its_entry(name, is_quick):
+    assert has_quick_tests(TESTS / name) == is_quick
+
+
+def test_only_files_of_the_quick_tier_have_markers():
+    """A marker has no effect in the other files."""
+    marked = [file for file in TESTS.rglob("*.py") if "mark." + "slow" in file.read_text(encoding="utf-8")]
+    assert marked
+    assert [file for file in marked if not has_quick_tests(file)] == []
