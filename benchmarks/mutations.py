@@ -146,7 +146,7 @@ def _pytest(paths: list[str], plugin: object, *options: str) -> int:
 
     settings.register_profile("mutations", derandomize=True, phases=[Phase.explicit, Phase.generate])
     settings.load_profile("mutations")
-    fixed = ["-qx", "--assert=plain", "-pno:randomly", "-pno:cacheprovider", "-m", "not slow"]
+    fixed = ["-qx", "--assert=plain", "-pno:randomly", "-pno:cacheprovider", "--tier=quick"]
     return pytest.main([*fixed, "--basetemp=../temporary", *options, *paths], [plugin])
 
 

@@ -13,7 +13,6 @@ QUICK = (
     "agents",
     "models",
     # the numbers that users take from their runs
-    "analysis/measures",
     "analysis/statistics",
     "analysis/theory",
     # what holds for every model
@@ -39,12 +38,13 @@ EXCEPTIONS = (
     "agents/bargaining/test_guest_session.py",
     "agents/language/test_real_server.py",
     "agents/party/test_parts.py",
-    "models/networks/formats/test_checks.py",
+    "models/networks/formats",
+    "models/spreadsheets",
     # they try many generated cases
     "agents/test_advice.py",
-    "analysis/measures/test_measures.py",
     "models/bargaining/test_checks.py",
     "models/exchange/test_batch.py",
+    "models/files/test_safe_names.py",
     "models/networks/test_damaged_files.py",
     "models/opinions/test_engine.py",
     "models/parties/test_table_parts.py",

@@ -3,9 +3,12 @@
 Each stage has its own random numbers, because the best strategy of a stage was often only lucky.
 """
 
+import sys
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from itertools import takewhile
 from pathlib import Path
+from traceback import walk_stack
 from warnings import warn
 
 import numpy as np
@@ -91,10 +94,13 @@ def check_sizes(budget: int, replicates: int, checks: int, seed: int) -> None:
 
 def warn_of_settings(space: Strategies) -> None:
     """Warn of settings. If the search chooses among conducts, it can pass over those that cannot act."""
+    modules = (frame.f_globals.get("__name__", "") for frame, _ in walk_stack(sys._getframe()))
+    inside = takewhile(lambda name: name.startswith(("accord.analysis.", "accord.experiments.")), modules)
+    level = len(list(inside)) + 1  # of the line that called the search
     first, *others = (space.check(strategy).setting_warnings() for strategy in space.defaults)
     for warning in first:
         if all(str(warning) in map(str, other) for other in others):
-            warn(warning, stacklevel=3)
+            warn(warning, stacklevel=level)
     for sentence in space.check({**space.defaults[0], "conduct": Honest()}).cautions():
         if sentence not in map(str, first):
-            warn(f"in the control runs, {sentence}", SettingWarning, stacklevel=3)
+            warn(f"in the control runs, {sentence}", SettingWarning, stacklevel=level)

@@ -141,6 +141,7 @@ def test_run_writes_results_figures_and_a_report(
     assert len(Result.open(folder).runs) == 18
 
 
+@pytest.mark.slow  # needs Dask
 def test_commands_pass_the_address_of_a_cluster(called: Called, capsys: pytest.CaptureFixture[str]) -> None:
     assert called("sweep", "averaging", "--set", *QUICK, "--out", "first") == 0
     for words in (["run", "traitors", "--small"], ["sweep", "averaging"], ["resume", "first"]):

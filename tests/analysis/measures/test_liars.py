@@ -94,7 +94,6 @@ _DEALING: dict[str, dict[str, Any]] = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("model", _DEALING)
 def test_every_model_with_deals_is_measured(model: str) -> None:
     factors = {**_DEALING[model], "traitors": [1, 2], "conduct": ["misreport(factor=1.3)", "breach"]}

@@ -158,6 +158,7 @@ def test_a_limit_can_lie_beyond_the_range_of_the_first_period(limit, trader):
     assert model.verdict.violated == ()
 
 
+@pytest.mark.slow  # needs PettingZoo
 def test_orders_from_outside_can_use_the_widest_range_in_all_periods():
     settings = {
         "valuation": [CALM, WIDE],

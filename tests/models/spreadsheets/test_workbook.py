@@ -55,7 +55,6 @@ def test_a_workbook_of_libreoffice(tmp_path):
     assert Spreadsheet.of(tmp_path / "a.ods").rows == [["0.15"]]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("place", ["XFD1048576", "Z500000"])
 def test_a_distant_cell_is_refused(tmp_path, place):
     with pytest.raises(InputError, match=r"distant cells.*save the sheet as CSV"):

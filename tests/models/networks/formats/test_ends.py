@@ -4,7 +4,6 @@ import pytest
 from accord.agents.errors import InputError
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("as_frame", [False, True])
 @pytest.mark.parametrize(
     ("rows", "expected"),

@@ -4,7 +4,6 @@ import pytest
 from accord.models.networks.formats import nominations
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("as_frame", [False, True])
 @pytest.mark.parametrize("code", ["NA", "-99", "-1", "0", "999", "none", "-", ""])
 def test_a_code_is_no_friend_and_hides_none(links, code, as_frame):

@@ -80,7 +80,6 @@ def outcome(reader: Any, file: Path, portion: int) -> object:
     return [each.tolist() for each in net.edge_list], net.labels, [*net.attributes.items()], net.notes
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("reader", FILES)
 @pytest.mark.parametrize("change", CHANGES)
 def test_series_give_the_same_network_or_error_as_the_parser(
