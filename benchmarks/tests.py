@@ -1,7 +1,8 @@
-"""Processor time of `make test`, with all processes that the tests start.
+"""Processor time of the tests, with all processes that they start.
 
     python -m benchmarks.tests                  all tests
-    python -m benchmarks.tests tests/commands   some tests
+    python -m benchmarks.tests --tier quick     those of `make test`
+    python -m benchmarks.tests tests/commands   those of a folder
 
 This module is also the plugin of pytest that adds up the time of each folder. The first run after an installation takes
 longer, because Python and numba compile their code. The benchmark needs Linux.
@@ -22,7 +23,6 @@ from typing import Any
 import psutil
 
 ROOT = Path(__file__).resolve().parents[1]
-TARGET = 24  # processor minutes, which are 12 minutes on two cores
 PR_SET_CHILD_SUBREAPER = 36
 
 _seconds: dict[str, float] = defaultdict(float)
@@ -56,13 +56,13 @@ def pytest_sessionfinish() -> None:
 
 
 def _run(arguments: str, times: Path) -> str:
-    """Run `make test` and return its output. Wait for all its processes, because only then their time counts."""
+    """Run `make test-all` and return its output. Wait for all its processes, because only then their time counts."""
     # some processes of Chromium outlive their parents, so this process adopts them
     ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
     output = times / "output.txt"
     with output.open("w") as out:
         make = subprocess.Popen(
-            ["make", "--silent", "test", f"ARGS=--quiet -p benchmarks.tests {arguments}"],
+            ["make", "--silent", "--assume-old=docs", "test-all", f"ARGS=--quiet -p benchmarks.tests {arguments}"],
             cwd=ROOT,
             env=os.environ | {"ACCORD_TIMES": str(times)},
             stdout=out,
@@ -79,8 +79,8 @@ def _run(arguments: str, times: Path) -> str:
 
 
 def measure(arguments: str = "") -> Iterator[str]:
-    # an installation of missing packages must not count
-    subprocess.run(["make", "test", "ARGS=--version"], cwd=ROOT, capture_output=True, check=True)
+    # an installation of missing packages and the building of the site must not count
+    subprocess.run(["make", "test-all", "ARGS=--version"], cwd=ROOT, capture_output=True, check=True)
     before = sum(os.times()[2:4])
     parts: Counter[str] = Counter()
     with tempfile.TemporaryDirectory() as times:
@@ -89,7 +89,7 @@ def measure(arguments: str = "") -> Iterator[str]:
             parts.update(json.loads(file.read_text()))
     total = sum(os.times()[2:4]) - before
     yield output.rstrip().rpartition("\n")[2]
-    yield f"`make test`: {total / 60:.1f} processor minutes (target for all tests: {TARGET})"
+    yield f"{total / 60:.1f} processor minutes"
     parts["the main process of pytest, and the end"] = round(total - parts.total())
     for part, seconds in parts.most_common():
         yield f"{part}: {seconds:.0f} s, {seconds / total:.0%}"

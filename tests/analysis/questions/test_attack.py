@@ -117,6 +117,12 @@ def test_the_control_of_a_settlement_warns_of_lying_servers() -> None:
         attack("settlement", {"traitors": 6}, "honest_gain")
 
 
+def test_a_warning_names_the_line_of_the_user(tmp_path: Any) -> None:
+    with pytest.warns(SettingWarning) as caught:
+        attack("settlement", {"traitors": 6, "periods": 1}, "honest_gain", **FEW, out=tmp_path)
+    assert {each.filename for each in caught if "control runs" in str(each.message)} == {__file__}
+
+
 @pytest.mark.parametrize("shares", [0.6, [0.6, 0.7]])
 def test_a_parameter_of_the_conduct_can_be_a_factor(shares: Any) -> None:
     factors = {
