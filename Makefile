@@ -25,7 +25,8 @@ ARGS ?=
 
 export PIP_DISABLE_PIP_VERSION_CHECK = 1
 unexport PYTHONDONTWRITEBYTECODE # let Python store compiled modules, because the tests start many processes
-# without --no-compile, pip would compile many modules that accord never imports, which takes minutes
+# pip would take minutes to compile all modules of the dependencies, so COMPILE does this only for the main ones
+COMPILE = $(VENV)/bin/python -c 'import mesa, numba, pyarrow.parquet, pydantic.main, scipy.stats, seaborn, typer'
 INSTALL = $(VENV)/bin/python -m pip install --quiet --no-compile --constraint constraints.txt --editable
 
 .PHONY: run watch test quick test-all test-rest test-oldest test-newest tools lint docs bench mutations clean
@@ -103,6 +104,7 @@ $(VENV)/bin/python:
 
 $(VENV)/with-run: $(VENV)/bin/python pyproject.toml constraints.txt
 	$(INSTALL) '.[fast]'
+	$(COMPILE)
 	touch $@
 
 $(VENV)/with-%: $(VENV)/bin/python pyproject.toml constraints.txt
@@ -112,6 +114,7 @@ $(VENV)/with-%: $(VENV)/bin/python pyproject.toml constraints.txt
 # Both extras include others, which make need not install again.
 $(VENV)/with-test: $(VENV)/bin/python pyproject.toml constraints.txt
 	$(INSTALL) '.[test]'
+	$(COMPILE)
 	touch $@ $(VENV)/with-run
 
 $(VENV)/with-test-all: $(VENV)/bin/python pyproject.toml constraints.txt

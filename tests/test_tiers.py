@@ -13,7 +13,7 @@ def test_the_tiers_name_existing_files_and_folders():
     ("name", "is_quick"),
     [
         ("models/market/test_judge.py", True),
-        ("models/opinions/test_engine.py", False),
+        ("models/bargaining/test_checks.py", False),
         ("contracts", True),
         ("contracts/test_models.py", True),
         ("contracts/test_figures.py", False),

@@ -9,26 +9,35 @@ from pathlib import Path
 TESTS = Path(__file__).resolve().parent
 
 QUICK = (
-    # the rules of all agents and models, with their known answers
-    "agents",
-    "models",
-    # the numbers that users take from their runs
-    "analysis/statistics",
+    # every model, with its known answers
     "analysis/theory",
-    # what holds for every model
-    "contracts/test_caches.py",
-    "contracts/test_defaults.py",
     "contracts/test_judges.py",
-    "contracts/test_mesa_habits.py",
     "contracts/test_models.py",
+    "models/catalogue",
+    # the economic code, in which `make mutations` plants faults
+    "agents/bargaining",
+    "agents/conducts",
+    "agents/language",
+    "agents/market",
+    "agents/reputation",
+    "agents/settlement",
+    "contracts/test_defaults.py",
+    "models/bargaining",
+    "models/deals",
+    "models/market",
+    "models/settlement",
+    # averaging, quorum voting and Merkle proofs
+    "agents/merkle",
+    "agents/messages",
+    "agents/opinions",
     # from a sweep to a report, with workers, interruptions and folders of released versions
+    "analysis/statistics",
     "commands/test_sweeps.py",
+    "contracts/test_caches.py",
     "docs/test_readme.py",
-    "experiments/folders/test_store.py",
-    "experiments/frames",
     "experiments/maintenance/test_released_folders.py",
-    "experiments/test_result.py",
     "experiments/test_sweeps.py",
+    "models/test_seeds.py",
     "test_tiers.py",
 )
 
@@ -37,17 +46,8 @@ EXCEPTIONS = (
     "agents/bargaining/tactics/test_negmas.py",
     "agents/bargaining/test_guest_session.py",
     "agents/language/test_real_server.py",
-    "agents/party/test_parts.py",
-    "models/networks/formats",
-    "models/spreadsheets",
-    # they try many generated cases
-    "agents/test_advice.py",
+    # it tries many generated cases
     "models/bargaining/test_checks.py",
-    "models/exchange/test_batch.py",
-    "models/files/test_safe_names.py",
-    "models/networks/test_damaged_files.py",
-    "models/opinions/test_engine.py",
-    "models/parties/test_table_parts.py",
 )
 
 

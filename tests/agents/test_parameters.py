@@ -92,7 +92,6 @@ def test_names_in_kebab_case() -> None:
     assert name_of(type("WMSRRule", (), {})) == "wmsr-rule"
 
 
-@pytest.mark.slow
 @settings(deadline=None, max_examples=400)
 @given(
     st.integers(),

@@ -65,7 +65,6 @@ def test_a_step_that_the_model_calls_works(name: str) -> None:
     assert model.party(0).calls == model.clock > 0
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("method", ["advance", "step"])
 def test_no_fast_path_skips_a_method_of_the_user(name: str, method: str) -> None:
     calls = []

@@ -293,7 +293,6 @@ def test_a_model_can_use_the_name_of_a_parameter_for_its_own_state() -> None:
     assert Shrinking(top=9, rng=1).run().top == 1
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["traitors", "rule"])
 def test_traitors_and_rules_cannot_change_after_creation(name: str) -> None:
     for model in (Averaging(rng=1), Averaging(rng=1, traitors=1).run()):

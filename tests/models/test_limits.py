@@ -35,14 +35,12 @@ def test_the_limits_of_the_browser_do_not_apply() -> None:
     assert models["vectors"].Scenario(network="ring(n=10000)", dimensions=1000)
 
 
-@pytest.mark.slow
 def test_too_many_statistics_of_a_fit() -> None:
     data = pd.DataFrame({f"disagreement@{step}": [1.0] for step in range(2001)})
     with pytest.raises(InputError, match="2,001 statistics"):
         fit("averaging", {"tolerance": "0.1..0.2", "max_steps": 3000}, data)
 
 
-@pytest.mark.slow  # needs an optional package
 def test_too_many_samples_of_a_sensitivity_analysis() -> None:
     pytest.importorskip("SALib")
     with pytest.raises(InputError, match="each sample needs 4 runs"):

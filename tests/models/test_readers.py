@@ -62,7 +62,6 @@ def damaged(text: str, chance: random.Random) -> str:
     return "".join(parts)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", SAMPLES)
 def test_a_damaged_file_is_read_or_refused(name: str, tmp_path: Path) -> None:
     sample, read = SAMPLES[name]

@@ -72,7 +72,6 @@ class Voter(accord.General):
 CONDUCTS = [each for each in Generals.Scenario.choices("conduct") if each not in ("stale", "language-model")]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("conduct", [*CONDUCTS, "crash(at=0, reach=0.5)", "equivocating + selective"])
 @pytest.mark.parametrize("channel", ["constant", "loss(p=0.2)"])
 def test_a_voting_agent_equals_the_machine(conduct, channel):
@@ -122,7 +121,6 @@ def test_a_traitor_of_the_user_splits_a_majority(protocol):
     assert model.verdict.violated == ("agreement",)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("conduct", [TwoFaced, Forger])
 @pytest.mark.parametrize(("n", "is_safe"), [(3, False), (4, True)])
 def test_a_traitor_of_the_user_attacks_a_built_in_protocol(conduct, n, is_safe):

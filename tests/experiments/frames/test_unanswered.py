@@ -19,7 +19,6 @@ USES = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("model", USES)
 @pytest.mark.parametrize(
     ("outcome", "status"), [("answer", "invalid"), ("refusal", "refused"), ("filtered", "filtered")]

@@ -24,14 +24,12 @@ def test_the_expected_number_of_rounds(network: str) -> None:
     assert model.clock == pytest.approx(expected_rounds(model.units, weights, 0.0008, rest=1e-10), rel=0.25)
 
 
-@pytest.mark.slow
 def test_a_run_that_needs_many_rounds_may_take_them() -> None:
     slow = Dispatch(feedback=1e-6, rng=1).run()  # this needs more than 50,000 rounds
     assert slow.verdict.termination == "held"
     assert slow.clock > 50_000
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("leader", [None, 0])
 @pytest.mark.parametrize("feedback", [0.01, 0.04, 0.3])
 def test_prices_converge_if_and_only_if_distances_shrink(leader: int | None, feedback: float) -> None:

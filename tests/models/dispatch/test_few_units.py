@@ -17,7 +17,6 @@ def history(model: Dispatch) -> list[Any]:
     return [*arrays, repr(model.outcome()), [model.quotes(node) for node in range(model.units.n)]]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("conduct", ["drift(rate=-0.02, swing=3)", "random(reach=1)", "misreport"])
 @pytest.mark.parametrize(
     "setting",

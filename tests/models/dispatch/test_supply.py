@@ -22,7 +22,6 @@ def test_the_marginal_unit_is_partly_loaded_and_sets_the_price(leader: int | Non
     assert [model.price, *model.delivered] == pytest.approx([20, 100, 30, 0], abs=1e-6)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_the_result_is_that_of_a_linear_program(seed: int) -> None:
     rng = np.random.default_rng(seed)

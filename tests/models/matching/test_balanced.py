@@ -50,7 +50,6 @@ def test_an_odd_cycle_leaves_no_outcome_stable(n: int) -> None:
     assert found.gains == pytest.approx(1 / 2)  # n / 2 in all, where (n - 1) / 2 deals can be made
 
 
-@pytest.mark.slow
 @given(st.integers(0, 2**32 - 1), st.integers(1, 24), st.booleans())
 @settings(deadline=None, max_examples=50)
 def test_it_is_stable_and_balanced_or_there_is_an_odd_cycle(seed: int, edges: int, weighted: bool) -> None:

@@ -98,7 +98,6 @@ def test_minimum_cuts_find_what_all_sets_do(seed: int, edges: int) -> None:
     assert list(limit_shares(links)) == by_all_sets(links)
 
 
-@pytest.mark.slow
 @given(st.integers(0, 2**32 - 1), st.floats(0.05, 0.98))
 @settings(deadline=None, max_examples=20)
 def test_the_equilibrium_solves_its_equation(seed: int, discount: float) -> None:

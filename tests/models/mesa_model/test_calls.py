@@ -262,7 +262,6 @@ def test_parameters_and_model_reporters_keep_their_names():
     assert {"contracts", "price_of_deals", "lies_of_deals"} <= run.keys()
 
 
-@pytest.mark.slow
 def test_two_workers_give_equal_deals():
     one, two = (
         accord.sweep(Shop, {"max_steps": 3}, replicates=4, record=["deals"], workers=workers, progress=False)

@@ -164,7 +164,6 @@ SMALL: dict[str, dict[str, Any]] = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore")  # some examples warn on their own
 @pytest.mark.parametrize("name", examples.__all__)
 def test_every_example_of_mesa_can_be_swept_and_replayed(name: str) -> None:
@@ -200,7 +199,6 @@ def run(capsys: pytest.CaptureFixture[str], *words: str) -> str:
     return told.out
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_the_commands_work_for_a_model_in_a_file(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     source = (

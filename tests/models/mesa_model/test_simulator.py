@@ -81,7 +81,6 @@ class Unknown(Clock):
     pass
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "ticks"),
     [

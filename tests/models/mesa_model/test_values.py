@@ -138,7 +138,6 @@ def test_a_reporter_from_outside_keeps_its_first_value() -> None:
     assert [*sweep(model, {"max_steps": 1}).steps["items"]] == [[], [1]]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kinds", "expected"),
     [

@@ -16,7 +16,6 @@ NETWORKS = [
 ]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("network", NETWORKS)
 @pytest.mark.parametrize(
     ("rule", "traitors"), [("linear", 0), ("w-msr", 2), ("momentum", 0), ("deffuant", 2), ("push-sum", 2)]
@@ -41,7 +40,6 @@ def test_links_that_never_change_make_no_difference(network: str) -> None:
     assert changing.outcome() == constant.outcome()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("network", NETWORKS[:3])
 def test_averaging_still_finds_the_average(network: str) -> None:
     model = Averaging(network=network.replace("karate)", "karate, epsilon=2)"), max_steps=5000, rng=1)

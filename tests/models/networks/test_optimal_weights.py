@@ -51,7 +51,6 @@ def rate(W):
     return np.abs(np.linalg.eigvalsh(W - 1 / len(W))).max()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", TABLE)
 def test_reference_networks(name):
     network = build(name)

@@ -114,7 +114,6 @@ def _next(routes: Any, node: int, origin: int, target: int, path: int) -> int | 
     return None if hop.after is None else int(hop.after)
 
 
-@pytest.mark.slow
 def test_routes_are_the_same_in_every_process() -> None:
     code = (
         "from accord.models.networks.topologies import topologies; "

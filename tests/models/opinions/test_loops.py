@@ -39,7 +39,6 @@ def use_loops(monkeypatch: pytest.MonkeyPatch, yes: bool) -> None:
     monkeypatch.setattr("accord.models.opinions.engine.is_worthwhile", lambda _: yes)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("rule", COMPILED, ids=str)
 @pytest.mark.parametrize("conduct", ["random", "silent"])
 @pytest.mark.parametrize("shared", [True, False], ids=["one network", "networks of their own"])

@@ -49,7 +49,6 @@ CONDUCTS = [
 ]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("conduct", CONDUCTS)
 @pytest.mark.parametrize(
     "network", ["karate", "complete(n=9)", "failing(of=petersen, p=0.2)", "delayed(of=petersen)"]

@@ -24,7 +24,6 @@ def run(**settings: Any) -> Servers:
     return Servers(**{**given, **settings}).run()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["raft", "pbft", "hotstuff"])
 @pytest.mark.parametrize("conduct", LIES)
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")

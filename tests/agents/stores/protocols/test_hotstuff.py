@@ -104,7 +104,6 @@ def test_seven_delays_and_seven_times_n_less_one_messages_until_all_know(n: int)
     assert [time for time, *_ in run.returned.values()] == [9.0]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("n", [4, 7, 13])
 @pytest.mark.parametrize("batch", [1, 2, 100])
 def test_messages_where_there_is_more_to_do(n: int, batch: int) -> None:
@@ -134,7 +133,6 @@ ACTING = [name for name, kind in conducts.items() if kind.puppet is not Conduct.
 WILD = "uniform(low=0, high=6) + loss(p=0.05) + duplication(p=0.05)"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("conduct", [*ACTING, "crash(at=9, recover=30, loses=memory)", "forging + replaying"])
 @pytest.mark.parametrize("channel", ["constant", "uniform(low=0, high=2)", WILD])
 def test_one_liar_of_four_neither_splits_nor_stops_them(conduct: str, channel: str) -> None:
@@ -149,7 +147,6 @@ def test_one_liar_of_four_neither_splits_nor_stops_them(conduct: str, channel: s
         assert all(len(ledger(run, node)) == len(set(ledger(run, node))) for node in honest)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("conduct", ACTING)
 def test_two_liars_of_seven(conduct: str) -> None:
     for seed, traitors in enumerate([(0, 1), (1, 4), (3, 6)]):
@@ -195,7 +192,6 @@ class _Backward(Puppet):
         return memory, (effect,)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("puppet", [_TwoFaced, _Backward])
 @pytest.mark.parametrize("channel", ["constant", "uniform(low=0, high=8)", WILD])
 @pytest.mark.parametrize("traitor", [0, 1])
@@ -274,7 +270,6 @@ def test_quorums_that_share_no_honest_server_split(seed: int) -> None:
     assert len(held.returned) == 6
 
 
-@pytest.mark.slow
 def test_copies_of_a_leader_split_small_quorums() -> None:
     def agreed(quorum: int) -> list[bool]:
         runs = [

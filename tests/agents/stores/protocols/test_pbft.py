@@ -209,7 +209,6 @@ def test_two_bad_primaries_in_a_row() -> None:
     assert {state.view for state in simulation.states[2:7]} == {2}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", CONDUCTS)
 @pytest.mark.parametrize(
     ("channel", "scheduler"),
@@ -236,7 +235,6 @@ def test_one_liar_of_four_splits_nothing_and_stops_nobody(name: str, channel: st
         assert len(simulation.returned) == 15
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "names", [("equivocating", "equivocating"), ("silent", "forging"), ("random", "colluding")]
 )

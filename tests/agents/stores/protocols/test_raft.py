@@ -663,7 +663,6 @@ def test_a_quorum_one_smaller_than_a_majority_splits(n: int) -> None:
     assert not violated(3, protocol=Raft(), **given)
 
 
-@pytest.mark.slow
 def test_a_vote_for_anybody_is_caught() -> None:
     # server 2 hears nothing of what is done, and is elected when it comes back
     channel = "partition(groups=[[2]], at=0, until=40) + partition(groups=[[0]], at=40, until=90)"
@@ -672,7 +671,6 @@ def test_a_vote_for_anybody_is_caught() -> None:
     assert not violated(12, protocol=mutant(_Server), **given)
 
 
-@pytest.mark.slow
 def test_a_leader_that_answers_reads_at_once_is_caught() -> None:
     busy: dict[str, Any] = {**ROUGH, "network": "complete(n=3)", "commands": 60, "pause": 1, "reads": 0.9}
     # whoever leads may be cut off with a client, while the others elect another and write
@@ -685,7 +683,6 @@ def test_a_leader_that_answers_reads_at_once_is_caught() -> None:
         assert ("linearizability" in found) == caught
 
 
-@pytest.mark.slow
 def test_a_command_that_is_executed_twice_is_detected(monkeypatch: pytest.MonkeyPatch) -> None:
     given = {"network": "complete(n=3)", "channel": "loss(p=0.2)"}
     assert "linearizability" not in violated(8, **given)
@@ -719,7 +716,6 @@ NEMESES: dict[str, dict[str, Any]] = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", list(NEMESES))
 def test_nothing_is_lost_whatever_happens(name: str) -> None:
     for seed in range(3):
@@ -762,7 +758,6 @@ _COMMANDS = st.one_of(_ODD, st.builds(Command, _ODD, _ODD, _ODD, _ODD), st.just(
 _ENTRIES = st.lists(st.one_of(_ODD, st.builds(_Entry, _ODD, _COMMANDS)), max_size=3).map(tuple)
 
 
-@pytest.mark.slow
 @given(
     st.lists(
         st.tuples(

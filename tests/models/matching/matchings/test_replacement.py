@@ -17,7 +17,6 @@ def played(choice: object, rounds: int = 200, discount: float = 0.999, tell=lamb
     return links, play
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("discount", [0.9, 0.99, 0.9999])
 @pytest.mark.parametrize(
     "choice", ["path(n=3)", "path(n=4)", [(0, 1, 4.0), (1, 2, 3.0)], "florentine-families"]

@@ -17,7 +17,6 @@ TRUST = [[0, 0.5, 0.5], [1, 0, 0], [0, 1, 0]]
 OLD_AND_YOUNG = [[0.5, 0.5], [0.25, 0.75]]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("trust", "initial", "limit"),
     [

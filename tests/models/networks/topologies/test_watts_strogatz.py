@@ -36,7 +36,6 @@ def test_a_share_p_is_rewired() -> None:
         assert share == pytest.approx(p, abs=5 * np.sqrt(p * (1 - p) / 20000) + 8 / 5000)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("n", "k", "p"), [(200, 6, 0.3), (12, 8, 1.0)])
 def test_agrees_with_networkx_on_average(n: int, k: int, p: float) -> None:
     # mean clustering and degree variance over 60 draws each, within 5 standard errors
