@@ -16,6 +16,7 @@ if TYPE_CHECKING:
     from . import language as language
     from . import locks as locks
     from . import market as market
+    from . import mechanisms as mechanisms
     from . import merkle as merkle
     from . import messages as messages
     from . import opinions as opinions
@@ -55,6 +56,8 @@ if TYPE_CHECKING:
     from .market.traders import Formula as Formula
     from .market.traders import Trader as Trader
     from .market.traders import Unlearning as Unlearning
+    from .mechanisms import Entry as Entry
+    from .mechanisms import Mechanism as Mechanism
     from .merkle.disk import Disk as Disk
     from .merkle.ledger import Ledger as Ledger
     from .merkle.proofs import ConsistencyProof as ConsistencyProof

@@ -28,6 +28,7 @@ if TYPE_CHECKING:
     from . import optimisation as optimisation
     from . import parties as parties
     from . import placements as placements
+    from . import price_ledger as price_ledger
     from . import settlement as settlement
     from . import spreadsheets as spreadsheets
     from . import stores as stores

@@ -120,6 +120,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario]):
     outcomes: ClassVar[dict[str, Column]] = {}
     step_outcomes: ClassVar[dict[str, Column]] = {}
     party_outcomes: ClassVar[dict[str, Column]] = {}
+    witness_column: ClassVar[str] = "witnesses"
+    """The column of `runs` that names the parties behind each violation. It needs another name if a parameter has this."""
     uncovered: str = ""
     """The reason why no proof guarantees safety in this run; empty if a proof does, or if the model has no proofs."""
     quantity: tuple[str, str] = ("opinions", "1")
@@ -382,7 +384,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario]):
                 "declares these columns; return their values, or remove them from outcomes"
             )
         judged = judged_columns(verdict.properties, [verdict.judgements], labels)
-        row = {**{name: value for name, [value] in judged.items()}, "steps": steps, **outcome}
+        names = {"witnesses": cls.witness_column}
+        row = {**{names.get(name, name): value for name, [value] in judged.items()}, "steps": steps, **outcome}
         return Record(row, step_columns, party_columns)
 
     @classmethod

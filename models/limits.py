@@ -21,6 +21,7 @@ __all__ = [
     "DEALING_STEPS",
     "HEARD",
     "HEARING_ALL",
+    "LEDGER_MESSAGES",
     "LINKS",
     "MESSAGES",
     "MET",
@@ -134,6 +135,9 @@ CONNECTIONS: Final = Limit(
     "pairs of a sender and a recipient", "use fewer parties, servers or clients", 500_000
 )
 MESSAGES: Final = Limit("messages in a round from all to all", "use fewer parties", 500_000, 1e9)
+LEDGER_MESSAGES: Final = Limit(
+    "messages about prices (links x deals x signed votes)", "use fewer servers, pairs or witnesses", 2_000_000, 1e9
+)
 UTILITIES: Final = Limit(
     "utilities (outcomes x parties x sessions)", "use fewer issues, levels, parties or links", 5_000_000, 2e9
 )

@@ -29,3 +29,14 @@ class Votes(dict[int, Value]):
         tally = Counter(self.values())
         best = min(tally, key=lambda value: (-tally[value], value), default=None)
         return best if best is not None and tally[best] >= size else None
+
+    def plurality(self, size: int) -> Value | None:
+        """Return the value with at least `size` votes and more than any other; else None. A tie decides nothing.
+
+        >>> Votes({0: 7, 1: 3, 2: 3}).plurality(2), Votes({0: 7, 1: 7, 2: 3, 3: 3}).plurality(2)
+        (3, None)
+        """
+        if len(self) < size:
+            return None
+        (best, most), (_, second), *_ = [*Counter(self.values()).most_common(2), (None, 0), (None, 0)]
+        return best if most >= size and most > second else None

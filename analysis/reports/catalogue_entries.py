@@ -36,6 +36,7 @@ KINDS = {
     "model": "accord.models.catalogue:models",
     "network": "accord.models.networks.topologies:topologies",
     "weights": "accord.models.networks.schemes:schemes",
+    "mechanism": "accord.agents.mechanisms:mechanisms",
     "rule": "accord.agents.opinions.rules:rules",
     "protocol": "accord.agents.messages.protocols:protocols",
     "conduct": "accord.agents.conducts:conducts",

@@ -53,13 +53,13 @@ _BEFORE = {
         "(it refused to answer) or filtered (a content filter stopped its answer)",
     ),
 }
+_WITNESSES = Column(
+    "str",
+    "1",
+    "for each violated property, the parties that show the violation, by their names, or by their node ids if they "
+    "have no names; empty if no party does",
+)
 _RESULT = {
-    "witnesses": Column(
-        "str",
-        "1",
-        "for each violated property, the parties that show the violation, by their names, or by their node ids if they "
-        "have no names; empty if no party does",
-    ),
     "vacuous": Column(
         "str",
         "1",
@@ -110,6 +110,7 @@ def schema(
         **({"control": _CONTROL} if controlled else {}),
         **_BEFORE,
         **_verdict(model),
+        model.witness_column: _WITNESSES,
         **_RESULT,
         **{name: _nullable(column) for name, column in outcomes.items() if name not in levels},
         **({**USAGE, "results_folder": _WITH_ANSWERS} if speaking else {}),

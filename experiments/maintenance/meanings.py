@@ -53,7 +53,8 @@ def changes(recorded: Mapping[str, str], plan: Plan) -> Iterator[str]:
         and "issue_NAME" not in recorded.get("deal", "issue_NAME")
     ):
         yield "their deals have the issues only in the column outcome, and not in the columns issue_NAME"
-    lists = [name for name in PARTIES if name in recorded and "names" not in recorded[name]]
+    listed = (plan.model.witness_column if name == "witnesses" else name for name in PARTIES)
+    lists = [name for name in listed if name in recorded and "names" not in recorded[name]]
     if (
         "caught_quorum" in recorded
         and "buyer 1" not in recorded["traitor_nodes"]

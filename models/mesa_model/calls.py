@@ -30,7 +30,7 @@ from ..market.session import Session
 from ..networks.everybody import Everybody
 from .model import RECORD
 
-__all__ = ["Sale", "bargain", "clear"]
+__all__ = ["Sale", "bargain", "check_tactic", "clear"]
 
 _PROCEDURE = AlternatingOffers()
 _HONEST, _USUAL = conducts.choose("honest"), tactics.choose("time-dependent")
@@ -204,10 +204,15 @@ def _units(orders: Any, low: float, high: float, *, buys: bool) -> dict[Any, lis
 
 def _tactic(agent: Any) -> Any:
     tactic = tactics.choose(choice) if (choice := _attribute(agent, "tactic")) else _USUAL
+    check_tactic(tactic)
+    return tactic
+
+
+def check_tactic(tactic: Any) -> None:
+    """Raise InputError unless `bargain` can play a tactic."""
     needs_knowledge = tactic.needs_rivals or tactic.needs_utilities
     if {Agents, PerParty} & {*type(tactic).__mro__} or needs_knowledge or tactic.speaks:
         raise InputError(f"tactic={tactic} works only in the model negotiation; define answer_offer instead")
-    return tactic
 
 
 def _conduct(agent: Any) -> Any:

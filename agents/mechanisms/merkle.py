@@ -1,0 +1,46 @@
+"""Record and forward a claim whose Merkle proof fits the trusted root.
+
+**Rule.** The deals are the leaves of a Merkle tree, and every server receives the root over a trusted channel. A witness
+announces the price with its inclusion proof. Every other server records and forwards the first claim whose proof leads
+to the root.
+**Guarantee.** No honest server records a false price if the root is authentic, and if each leaf names its deal. Without
+the name, a traitor could replay the valid proof of another deal. A server learns the true price if a path of honest
+servers connects it to a single honest witness. The proof shows what was agreed, and not that the price was fair.
+**Cost.** At most one message for each link and deal, with about log2(deals) hashes. One trusted hash covers all deals.
+**Names.** Merkle-checked claims, inclusion proofs against a trusted root, light clients.
+"""
+
+from collections.abc import Sequence
+
+from ..merkle.ledger import Ledger
+from ..party.acting import Mail
+from . import Entry, Mechanism
+
+__all__ = ["Merkle"]
+
+
+class Merkle(Mechanism):
+    """Record a price that comes with a proof for the trusted root."""
+
+    def leaf(self, deal: int, price: float) -> str:
+        """Return the text that the tree stores for a deal."""
+        return f"deal {deal}: {price!r}"
+
+    def commit(self, prices: Sequence[float]) -> tuple[bytes, int]:
+        """Return the root of the tree of all deals."""
+        return self._ledger(prices).root
+
+    def announce(self, entry: Entry, price: float) -> None:
+        """Send the price, with the position of its leaf and the proof."""
+        entry.say(price, (entry.deal, self._ledger(entry.book).proof(entry.deal)))
+
+    def learn(self, entry: Entry, inbox: Sequence[Mail]) -> None:
+        """Record and forward the first claim with a valid proof."""
+        for _, price, _, (position, proof) in inbox if entry.price is None else ():
+            if Ledger.check(entry.commitment, position, self.leaf(entry.deal, price), proof):
+                entry.price = price
+                entry.say(price, (position, proof))
+                return
+
+    def _ledger(self, prices: Sequence[float]) -> Ledger:
+        return Ledger(self.leaf(deal, price) for deal, price in enumerate(prices))
