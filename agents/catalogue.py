@@ -216,8 +216,9 @@ class Catalogue(Mapping[str, T], Generic[T]):
         Parameters
         ----------
         choice
-            An object, which is returned unchanged; a text (``"ring"``, ``"ring(n=20)"``); or a mapping with the key
-            ``name`` and the parameters. Some kinds of entries can be joined: ``"exponential(mean=2) + loss(p=0.1)"``.
+            An object, which is returned unchanged; its class, for the default parameters; a text (``"ring"``,
+            ``"ring(n=20)"``); or a mapping with the key ``name`` and the parameters. Some kinds of entries can be
+            joined: ``"exponential(mean=2) + loss(p=0.1)"``.
             Some catalogues also accept objects made in Python. Parts that define behaviour can also be classes of
             agents, or mappings from parties to such classes.
         """
@@ -240,6 +241,8 @@ class Catalogue(Mapping[str, T], Generic[T]):
     def _choose(self, choice: Any) -> Any:
         if isinstance(choice, Parameters):
             return choice
+        if isinstance(choice, type) and issubclass(choice, Parameters):
+            return choice()
         for kind in choice.values() if isinstance(choice, Mapping) else (choice,):
             if isinstance(kind, type) and hasattr(kind, "as_part"):
                 return kind.as_part(choice)

@@ -68,7 +68,8 @@ _TASKS = {
     "Extend markets": "agents.market agents.exchange agents.reputation agents.settlement models.market "
     "models.exchange models.deals models.dispatch",
     "Extend opinions and traitors": "agents.opinions agents.conducts models.openings models.placements",
-    "Extend protocols and ledgers": "agents.messages agents.stores agents.merkle models.messages models.stores",
+    "Extend protocols and ledgers": "agents.messages agents.stores agents.merkle agents.mechanisms "
+    "models.messages models.stores",
     "Extend other models, or write one": "agents models",
 }
 _MEMBERS = {
@@ -77,6 +78,8 @@ _MEMBERS = {
     "accord.Study": "run",
     "accord.agents.Party": "say send decide data random rng",
     "accord.agents.Conduct": "quote puppet claim honours plan keeps accuses",
+    "accord.agents.Mechanism": "learn announce relay commit",
+    "accord.agents.Entry": "say",
     "accord.models.AgreementModel": "run step verdict outcome scenario plot",
 }
 """The attributes and methods that users need."""

@@ -121,7 +121,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario]):
     step_outcomes: ClassVar[dict[str, Column]] = {}
     party_outcomes: ClassVar[dict[str, Column]] = {}
     witness_column: ClassVar[str] = "witnesses"
-    """The column of `runs` that names the parties behind each violation. It needs another name if a parameter has this."""
+    """The column of `runs` that names the parties behind each violation; rename it if a parameter has its name."""
     uncovered: str = ""
     """The reason why no proof guarantees safety in this run; empty if a proof does, or if the model has no proofs."""
     quantity: tuple[str, str] = ("opinions", "1")
@@ -385,7 +385,11 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario]):
             )
         judged = judged_columns(verdict.properties, [verdict.judgements], labels)
         names = {"witnesses": cls.witness_column}
-        row = {**{names.get(name, name): value for name, [value] in judged.items()}, "steps": steps, **outcome}
+        row = {
+            **{names.get(name, name): value for name, [value] in judged.items()},
+            "steps": steps,
+            **outcome,
+        }
         return Record(row, step_columns, party_columns)
 
     @classmethod

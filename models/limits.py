@@ -136,7 +136,10 @@ CONNECTIONS: Final = Limit(
 )
 MESSAGES: Final = Limit("messages in a round from all to all", "use fewer parties", 500_000, 1e9)
 LEDGER_MESSAGES: Final = Limit(
-    "messages about prices (links x deals x signed votes)", "use fewer servers, pairs or witnesses", 2_000_000, 1e9
+    "messages about prices (links x deals x signed votes)",
+    "use fewer servers, pairs or witnesses",
+    2_000_000,
+    1e9,
 )
 UTILITIES: Final = Limit(
     "utilities (outcomes x parties x sessions)", "use fewer issues, levels, parties or links", 5_000_000, 2e9

@@ -30,6 +30,7 @@ QUICK = (
     "agents/merkle",
     "agents/messages",
     "agents/opinions",
+    "models/price_ledger",
     # from a sweep to a report, with workers, interruptions and folders of released versions
     "analysis/statistics",
     "commands/test_sweeps.py",

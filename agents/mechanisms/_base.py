@@ -94,6 +94,7 @@ class Mechanism(Parameters, ABC):
         """Let a server that is not a witness read its messages about a deal. This happens in every round.
 
         A message has a `sender`, which is always true, and a price as its `value`. Its `data` is the evidence.
+        The inbox is in the order of the senders' nodes.
         """
 
     def relay(self, entry: Entry, inbox: Sequence[Mail]) -> None:

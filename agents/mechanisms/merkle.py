@@ -1,8 +1,8 @@
 """Record and forward a claim whose Merkle proof fits the trusted root.
 
-**Rule.** The deals are the leaves of a Merkle tree, and every server receives the root over a trusted channel. A witness
-announces the price with its inclusion proof. Every other server records and forwards the first claim whose proof leads
-to the root.
+**Rule.** The deals are the leaves of a Merkle tree, and every server receives the root over a trusted channel. A
+witness announces the price with its inclusion proof. Every other server records and forwards the first claim whose
+proof leads to the root.
 **Guarantee.** No honest server records a false price if the root is authentic, and if each leaf names its deal. Without
 the name, a traitor could replay the valid proof of another deal. A server learns the true price if a path of honest
 servers connects it to a single honest witness. The proof shows what was agreed, and not that the price was fair.

@@ -5,9 +5,9 @@ the prices from their neighbours in a network, and write them into their ledgers
 included. The task is reliable dissemination: there is one true price, and the question is how far it spreads, and how
 far a lie does. The `mechanism` decides what an honest server believes.
 
-In the first round, each buyer bargains with its seller by alternating offers. Values are uniform between 60 and 100, and
-costs between 10 and 50. The traitors begin to speak in the same round, and the honest servers in the next. A message
-takes one round. The run ends when the ledgers no longer change.
+In the first round, each buyer bargains with its seller by alternating offers. Values are uniform between 60 and 100,
+and costs between 10 and 50. The traitors begin to speak in the same round, and the honest servers in the next. A
+message takes one round. The run ends when the ledgers no longer change.
 
 **Emergence.** The true price and the lies spread from neighbour to neighbour, so the network decides which arrives.
 **Objectives.** Negotiators want a good price. Honest servers follow the mechanism, and traitors follow their conduct.
@@ -32,7 +32,8 @@ from ..networks.built import build
 from ..networks.network import Network
 from ..placements.given import Given
 from ..price_ledger.agents import LedgerServer, LyingServer, PriceNegotiator
-from ..price_ledger.judge import PROPERTIES, Audit
+from ..price_ledger.audit import Audit
+from ..price_ledger.judge import PROPERTIES, Account, judge
 from ..price_ledger.post import Post
 from ..price_ledger.scenario import PriceLedgerScenario
 from ..records import TRAITOR_NODES, Column, by_step
@@ -47,7 +48,9 @@ _MEASURES = {
     "false_share": Column("float64", "1", f"share {_ENTRIES} that have a false price"),
     "missing_share": Column("float64", "1", f"share {_ENTRIES} that have no price"),
     "price_error": Column(
-        "float64", "value", f"mean absolute error {_ENTRIES}, in money; missing if they have recorded no price"
+        "float64",
+        "value",
+        f"mean absolute error {_ENTRIES}, in money; missing if they have recorded no price",
     ),
 }
 
@@ -74,6 +77,9 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
     >>> for mechanism in ("averaging", "quorum", "merkle"):
     ...     outcome = PriceLedger(mechanism=mechanism, traitors=6, rng=1).run().outcome()
     ...     print(mechanism, round(outcome["true_share"], 2), round(outcome["false_share"], 2))
+    averaging 0.0 1.0
+    quorum 0.6 0.2
+    merkle 1.0 0.0
     """
 
     Scenario: ClassVar[type[AnyScenario]] = PriceLedgerScenario
@@ -91,19 +97,25 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
         "deals": Column("int64", "deals", "number of negotiations that ended with a deal"),
         "price": Column("float64", "value", "mean price of the deals; missing without a deal"),
         **_MEASURES,
-        "messages": Column("int64", "messages", "messages of honest servers, each with one price for one neighbour"),
+        "messages": Column(
+            "int64", "messages", "messages of honest servers, each with one price for one neighbour"
+        ),
         "rounds": Column("int64", "rounds", "last round in which a server recorded or revised a price"),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
         **_MEASURES,
-        "disagreement": Column("float64", "value", "greatest difference between two honest entries for one deal"),
+        "disagreement": Column(
+            "float64", "value", "greatest difference between two honest entries for one deal"
+        ),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
         "party": Column("int64", "1", "node id of the agent"),
         "label": Column("str", "1", "name of the agent"),
         "role": Column("str", "1", "server, traitor, buyer or seller"),
         "witness": Column("bool", "1", "whether the agent is a witness"),
-        "true_entries": Column("int64", "deals", "true prices in the ledger of an honest server; 0 for other agents"),
+        "true_entries": Column(
+            "int64", "deals", "true prices in the ledger of an honest server; 0 for other agents"
+        ),
         "false_entries": Column("int64", "deals", "false prices in the ledger of an honest server"),
     }
 
@@ -114,7 +126,9 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
         scenario = self.scenario
         self.network: Network = build(scenario.topology, self.seed.stream(Purpose.NETWORK))
         scenario.check_fit(self.network)
-        self.witness_nodes = frozenset(scenario.draw_witnesses(self.network, self.seed.stream(Purpose.PARTNERS)))
+        self.witness_nodes = frozenset(
+            scenario.draw_witnesses(self.network, self.seed.stream(Purpose.PARTNERS))
+        )
         self.traitors = self._placed_traitors()
         self.first_honest_round = 2 if scenario.head_start else 1
         self.secret = self.seed.stream(Purpose.COIN).bytes(16)
@@ -208,7 +222,7 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
         if self.scenario.mechanism.converges:
             is_quiet = is_predictable and self._has_converged() and not any(lie.have_changed for lie in lies)
         else:
-            is_complete = not np.isnan(self.audit.recorded).any()
+            is_complete = not self.audit.is_missing.any()
             is_quiet = not has_spoken and not movement and (is_predictable or is_complete)
         self._is_at_rest = not self.prices or (is_quiet and self.clock > self.first_honest_round)
         self.running = not self._is_at_rest
@@ -257,7 +271,7 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
             )
 
     def known_to_traitors(self) -> tuple[NDArray[np.float64], ...]:
-        """Return the opinion of each server on each deal after the last round, and the honest minimum, maximum and mean.
+        """Return the latest opinion of each server on each deal, and the honest minimum, maximum and mean.
 
         A server without an entry holds its guess.
         """
@@ -296,13 +310,17 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
             return str(agent.lies.conduct)
         if isinstance(agent, PriceNegotiator):
             return f"{agent.sale.price:.4g}" if agent.sale else "no deal"
-        return ", ".join("-" if price is None else f"{price:.4g}" for price in self.ledger(node)) or "no entries"
+        return (
+            ", ".join("-" if price is None else f"{price:.4g}" for price in self.ledger(node)) or "no entries"
+        )
 
     # Results ------------------------------------------------------------------------------------
 
     def judge(self) -> list[Judgement]:
         is_binding = self._is_at_rest or (bool(self.prices) and not self.scenario.mechanism.converges)
-        return self.audit.judgements(self._last_change, is_over=self._is_at_rest, is_binding=is_binding)
+        return judge(
+            Account(audit=self.audit, step=self._last_change, is_over=self._is_at_rest, is_binding=is_binding)
+        )
 
     def outcome(self) -> dict[str, Any]:
         return {

@@ -4,7 +4,8 @@
 each candidate, always with the same random numbers, and uses the most harmful candidate. In averaging and in models
 with messages, the most harmful run violates the most properties. If several runs violate equally many properties, the
 widest final range of the honest opinions decides in averaging, and the greatest number of missing decisions or answers
-in models with messages. In all other models, the most harmful run is the one in which the honest parties gain least.
+in models with messages. In `price-ledger`, it leaves the fewest true entries.
+In all other models, the most harmful run is the one in which the honest parties gain least.
 **Names.** Adversarial placement by random search; a lower bound on the worst case.
 **Cost.** Up to `draws` + 1 runs instead of one.
 """

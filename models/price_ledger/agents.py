@@ -1,4 +1,4 @@
-"""The agents of the model `price-ledger`: negotiators agree on prices, servers record them, and traitors lie about them.
+"""The agents of `price-ledger`: negotiators agree on prices, servers record them, and traitors lie about them.
 
 In each round, the model calls the `step` of every agent. A message arrives in the round after it was sent.
 """

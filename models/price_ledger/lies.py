@@ -1,8 +1,8 @@
 """Lies: how the conduct of a traitor becomes messages about the prices of deals.
 
 A conduct that quotes opinions chooses the price that each neighbour hears, and `misreport` multiplies the true price.
-The traitor then announces this price as a witness would, with the keys of all witnesses that share its conduct, and with
-the proof of the true price. Two conducts attack the evidence:
+The traitor then announces this price as a witness would, with the keys of all witnesses that share its conduct, and
+with the proof of the true price. Two conducts attack the evidence:
 
 - `forging` also imitates the signatures of all witnesses, and takes its proofs from a ledger of its own false prices.
 - `replaying` passes off the next deal as this one, with the genuine price, signatures and proof of that deal.
@@ -86,7 +86,9 @@ class Lies:
         told = np.tile([prices[self._source(deal)] for deal in range(len(prices))], (len(listeners), 1))
         for single in self._steps if listeners else ():
             own = told.ravel()
-            if isinstance(single, Misreport):  # like a seller that overstates its cost, without an upper limit
+            if isinstance(
+                single, Misreport
+            ):  # like a seller that overstates its cost, without an upper limit
                 lie = single.claim(Claims(own, own < 0, np.zeros_like(own), np.full_like(own, np.inf)))
             else:
                 lie = single.quote(self._view(listeners, own))

@@ -1,12 +1,13 @@
 """The parameters of the model `price-ledger`, and their checks."""
 
+from collections.abc import Sequence
 from typing import Annotated, Any, ClassVar, Self
 
 import numpy as np
 from pydantic import Field, model_validator
 
 from ...agents.bargaining.tactics import Tactic, tactics
-from ...agents.conducts import Conduct, conducts
+from ...agents.conducts import Conduct, Joined, conducts
 from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.replaying import Replaying
 from ...agents.errors import InputError, UnknownNameError
@@ -14,13 +15,14 @@ from ...agents.mechanisms import Mechanism, mechanisms
 from ...agents.parameters import changed, has_own_code, name_of
 from ..limits import LEDGER_MESSAGES, Sizes
 from ..mesa_model.calls import check_tactic
-from ..networks.built import check_traitors, size_of
+from ..networks.built import build, check_traitors, size_of
 from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, parties_field
 from ..placements import Placement, placements
 from ..placements.given import Given
+from ..scenario import Scenario
 from .lies import EVIDENCE, USUAL_LIE, can_lie
 
 __all__ = ["PriceLedgerScenario"]
@@ -39,8 +41,8 @@ class PriceLedgerScenario(PartyScenario):
     )
     witnesses: int | tuple[int | str, ...] | None = Field(
         None,
-        description="servers that receive the deals from the negotiators: a number of random servers, or a list of node "
-        "ids or names; by default, just over a third of the servers",
+        description="servers that receive the deals from the negotiators: a number of random servers, or a list of "
+        "node ids or names; by default, just over a third of the servers",
     )
     traitors: int = Field(0, ge=0, description="number of servers that lie; witnesses can be among them")
     conduct: Annotated[Conduct, *conducts.choice] = conducts.option(
@@ -51,7 +53,10 @@ class PriceLedgerScenario(PartyScenario):
     )
     head_start: bool = Field(True, description="whether the traitors speak one round before the witnesses")
     pairs: int = Field(
-        3, ge=1, le=200, description="number of pairs of a buyer and a seller, each of which bargains over one deal"
+        3,
+        ge=1,
+        le=200,
+        description="number of pairs of a buyer and a seller, each of which bargains over one deal",
     )
     tactic: Annotated[Tactic, *tactics.choice] = tactics.option("time-dependent", "tactic of all negotiators")
     buyer_conduct: Annotated[Conduct, *conducts.choice] = conducts.option(
@@ -61,7 +66,10 @@ class PriceLedgerScenario(PartyScenario):
         "honest", "whether the sellers overstate their costs, for example with bluff"
     )
     guess_error: float = Field(
-        0.5, ge=0, le=1, description="greatest error of a server's private guess, as a share of the true price"
+        0.5,
+        ge=0,
+        le=1,
+        description="greatest error of a server's private guess, as a share of the true price",
     )
     relative_tolerance: float = Field(
         0.01, gt=0, description="greatest error of an entry that counts as true, as a share of the true price"
@@ -91,7 +99,9 @@ class PriceLedgerScenario(PartyScenario):
         check_tactic(self.tactic)
         for parameter in ("buyer_conduct", "seller_conduct"):
             conduct = getattr(self, parameter)
-            is_own_bluff = has_own_code(conduct) and conduct.defines("claim") and not conduct.defines("honours")
+            is_own_bluff = (
+                has_own_code(conduct) and conduct.defines("claim") and not conduct.defines("honours")
+            )
             if name_of(type(conduct)) not in _BLUFFS and not is_own_bluff:
                 raise InputError(
                     f"{parameter}={conduct}: negotiators can lie only about their values and costs; use one of "
@@ -99,13 +109,15 @@ class PriceLedgerScenario(PartyScenario):
                 )
         if self.traitors:
             self._check_conduct()
-        network = self._nodes()
+        network = build(self.topology, np.random.default_rng(0))
         self.check_fit(network)
         self.draw_witnesses(network, np.random.default_rng(0))
         return self
 
     def _check_conduct(self) -> None:
         for single in self.conduct.singles:
+            if single.needs_briefing:
+                single.check(opinions=True)  # it explains why it cannot quote here
             if not can_lie(type(single)):
                 raise InputError(
                     f"conduct={single} does not say which price a server claims; use one of "
@@ -113,9 +125,16 @@ class PriceLedgerScenario(PartyScenario):
                 )
             if isinstance(single, EVIDENCE) and changed(single):
                 name = name_of(type(single))
-                raise InputError(f"conduct={single}: its parameters apply only to message protocols; use {name}")
+                raise InputError(
+                    f"conduct={single}: its parameters apply only to message protocols; use {name}"
+                )
             if isinstance(single, Replaying) and self.pairs == 1:
                 raise InputError("conduct=replaying needs the proof of another deal; use pairs=2 or more")
+        kinds = {type(single) for single in self.conduct.singles}
+        if isinstance(self.conduct, Joined) and kinds.issuperset(EVIDENCE):
+            raise InputError(
+                f"conduct={self.conduct}: a traitor cannot forge what it replays; use one of the two"
+            )
 
     def check_fit(self, network: Network) -> None:
         """Raise InputError unless the traitors can be placed on a network, and leave an honest server."""
@@ -149,14 +168,29 @@ class PriceLedgerScenario(PartyScenario):
         except UnknownNameError as error:
             raise InputError(f"witnesses: {error}") from None
         except InputError:
-            raise InputError(f"witnesses={list(self.witnesses)} contains a server twice; give each once") from None
+            raise InputError(
+                f"witnesses={list(self.witnesses)} contains a server twice; give each once"
+            ) from None
+
+    def reading_notes(self, others: Sequence[Scenario] = ()) -> list[str]:
+        """Return the notes on the user's files, and say so if their network has weights, which servers ignore."""
+        notes = super().reading_notes(others)
+        if notes and (self._nodes().edge_list[2] != 1).any():
+            notes.append(
+                "price-ledger ignores the weights of the links, because every neighbour has one voice"
+            )
+        return notes
 
     def idle_settings(self) -> list[str]:
         """Return a sentence for a lie that changes no price, and for guesses that nobody uses."""
         sentences = super().idle_settings()
         if self.traitors and self.conduct == Misreport(factor=1):
-            sentences.append(f"conduct={self.conduct} has no effect, because it tells the true price; use {USUAL_LIE}")
-        uses_guesses = self.mechanism.converges or has_own_code(self) or (self.traitors and self.conduct.quotes)
+            sentences.append(
+                f"conduct={self.conduct} has no effect, because it tells the true price; use {USUAL_LIE}"
+            )
+        uses_guesses = (
+            self.mechanism.converges or has_own_code(self) or (self.traitors and self.conduct.quotes)
+        )
         if "guess_error" in changed(self) and not uses_guesses:
             sentences.append(
                 f"guess_error has no effect, because servers do not guess with mechanism={self.mechanism}; remove it, "

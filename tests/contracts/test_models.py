@@ -73,7 +73,7 @@ def test_every_run_ends_in_the_same_form(model: type[AgreementModel]) -> None:
         assert set(run.verdict) >= {"agreement", "validity"}
     assert set(row) == {
         *(name + end for name in run.verdict for end in ("", "_step")),
-        *("witnesses", "vacuous", "steps"),
+        *(model.witness_column, "vacuous", "steps"),
         *model.outcomes,
     }
     assert "disagreement" in run.recorded().steps
@@ -122,12 +122,12 @@ def test_many_runs_are_single_runs_to_the_last_bit(model: type[AgreementModel]) 
     ]
 
 
-_LISTS = ("witnesses", "traitor_nodes", "biased_nodes", "odd_cycle")
+_LISTS = ("traitor_nodes", "biased_nodes", "odd_cycle")
 
 
 def test_parties_with_names_are_listed_by_their_names(model: type[AgreementModel]) -> None:
     fields = model.Scenario.model_fields
-    lists = [each for each in _LISTS if each in ("witnesses", *model.outcomes)]
+    lists = [model.witness_column, *(each for each in _LISTS if each in model.outcomes)]
     if "network" not in fields:
         assert lists == ["witnesses"]
         return
