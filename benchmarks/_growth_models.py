@@ -193,6 +193,12 @@ MODELS: dict[str, tuple[Run, ...] | str] = {
         ),
         Run(1_000, "steps", _steps(network="ring(n=1000)"), "messages"),
     ),
+    "price-ledger": (
+        Run(200, "servers", _sparse(mechanism="averaging", traitors=10, max_steps=10), "messages"),
+        Run(
+            10, "witnesses", _sized("witnesses", mechanism="signed-quorum", network="ring(n=200)"), "messages"
+        ),
+    ),
     "registers": (
         Run(200, "commands", _long("commands"), "messages"),
         Run(20, "clients", _sized("clients"), "messages", _CONCURRENT),

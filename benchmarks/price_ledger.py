@@ -23,8 +23,8 @@ def measure() -> Iterator[str]:
         seconds = fastest(REPEATS, *(partial(_run_next, iter(same_size)) for same_size in models))
         small, large = (time / same_size[0].clock for time, same_size in zip(seconds, models, strict=True))
         yield (
-            f"{mechanism}: {1000 * small:.2f} ms a round with {SIZES[0]} servers, and {large / small:.1f} times as long "
-            f"with {SIZES[1]:,} (target: about 10)"
+            f"{mechanism}: {1000 * small:.2f} ms a round with {SIZES[0]} servers, and {large / small:.1f} times as "
+            f"long with {SIZES[1]:,} (target: about 10)"
         )
 
 

@@ -62,7 +62,13 @@ def _run(arguments: str, times: Path) -> str:
     output = times / "output.txt"
     with output.open("w") as out:
         make = subprocess.Popen(
-            ["make", "--silent", "--assume-old=docs", "test-all", f"ARGS=--quiet -p benchmarks.tests {arguments}"],
+            [
+                "make",
+                "--silent",
+                "--assume-old=docs",
+                "test-all",
+                f"ARGS=--quiet -p benchmarks.tests {arguments}",
+            ],
             cwd=ROOT,
             env=os.environ | {"ACCORD_TIMES": str(times)},
             stdout=out,

@@ -14,6 +14,7 @@ message takes one round. The run ends when the ledgers no longer change.
 **Sensing.** A server hears only its neighbours, and knows who the witnesses are. Traitors see all prices and ledgers.
 """
 
+from collections import defaultdict
 from collections.abc import Collection, Sequence
 from math import inf, nan
 from typing import Any, ClassVar
@@ -21,7 +22,6 @@ from typing import Any, ClassVar
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.conducts import Conduct
 from ...agents.conducts._several import Several, conducts_of
 from ...agents.errors import InputError
 from ...agents.mechanisms import Entry
@@ -155,20 +155,19 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
         if isinstance(conduct, Several):
             conduct = conduct.seated(self.network.node_labels, ())
         lying = {node: own for node, own in conducts_of(conduct, self.traitors).items() if own.lies}
-        self.accomplices: dict[Conduct, tuple[int, ...]] = {
-            own: tuple(node for node in lying if node in self.witness_nodes and lying[node] == own)
-            for own in set(lying.values())
-        }
+        signers = defaultdict(list)  # traitors with the same conduct share one object, and their keys
+        for node in sorted(self.witness_nodes.intersection(lying)):
+            signers[id(lying[node])].append(node)
         for node in range(self.network.n):
             if node in lying:
-                LyingServer(self, node, lying[node])
+                LyingServer(self, node, lying[node], signers[id(lying[node])])
             else:
                 LedgerServer(self, node)
         limits = self.seed.stream(Purpose.DATA).uniform((60, 10), (100, 50), (scenario.pairs, 2)).tolist()
         for pair, (value, cost) in enumerate(limits):
             node = self.network.n + 2 * pair
-            seller = PriceNegotiator(self, node, cost, scenario.seller_conduct)
-            PriceNegotiator(self, node + 1, value, scenario.buyer_conduct, seller)
+            seller = PriceNegotiator(self, node, cost, scenario.seller_bluff)
+            PriceNegotiator(self, node + 1, value, scenario.buyer_bluff, seller)
 
     def advance(self) -> None:
         """Let the agents act for one round, deliver their messages, and compare the ledgers with the true prices."""

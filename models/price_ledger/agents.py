@@ -3,9 +3,11 @@
 In each round, the model calls the `step` of every agent. A message arrives in the round after it was sent.
 """
 
+from collections.abc import Sequence
 from typing import Any
 
 from ...agents.conducts import Conduct
+from ...agents.conducts.bluff import Bluff
 from ...agents.mechanisms import Entry
 from ...agents.party import Negotiator, Server, Traitor
 from ..mesa_model.calls import Sale, bargain
@@ -36,13 +38,13 @@ class PriceNegotiator(Negotiator):
         model: Any,
         node: int,
         reservation_price: float,
-        conduct: Conduct,
+        bluff: float,
         seller: "PriceNegotiator | None" = None,
     ) -> None:
         super().__init__(model, node)
         self.reservation_price = reservation_price
         self.tactic = model.scenario.tactic
-        self.conduct = conduct
+        self.conduct = Bluff(share=bluff) if bluff else None
         self.seller = seller
         self.sale: Sale | None = None
 
@@ -101,10 +103,10 @@ class LyingServer(Traitor):
         The messages that its conduct prescribes.
     """
 
-    def __init__(self, model: Any, node: int, conduct: Conduct) -> None:
+    def __init__(self, model: Any, node: int, conduct: Conduct, signers: Sequence[int]) -> None:
         super().__init__(model, node)
         self.is_witness = node in model.witness_nodes
-        self.lies = Lies(model, node, conduct)
+        self.lies = Lies(model, node, conduct, signers)
 
     def step(self) -> None:
         """Tell each neighbour a price for each deal, with the best evidence that a traitor can produce."""

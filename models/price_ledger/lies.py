@@ -43,16 +43,19 @@ class Lies:
 
     Attributes
     ----------
+    keys : Keys
+        They sign for all witnesses that have the same conduct.
     have_changed : bool
         Whether the latest round had other prices than the one before it.
     are_predictable : bool
         False if the conduct is the user's and may have a plan for later rounds.
     """
 
-    def __init__(self, model: Any, node: int, conduct: Conduct) -> None:
+    def __init__(self, model: Any, node: int, conduct: Conduct, signers: Sequence[int]) -> None:
         self.model = model
         self.node = node
         self.conduct = conduct
+        self.keys = Keys(tuple(signers), model.secret)
         self.have_changed = False
         self.are_predictable = conduct.is_constant or not has_own_code(conduct)
         self._forges = any(isinstance(single, Forging) for single in conduct.singles)
@@ -134,8 +137,7 @@ class Lies:
     def _own_claim(self, deal: int, book: tuple[float, ...]) -> list[Mail]:
         """Return the announcement of a false price, followed by a forged one if the traitor forges."""
         model = self.model
-        accomplices = Keys(model.accomplices[self.conduct], model.secret)
-        messages = self._as_witness(deal, book[deal], accomplices, model.prices)
+        messages = self._as_witness(deal, book[deal], self.keys, model.prices)
         if self._forges:
             imitated = Keys(tuple(model.witness_nodes), b"not the secret")
             messages += self._as_witness(deal, book[deal], imitated, book)

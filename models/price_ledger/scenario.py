@@ -18,6 +18,7 @@ from ..mesa_model.calls import check_tactic
 from ..networks.built import build, check_traitors, size_of
 from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
+from ..parties.hooks import Calls, calls
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, parties_field
 from ..placements import Placement, placements
@@ -26,8 +27,6 @@ from ..scenario import Scenario
 from .lies import EVIDENCE, USUAL_LIE, can_lie
 
 __all__ = ["PriceLedgerScenario"]
-
-_BLUFFS = ("honest", "bluff", "misreport")
 
 
 class PriceLedgerScenario(PartyScenario):
@@ -59,11 +58,14 @@ class PriceLedgerScenario(PartyScenario):
         description="number of pairs of a buyer and a seller, each of which bargains over one deal",
     )
     tactic: Annotated[Tactic, *tactics.choice] = tactics.option("time-dependent", "tactic of all negotiators")
-    buyer_conduct: Annotated[Conduct, *conducts.choice] = conducts.option(
-        "honest", "whether the buyers understate their values, for example with bluff"
+    buyer_bluff: float = Field(
+        0.0, ge=0, le=1, description="share of the way from their true values to 0 by which the buyers bluff"
     )
-    seller_conduct: Annotated[Conduct, *conducts.choice] = conducts.option(
-        "honest", "whether the sellers overstate their costs, for example with bluff"
+    seller_bluff: float = Field(
+        0.0,
+        ge=0,
+        le=1,
+        description="share of the way from their true costs to 100 by which the sellers bluff",
     )
     guess_error: float = Field(
         0.5,
@@ -82,12 +84,10 @@ class PriceLedgerScenario(PartyScenario):
 
     @classmethod
     def accepts(cls, parameter: str, entry: str) -> bool:
-        """Return whether a parameter accepts a catalogue entry. Servers lie about prices, and negotiators bluff."""
+        """Return whether a parameter accepts a catalogue entry. A conduct must lie about prices."""
         if parameter == "conduct":
             return can_lie(conducts[entry])
-        if parameter == "tactic":
-            return _is_playable(entry)
-        return not parameter.endswith("_conduct") or entry in _BLUFFS
+        return parameter != "tactic" or _is_playable(entry)
 
     def limited_sizes(self) -> Sizes:
         nodes, links = size_of(self.network)
@@ -97,16 +97,6 @@ class PriceLedgerScenario(PartyScenario):
     @model_validator(mode="after")
     def _is_valid(self) -> Self:
         check_tactic(self.tactic)
-        for parameter in ("buyer_conduct", "seller_conduct"):
-            conduct = getattr(self, parameter)
-            is_own_bluff = (
-                has_own_code(conduct) and conduct.defines("claim") and not conduct.defines("honours")
-            )
-            if name_of(type(conduct)) not in _BLUFFS and not is_own_bluff:
-                raise InputError(
-                    f"{parameter}={conduct}: negotiators can lie only about their values and costs; use one of "
-                    f"{', '.join(_BLUFFS)}"
-                )
         if self.traitors:
             self._check_conduct()
         network = build(self.topology, np.random.default_rng(0))
@@ -171,6 +161,13 @@ class PriceLedgerScenario(PartyScenario):
             raise InputError(
                 f"witnesses={list(self.witnesses)} contains a server twice; give each once"
             ) from None
+
+    def called_hooks(self) -> Calls:
+        """Return the methods of the conduct and of the tactic that a run can call."""
+        hooks = ["begin_session", "end_session", "bid", "respond", "answer", "least"]
+        if self.tactic.keeps_to_plan and not self.tactic.follows_session:
+            hooks.append("plan")
+        return super().called_hooks() + calls(self.tactic, *hooks)
 
     def reading_notes(self, others: Sequence[Scenario] = ()) -> list[str]:
         """Return the notes on the user's files, and say so if their network has weights, which servers ignore."""

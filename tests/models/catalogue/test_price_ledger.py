@@ -101,14 +101,14 @@ def test_honest_traitors_change_no_ledger(mechanism):
 def test_no_mechanism_notices_a_bluff(mechanism):
     honest, sellers, buyers = (
         PriceLedger(mechanism=mechanism, rng=3, **bluff).run().outcome()
-        for bluff in ({}, {"seller_conduct": "bluff"}, {"buyer_conduct": "bluff"})
+        for bluff in ({}, {"seller_bluff": 0.2}, {"buyer_bluff": 0.2})
     )
     assert buyers["price"] < honest["price"] < sellers["price"]
     assert buyers["true_share"] == sellers["true_share"] == 1
 
 
 def test_a_run_without_a_deal_tests_nothing():
-    model = PriceLedger(mechanism="merkle", traitors=3, seller_conduct="bluff(share=1)", rng=1).run()
+    model = PriceLedger(mechanism="merkle", traitors=3, seller_bluff=1, rng=1).run()
     assert (model.clock, model.outcome()["deals"]) == (1, 0)
     assert np.isnan(model.outcome()["true_share"])
     assert all(judgement.vacuous for judgement in model.verdict.values())
@@ -186,7 +186,6 @@ def test_batch_run_collects_the_shares():
         ({"traitors": 1, "conduct": "replaying(after=2)"}, "only to message protocols; use replaying"),
         ({"traitors": 1, "conduct": "replaying", "pairs": 1}, "use pairs=2 or more"),
         ({"traitors": 1, "conduct": "forging + replaying"}, "use one of the two"),
-        ({"seller_conduct": "breach"}, "use one of honest, bluff, misreport"),
         ({"tactic": "equilibrium"}, "works only in the model negotiation"),
         ({"network": "failing(of=ring)"}, "work only in averaging and vectors"),
     ],
