@@ -62,8 +62,9 @@ test: $(VENV)/with-test
 
 quick: test
 
+# Many of these tests wait for servers and workers, so there is one process more than there are cores.
 test-all test-rest: test-%: $(VENV)/with-test-all docs
-	$(VENV)/bin/python $(PYTEST) --numprocesses logical --tier $* $(ARGS)
+	$(VENV)/bin/python $(PYTEST) --numprocesses $$(($$(getconf _NPROCESSORS_ONLN) + 1)) --tier $* $(ARGS)
 
 # Protocols, rules and theory hardly use other packages, so their tests are not repeated with other versions.
 CONTRACTS = tests/contracts/test_models.py tests/contracts/test_mesa_habits.py tests/models/test_agreement.py \

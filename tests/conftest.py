@@ -16,7 +16,7 @@ import hypothesis
 import pytest
 from hypothesis.internal.conjecture import providers
 
-from .tiers import has_quick_tests
+from .tiers import has_only_quick_tests, has_quick_tests
 from .waiting import PATIENCE
 
 SHARED = ("tests/browser/", "tests/analysis/", "tests/experiments/studies/")
@@ -40,8 +40,10 @@ def pytest_addoption(parser):
 
 
 def pytest_ignore_collect(collection_path, config):
-    """Do not even import the other files for the quick tier, because they can need packages that it lacks."""
+    """Do not even import the files of the other tier, which takes time and can need packages that are missing."""
     if config.option.tier == "quick" and not has_quick_tests(collection_path):
+        return True
+    if config.option.tier == "rest" and has_only_quick_tests(collection_path):
         return True
     return None
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from .tiers import EXCEPTIONS, QUICK, TESTS, has_quick_tests
+from .tiers import EXCEPTIONS, QUICK, TESTS, has_only_quick_tests, has_quick_tests
 
 
 def test_the_tiers_name_existing_files_and_folders():
@@ -30,3 +30,9 @@ def test_only_files_of_the_quick_tier_have_markers():
     marked = [file for file in TESTS.rglob("*.py") if "mark." + "slow" in file.read_text(encoding="utf-8")]
     assert marked
     assert [file for file in marked if not has_quick_tests(file)] == []
+
+
+def test_the_rest_leaves_out_only_files_that_the_quick_tier_runs_completely():
+    assert has_only_quick_tests(TESTS / "docs/test_readme.py")
+    others = ("commands/test_sweeps.py", "contracts/test_figures.py", "models/market")
+    assert not any(has_only_quick_tests(TESTS / name) for name in others)

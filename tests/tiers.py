@@ -57,3 +57,8 @@ def has_quick_tests(path: Path) -> bool:
     if any(path.is_relative_to(TESTS / name) for name in EXCEPTIONS):
         return False
     return any(path.is_relative_to(TESTS / name) or (TESTS / name).is_relative_to(path) for name in QUICK)
+
+
+def has_only_quick_tests(path: Path) -> bool:
+    """Return whether a path is a file of the quick tier that does not mention the marker `slow`."""
+    return path.match("test_*.py") and has_quick_tests(path) and b"slow" not in path.read_bytes()
