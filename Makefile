@@ -1,4 +1,5 @@
-# make run    install accord in .venv, run the studies bluffs, traitors and reputation (small version), and write results/
+# make run    install accord in .venv, and run the study mechanisms with few replicates into results/mechanisms
+# make run STUDY=bluffs  run a whole study into results/bluffs; OUT=FOLDER alone runs the study traitors
 # make watch  install the packages for the browser, and open the page with all models
 # make test   run the quick tier of the tests (at most five minutes); SEED=7 tries another order and other examples
 # make test-all  run all tests, including the browser, the site, the studies and the optional packages
@@ -22,6 +23,8 @@ OUT ?= results/$(STUDY)
 WORKERS ?= 2
 SEED ?= 0
 ARGS ?=
+# Five replicates keep make run under a minute, unless ARGS chooses the size.
+FEW = $(if $(filter --replicates% --small --until%,$(ARGS)),,--replicates 5)
 
 export PIP_DISABLE_PIP_VERSION_CHECK = 1
 unexport PYTHONDONTWRITEBYTECODE # let Python store compiled modules, because the tests start many processes
@@ -32,11 +35,15 @@ INSTALL = $(VENV)/bin/python -m pip install --quiet --no-compile --constraint co
 .PHONY: run watch test quick test-all test-rest test-oldest test-newest tools lint docs bench mutations clean
 run: $(VENV)/with-run
 ifeq ($(origin STUDY) $(origin OUT),file file) # neither was given
-	$(VENV)/bin/accord run bluffs --out results/bluffs --overwrite --workers $(WORKERS) $(ARGS)
-endif
+	$(VENV)/bin/accord run mechanisms --out results/mechanisms --overwrite --workers $(WORKERS) $(FEW) $(ARGS)
+	@echo "figure   results/mechanisms/figures/ledger-entries.png"
+	@$(if $(FEW),echo "note     This run has 5 replicates. The README's figure has 30: make run STUDY=mechanisms")
+	@echo "next     make run STUDY=bluffs               Does a bluff pay in a negotiation?"
+	@echo "         make run STUDY=market-liars         What do lying traders cost a market?"
+	@echo "         make run STUDY=byzantine-threshold  How many traitors does consensus tolerate?"
+	@echo "         $(VENV)/bin/accord list studies names all studies."
+else
 	$(VENV)/bin/accord run $(STUDY) --out $(OUT) --overwrite --workers $(WORKERS) $(ARGS)
-ifeq ($(origin STUDY) $(origin OUT),file file) # neither was given
-	$(VENV)/bin/accord run reputation --small --out results/reputation --overwrite --workers $(WORKERS) $(ARGS)
 endif
 
 watch: $(VENV)/with-browser

@@ -37,6 +37,7 @@ _PROPER = {
     "erdos-renyi": "Erdős-Rényi",
     "watts-strogatz": "Watts-Strogatz",
     "barabasi-albert": "Barabási-Albert",
+    "Scale-free": "Scale-free",
     "metropolis-hastings": "Metropolis-Hastings",
     "ben-or": "Ben-Or",
     "ben-or-byzantine": "Ben-Or, Byzantine",

@@ -16,6 +16,7 @@ a page with the reasons and limits of the answer. [Terms](terms.md) defines word
 *inconclusive*.
 """
 GROUPS = {
+    "Averaging, quorum voting and Merkle proofs": "mechanisms",
     "Negotiations": "bluffs alternatives stable-wages tournament concession opposition rubinstein double-auction "
     "quota language-models",
     "Markets and exchange": "gode-sunder market-liars reputation deterrence collusion settlement "

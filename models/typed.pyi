@@ -13,6 +13,7 @@ from ..agents.deadlock import Recovery
 from ..agents.exchange.exchanges import ExchangeRule
 from ..agents.locks import Lock
 from ..agents.market.traders import Trader
+from ..agents.mechanisms._base import Mechanism
 from ..agents.messages.base import Protocol as MessagesProtocol
 from ..agents.opinions.rules import Rule
 from ..agents.optimisation.algorithms import Algorithm
@@ -43,6 +44,7 @@ from ..models.catalogue.market import Market as _Market
 from ..models.catalogue.matching import Matching as _Matching
 from ..models.catalogue.negotiation import Negotiation as _Negotiation
 from ..models.catalogue.optimisation import Optimisation as _Optimisation
+from ..models.catalogue.price_ledger import PriceLedger as _PriceLedger
 from ..models.catalogue.registers import Registers as _Registers
 from ..models.catalogue.sampling import Sampling as _Sampling
 from ..models.catalogue.servers import Servers as _Servers
@@ -87,6 +89,7 @@ __all__ = [
     'Matching',
     'Negotiation',
     'Optimisation',
+    'PriceLedger',
     'Registers',
     'Sampling',
     'Servers',
@@ -932,6 +935,63 @@ class Optimisation(_Optimisation):
             placement: placement of the traitors in the network
             tolerance: largest distance between estimates that counts as zero, in units of opinion
             rest: the run ends when every honest estimate changes by at most this number in a step, in units of opinion
+            parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
+        """
+
+class _ExactlyPriceLedger(Protocol):
+    def _checked_peer(self, other: PriceLedger, /) -> None: ...
+
+class PriceLedger(_PriceLedger):
+    """Negotiators, servers and traitors that try to get the prices of deals into all ledgers."""
+
+    Scenario: ClassVar[Any]
+    def _checked_peer(self, other: Self, /) -> None: ...
+    @overload
+    def _checked_type(self: _ExactlyPriceLedger) -> PriceLedger: ...
+    @overload
+    def _checked_type(self) -> Self | Any: ...
+    def __new__(cls: type[_Makes[_Made]], *args: Any, **kwargs: Any) -> _Made: ...
+    def __init__(
+        self,
+        scenario: AnyScenario | None = None,
+        *,
+        max_steps: int = 2000,
+        mechanism: Mechanism | str | Mapping[Any, Any] = 'quorum',
+        network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any = 'torus(rows=6, columns=6)',
+        witnesses: int | Iterable[int | str] | None = None,
+        traitors: int = 0,
+        conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any = 'misreport(factor=1.5)',
+        placement: Placement | str | Mapping[Any, Any] = 'random',
+        head_start: bool = True,
+        pairs: int = 3,
+        tactic: Tactic | str | Mapping[Any, Any] = 'time-dependent',
+        buyer_bluff: float = 0.0,
+        seller_bluff: float = 0.0,
+        guess_error: float = 0.5,
+        relative_tolerance: float = 0.01,
+        parties: Table | None | str | Any = None,
+        rng: Any = None,
+        replicate: int = 0,
+        record: Iterable[str] = ('steps',),
+        seed: Any = None,
+    ) -> None:
+        r"""Negotiators, servers and traitors that try to get the prices of deals into all ledgers.
+
+        Args:
+            max_steps: maximal number of rounds
+            mechanism: rule by which servers learn prices from their neighbours
+            network: network of the servers; the weights of its links play no role
+            witnesses: servers that receive the deals from the negotiators: a number of random servers, or a list of node ids or names; by default, just over a third of the servers
+            traitors: number of servers that lie; witnesses can be among them
+            conduct: behaviour of the traitors; by default, they all add 50 % to the price
+            placement: choice of the traitors' nodes
+            head_start: whether the traitors speak one round before the witnesses
+            pairs: number of pairs of a buyer and a seller, each of which bargains over one deal
+            tactic: tactic of all negotiators
+            buyer_bluff: share of the way from their true values to 0 by which the buyers bluff
+            seller_bluff: share of the way from their true costs to 100 by which the sellers bluff
+            guess_error: greatest error of a server's private guess, as a share of the true price
+            relative_tolerance: greatest error of an entry that counts as true, as a share of the true price
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
         """
 

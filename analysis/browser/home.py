@@ -20,6 +20,7 @@ __all__ = ["GAME", "TOPICS", "Home", "picture_of"]
 _HEIGHT = 170  # of a picture, in pixels
 
 TOPICS = {
+    "Averaging, quorum voting and Merkle proofs": ("price-ledger",),
     "Negotiations": ("negotiation", "matching", "legislature", "coalition", "treaty"),
     "Markets": ("market", "exchange", "dispatch", "settlement"),
     "Opinions and robots": ("averaging", "biased-averaging", "vectors", "optimisation", "swarm"),
@@ -37,7 +38,7 @@ TOPICS = {
 """The models of each topic, in the order of the page."""
 
 GAME = Address("negotiation", {"domain": "job-points", "tactic": "person", "deadline": "10"})
-"""The game that the first card starts."""
+"""The game that the first card of the negotiations starts."""
 
 
 @solara.component
@@ -101,6 +102,10 @@ def picture_of(scene: str) -> Mapping[str, Any]:
     chart = views_in(shown, playback.model)[0](playback)
     hidden = {"show": False}
     grids = chart["grid"] if isinstance(chart.get("grid"), list) else [{}]
+    series = chart["series"]
+    if address.model == "price-ledger":  # its network needs the whole card
+        grids, series = grids[:1], [part for part in series if not part.get("xAxisIndex")]
+        chart = {**chart, "xAxis": chart["xAxis"][:1], "yAxis": chart["yAxis"][:1]}
     share = 100 // len(grids)
     panels = [
         {"left": f"{at * share + 4}%", "width": f"{share - 8}%", "top": 10, "bottom": 10}
@@ -114,8 +119,7 @@ def picture_of(scene: str) -> Mapping[str, Any]:
         "grid": panels,
         **{key: _hidden(chart[key]) for key in ("xAxis", "yAxis", "visualMap") if key in chart},
         "series": [
-            {**each, "label": hidden, "endLabel": hidden, "silent": True, **_data(each)}
-            for each in chart["series"]
+            {**each, "label": hidden, "endLabel": hidden, "silent": True, **_data(each)} for each in series
         ],
     }
 

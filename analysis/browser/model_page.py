@@ -13,6 +13,7 @@ from solara.alias import rv
 
 from ...agents.language.speaker import speakers
 from ...models.agreement import AgreementModel
+from ...models.catalogue.price_ledger import PriceLedger
 from ...models.declarations import Feature, features
 from ...models.networks.topologies.file import File
 from ...models.networks.topologies.given import Given
@@ -31,6 +32,7 @@ from .settings import Habits, Settings
 from .site import purpose
 from .small_sweep import SmallSweep
 from .story import Answer, Changed, Happened, Question
+from .switches import SWITCHES, Switches
 from .transcript import Transcript
 from .transport import SPEEDS, Tools, Transport
 from .verdict_panel import VerdictPanel
@@ -175,6 +177,10 @@ def Run(
         habits.plays = True
         set_goal(_Goal(maxsize))
 
+    def play_other(other: Playback) -> None:
+        habits.plays = True
+        show_other(other)
+
     def pause() -> None:
         habits.plays = False
         halt.current.set()
@@ -238,6 +244,8 @@ def Run(
                 Question(told)
             elif scene:
                 Changed(scene)
+            if playback.address.model in SWITCHES:
+                Switches(playback, play_other)
             if bench.pinned is playback:
                 note = "This run is pinned. Change a setting, and the new run appears next to it."
                 rv.Html(tag="div", class_="accord-pinned", attributes={"role": "status"}, children=[note])
@@ -335,6 +343,8 @@ def _pace(scene: Scene, model: AgreementModel) -> int:
     """Return the speed at which a scene shows its idea after about ten seconds. Short runs show each message."""
     if Feature.MESSAGES in features(model) and Feature.STORE not in features(model):
         return _BY_MESSAGE
+    if isinstance(model, PriceLedger):  # a switch can change the length of the run a hundredfold
+        return 10 if model.scenario.mechanism.converges else 1
     return next(each for each in SPEEDS if each * _SCENE >= scene.step or each == SPEEDS[-1])
 
 

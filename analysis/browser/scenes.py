@@ -20,6 +20,10 @@ from .views import View, fitting
 __all__ = ["FIRST", "Scene", "Side", "named", "scenes", "scenes_of", "side_of", "views_in"]
 
 FIRST = (
+    "true-and-false-price",
+    "one-liar-averaging",
+    "too-few-witnesses",
+    "lying-hubs",
     "patience-pays",
     "two-bluffers",
     "middle-takes-all",

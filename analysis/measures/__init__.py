@@ -57,6 +57,8 @@ class Measure:
     check
         For a measure that tests the runs against theory, a function that marks the rows which contradict the theory.
         Reports show such measures last, unless a row fails.
+    is_printed
+        Whether the main table is so small that a terminal shows it below the answer of a study.
     """
 
     def __init__(
@@ -73,6 +75,7 @@ class Measure:
         digest: "Callable[[DataFrame], DataFrame] | None",
         counted: "Callable[[DataFrame], DataFrame] | None" = None,
         check: "Callable[[DataFrame], Series[bool]] | None" = None,
+        is_printed: bool = False,
     ) -> None:
         update_wrapper(self, take)
         self._take = take
@@ -81,6 +84,7 @@ class Measure:
         self._cases = cases or (lambda runs: runs)
         self._answer, self.has_words = answer, answer is not None
         self.check = check
+        self.is_printed = is_printed
         self.digest = digest or (lambda table: table)
         self._counted = counted or (lambda table: table)
         # name of the second frame that the measure reads; empty if it reads only `runs`
@@ -195,6 +199,7 @@ def measure(
     digest: "Callable[[DataFrame], DataFrame] | None" = None,
     counted: "Callable[[DataFrame], DataFrame] | None" = None,
     check: "Callable[[DataFrame], Series[bool]] | None" = None,
+    is_printed: bool = False,
 ) -> "Callable[[Callable[..., DataFrame]], Measure]":
     """Turn the decorated function into a measure. The parameters are those of `Measure`."""
     return partial(Measure, **locals())

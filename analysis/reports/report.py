@@ -118,6 +118,9 @@ def write_report(
             caveats.append("The study's answer does not fit these runs.")
     words = [part.answer for part in measured if part.answer]
     preview = f" (Preview with {number_of_replicates(result)})" if study.preview else ""
+    is_printed = any(
+        measures[name].is_printed for name, part in [*named.items()][:1] if part.digest is not None
+    )
     first = replace(
         first,
         question=(study.question or heading(study.name)) + preview,
@@ -125,7 +128,7 @@ def write_report(
         figure=figure or first.figure,
         caveats=[*caveats, *first.caveats],
         warnings=setting_warnings(some.runs),
-        is_complete=bool(own or words) and not (columns or against),
+        is_complete=bool(own or words) and not (columns or against or is_printed),
         own_words=words,
     )
     # the main table stays among the tables, even if it is a check

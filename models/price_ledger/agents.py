@@ -80,7 +80,7 @@ class LedgerServer(Server):
         model = self.model
         model.check_turn()
         mechanism = model.scenario.mechanism
-        for entry, inbox in zip(self.entries, model.post.inboxes[self.node], strict=True):
+        for entry, inbox in zip(self.entries, model.post.collect(self.node), strict=True):
             if not self.is_witness:
                 mechanism.learn(entry, inbox)
             else:
@@ -89,7 +89,7 @@ class LedgerServer(Server):
                 mechanism.relay(entry, inbox)
             if entry.outbox:
                 model.post.broadcast(self.node, entry.deal, entry.outbox)
-                entry.outbox = []
+                entry.outbox.clear()
 
 
 class LyingServer(Traitor):
@@ -111,5 +111,6 @@ class LyingServer(Traitor):
     def step(self) -> None:
         """Tell each neighbour a price for each deal, with the best evidence that a traitor can produce."""
         self.model.check_turn()
+        self.model.post.collect(self.node)  # it knows more than its messages could tell it
         for listener, deal, messages in self.lies.of_round():
             self.model.post.send(listener, deal, messages)

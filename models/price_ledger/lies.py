@@ -89,9 +89,7 @@ class Lies:
         told = np.tile([prices[self._source(deal)] for deal in range(len(prices))], (len(listeners), 1))
         for single in self._steps if listeners else ():
             own = told.ravel()
-            if isinstance(
-                single, Misreport
-            ):  # like a seller that overstates its cost, without an upper limit
+            if isinstance(single, Misreport):  # like a seller that overstates its cost, without limit
                 lie = single.claim(Claims(own, own < 0, np.zeros_like(own), np.full_like(own, np.inf)))
             else:
                 lie = single.quote(self._view(listeners, own))

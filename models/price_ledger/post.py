@@ -15,8 +15,6 @@ class Post:
     ----------
     listeners : list of list of int
         The servers that hear each server.
-    inboxes : list of list of list of Mail
-        The messages that can be read in this round, by server and deal.
     broadcasts : int
         The number of messages that honest servers have sent so far, counted once for each link.
     """
@@ -24,9 +22,15 @@ class Post:
     def __init__(self, network: Network, deals: int) -> None:
         self.listeners: list[list[int]] = [network.out_neighbours(node).tolist() for node in range(network.n)]
         self.broadcasts = 0
-        self._deals = deals
-        self.inboxes = self._empty()
-        self._on_the_way = self._empty()
+        self._arrived: list[list[list[Mail]]] = [[[] for _ in range(deals)] for _ in self.listeners]
+        self._on_the_way: list[list[list[Mail]]] = [[[] for _ in range(deals)] for _ in self.listeners]
+
+    def collect(self, listener: int) -> list[list[Mail]]:
+        """Remove and return the messages that have arrived for a server, by deal. It must do so in every round."""
+        messages = [inbox.copy() for inbox in self._arrived[listener]]
+        for inbox in self._arrived[listener]:
+            inbox.clear()  # new inboxes in each round would keep the garbage collector busy in large networks
+        return messages
 
     def broadcast(self, sender: int, deal: int, messages: Sequence[Mail]) -> None:
         """Send the same messages to all servers that hear the sender, as an honest server does."""
@@ -40,9 +44,5 @@ class Post:
         self._on_the_way[listener][deal] += messages
 
     def deliver(self) -> None:
-        """End a round: replace the messages that were read by those that were sent."""
-        self.inboxes, self._on_the_way = self._on_the_way, self._empty()
-
-    def _empty(self) -> list[list[list[Mail]]]:
-        deals = range(self._deals)
-        return [[[] for _ in deals] for _ in self.listeners]
+        """End a round, so that the messages that were sent can be collected."""
+        self._arrived, self._on_the_way = self._on_the_way, self._arrived

@@ -497,6 +497,13 @@ def thefts() -> Result:
 
 
 @pytest.fixture(scope="session")
+def price_ledgers() -> Result:
+    networks = ["circulant(n=9)", "torus(rows=3, columns=3)"]
+    factors = {"network": networks, "traitors": [0, 2], "mechanism": ["quorum", "merkle"], "pairs": 1}
+    return sweep("price-ledger", {**factors, "placement": "random"}, replicates=3, seed=2)
+
+
+@pytest.fixture(scope="session")
 def sweeps(
     result: Result,
     agreements: Result,
@@ -524,6 +531,7 @@ def sweeps(
     settlements: Result,
     rivalries: Result,
     thefts: Result,
+    price_ledgers: Result,
 ) -> tuple[Result, ...]:
     """Return a small sweep of every kind."""
     return (
@@ -553,4 +561,5 @@ def sweeps(
         settlements,
         rivalries,
         thefts,
+        price_ledgers,
     )

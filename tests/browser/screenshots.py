@@ -1,4 +1,4 @@
-"""Take the screenshots of docs/browser.md again: python -m tests.browser.screenshots [FOLDER]."""
+"""Take the screenshots of docs/browser.md again: python -m tests.browser.screenshots [FOLDER [NAME ...]]."""
 
 import sys
 from pathlib import Path
@@ -8,6 +8,7 @@ from accord.analysis.browser.scenes import named
 from .visitor import Visitor, browsing, serving
 
 PICTURES = {  # by file name: the page, and the title of the only view to show, if any
+    "browser-price-ledger": (str(named("true-and-false-price").side.address.at(8)), ""),
     "browser-averaging": (str(named("one-stubborn-family").side.address.at(50)), ""),
     "browser-market": (str(named("broken-deals").side.address.at(named("broken-deals").step)), ""),
     "browser-generals": (str(named("three-generals").side.address.at(6)), ""),
@@ -16,10 +17,11 @@ PICTURES = {  # by file name: the page, and the title of the only view to show, 
 MOST = 300_000  # largest size of a picture in bytes
 
 
-def main(folder: Path) -> None:
-    """Take all pictures in the light theme."""
+def main(folder: Path, names: list[str]) -> None:
+    """Take the pictures with some names, or else all, in the light theme."""
     with serving() as (address, _), browsing() as browser:
-        for name, (path, view) in PICTURES.items():
+        for name in names or PICTURES:
+            path, view = PICTURES[name]
             visitor = Visitor(browser, address, (1280, 720), color_scheme="light")
             visitor.open(path)
             visitor.page.mouse.move(0, 0)
@@ -34,4 +36,4 @@ def main(folder: Path) -> None:
 
 
 if __name__ == "__main__":
-    main(Path(sys.argv[1] if len(sys.argv) > 1 else "docs/figures"))
+    main(Path(sys.argv[1] if len(sys.argv) > 1 else "docs/figures"), sys.argv[2:])

@@ -33,6 +33,7 @@ OTHERS = {
     "Proposals",
     "Rounds",
     "Shards",
+    "Spreading prices",
     "Votes",
 }
 

@@ -63,3 +63,17 @@ def test_a_short_run_plays_message_by_message(visitor: Visitor) -> None:
         first,
     )
     assert visitor.step == 1
+
+
+def test_the_first_scene_offers_its_three_settings_without_a_menu(visitor: Visitor) -> None:
+    visitor.switch_to(named(FIRST[0]).path)
+    visitor.wait_until_past(2)
+    assert "False price" in visitor.charts["Spreading prices"]
+    visitor.wait_until_inside(".accord-switches button", 1280, 400)
+    for text in ("Merkle (trusted root)", "Scale-free", "3"):
+        visitor.button(text).click()
+        visitor.page.get_by_role("button", name=text, exact=True, pressed=True).wait_for()
+    visitor.wait_until_past(2)  # the changed run plays at once
+    assert "mechanism=merkle&network=barabasi-albert(n=36,%20m=2)&traitors=3&" in visitor.page.url
+    assert "0 % false" in visitor.charts["Spreading prices"]
+    assert visitor.button("Settings").get_attribute("aria-expanded") == "false"

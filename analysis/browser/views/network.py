@@ -9,6 +9,7 @@ import numpy as np
 
 from ....models.agreement import AgreementModel
 from ....models.declarations import Feature, features
+from ...diagrams import is_model
 from ...diagrams.plane import first_opinions
 from ...drawing.label_places import Label
 from ...drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
@@ -37,9 +38,9 @@ Holdings = Sequence[float | str | None]
 def _fits(model: AgreementModel) -> bool:
     """Return whether the network can be drawn and tells something. Two dots and a line do not.
 
-    Nor does a network in which everybody can deal with everybody.
+    Nor does a network in which everybody can deal with everybody. `price-ledger` has its own diagram of the network.
     """
-    if not is_drawable(model) or len(parties(model)) <= 2:
+    if is_model(model, "price-ledger") or not is_drawable(model) or len(parties(model)) <= 2:
         return False
     run: Any = model
     has, n = features(model), run.network.n

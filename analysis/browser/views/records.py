@@ -14,6 +14,7 @@ __all__ = ["records"]
 _COLOURS = (BLUE, GREEN, ORANGE, PURPLE, GREY)  # vermilion means a traitor
 _ELSEWHERE = {"step", "disagreement"}  # disagreement has its own view
 _POINTS = 250
+_SHOWN = 50  # letters of a description that fit above a small panel
 
 
 def _panels(model: AgreementModel) -> dict[str, list[str]]:
@@ -55,6 +56,10 @@ def _named(model: AgreementModel, columns: list[str]) -> str:
     declared = model.step_outcomes.get(columns[0])
     if declared is None:
         return ", ".join(map(heading, columns))
-    if len(columns) > 1:
+    # a panel shows only the start of a long description, which several columns can share
+    alike = [
+        other for other in model.step_outcomes.values() if other.meaning[:_SHOWN] == declared.meaning[:_SHOWN]
+    ]
+    if len(columns) > 1 or len(alike) > 1:
         return axis_label(", ".join(map(heading, columns)), declared.unit)
     return meaning(declared)

@@ -13,12 +13,14 @@ from accord.models.catalogue import models
 def test_the_first_page_shows_scenes_and_all_models(rendered: Callable[..., Any]) -> None:
     every = rendered(Home())()
     told = [each.unsafe_innerHTML for each in every if getattr(each, "tag", "") == "b"]
-    assert sorted(told[1:]) == sorted([*(named(each).title for each in FIRST), *models])
+    game = "Play: negotiate a job offer"
+    assert sorted(told) == sorted([game, *(named(each).title for each in FIRST), *models])
     assert sorted(name for names in TOPICS.values() for name in names) == sorted(models)
     topics = [each.unsafe_innerHTML for each in every if getattr(each, "tag", "") == "h2"]
-    assert topics[:2] == ["Negotiations", "Markets"]
+    assert topics[:3] == ["Averaging, quorum voting and Merkle proofs", "Negotiations", "Markets"]
     links = [each.attributes["href"] for each in every if getattr(each, "tag", "") == "a"]
-    assert links[:2] == [str(GAME), "/?scene=patience-pays"]
+    assert links[0] == "/?scene=true-and-false-price"
+    assert links[links.index(str(GAME)) + 1] == "/?scene=patience-pays"
     assert "/?model=swarm" in links
 
 

@@ -78,6 +78,19 @@ class Run:
 
 # a condition on the run of each scene, and one on its counterpart (c), compared with the run (r)
 CHECKS = {
+    "true-and-false-price": (
+        lambda r: min(r["true_share"], r["false_share"]) >= 0.3 > r.steps("false_share", 2),
+        lambda c, r: c["true_share"] == 1,
+    ),
+    "one-liar-averaging": (lambda r: r["false_share"] > 0.5, lambda c, r: c["true_share"] == 1),
+    "too-few-witnesses": (
+        lambda r: r["false_share"] == 0 and r["missing_share"] > 0.3,
+        lambda c, r: c["true_share"] == 1,
+    ),
+    "lying-hubs": (
+        lambda r: r["false_share"] == 0 and r["missing_share"] > 0.5,
+        lambda c, r: c["true_share"] == 1,
+    ),
     "one-stubborn-family": (
         lambda r: r["value"] > 1.99 and r.v("validity") == "violated",
         lambda c, r: c.v("validity") == "held" and c.v("agreement") == "violated",
@@ -439,6 +452,10 @@ def ran(name: str, *, changed: bool = False) -> Run:
 
 # the quantities that the texts of a scene name, besides its settings, its number of parties and its steps
 QUANTITIES = {
+    "true-and-false-price": lambda r, c: [r["true_share"], r["false_share"], r["nodes"], r.s.mechanism.size],
+    "one-liar-averaging": lambda r, c: [r["false_share"], r["nodes"]],
+    "too-few-witnesses": lambda r, c: [r["missing_share"], r.s.mechanism.size],
+    "lying-hubs": lambda r, c: [r["missing_share"]],
     "one-stubborn-family": lambda r, c: [
         r["value"],
         r["initial_mean"],

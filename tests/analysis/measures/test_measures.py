@@ -39,6 +39,7 @@ MISSING = {
     *("honest_gain", "honest_due", "traitor_gain", "traitor_due", "breached", "caught", "caught_by"),
     *("kalai_smorodinsky_distance", "egalitarian_distance", "utilitarian_distance"),
     *("approvals", "traitor_nodes"),
+    *("true_share", "false_share", "missing_share"),
 }
 
 

@@ -1,0 +1,97 @@
+"""Switches: rows of buttons above a run, which change its main settings with one click."""
+
+from collections.abc import Callable, Mapping
+from functools import cache, partial
+from typing import NamedTuple
+
+import solara
+from solara.alias import rv
+
+from ...agents.parameters import read
+from ...models.catalogue import models
+from .address import Address
+from .controls import changed
+from .error_messages import message_of
+from .playback import Playback
+
+__all__ = ["SWITCHES", "Switch", "Switches"]
+
+
+class Switch(NamedTuple):
+    """A row of buttons for one field of a scenario. `values` has the value of each button, by its text."""
+
+    label: str
+    field: str
+    values: Mapping[str, str]
+
+
+SWITCHES = {
+    "price-ledger": (
+        Switch(
+            "Mechanism",
+            "mechanism",
+            {
+                "Averaging": "averaging",
+                "Trimmed averaging": "trimmed-averaging",
+                "Quorum": "quorum",
+                "Signed quorum": "signed-quorum",
+                "Merkle (trusted root)": "merkle",
+            },
+        ),
+        Switch(
+            "Topology",
+            "network",
+            {
+                "Ring": "circulant(n=36, offsets=[1, 2])",
+                "Grid": "grid(rows=6, columns=6)",
+                "Torus": "torus(rows=6, columns=6)",
+                "Small world": "watts-strogatz(n=36, k=4, p=0.2)",
+                "Scale-free": "barabasi-albert(n=36, m=2)",
+            },
+        ),
+        Switch("Traitors", "traitors", {count: count for count in ("0", "1", "3", "6", "9", "12", "18")}),
+    )
+}
+"""The switches of each model that has some. All networks for `price-ledger` have 36 servers."""
+
+
+@solara.component
+def Switches(playback: Playback, show: Callable[[Playback], None]) -> None:
+    """Show the switches of a run's model. If a value does not fit the other settings, an error appears."""
+    wrong, set_wrong = solara.use_state("")
+    address, scenario = playback.address, playback.scenario
+
+    def choose(field: str, value: str) -> None:
+        try:
+            new = Address.of(
+                address.model, changed(scenario, {field: value}), address.seed, address.replicate
+            )
+            made = Playback(playback.kind, new)
+        except Exception as error:  # invalid input, or a bug in the model
+            set_wrong(message_of(error))
+        else:
+            show(made)
+
+    def is_chosen(field: str, value: str) -> bool:
+        return _canonical(address.model, field, value) == str(getattr(scenario, field))
+
+    with solara.Div(classes=["accord-switches"]):
+        for label, field, values in SWITCHES[address.model]:
+            with rv.Html(tag="div", attributes={"role": "group", "aria-label": label}):
+                rv.Html(tag="span", children=[label])
+                for text, value in values.items():
+                    _Button(text, is_chosen(field, value), partial(choose, field, value))
+        if wrong:
+            solara.Error(wrong, dense=True)
+
+
+@cache
+def _canonical(model: str, field: str, value: str) -> str:
+    """Return a value as a scenario writes it."""
+    return str(getattr(models[model].Scenario(**{field: read(value)}), field))
+
+
+@solara.component
+def _Button(text: str, is_chosen: bool, choose: Callable[[], None]) -> None:
+    button = rv.Html(tag="button", attributes={"aria-pressed": str(is_chosen).lower()}, children=[text])
+    rv.use_event(button, "click", lambda *_: None if is_chosen else choose())

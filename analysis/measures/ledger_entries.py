@@ -1,0 +1,58 @@
+"""The true, false and missing prices in the servers' ledgers, by mechanism, topology and number of traitors."""
+
+from pandas import DataFrame
+
+from ..labels import plural, share
+from ..runs.frames import group_numbers
+from ..runs.scenarios import described
+from ..statistics.summary import factors, keys, summarise
+from ..subjects.price_ledger import mechanism_names, topology_names
+from . import measure
+
+__all__ = ["ledger_entries"]
+
+_SETTINGS = ("network", "placement", "traitors", "mechanism")
+_SHARES = ("true_share", "false_share", "missing_share")
+
+
+def _percent(value: float) -> str:
+    """Return a percentage without its sign. It is 0 or 100 only if the share is exactly so."""
+    return f"{100 * value:.0f}" if 0.01 <= value <= 0.99 else share(value, short=True).removesuffix(" %")
+
+
+def _digest(table: DataFrame) -> DataFrame:
+    """Return the true and false shares at one number of traitors, with a column for each topology."""
+    counts = sorted({*table["traitors"]} - {0}) or [0]
+    traitors = min(counts, key=lambda count: abs(3 * count - counts[-1]))
+    mechanism = f"Mechanism ({plural(int(traitors), 'traitor')})"
+    named = table.assign(**{mechanism: mechanism_names(table)}, topology=topology_names(table))
+    named = named[named["traitors"] == traitors]
+    named["shares"] = [
+        f"{_percent(true)}/{_percent(false)}" if true >= 0 else ""  # without a deal, there are no shares
+        for true, false in zip(named["true_share"], named["false_share"], strict=True)
+    ]
+    rows = [mechanism, *(name for name in keys(table) if name not in _SETTINGS)]
+    named["row"] = group_numbers(named, rows)
+    wide = named.pivot(index="row", columns="topology", values="shares")[named["topology"].unique()]
+    shown: DataFrame = named.drop_duplicates("row").set_index("row")[rows].join(wide)
+    return shown.reset_index(drop=True)
+
+
+@measure(needs=(*_SETTINGS, *_SHARES), digest=_digest, is_printed=True)
+def ledger_entries(runs: DataFrame) -> DataFrame:
+    """True/false prices in % of the servers' ledger entries, by mechanism and topology.
+
+    The entries are those of the honest servers that are not witnesses. Entries that are neither true nor false are
+    missing. The report shows the number of traitors that is closest to a third of the greatest one, and the complete
+    table has all numbers of traitors, with intervals.
+
+    Returns
+    -------
+    DataFrame
+        The table has one row for each combination of `network`, `placement`, `traitors`, `mechanism` and the other
+        settings that vary. `true_share`, `false_share` and `missing_share` are means with intervals.
+    """
+    runs = described(runs)
+    return summarise(
+        runs, factors(runs, *_SETTINGS), means=_SHARES, ranges=dict.fromkeys(_SHARES, (0.0, 1.0))
+    )

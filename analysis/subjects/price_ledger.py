@@ -1,0 +1,58 @@
+"""The runs of the model `price-ledger`: plain names for its mechanisms and topologies."""
+
+import re
+from collections import Counter
+from collections.abc import Callable
+
+from pandas import DataFrame, Series
+
+from ...agents.mechanisms.quorum import Quorum
+from ..labels import level_labels, panel_title, plural
+
+__all__ = ["mechanism_names", "topology_names"]
+
+_NETWORKS = {
+    "circulant": "Ring",
+    "watts-strogatz": "Small world",
+    "barabasi-albert": "Scale-free",
+}
+
+
+def mechanism_names(runs: DataFrame) -> "Series[str]":
+    """Return the name of each row's mechanism.
+
+    >>> mechanism_names(DataFrame({"mechanism": ["averaging", "quorum(size=3)", "merkle"]})).tolist()
+    ['Averaging', 'Quorum of 3 neighbours', 'Merkle proofs (trusted root)']
+    """
+
+    def plain(level: str) -> str | None:
+        if quorum := re.fullmatch(r"quorum(?:\(size=(\d+)\))?", level):
+            return f"Quorum of {plural(int(quorum[1] or Quorum().size), 'neighbour')}"
+        return "Merkle proofs (trusted root)" if level == "merkle" else None
+
+    return _names(runs["mechanism"], plain)
+
+
+def topology_names(runs: DataFrame) -> "Series[str]":
+    """Return the name of each row's network, followed by the placement of the traitors unless it is random.
+
+    >>> runs = DataFrame({"network": ["karate", "barabasi-albert"], "placement": ["random", "highest-degree"]})
+    >>> topology_names(runs).tolist()
+    ['Karate', 'Scale-free, hubs lie']
+    """
+    networks = _names(runs["network"], lambda level: _NETWORKS.get(level.partition("(")[0]))
+    placements = runs["placement"].astype(str)
+    endings = {
+        level: f", {panel_title('placement', label[:1].lower() + label[1:])}"
+        for level, label in level_labels(placements).items()
+    }
+    return networks + placements.map(endings | {"random": "", "highest-degree": ", hubs lie"})
+
+
+def _names(column: "Series[str]", plain: Callable[[str], str | None]) -> "Series[str]":
+    """Return the plain name of each level, or its usual label if it has no plain name of its own."""
+    levels = column.astype(str)
+    labels = level_labels(levels)
+    names = {level: plain(level) or label for level, label in labels.items()}
+    taken = Counter(names.values())
+    return levels.map({level: name if taken[name] == 1 else labels[level] for level, name in names.items()})

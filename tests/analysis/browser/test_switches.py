@@ -1,0 +1,38 @@
+"""The buttons above a run open the same run with one other setting."""
+
+from collections.abc import Callable
+from typing import Any
+
+from accord.analysis.browser.address import Address
+from accord.analysis.browser.playback import Playback
+from accord.analysis.browser.scenes import FIRST, named
+from accord.analysis.browser.switches import SWITCHES, Switches
+from accord.models import PriceLedger
+
+
+def buttons(every: Callable[[], list[Any]]) -> dict[str, Any]:
+    return {widget.children[0]: widget for widget in every() if getattr(widget, "tag", "") == "button"}
+
+
+def test_every_button_of_the_first_scene_opens_a_run_with_36_servers(rendered: Callable[..., Any]) -> None:
+    scene, shown = named(FIRST[0]), list[Playback]()
+    offered = buttons(rendered(Switches(Playback(PriceLedger, scene.side.address), shown.append)))
+    pressed = [text for text, button in offered.items() if button.attributes["aria-pressed"] == "true"]
+    assert pressed == ["Quorum", "Grid", "6"]
+    assert tuple(switch.field for switch in SWITCHES["price-ledger"]) == scene.settings
+    for button in offered.values():
+        button.fire_event("click", {})
+    assert len({str(run.address) for run in shown}) == len(offered) - len(pressed)
+    assert {(run.model.network.n, run.address.seed) for run in shown} == {(36, scene.side.run.seed)}
+    assert scene.counterpart.address in [run.address for run in shown]
+
+
+def test_a_value_that_does_not_fit_the_other_settings_is_explained(rendered: Callable[..., Any]) -> None:
+    playback, shown = (
+        Playback(PriceLedger, Address("price-ledger", {"network": "petersen"})),
+        list[Playback](),
+    )
+    every = rendered(Switches(playback, shown.append))
+    buttons(every)["18"].fire_event("click", {})
+    assert not shown
+    assert any("traitors=18" in str(getattr(widget, "children", "")) for widget in every())

@@ -1,0 +1,36 @@
+"""The figure of true and false prices."""
+
+from accord import sweep
+from accord.agents import Mechanism
+from accord.analysis.figures.ledger_entries import ledger_entries
+
+
+class Deaf(Mechanism):
+    def learn(self, entry, inbox):
+        pass
+
+
+def test_each_row_shows_the_means_of_its_share(price_ledgers, flaws):
+    page = ledger_entries.page(price_ledgers)
+    runs = price_ledgers.select(network="torus(rows=3, columns=3)", mechanism="quorum").runs
+    means = runs.groupby("traitors")[["true_share", "false_share"]].mean()
+    for row, (name, column) in enumerate([("True", "true_share"), ("False", "false_share")]):
+        assert page.axes[2 * row].get_ylabel().startswith(f"{name} price")
+        assert (
+            page.axes[2 * row + 1].lines[0].get_ydata().round(9).tolist() == means[column].round(9).tolist()
+        )
+    assert flaws(page) == []
+
+
+def test_a_single_network_with_other_mechanisms():
+    factors = {
+        "network": "karate",
+        "mechanism": [Deaf, "quorum", "quorum(size=1)"],
+        "traitors": 2,
+        "pairs": 1,
+    }
+    page = ledger_entries.page(sweep("price-ledger", factors))
+    assert [ax.get_title() for ax in page.axes] == ["True price", "False price"]
+    lines = page.axes[0].lines
+    assert [line.get_label() for line in lines] == ["Deaf", "Quorum of 2 neighbours", "Quorum of 1 neighbour"]
+    assert len({(line.get_color(), line.get_marker()) for line in lines}) == 3

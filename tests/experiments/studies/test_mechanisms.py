@@ -1,0 +1,69 @@
+"""The study of mechanisms: its design, its guarantees, and what `make run` does with it."""
+
+import os
+import re
+import shutil
+import subprocess
+from pathlib import Path
+
+import accord
+import pytest
+from accord.analysis.reports.report import write_report
+from accord.commands.reports import show_report
+from accord.experiments.designs.planning import planned
+from accord.experiments.studies import studies
+
+STUDY = studies["mechanisms"]
+
+
+def test_it_has_five_panels_with_about_four_links_per_server():
+    plan = planned(STUDY.model, STUDY.factors, 1, STUDY.seed, STUDY.record, where=STUDY.where)
+    assert len(plan.design) == 5 * 5 * 8
+    for text in STUDY.factors["network"]:
+        network = accord.models.PriceLedger(network=text, rng=1).network
+        assert network.n == 36
+        assert 68 <= network.m <= 72
+
+
+def test_signatures_and_proofs_keep_their_guarantees(small):
+    runs = small("mechanisms").runs
+    assert set(runs["placement"]) == {"random", "highest-degree"}
+    assert (runs["traitor_witnesses"] <= 6).all()
+    false = runs.groupby("mechanism")["false_share"].max()
+    assert set(false.index[false == 0]) == {"signed-quorum", "merkle"}
+
+
+@pytest.mark.usefixtures("blank_figures")
+def test_the_terminal_shows_the_answer_and_a_small_table(small, tmp_path, capsys):
+    show_report(write_report(small("mechanisms"), STUDY, tmp_path))
+    answer, _, rest = capsys.readouterr().out.partition("\ntable ")
+    table = rest.partition("\nreport ")[0].splitlines()
+    assert "Merkle proofs, given a trusted root" in answer
+    assert len(table) == 7
+    assert max(map(len, table)) <= 100
+
+
+@pytest.mark.skipif(shutil.which("make") is None, reason="needs make")
+@pytest.mark.parametrize(
+    ("given", "arguments"),
+    [
+        ("", "mechanisms --out results/mechanisms --overwrite --workers 2 --replicates 5"),
+        ("ARGS=--small", "mechanisms --out results/mechanisms --overwrite --workers 2 --small"),
+        ("ARGS=--replicates=9", "mechanisms --out results/mechanisms --overwrite --workers 2 --replicates=9"),
+        ("STUDY=mechanisms", "mechanisms --out results/mechanisms --overwrite --workers 2"),
+        ("OUT=mine", "traitors --out mine --overwrite --workers 2"),
+    ],
+)
+def test_make_run_starts_one_study(given, arguments):
+    # the variables of a surrounding make must not reach this one
+    lines = subprocess.run(
+        [str(shutil.which("make")), "--dry-run", "--old-file=.venv/with-run", "run", *given.split()],
+        cwd=Path(accord.__file__).resolve().parent,
+        env={"PATH": os.defpath},
+        capture_output=True,
+        text=True,
+        check=True,
+    ).stdout
+    assert [line.split()[2:] for line in lines.splitlines() if "accord run" in line] == [arguments.split()]
+    assert ("5 replicates" in lines) == (not given)
+    assert set(re.findall(r"STUDY=([\w-]+)", lines)) <= set(studies)
