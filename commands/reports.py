@@ -311,6 +311,10 @@ def show_result(result: "Result") -> None:
     if result.manifest.get("part"):
         typer.echo(f"next     {command('accord', 'merge', result.folder.parent)}")
     elif not result.manifest.get("study"):
+        from accord.experiments.folders.old_report import old_report
+
+        if old := old_report(result.folder, sum(result.counts.values())):
+            typer.echo(f"note     {old}")
         typer.echo(f"next     {command('accord', 'plot', result.folder)}")
     if set(result.counts) - {"ok", "missing"}:
         first = result.failed.iloc[0]

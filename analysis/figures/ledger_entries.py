@@ -26,7 +26,12 @@ _LOOKS = {
     "signed-quorum": (BLUE, "D", "-."),
     "merkle": (BLACK, "o", "-"),
 }
-_OTHER_LOOKS = [(colour, marker, "-") for marker in "PX*" for colour in (PURPLE, GREY)]
+_SKY, _BROWN = "#56B4E9", "#8C510A"
+_OTHER_LOOKS = [
+    (colour, marker, dashes)
+    for marker, dashes in (("P", "-"), ("*", "--"), ("X", ":"))
+    for colour in (PURPLE, GREY, _SKY, _BROWN)
+]
 
 
 def _cases(result: Result) -> DataFrame:

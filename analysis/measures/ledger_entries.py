@@ -31,6 +31,8 @@ def _digest(table: DataFrame) -> DataFrame:
         f"{_percent(true)}/{_percent(false)}" if true >= 0 else ""  # without a deal, there are no shares
         for true, false in zip(named["true_share"], named["false_share"], strict=True)
     ]
+    if "cut" in named:  # opinions that are still converging would look like the result of a lie
+        named["shares"] += [f" ({plural(cut, 'run')} cut)" if cut else "" for cut in named["cut"]]
     rows = [mechanism, *(name for name in keys(table) if name not in _SETTINGS)]
     named["row"] = group_numbers(named, rows)
     wide = named.pivot(index="row", columns="topology", values="shares")[named["topology"].unique()]
@@ -44,7 +46,8 @@ def ledger_entries(runs: DataFrame) -> DataFrame:
 
     The entries are those of the honest servers that are not witnesses. Entries that are neither true nor false are
     missing. The report shows the number of traitors that is closest to a third of the greatest one, and the complete
-    table has all numbers of traitors, with intervals.
+    table has all numbers of traitors, with intervals. A run is cut if it reached `max_steps` before its ledgers came
+    to rest.
 
     Returns
     -------

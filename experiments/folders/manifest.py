@@ -426,7 +426,11 @@ def another_run(there: Mapping[str, Any], here: Mapping[str, Any]) -> str:
         {**here, "factors": common(others, factors), **apart},
     )
     is_changed = there.get("model") == here.get("model") and len(set(model_sources([there, here]))) > 1
-    return f"{found}, and the source code of the model has changed" if found and is_changed else found
+    if not (found and is_changed):
+        return found
+    if model_sources([there, here])[0] is None:
+        return f"{found}, and accord cannot add your own classes to a sweep that began without any"
+    return f"{found}, and the source code of the model has changed"
 
 
 def fixed(identity: Mapping[str, Any]) -> dict[str, Any]:

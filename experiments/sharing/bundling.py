@@ -8,7 +8,6 @@ has the question, its report, and each of its sweeps in this form.
 
 import json
 import os
-import re
 import shutil
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
@@ -32,6 +31,7 @@ from ...models.files.safe_names import file_name, with_same_suffix
 from ..folders.file_names import CHECKSUMS, journal_file, shard_file, shard_files
 from ..folders.links import check_links
 from ..folders.manifest import NETWORKS, files_of, read_manifest
+from ..folders.old_report import old_report
 from ..folders.other_programs import ATTRIBUTES, UNCONVERTED, is_left_over
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
 from ..folders.shards import write_shards
@@ -110,14 +110,9 @@ def bundle(folder: Path | str, out: Path | str | None = None) -> Path:
 
 def _warn_of_old_report(result: Result) -> None:
     """Warn if the sweep has grown since its report was written. The command in this report makes too few runs."""
-    report, total = result.folder / "report.md", sum(result.counts.values())
-    text = report.read_text(encoding="utf-8", errors="replace") if report.is_file() else ""
-    found = re.search(r"^## What was run\s+(\d[\d,]*) runs? \(", text, re.MULTILINE)
-    if found and found[1] != f"{total:,}":
-        _LOG.warning(
-            "report.md describes only %s of the %s runs; update it with %s, and make the archive again",
-            *(found[1], f"{total:,}", command("accord", "plot", result.folder)),
-        )
+    if old := old_report(result.folder, sum(result.counts.values())):
+        plot = command("accord", "plot", result.folder)
+        _LOG.warning("%s; update it with %s, and make the archive again", old, plot)
 
 
 def _sweep_files(content: "_Content") -> Files:

@@ -35,6 +35,7 @@ from ..price_ledger.agents import LedgerServer, LyingServer, PriceNegotiator
 from ..price_ledger.audit import Audit
 from ..price_ledger.judge import PROPERTIES, Account, judge
 from ..price_ledger.post import Post
+from ..price_ledger.rest import Rest
 from ..price_ledger.scenario import PriceLedgerScenario
 from ..records import TRAITOR_NODES, Column, by_step
 from ..seeds import Purpose
@@ -136,13 +137,12 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
         self.prices: list[float] = []
         self.post = Post(self.network, 0)
         self._has_turn = self._is_at_rest = False
-        self._last_change = 0
-        self._movements = [inf]
         agents = list(self.agents)
         self.negotiators = [agent for agent in agents if isinstance(agent, PriceNegotiator)]
         self.servers = [agent for agent in agents if isinstance(agent, LedgerServer | LyingServer)]
         self._honest = [server for server in self.servers if isinstance(server, LedgerServer)]
         self._liars = [server for server in self.servers if isinstance(server, LyingServer)]
+        self._rest = Rest(scenario.mechanism.converges, [liar.lies for liar in self._liars])
         # the traitors of a control run follow the mechanism, but still do not count
         excluded = self.witness_nodes.union(self.traitors.tolist())
         self._learners = [server for server in self._honest if server.node not in excluded]
@@ -212,27 +212,9 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
         """Record the state of the ledgers, and end the run if they will not change any more."""
         before, self.audit = self.audit, self._audit()
         self._measures.append(self.audit.measures())
-        movement = self.audit.movement_since(before)
-        self._movements = [self._movements[-1], movement]
-        if movement:
-            self._last_change = self.clock
-        lies = [liar.lies for liar in self._liars]
-        is_predictable = all(lie.are_predictable for lie in lies)
-        if self.scenario.mechanism.converges:
-            is_quiet = is_predictable and self._has_converged() and not any(lie.have_changed for lie in lies)
-        else:
-            is_complete = not self.audit.is_missing.any()
-            is_quiet = not has_spoken and not movement and (is_predictable or is_complete)
+        is_quiet = self._rest.is_reached(self.clock, before, self.audit, has_spoken=has_spoken)
         self._is_at_rest = not self.prices or (is_quiet and self.clock > self.first_honest_round)
         self.running = not self._is_at_rest
-
-    def _has_converged(self) -> bool:
-        """Return whether the opinions are within about a hundredth of the tolerance of their limits."""
-        earlier, latest = self._movements
-        tolerance = self.scenario.relative_tolerance
-        # Small steps are not enough on a network that mixes slowly, so also add up the geometric series of all steps.
-        remaining = latest * latest / (earlier - latest) if latest < earlier else inf
-        return latest < 1e-14 or (latest < tolerance / 1000 and remaining < tolerance / 100)
 
     def _audit(self) -> Audit:
         recorded = [entry.price for server in self._learners for entry in server.entries]
@@ -318,7 +300,9 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
     def judge(self) -> list[Judgement]:
         is_binding = self._is_at_rest or (bool(self.prices) and not self.scenario.mechanism.converges)
         return judge(
-            Account(audit=self.audit, step=self._last_change, is_over=self._is_at_rest, is_binding=is_binding)
+            Account(
+                audit=self.audit, step=self._rest.last_change, is_over=self._is_at_rest, is_binding=is_binding
+            )
         )
 
     def outcome(self) -> dict[str, Any]:
@@ -332,7 +316,7 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
             "price": sum(self.prices) / len(self.prices) if self.prices else nan,
             **dict(zip(_MEASURES, self._measures[-1], strict=False)),
             "messages": self.post.broadcasts,
-            "rounds": self._last_change,
+            "rounds": self._rest.last_change,
         }
 
     def step_columns(self) -> dict[str, NDArray[Any]]:

@@ -24,7 +24,8 @@ from ..parties.tables import Parties, parties_field
 from ..placements import Placement, placements
 from ..placements.given import Given
 from ..scenario import Scenario
-from .lies import EVIDENCE, USUAL_LIE, can_lie
+from .evidence import EVIDENCE
+from .lies import USUAL_LIE, can_lie
 
 __all__ = ["PriceLedgerScenario"]
 

@@ -30,6 +30,19 @@ def test_sweep_leaves_a_folder_and_says_so(called: Called, capsys: pytest.Captur
     assert set(runs["network"]) == {"petersen"}
 
 
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
+def test_a_grown_sweep_says_that_its_report_is_old(
+    called: Called, capsys: pytest.CaptureFixture[str]
+) -> None:
+    sweep = ["sweep", "averaging", *QUICK, "--seed", "1", "--out", "grown"]
+    assert called(*sweep) == 0
+    Result.open("grown").report()
+    assert called(*sweep) == 0
+    assert "describes only" not in capsys.readouterr().out
+    assert called(*sweep, "--replicates", "3") == 0
+    assert "note     report.md describes only 1 of the 3 runs" in capsys.readouterr().out
+
+
 def test_points_can_be_left_out(called: Called, tmp_path: Path) -> None:
     settings = ["network=complete", "network.n=3..5", "traitors=0..3", "max_steps=2"]
     assert (

@@ -1,6 +1,7 @@
 """The table of true and false prices."""
 
 import pandas as pd
+from accord import sweep
 from accord.analysis.measures.ledger_entries import ledger_entries
 
 
@@ -29,3 +30,11 @@ def test_other_settings_get_rows_and_similar_networks_keep_their_parameters():
     digest = ledger_entries.digest(ledger_entries(runs)).fillna("")
     assert [*digest][1:] == ["pairs", "Torus (rows=3, columns=3)", "Torus (rows=4, columns=4)"]
     assert digest.iloc[:, 1:].to_numpy().tolist() == [[1, "70/10", "20/60"], [2, "", ""]]
+
+
+def test_the_digest_marks_runs_that_had_not_come_to_rest():
+    factors = {"mechanism": ["averaging", "merkle"], "network": "path(n=9)", "pairs": 1, "max_steps": 12}
+    result = sweep("price-ledger", factors | {"witnesses": [[0]]}, replicates=2, seed=1)
+    averaging, merkle = ledger_entries.digest(ledger_entries.of(result)).iloc[:, -1]
+    assert averaging.endswith(" (2 runs cut)")
+    assert merkle == "100/0"

@@ -26,6 +26,17 @@ def test_the_agents_are_negotiators_servers_and_traitors():
     assert len(model.witness_nodes) == 13
 
 
+class Deaf(Mechanism):
+    def learn(self, entry, inbox):
+        pass
+
+
+def test_the_first_own_mechanism_needs_a_new_folder(tmp_path):
+    sweep("price-ledger", {"mechanism": ["quorum"]}, seed=1, out=tmp_path)
+    with pytest.raises(InputError, match="cannot add your own classes to a sweep that began without any"):
+        sweep("price-ledger", {"mechanism": ["quorum", Deaf]}, seed=1, out=tmp_path)
+
+
 def test_a_race_along_a_path():
     """The lie reaches servers 3 and 2 in rounds 2 and 3, and the truth reaches server 1 in round 3."""
     model = PriceLedger(**PATH, mechanism="quorum(size=1)").run()
@@ -112,6 +123,22 @@ def test_a_run_without_a_deal_tests_nothing():
     assert (model.clock, model.outcome()["deals"]) == (1, 0)
     assert np.isnan(model.outcome()["true_share"])
     assert all(judgement.vacuous for judgement in model.verdict.values())
+
+
+@pytest.mark.parametrize(
+    "settings",
+    [
+        {"conduct": "equivocating", "mechanism": "merkle", "network": "circulant(n=36, offsets=[1, 18])"},
+        {"conduct": "replaying", "mechanism": "signed-quorum", "pairs": 2, "seller_bluff": 0.6},
+    ],
+    ids=["an odd number of neighbours", "a single deal"],
+)
+def test_traitors_do_not_deliver_the_true_price_by_accident(settings):
+    lying, silent = (
+        PriceLedger(**settings | other, traitors=18, rng=1).run().outcome()
+        for other in ({}, {"conduct": "silent"})
+    )
+    assert lying["true_share"] == silent["true_share"] < 1
 
 
 def test_an_equivocating_traitor_tells_its_neighbours_different_prices():
