@@ -13,6 +13,8 @@ from accord.models.bargaining.domains.file import File as Domain
 from accord.models.dispatch.cases.file import File as Case
 from accord.models.market.valuations.file import File as Valuation
 
+from ..waiting import PATIENCE
+
 BARGAINS = Path(__file__).parent / "bargaining" / "bargains"
 MARKET = "trader,side,value\nann,buyer,8\nbob,seller,3\nann,buyer,5.5\ncid,seller,4\n"
 UNITS = """
@@ -78,7 +80,7 @@ def test_a_damaged_file_is_read_or_refused(name: str, tmp_path: Path) -> None:
             message = str(error)
             assert message.isprintable()
             assert len(message) < 600 + len(str(file)), message
-        assert time.process_time() - start < 5
+        assert time.process_time() - start < PATIENCE
     assert read_at_all > 10
 
 

@@ -9,6 +9,8 @@ from accord.agents.errors import InputError
 from accord.models.bargaining import genius_xml
 from accord.models.bargaining.genius_xml import parsed
 
+from ...waiting import PATIENCE
+
 BOMB = '<?xml version="1.0"?>\n<!DOCTYPE b [<!ENTITY a "ha">' + "".join(
     f'<!ENTITY {new} "{f"&{old};" * 10}">' for old, new in zip("abcdefgh", "bcdefghi", strict=True)
 )
@@ -74,7 +76,7 @@ def test_broken_files(tmp_path: Path, text: bytes, message: str) -> None:
     start = time.process_time()
     with pytest.raises(InputError, match=re.escape(message)) as error:
         parsed(file)
-    assert time.process_time() - start < 5
+    assert time.process_time() - start < PATIENCE
     assert "\n" not in str(error.value)
 
 

@@ -11,6 +11,8 @@ from accord.agents.errors import InputError
 from accord.models.networks.files import read
 from accord.models.networks.network import Network
 
+from ...waiting import PATIENCE
+
 SAMPLES = {
     ".csv": 'source;target;weight\n"a b";c;1,5\nc;d;2\n',
     ".txt": "% asym positive\n1 2 3 1082040961\n2 3 1 1082155839\n",
@@ -81,4 +83,4 @@ def test_extreme_files_need_little_time_and_memory(tmp_path: Path, suffix: str, 
     memory = tracemalloc.get_traced_memory()[1]
     tracemalloc.stop()
     assert memory < 200 * 2**20
-    assert time.process_time() - begun < 5
+    assert time.process_time() - begun < PATIENCE
