@@ -88,6 +88,7 @@ MOVED = {
     "agents.crowd": "agents.messages.batch",
     "agents.ledger": "agents.merkle",
     "agents.ledger.merkle": "agents.merkle.tree",
+    "agents.party.votes": "agents.messages.votes",
     "agents.puppet": "agents.messages.faulty_machine",
     "agents.register_client": "agents.stores.registers.client",
     "agents.register_protocol": "agents.stores.registers.base",

@@ -97,6 +97,8 @@ if TYPE_CHECKING:
     from .messages.machine import Value as Value
     from .messages.machine import is_count as is_count
     from .messages.machine import is_value as is_value
+    from .messages.mail import Mail as Mail
+    from .messages.votes import Votes as Votes
     from .opinions.resilient import ResilientRule as ResilientRule
     from .opinions.rules import Contact as Contact
     from .opinions.rules import Rule as Rule
@@ -116,8 +118,6 @@ if TYPE_CHECKING:
     from .party import Seller as Seller
     from .party import Server as Server
     from .party import Traitor as Traitor
-    from .party.acting import Mail as Mail
-    from .party.votes import Votes as Votes
     from .regulation.controllers import Controller as Controller
     from .reputation.outlook import Outlook as Outlook
     from .reputation.outlook import Plan as Plan

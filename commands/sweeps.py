@@ -203,9 +203,9 @@ def sweep(
         plan = planned(
             model,
             factors or {},
-            replicates or 1,
-            seed or 0,
-            details,
+            replicates=replicates or 1,
+            seed=seed or 0,
+            record=details,
             design=design or "grid",
             points=points,
             nested=nested,

@@ -6,9 +6,9 @@ from dataclasses import dataclass, field
 from typing import Any, ClassVar
 
 from ..messages.keys import Keys
+from ..messages.mail import Mail
+from ..messages.votes import Votes
 from ..parameters import Parameters
-from ..party.acting import Mail
-from ..party.votes import Votes
 
 __all__ = ["Entry", "Mechanism"]
 

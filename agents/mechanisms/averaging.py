@@ -17,7 +17,7 @@ References
 from collections.abc import Collection, Sequence
 from typing import ClassVar
 
-from ..party.acting import Mail
+from ..messages.mail import Mail
 from . import Entry, Mechanism
 
 __all__ = ["Averaging"]

@@ -13,7 +13,7 @@ servers connects it to a single honest witness. The proof shows what was agreed,
 from collections.abc import Sequence
 
 from ..merkle.ledger import Ledger
-from ..party.acting import Mail
+from ..messages.mail import Mail
 from . import Entry, Mechanism
 
 __all__ = ["Merkle"]

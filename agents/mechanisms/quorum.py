@@ -12,7 +12,7 @@ from collections.abc import Sequence
 
 from pydantic import Field
 
-from ..party.acting import Mail
+from ..messages.mail import Mail
 from . import Entry, Mechanism
 
 __all__ = ["Quorum"]

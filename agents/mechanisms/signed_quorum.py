@@ -13,7 +13,7 @@ connect it to more than half of the witnesses.
 from collections.abc import Sequence
 
 from ..messages.keys import Signature
-from ..party.acting import Mail
+from ..messages.mail import Mail
 from . import Entry, Mechanism
 
 __all__ = ["SignedQuorum"]

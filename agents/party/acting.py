@@ -8,24 +8,16 @@ from dataclasses import dataclass
 from functools import cached_property
 from random import Random
 from types import SimpleNamespace
-from typing import Any, ClassVar, NamedTuple
+from typing import Any, ClassVar
 
 import mesa
 import numpy as np
 
 from ..errors import InputError, quoted
 from ..messages.machine import Decide, Message, Send, Value, is_value
+from ..messages.mail import Mail
 
 __all__ = ["Acting", "Mail", "Said", "Shown"]
-
-
-class Mail(NamedTuple):
-    """A message in an inbox. `sender` is a node, and is always true. The `value` can be a lie."""
-
-    sender: int
-    value: Any
-    topic: str = ""
-    data: Any = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -116,7 +116,10 @@ class DispatchScenario(DealingScenario):
         if not isinstance(given, Mapping) or "network" in given or "case" not in given:
             return given
         try:
-            n = build(cases.choose(given["case"]), np.random.default_rng(0)).n
+            case = cases.choose(given["case"])
+            if not isinstance(case, Case):
+                return given
+            n = build(case, np.random.default_rng(0)).n
         except InputError:  # the validation of the field `case` raises the same error with the field's name
             return given
         return {**given, "network": f"ring(n={n})" if n > 2 else f"complete(n={max(n, 2)})"}

@@ -15,7 +15,7 @@ from ...agents.conducts.forging import Forging
 from ...agents.conducts.replaying import Replaying
 from ...agents.mechanisms import Entry
 from ...agents.messages.keys import Keys
-from ...agents.party.acting import Mail
+from ...agents.messages.mail import Mail
 
 __all__ = ["EVIDENCE", "Evidence"]
 

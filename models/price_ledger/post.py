@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from ...agents.party.acting import Mail
+from ...agents.messages.mail import Mail
 from ..networks.network import Network
 
 __all__ = ["Post"]

@@ -208,7 +208,8 @@ def test_show_lists_all_entries_with_the_same_name_from_the_literature(
 ) -> None:
     assert called("show", "degroot") == 0
     lines = capsys.readouterr().out.splitlines()
-    assert {line.split()[0] for line in lines} == {"rule:linear", "weights:trust", "weights:uniform"}
+    names = {"mechanism:averaging", "rule:linear", "weights:trust", "weights:uniform"}
+    assert {line.split()[0] for line in lines} == names
     assert all(len(line.split()) > 3 for line in lines)
 
 

@@ -3,8 +3,8 @@
 from collections import Counter
 from collections.abc import Iterable
 
-from ..messages.machine import Value
-from .acting import Mail
+from .machine import Value
+from .mail import Mail
 
 __all__ = ["Votes"]
 
