@@ -85,7 +85,7 @@ test-newest: $(VENV)-newest/ready
 		$(patsubst %,tests/agents/party/test_%.py,acting machine stage) tests/models/opinions/test_stepped.py $(ARGS)
 
 # Install everything for CI, one part after another, because two installations of accord disturb each other.
-tools: $(VENV)/with-test-all $(VENV)/with-lint $(VENV)-oldest/ready $(VENV)-newest/ready
+tools: $(VENV)/with-test-all $(VENV)-oldest/ready $(VENV)-newest/ready
 
 lint: $(VENV)/with-lint .types/accord
 	$(VENV)/bin/ruff check .
@@ -125,11 +125,13 @@ $(VENV)/with-test: $(VENV)/bin/python pyproject.toml constraints.txt
 	$(COMPILE)
 	touch $@ $(VENV)/with-run
 
-$(VENV)/with-test-all: $(VENV)/bin/python pyproject.toml constraints.txt
-	$(INSTALL) '.[test-all]'
-	touch $@ $(addprefix $(VENV)/with-,run browser docs test)
-
+# The optional packages are many, and uv installs them in a fifth of the time. But it does not read pip's configuration.
 UV = $(VENV)/bin/uv --quiet
+$(VENV)/with-test-all: $(VENV)/bin/python pyproject.toml constraints.txt
+	$(VENV)/bin/python -m pip install --quiet --constraint constraints.txt uv
+	$(UV) pip install --python $(VENV) --constraint constraints.txt --editable '.[test-all,lint]' || $(INSTALL) '.[test-all,lint]'
+	touch $@ $(addprefix $(VENV)/with-,run browser docs lint test)
+
 RUNNERS = pytest pytest-randomly pytest-xdist hypothesis openpyxl psutil
 
 $(VENV)-oldest/ready: $(VENV)/with-test-all

@@ -21,13 +21,16 @@ def address(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
 
 
 @pytest.fixture(scope="session")
-def browser(address: str) -> Iterator[Any]:
+def browser() -> Iterator[Any]:
+    """Start the browser. Playwright allows only one session in a process, so all tests must share this one."""
+    if reason := missing():
+        pytest.skip(reason)
     with browsing() as running:
         yield running
 
 
 @pytest.fixture(scope="session")
-def tabs(browser: Any, address: str) -> list[Visitor]:
+def tabs(address: str, browser: Any) -> list[Visitor]:
     """Return the tabs of two users."""
     visitors = [Visitor(browser, address) for _ in range(2)]
     for visitor in visitors:

@@ -7,7 +7,6 @@ from typing import Any
 import accord
 import pytest
 
-from ..browser.visitor import browsing, missing
 from ..waiting import PATIENCE
 
 SITE = Path(accord.__file__).resolve().parent / "build" / "site"
@@ -28,15 +27,12 @@ WIDE = [
 
 
 @pytest.fixture(scope="module")
-def phone() -> Iterator[Any]:
+def phone(browser: Any) -> Iterator[Any]:
     """Return a narrow tab. Check that it requested only files that exist, and had no errors."""
     if not (SITE / "index.html").exists():
         pytest.skip("needs the site: make docs")
-    if reason := missing():
-        pytest.skip(reason)
     troubles: list[str] = []
-    with browsing() as browser:
-        page = browser.new_page(viewport={"width": 390, "height": 844}, offline=True)
+    with browser.new_page(viewport={"width": 390, "height": 844}, offline=True) as page:
         page.set_default_timeout(1000 * PATIENCE)
         page.on(
             "request",
