@@ -7,6 +7,7 @@
 # make test-oldest, make test-newest  run the contract tests with the oldest and the newest versions of the dependencies
 # make lint   check style and types
 # make docs   build the manual as a site; open build/site/index.html
+# make generate  write the reference pages and models/typed.pyi again from the code
 # make bench  run the benchmarks (more than an hour)
 # make mutations ARGS="--seed 5"  plant faults in the economic code, and count those that make test catches
 # make clean  remove the environment and build files
@@ -32,7 +33,7 @@ unexport PYTHONDONTWRITEBYTECODE # let Python store compiled modules, because th
 COMPILE = $(VENV)/bin/python -c 'import mesa, numba, pyarrow.parquet, pydantic.main, scipy.stats, seaborn, typer'
 INSTALL = $(VENV)/bin/python -m pip install --quiet --no-compile --constraint constraints.txt --editable
 
-.PHONY: run watch test quick test-all test-rest test-oldest test-newest tools lint docs bench mutations clean
+.PHONY: run watch test quick test-all test-rest test-oldest test-newest tools lint docs generate bench mutations clean
 run: $(VENV)/with-run
 ifeq ($(origin STUDY) $(origin OUT),file file) # neither was given
 	$(VENV)/bin/accord run mechanisms --out results/mechanisms --overwrite --workers $(WORKERS) $(FEW) $(ARGS)
@@ -96,6 +97,9 @@ lint: $(VENV)/with-lint .types/accord
 docs: $(VENV)/with-docs
 	rm -rf build/site build/doctrees
 	$(VENV)/bin/python -m sphinx --quiet -W --keep-going -c docs -d build/doctrees . build/site
+
+generate: $(VENV)/with-test-all
+	$(VENV)/bin/python -m docs.generate
 
 bench: $(VENV)/with-bench
 	$(VENV)/bin/python -m benchmarks

@@ -23,10 +23,9 @@ is loaded when you first use it. The page docs/api.md lists all public names.
 
 from typing import TYPE_CHECKING
 
-from . import moved as moved
-from . import released as released
-from .display import escape_unknown_letters as _escape_unknown_letters
-from .lazy import attach
+from . import compat as compat
+from .core.display import escape_unknown_letters as _escape_unknown_letters
+from .core.lazy import attach
 
 if TYPE_CHECKING:
     from . import agents as agents
@@ -44,7 +43,7 @@ if TYPE_CHECKING:
     from .agents import Traitor as Traitor
     from .agents import Votes as Votes
     from .analysis.laboratory import observed_deals as observed_deals
-    from .analysis.pictures import plot as plot
+    from .analysis.plotting import plot as plot
     from .analysis.questions.attack import attack as attack
     from .analysis.questions.fitting.fit import fit as fit
     from .analysis.questions.incentives import incentives as incentives
@@ -62,7 +61,7 @@ if TYPE_CHECKING:
     from .models.mesa_model.calls import Sale as Sale
     from .models.mesa_model.calls import bargain as bargain
     from .models.mesa_model.calls import clear as clear
-    from .models.mesa_model.model import deals as deals
+    from .models.mesa_model.deal_records import deals as deals
 
 __all__ = [
     "Buyer",

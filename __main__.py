@@ -14,7 +14,6 @@ from typing import Annotated, Any
 
 import typer
 from accord import __version__
-from accord.agents.errors import InputError, SettingWarning
 from accord.commands.attack import attack, incentives
 from accord.commands.error_places import place_in
 from accord.commands.exploring import check, explore
@@ -29,6 +28,7 @@ from accord.commands.sensitivity import sensitivity
 from accord.commands.sweeps import resume, run, sweep
 from accord.commands.threshold import threshold
 from accord.commands.watching import watch
+from accord.core.errors import InputError, SettingWarning
 from typer.core import TyperGroup
 
 __all__ = ["main"]

@@ -6,9 +6,15 @@ This package exports the base classes of rules, conducts, protocols, tactics and
 
 from typing import TYPE_CHECKING
 
-from ..lazy import attach
+from ..core.lazy import attach
 
 if TYPE_CHECKING:
+    from ..core.catalogue import Catalogue as Catalogue
+    from ..core.errors import InputError as InputError
+    from ..core.errors import NoEffectWarning as NoEffectWarning
+    from ..core.errors import SettingWarning as SettingWarning
+    from ..core.errors import UnknownNameError as UnknownNameError
+    from ..core.parameters import Parameters as Parameters
     from . import bargaining as bargaining
     from . import conducts as conducts
     from . import deadlock as deadlock
@@ -39,15 +45,10 @@ if TYPE_CHECKING:
     from .bargaining.profile import Profile as Profile
     from .bargaining.tactics import Aspiring as Aspiring
     from .bargaining.tactics import Tactic as Tactic
-    from .catalogue import Catalogue as Catalogue
     from .conducts import Claims as Claims
     from .conducts import Conduct as Conduct
     from .conducts import View as View
     from .deadlock import Recovery as Recovery
-    from .errors import InputError as InputError
-    from .errors import NoEffectWarning as NoEffectWarning
-    from .errors import SettingWarning as SettingWarning
-    from .errors import UnknownNameError as UnknownNameError
     from .exchange.exchanges import ExchangeRule as ExchangeRule
     from .exchange.exchanges import Meeting as Meeting
     from .exchange.exchanges import TradingPairs as TradingPairs
@@ -98,30 +99,25 @@ if TYPE_CHECKING:
     from .messages.machine import is_count as is_count
     from .messages.machine import is_value as is_value
     from .messages.mail import Mail as Mail
-    from .messages.votes import Votes as Votes
+    from .negotiator import Bargainer as Bargainer
+    from .negotiator import Holder as Holder
+    from .negotiator import Legislator as Legislator
+    from .negotiator import Negotiator as Negotiator
     from .opinions.resilient import ResilientRule as ResilientRule
     from .opinions.rules import Contact as Contact
     from .opinions.rules import Rule as Rule
     from .optimisation.algorithms import Algorithm as Algorithm
     from .optimisation.losses import Loss as Loss
-    from .parameters import Parameters as Parameters
-    from .party import Bargainer as Bargainer
-    from .party import Buyer as Buyer
-    from .party import Client as Client
-    from .party import Country as Country
-    from .party import Dealer as Dealer
-    from .party import General as General
-    from .party import Holder as Holder
-    from .party import Legislator as Legislator
-    from .party import Negotiator as Negotiator
-    from .party import Party as Party
-    from .party import Seller as Seller
-    from .party import Server as Server
-    from .party import Traitor as Traitor
+    from .party.base import Party as Party
+    from .quorum import Votes as Votes
     from .regulation.controllers import Controller as Controller
     from .reputation.outlook import Outlook as Outlook
     from .reputation.outlook import Plan as Plan
     from .reputation.rules import Reputation as Reputation
+    from .server import Client as Client
+    from .server import Country as Country
+    from .server import General as General
+    from .server import Server as Server
     from .stores.client import Elsewhere as Elsewhere
     from .stores.client import Reply as Reply
     from .stores.client import Request as Request
@@ -132,5 +128,9 @@ if TYPE_CHECKING:
     from .stores.registers.base import RegisterProtocol as RegisterProtocol
     from .swarm.behaviours import Behaviour as Behaviour
     from .swarm.behaviours import Scene as Scene
+    from .trader import Buyer as Buyer
+    from .trader import Dealer as Dealer
+    from .trader import Seller as Seller
+    from .traitor import Traitor as Traitor
 
 __getattr__, __dir__ = attach(__name__)

@@ -11,7 +11,7 @@ Measures and figures use the frames that a sweep returns. Each measure and each 
 
 from typing import TYPE_CHECKING
 
-from ..lazy import attach
+from ..core.lazy import attach
 
 if TYPE_CHECKING:
     from . import browser as browser
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from . import theory as theory
     from .questions import threshold_figure as threshold_figure
     from .questions.fitting.report import write_fit as write_fit
-    from .sequences.chart import SequenceChart as SequenceChart
+    from .run_plots.sequences.chart import SequenceChart as SequenceChart
     from .subjects.reputation import reputation_bounds as reputation_bounds
 
 __getattr__, __dir__ = attach(__name__)

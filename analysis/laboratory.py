@@ -8,7 +8,7 @@ import numpy as np
 import pandas as pd
 
 from ..agents.bargaining.outcomes import Issue
-from ..agents.errors import InputError, SettingWarning, UnknownNameError, quoted
+from ..core.errors import InputError, SettingWarning, UnknownNameError, quoted
 from ..models.bargaining.deal_quality import gained
 from ..models.bargaining.history import RecordedSession
 from ..models.bargaining.scenario import NegotiationScenario

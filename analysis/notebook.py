@@ -5,17 +5,17 @@ from html import escape
 from io import BytesIO
 from typing import Any
 
-from ..agents.parameters import name_of
+from ..core.parameters import name_of
 from ..experiments.result import Result
 from ..models.agreement import AgreementModel
 from ..models.verdict import Status, Verdict
 from .browser.address import Address
 from .labels import heading
-from .pictures.factor_labels import factor_labels
-from .pictures.one_run import picture
 from .reports.short_summary import short_summary
+from .run_plots.picture import picture
 from .runs.deal_results import in_words, tiles, without_lies
 from .runs.outcomes import equal_replicates
+from .sweep_plots.factor_labels import factor_labels
 
 __all__ = ["html", "of_model", "of_result", "of_verdict"]
 

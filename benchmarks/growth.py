@@ -27,7 +27,7 @@ from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
 from accord.__main__ import app
-from accord.compiled import is_fast
+from accord.core.compiled import is_fast
 from accord.models import models
 
 from ._growth_commands import COMMANDS, Command

@@ -9,7 +9,7 @@ import numpy as np
 from accord.agents.conducts import conducts
 from accord.agents.opinions.rules import rules
 from accord.agents.opinions.rules.hegselmann_krause import HegselmannKrause
-from accord.compiled import is_fast
+from accord.core.compiled import is_fast
 from accord.models.networks import network
 from accord.models.networks.schemes import schemes
 from accord.models.opinions.engine import Opinions

@@ -10,7 +10,7 @@ from tempfile import TemporaryDirectory
 import networkx as nx
 import numpy as np
 import pandas as pd
-from accord.compiled import is_fast
+from accord.core.compiled import is_fast
 from accord.models.networks.files import read
 from numpy.typing import NDArray
 

@@ -26,7 +26,7 @@ import_libraries()
 """
 
 _STUDY = f"""{_IMPORTS}
-from accord.analysis.drawing.style import save, style
+from accord.analysis.styles.style import save, style
 from accord.analysis.figures import figures
 from accord.analysis.reports.report import write_report
 from accord.experiments import Result

@@ -8,7 +8,7 @@ from functools import partial
 from time import perf_counter
 
 import accord
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Averaging
 from accord.models.seeds import Seed
 

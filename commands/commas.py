@@ -4,9 +4,9 @@ import re
 from itertools import combinations
 
 import typer
-from accord.agents.errors import InputError, quoted
-from accord.agents.parameters import outermost, split
-from accord.agents.permissions import has_file
+from accord.core.errors import InputError, quoted
+from accord.core.permissions import has_file
+from accord.core.text_form import outermost, split
 from accord.experiments.designs.levels import one_level
 
 __all__ = ["check_commas"]

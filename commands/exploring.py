@@ -91,8 +91,8 @@ def explore(
     accord explore 'bracha(echo=2, amplify=2, deliver=2)' --n 4 --traitors 1 --property agreement
     accord explore ticket --n 3
     """
-    from accord.agents.parameters import parse, read
-    from accord.analysis.drawing.state_graph import check_format, save_states
+    from accord.analysis.styles.state_graph import check_format, save_states
+    from accord.core.text_form import parse, read
     from accord.experiments import explore as explore_
     from accord.experiments import write_run
 
@@ -155,7 +155,7 @@ def check(
     accord check history.json
     accord check history.json --initial 0
     """
-    from accord.agents.parameters import read
+    from accord.core.text_form import read
     from accord.models.stores.jepsen_reader import read_history
     from accord.models.stores.linearizability import linearizable
     from accord.models.verdict import Status

@@ -5,7 +5,6 @@ from pathlib import Path
 from typing import Annotated, Any
 
 import typer
-from accord.agents.errors import InputError, quoted
 from accord.commands.options import (
     ModelName,
     MoreSettings,
@@ -20,7 +19,8 @@ from accord.commands.options import (
     levels_of,
     with_own_parts,
 )
-from accord.commands.reports import show_report
+from accord.commands.printing import show_report
+from accord.core.errors import InputError, quoted
 from accord.models.files.safe_names import file_name
 
 __all__ = ["fit"]
@@ -128,7 +128,7 @@ def _split(text: str) -> list[str]:
     >>> _split("trader=zip  network=ring(n=9, k=2)")
     ['trader=zip', 'network=ring(n=9, k=2)']
     """
-    from accord.agents.parameters import outermost
+    from accord.core.text_form import outermost
 
     try:
         words = [text[slice(*each.span())] for each in re.finditer(r"\S+", outermost(text))]

@@ -5,10 +5,10 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
-from accord.agents.errors import shortened
-from accord.agents.shell import command
 from accord.commands.options import check_writable
-from accord.commands.reports import show_result
+from accord.commands.printing import show_result
+from accord.core.errors import shortened
+from accord.core.shell import command
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -142,7 +142,7 @@ def compare(
     from accord.experiments import Result
     from accord.experiments import compare as compare_
     from accord.experiments.folders.questions import is_question, sweeps_in
-    from accord.experiments.user_code.provenance import told_apart
+    from accord.experiments.user_code.origins import told_apart
 
     if out is not None:
         check_writable(out)

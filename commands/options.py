@@ -6,8 +6,8 @@ from pathlib import Path
 from typing import Annotated, Any
 
 import typer
-from accord.agents.errors import InputError, quoted
 from accord.analysis.reports.catalogue_entries import catalogue
+from accord.core.errors import InputError, quoted
 
 __all__ = [
     "Budget",
@@ -269,8 +269,8 @@ def nested_levels_of(
 
 def _conditional(setting: str, factors: list[str]) -> tuple[str, str | None]:
     """Return a setting without its condition, and the condition or None. An "if" in quotes or brackets is text."""
-    from accord.agents.parameters import outermost
-    from accord.agents.permissions import has_file
+    from accord.core.permissions import has_file
+    from accord.core.text_form import outermost
     from accord.experiments.designs.levels import one_level
 
     factor, _, text = setting.partition("=")

@@ -8,11 +8,11 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
-from accord.agents.errors import InputError, UnknownNameError, quoted
-from accord.agents.shell import command
 from accord.commands.error_places import place_in
 from accord.commands.options import MoreSettings, SeedOption, Settings, completing, single_levels_of
 from accord.commands.runs import RunError
+from accord.core.errors import InputError, UnknownNameError, quoted
+from accord.core.shell import command
 
 if TYPE_CHECKING:
     from accord.agents.bargaining.transcript import Transcript

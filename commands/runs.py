@@ -11,11 +11,11 @@ from time import monotonic
 from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
-from accord.agents.errors import InputError, quoted
 from accord.agents.language.records import Usage
-from accord.agents.shell import command
 from accord.analysis.reports.catalogue_entries import catalogue
 from accord.commands.options import Model, check_writable, single_levels_of
+from accord.core.errors import InputError, quoted
+from accord.core.shell import command
 
 if TYPE_CHECKING:
     from accord.experiments import Result
@@ -345,7 +345,7 @@ def _show_run(model: Any, out: Path | None, window: tuple[float, float] | None =
     if out is not None or window is not None or hasattr(model, "simulation"):
         from shutil import get_terminal_size
 
-        from accord.analysis.sequences.chart import MOST_IN_FILE, SequenceChart
+        from accord.analysis.run_plots.sequences.chart import MOST_IN_FILE, SequenceChart
 
         chart = SequenceChart.of(model)
         if window is not None:

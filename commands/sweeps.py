@@ -7,8 +7,6 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
-from accord.agents.errors import InputError
-from accord.agents.shell import command
 from accord.analysis.reports.catalogue_entries import catalogue
 from accord.commands.libraries import import_libraries
 from accord.commands.options import (
@@ -41,7 +39,9 @@ from accord.commands.options import (
     nested_levels_of,
     widths_of,
 )
-from accord.commands.reports import show_result, show_summary, study_of, write_report
+from accord.commands.printing import show_result, show_summary, study_of, write_report
+from accord.core.errors import InputError
+from accord.core.shell import command
 from accord.models.files.safe_names import file_name
 
 if TYPE_CHECKING:

@@ -5,7 +5,6 @@ from pathlib import Path
 from typing import Annotated
 
 import typer
-from accord.agents.errors import NoEffectWarning, quoted
 from accord.commands.options import (
     MoreSettings,
     Out,
@@ -19,7 +18,8 @@ from accord.commands.options import (
     condition_of,
     levels_of,
 )
-from accord.commands.reports import show_report
+from accord.commands.printing import show_report
+from accord.core.errors import NoEffectWarning, quoted
 from accord.models.files.safe_names import file_name
 
 __all__ = ["threshold"]

@@ -4,7 +4,6 @@ from pathlib import Path
 from typing import Annotated
 
 import typer
-from accord.agents.errors import InputError
 from accord.commands.options import (
     Budget,
     MoreSettings,
@@ -15,6 +14,7 @@ from accord.commands.options import (
     single_levels_of,
 )
 from accord.commands.runs import recorded_run
+from accord.core.errors import InputError
 
 __all__ = ["watch"]
 
@@ -64,10 +64,11 @@ def watch(
     """
     from accord.agents.language.meter import Meter
     from accord.agents.language.speaker import speakers
-    from accord.agents.parameters import name_of, written
     from accord.analysis.browser.address import Address
     from accord.analysis.browser.server import serve
     from accord.analysis.browser.site import Site
+    from accord.core.parameters import name_of
+    from accord.core.text_form import written
     from accord.models.catalogue import models
 
     if model is not None and model not in models and Path(model).is_dir():

@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING, Any, Literal, Self
 
 from pydantic import Field, model_validator
 
-from ..agents.errors import InputError, quoted
-from ..agents.parameters import Parameters
+from ..core.errors import InputError, quoted
+from ..core.parameters import Parameters
 
 __all__ = ["MOST_WORDS", "Answer", "Cell", "cell"]
 

@@ -14,10 +14,10 @@ from typing import TYPE_CHECKING, Any, Self
 import numpy as np
 from numpy.typing import NDArray
 
-from ..agents.catalogue import GUESTS, OWN
-from ..agents.errors import InputError
 from ..agents.language.records import recorded_in
-from ..display import Summarised
+from ..core.catalogue import GUESTS, OWN
+from ..core.display import Summarised
+from ..core.errors import InputError
 from ..models.agreement import AgreementModel
 from ..models.declarations import Feature, Theory, members
 from ..models.records import Column, Detail
@@ -39,10 +39,10 @@ from .frames.unanswered import can_be_unanswered
 from .maintenance.outdated import report_corrections
 from .maintenance.verifying import report_foreign, report_lost
 from .sharing.replaying import replayed
+from .user_code.fingerprints import user_code
 from .user_code.loading import address, known_model, load_model, name_model, trusted_model
 from .user_code.model_source import ModelSource
 from .user_code.own_parts import trust_parts
-from .user_code.provenance import user_code
 
 if TYPE_CHECKING:
     import pandas as pd

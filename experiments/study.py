@@ -7,9 +7,10 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 from pydantic import AfterValidator, Field
 
-from ..agents.errors import InputError, quoted
-from ..agents.parameters import Parameters, parse
-from ..agents.permissions import has_file
+from ..core.errors import InputError, quoted
+from ..core.parameters import Parameters
+from ..core.permissions import has_file
+from ..core.text_form import parse
 from ..models import files
 from ..models.records import Detail
 from .answer import Answer, cell

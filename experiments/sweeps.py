@@ -7,7 +7,7 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, ParamSpec
 
-from ..agents.errors import InputError, UnknownNameError
+from ..core.errors import InputError, UnknownNameError
 from ..models.mesa_model import accepting
 from ..models.records import Detail
 from .designs.design import Design

@@ -6,7 +6,7 @@ You can import every model and every base class directly from this package, for 
 
 from typing import TYPE_CHECKING
 
-from ..lazy import attach
+from ..core.lazy import attach
 
 if TYPE_CHECKING:
     from . import bargaining as bargaining

@@ -19,11 +19,11 @@ import numpy as np
 from numpy.typing import NDArray
 from typing_extensions import TypeVar  # with a default, which `typing` has only from Python 3.13
 
-from ..agents.errors import InputError, quoted
 from ..agents.language.records import Answer, Usage
 from ..agents.language.speaker import speakers
-from ..agents.parameters import has_own_code, is_of_accord, name_of
-from ..display import Displayed
+from ..core.display import Displayed
+from ..core.errors import InputError, quoted
+from ..core.parameters import has_own_code, is_of_accord, name_of
 from .declarations import Feature, Theory, members, show_parameters
 from .mesa_bridge import MesaBridge
 from .records import Column, Detail, Record, RunColumns, names_of

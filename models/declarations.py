@@ -21,8 +21,8 @@ from typing import Any
 
 from pydantic.fields import FieldInfo
 
-from ..agents.errors import UnknownNameError
-from ..agents.fields import explained
+from ..core.errors import UnknownNameError
+from ..core.fields import explained
 
 __all__ = ["ATTRIBUTES", "Feature", "Theory", "features", "members", "show_parameters"]
 

@@ -12,8 +12,8 @@ from dataclasses import dataclass
 from math import inf
 from typing import Final
 
-from ..agents.errors import InputError
-from ..agents.parameters import Parameters
+from ..core.errors import InputError
+from ..core.parameters import Parameters
 
 __all__ = [
     "CONNECTIONS",
@@ -67,7 +67,7 @@ class Limit:
     --------
     >>> Limit("pebbles", "use fewer piles", 10, 100).require(250)
     Traceback (most recent call last):
-    accord.agents.errors.InputError: 250 pebbles are above the limit of 100; use fewer piles
+    accord.core.errors.InputError: 250 pebbles are above the limit of 100; use fewer piles
     """
 
     noun: str

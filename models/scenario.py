@@ -10,12 +10,13 @@ from typing import TYPE_CHECKING, Any, ClassVar, Literal, NamedTuple, Self
 from pydantic import BeforeValidator, Field, model_validator
 from pydantic.fields import FieldInfo
 
-from ..agents.advice import COUNTS, advice
-from ..agents.by_party import PerParty, parts_of
-from ..agents.errors import InputError, NoEffectWarning, SettingWarning, UnknownNameError, quoted
-from ..agents.fields import entries
-from ..agents.parameters import Parameters, changed, incomplete, owner_of, parse, read
-from ..agents.permissions import has_file
+from ..core.advice import COUNTS, advice
+from ..core.by_party import PerParty, parts_of
+from ..core.errors import InputError, NoEffectWarning, SettingWarning, UnknownNameError, quoted
+from ..core.fields import entries
+from ..core.parameters import Parameters, changed, incomplete, owner_of
+from ..core.permissions import has_file
+from ..core.text_form import parse, read
 from .limits import Sizes
 from .seeds import numbers_for
 

@@ -22,8 +22,8 @@ import numpy as np
 from numpy.random.bit_generator import ISpawnableSeedSequence
 from numpy.typing import NDArray
 
-from ..agents.errors import InputError, quoted
-from ..agents.parameters import has_own_code
+from ..core.errors import InputError, quoted
+from ..core.parameters import has_own_code
 
 __all__ = [
     "NO_NUMBERS",

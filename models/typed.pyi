@@ -1,4 +1,4 @@
-"""The parameters of the models, for type checkers and editors. Do not edit: `python -m generate` writes this file."""
+"""The parameters of the models, for type checkers and editors. Do not edit: `make generate` writes this file."""
 # mypy: disable-error-code="misc, overload-cannot-match"
 
 from collections.abc import Iterable, Mapping
@@ -13,12 +13,12 @@ from ..agents.deadlock import Recovery
 from ..agents.exchange.exchanges import ExchangeRule
 from ..agents.locks import Lock
 from ..agents.market.traders import Trader
-from ..agents.mechanisms._base import Mechanism
+from ..agents.mechanisms import Mechanism
 from ..agents.messages.base import Protocol as MessagesProtocol
 from ..agents.opinions.rules import Rule
 from ..agents.optimisation.algorithms import Algorithm
 from ..agents.optimisation.losses import Loss
-from ..agents.party import Party
+from ..agents.party.base import Party
 from ..agents.regulation.controllers import Controller
 from ..agents.reputation.rules import Reputation
 from ..agents.swarm.behaviours import Behaviour

@@ -16,7 +16,7 @@ from math import ceil
 from operator import itemgetter
 from typing import Any, NamedTuple
 
-from ..display import Displayed
+from ..core.display import Displayed
 from .records import names_of
 
 __all__ = ["DealCounts", "Judgement", "Kind", "Property", "Status", "Verdict", "judged_columns"]

@@ -12,10 +12,10 @@ from pathlib import Path
 import accord
 import pytest
 from accord.agents.party.dealing import HOOKS
-from accord.generate.api_page import PACKAGES, api_page, detail_pages, exports
-from accord.generate.catalogue_pages import catalogue_pages
-from accord.generate.commands_page import commands_page
-from accord.generate.model_stub import model_stub
+from accord.docs.generate.api_page import PACKAGES, api_page, detail_pages, exports
+from accord.docs.generate.catalogue_pages import catalogue_pages
+from accord.docs.generate.commands_page import commands_page
+from accord.docs.generate.model_stub import model_stub
 from accord.models.catalogue import models
 
 from .docs.copies import COPY
@@ -58,7 +58,7 @@ def test_the_generated_files_are_current() -> None:
     stale = [
         name for name, text in (("docs/api.md", api_page()), (STUB, model_stub())) if text_of(name) != text
     ]
-    assert not stale, "run python -m generate"
+    assert not stale, "run make generate"
 
 
 def test_the_generated_reference_is_current() -> None:
@@ -67,9 +67,7 @@ def test_the_generated_reference_is_current() -> None:
         f"{folder}/{file.name}" for folder in ("api", "catalogue") for file in ROOT.glob(f"docs/{folder}/*")
     }
     assert files <= pages.keys(), "delete the pages of removed names"
-    assert not [name for name, text in pages.items() if text_of(f"docs/{name}") != text], (
-        "run python -m generate"
-    )
+    assert not [name for name, text in pages.items() if text_of(f"docs/{name}") != text], "run make generate"
 
 
 def test_the_page_lists_the_methods_that_a_subclass_defines() -> None:

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 LAYERS = ("agents", "models", "experiments", "analysis", "commands")
-MODULES = ["accord", "accord.lazy", "accord.moved"] + [
+MODULES = ["accord", "accord.core.lazy", "accord.compat.moved"] + [
     module.name
     for layer in LAYERS
     for module in pkgutil.walk_packages(import_module(f"accord.{layer}").__path__, f"accord.{layer}.")

@@ -4,8 +4,8 @@ from pathlib import Path
 
 import accord
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.measures.bargaining_power import bargaining_power
+from accord.core.errors import InputError
 from accord.experiments import read_study
 from accord.models import Matching
 

@@ -10,16 +10,17 @@ from pathlib import Path
 
 import accord
 import pytest
-from accord.lazy import public_names
+from accord.core.lazy import public_names
 
 ROOT = Path(accord.__file__).resolve().parent
 # a layer may import only itself and earlier layers
-LAYERS = ("agents", "models", "experiments", "analysis", "commands")
+LAYERS = ("core", "agents", "models", "experiments", "analysis", "commands")
+AGENTS = ("negotiator", "server", "trader", "traitor")
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text())
 
 
 def sources() -> list[Path]:
-    return sorted(file for folder in (*LAYERS, "released") for file in (ROOT / folder).rglob("*.py"))
+    return sorted(file for folder in (*LAYERS, "compat") for file in (ROOT / folder).rglob("*.py"))
 
 
 def statements(node: ast.AST, *, typing: bool = False) -> Iterator[tuple[ast.AST, bool]]:
@@ -51,8 +52,8 @@ def every_import(file: Path) -> list[tuple[tuple[str, ...], bool]]:
 
 
 def test_layers_import_no_layer_above() -> None:
-    """The code for released names may use all layers, and no layer uses it."""
-    order = (*LAYERS, "released")
+    """The code for released names may use all layers. Only the paths of moved modules are known to `core`."""
+    order = (*LAYERS, "compat")
     allowed = {layer: order[: place + 1] for place, layer in enumerate(order)}
     wrong = {
         (str(file.relative_to(ROOT)), ".".join(path))
@@ -61,6 +62,7 @@ def test_layers_import_no_layer_above() -> None:
         if path[:1] == ("accord",)
         and path[1:2]
         and path[1] in order
+        and not (path[1:3] == ("compat", "moved") and file.parent.name == "core")
         and path[1] not in allowed[file.relative_to(ROOT).parts[0]]
     }
     assert not wrong
@@ -73,14 +75,19 @@ def subjects_used(file: Path) -> set[str]:
     names = {path[2] for path in imports(file, typing=False) if path[:2] == ("accord", layer) and path[2:]}
     # `from accord.models import Topology` imports the subject that defines `Topology`
     public = public_names(ROOT / layer / "__init__.py")
-    return {public.get(name, f".{name}").split(".")[1] for name in names}
+    return {subject_of(public.get(name, f".{name}").split(".")[1]) for name in names}
+
+
+def subject_of(name: str) -> str:
+    """The files of the Mesa agents and the folder with their base classes are one subject."""
+    return "party" if name in AGENTS else name
 
 
 @pytest.mark.parametrize("layer", ["agents", "models", "analysis"])
 def test_subjects_import_each_other_without_a_cycle(layer: str) -> None:
     graph: dict[str, set[str]] = {}
     for file in (ROOT / layer).rglob("*.py"):
-        subject = file.relative_to(ROOT / layer).parts[0].removesuffix(".py")
+        subject = subject_of(file.relative_to(ROOT / layer).parts[0].removesuffix(".py"))
         graph.setdefault(subject, set()).update(subjects_used(file) - {subject})
     TopologicalSorter(graph).prepare()  # raises a CycleError that contains the cycle
 
@@ -100,14 +107,48 @@ def test_files_import_each_other_without_a_cycle(layer: str) -> None:
     TopologicalSorter(graph).prepare()
 
 
-@pytest.mark.parametrize("layer", ["agents", "models"])
-def test_few_files_are_outside_the_subjects_and_they_import_no_subject(layer: str) -> None:
-    files = [file for file in (ROOT / layer).glob("*.py") if file.name != "__init__.py"]
-    subjects = {folder.name for folder in (ROOT / layer).iterdir() if folder.is_dir()}
+def test_the_files_directly_in_agents_are_the_agents() -> None:
+    assert {file.stem for file in (ROOT / "agents").glob("*.py")} == {"__init__", "quorum", *AGENTS}
+    for name in AGENTS:
+        assert (
+            getattr(accord.agents, "Dealer" if name == "trader" else name.title()).__module__
+            == f"accord.agents.{name}"
+        )
+
+
+def test_few_files_of_models_are_outside_the_subjects_and_they_import_no_subject() -> None:
+    files = [file for file in (ROOT / "models").glob("*.py") if file.name != "__init__.py"]
+    subjects = {folder.name for folder in (ROOT / "models").iterdir() if folder.is_dir()} - {"mesa_bridge"}
     assert len(files) <= 8
-    assert {file.name: subjects_used(file) & subjects for file in files} == {
-        file.name: set() for file in files
+    files += (ROOT / "models/mesa_bridge").glob("*.py")
+    assert [file for file in files if subjects_used(file) & subjects] == []
+
+
+def test_each_subject_exports_its_models() -> None:
+    exported = {
+        name: getattr(getattr(accord.models, file.parent.name), name)
+        for file in (ROOT / "models").glob("*/__init__.py")
+        for name, home in public_names(file).items()
+        if home.startswith("..catalogue.")
     }
+    # the model `deadlock` is one file, and has no folder
+    assert exported == {
+        model.__name__: model for name, model in accord.models.models.items() if name != "deadlock"
+    }
+
+
+def test_the_files_that_introduce_packages_are_short() -> None:
+    """Imports and docstrings do not count."""
+    definitions = {
+        str(file.relative_to(ROOT)): sum(
+            len(ast.unparse(node).splitlines())
+            for node in ast.parse(file.read_text()).body
+            if isinstance(node, ast.ClassDef | ast.FunctionDef)
+        )
+        for file in sources()
+        if file.name == "__init__.py"
+    }
+    assert {file: lines for file, lines in definitions.items() if lines > 25} == {}
 
 
 def test_files_with_the_same_role_have_the_same_name() -> None:
@@ -127,14 +168,7 @@ def test_layers_are_imported_as_parts_of_accord() -> None:
 
 def test_nothing_at_the_root_ships_by_accident() -> None:
     # every *.py file next to __init__.py becomes part of the package
-    assert {file.name for file in ROOT.glob("*.py")} == {
-        "__init__.py",
-        "__main__.py",
-        "compiled.py",
-        "display.py",
-        "lazy.py",
-        "moved.py",
-    }
+    assert {file.name for file in ROOT.glob("*.py")} == {"__init__.py", "__main__.py"}
 
 
 def test_every_subpackage_is_listed() -> None:

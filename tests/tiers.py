@@ -30,6 +30,7 @@ QUICK = (
     "agents/merkle",
     "agents/messages",
     "agents/opinions",
+    "agents/test_quorum.py",
     "models/price_ledger",
     # from a sweep to a report, with workers, interruptions and folders of released versions
     "analysis/statistics",

@@ -12,7 +12,7 @@ import negmas
 import numpy as np
 from negmas.sao import ResponseType, SAOCallNegotiator, SAOMechanism, SAOResponse
 
-from ..errors import InputError, SettingWarning
+from ...core.errors import InputError, SettingWarning
 from .outcomes import Issue, Space
 from .points import shown, value_points
 from .profile import Profile

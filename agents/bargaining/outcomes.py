@@ -17,8 +17,8 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
-from ..errors import InputError, UnknownNameError, quoted
-from ..parameters import Parameters
+from ...core.errors import InputError, UnknownNameError, quoted
+from ...core.parameters import Parameters
 
 __all__ = ["MOST_OUTCOMES", "Categorical", "Continuous", "Integer", "Issue", "Ordinal", "Space", "Value"]
 

@@ -11,8 +11,8 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import model_validator
 
-from ..errors import InputError, quoted
-from ..parameters import changed, name_of
+from ...core.errors import InputError, quoted
+from ...core.parameters import changed, name_of
 from .tactics import Tactic
 from .view import Act, Answer, View
 

@@ -13,7 +13,7 @@ from weakref import WeakKeyDictionary
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
-from ..errors import InputError, quoted
+from ...core.errors import InputError, quoted
 
 __all__ = ["Profile", "once_a_pair"]
 

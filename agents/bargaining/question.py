@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from math import isfinite
 from typing import Any
 
-from ..errors import quoted
+from ...core.errors import quoted
 from ..language.briefing import object_schema
 from .outcomes import Continuous, Integer, Issue
 from .points import is_long, issue_text, outcome_text, points_text, shown

@@ -5,8 +5,8 @@ from typing import Self
 
 from pydantic import model_validator
 
-from ..errors import InputError
-from ..parameters import changed, name_of
+from ...core.errors import InputError
+from ...core.parameters import changed, name_of
 from .question import Question
 from .tactics import Tactic
 from .view import Act, Answer, View

@@ -10,7 +10,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import NamedTuple
 
-from ..errors import InputError, quoted
+from ...core.errors import InputError, quoted
 from ..language.asking import MissingAnswerError, Request, ask
 from .outcomes import Value
 from .question import Question

@@ -7,10 +7,11 @@ from typing import Any, Self
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
-from ..by_party import PerParty
-from ..errors import InputError
+from ...core.by_party import PerParty
+from ...core.errors import InputError
 from ..messages.base import Faults
-from . import Claims, Conduct, Values, View, conducts
+from . import Claims, Conduct, View, conducts
+from ._base import Values
 
 __all__ = ["Several", "claims_of", "conducts_of", "honoured_by", "quoters", "quotes_of"]
 

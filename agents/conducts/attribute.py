@@ -5,7 +5,7 @@ Parties with an empty entry or the entry ``honest`` are honest. All others are t
 
 from pydantic import Field
 
-from ..by_party import FromAttribute
+from ...core.by_party import FromAttribute
 from ._several import Several
 
 __all__ = ["Attribute"]

@@ -21,7 +21,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from ..errors import InputError
+from ...core.errors import InputError
 from ..reputation.outlook import Outlook, Plan
 from . import SCHEMING, Conduct
 

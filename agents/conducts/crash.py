@@ -27,7 +27,7 @@ from typing import Any
 
 from pydantic import Field, model_validator
 
-from ..errors import InputError
+from ...core.errors import InputError
 from ..messages.faulty_machine import Puppet, Role
 from ..messages.machine import Step, Timer
 from ..messages.outage import Falling, Life, Outage

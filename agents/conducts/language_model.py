@@ -18,11 +18,12 @@ from typing import Any, ClassVar, Self
 import numpy as np
 from numpy.typing import NDArray
 
-from ..errors import InputError
+from ...core.errors import InputError
 from ..language.briefing import Briefing, Numbers, listed, object_schema
 from ..language.records import asking_for
 from ..language.speaker import Speaker
-from . import Claims, Conduct, Setting, Values, View
+from . import Claims, Conduct, View
+from ._base import Setting, Values
 
 __all__ = ["LanguageModel"]
 

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from itertools import zip_longest
 from typing import Annotated, Self
 
-from ..by_party import ByParty
+from ...core.by_party import ByParty
 from . import Conduct, conducts
 from ._several import Several
 

@@ -17,11 +17,11 @@ from typing import Any, ClassVar, Self
 
 from pydantic import Field, model_validator
 
-from ..errors import InputError
+from ...core.errors import InputError
+from ...core.parameters import changed
 from ..messages.base import Faults
 from ..messages.faulty_machine import HonestCopy, Puppet, Role
 from ..messages.machine import Send, Step
-from ..parameters import changed
 from . import Conduct
 
 __all__ = ["Selective"]

@@ -6,55 +6,10 @@ and starts again. The process that waits for this resource can then finish. If a
 each takes its own resource again, and the deadlock is back.
 """
 
-from abc import ABC, abstractmethod
-from typing import ClassVar, NamedTuple
-
-import numpy as np
-from numpy.typing import NDArray
-
-from ..catalogue import Catalogue
-from ..parameters import Parameters
+from ...core.catalogue import Catalogue
+from ._base import Recovery, Response
 
 __all__ = ["Recovery", "Response", "recoveries"]
-
-
-class Response(NamedTuple):
-    """What the processes do in one round of a deadlock.
-
-    `backs_off` has one entry for each process. The process `alone`, if there is one, carries out a common plan although
-    the other process does not.
-    """
-
-    backs_off: NDArray[np.bool_]
-    alone: int | None = None
-
-
-class Recovery(Parameters, ABC):
-    """A rule that decides which processes back off.
-
-    Attributes
-    ----------
-    is_random : bool
-        True if the rule uses random numbers. Otherwise, a deadlock that it does not end in one round never ends.
-    needs_agreement : bool
-        True if two processes must carry out a common plan.
-    """
-
-    is_random: ClassVar[bool] = False
-    needs_agreement: ClassVar[bool] = False
-
-    @abstractmethod
-    def respond(self, ages: NDArray[np.int64], rng: np.random.Generator) -> Response:
-        """Return what the processes do in one round.
-
-        Parameters
-        ----------
-        ages : (n,) array
-            The order in which the processes started: 0 for the oldest, n - 1 for the youngest. Process i waits for the
-            resource of process i + 1, and the last process waits for that of process 0.
-        rng
-            The generator of random numbers.
-        """
 
 
 recoveries: Catalogue[type[Recovery]] = Catalogue(__name__, "recovery")

@@ -6,7 +6,7 @@ records its answer. A run can therefore be repeated without a server.
 
 from typing import TYPE_CHECKING
 
-from ...lazy import attach
+from ...core.lazy import attach
 
 if TYPE_CHECKING:
     from .records import kept_in as kept_in

@@ -20,8 +20,8 @@ from pathlib import Path
 from typing import IO, Any, Final
 from uuid import uuid4
 
-from ..errors import InputError
-from ..shell import command
+from ...core.errors import InputError
+from ...core.shell import command
 
 __all__ = ["ANSWERS", "EDITION", "PACKED", "PROMPT_SET", "Answer", "AnswerFiles", "content_of", "is_answer"]
 

@@ -7,7 +7,7 @@ from contextvars import ContextVar
 from datetime import UTC, datetime
 from typing import Any
 
-from ..errors import InputError
+from ...core.errors import InputError
 from .answer_files import EDITION, PROMPT_SET
 from .meter import Meter, label, meter_of
 from .records import Answer, Records, current, key_of, usages

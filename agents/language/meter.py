@@ -11,7 +11,7 @@ from threading import Lock
 from typing import Any
 from weakref import WeakKeyDictionary
 
-from ..errors import InputError, UnknownNameError, quoted
+from ...core.errors import InputError, UnknownNameError, quoted
 from .answer_files import Answer, AnswerFiles
 from .records import Records
 from .server import HaltError

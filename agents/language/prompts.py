@@ -12,8 +12,8 @@ from pathlib import Path
 from string import Template
 from typing import Any, NamedTuple
 
-from ..errors import InputError, quoted, shortened
-from ..permissions import permitted, remember
+from ...core.errors import InputError, quoted, shortened
+from ...core.permissions import permitted, remember
 
 __all__ = ["SETS", "Prompts", "prompts_of"]
 

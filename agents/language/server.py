@@ -22,7 +22,7 @@ from math import inf
 from typing import Any, NamedTuple
 from urllib.parse import parse_qsl, quote, urlsplit, urlunsplit
 
-from ..errors import InputError, quoted
+from ...core.errors import InputError, quoted
 from .replies import INTERRUPTED, LATE, UNREACHED, Fault, advice, read
 from .waiting import pause
 

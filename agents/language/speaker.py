@@ -8,8 +8,8 @@ from typing import Any, ClassVar, Literal, Self, TypeVar
 
 from pydantic import Field, field_validator
 
-from ..by_party import PerParty
-from ..parameters import Parameters
+from ...core.by_party import PerParty
+from ...core.parameters import Parameters
 from .asking import Request, Worded, ask
 from .prompts import SETS, Prompts, prompts_of
 from .reading import split_answer

@@ -1,5 +1,5 @@
 """Markets: how traders set their prices."""
 
-from ...lazy import attach
+from ...core.lazy import attach
 
 __getattr__, __dir__ = attach(__name__)

@@ -25,7 +25,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ...compiled import callable_in_loops, compiled
+from ...core.compiled import callable_in_loops, compiled
 
 __all__ = ["begin", "enable", "following", "integer", "read", "skip", "uniform", "write"]
 

@@ -5,7 +5,7 @@ of which may be a traitor. A mechanism defines what a witness announces, and whe
 The model `price-ledger` runs the mechanisms.
 """
 
-from ..catalogue import Catalogue
+from ...core.catalogue import Catalogue
 from ._base import Entry, Mechanism
 
 __all__ = ["Entry", "Mechanism", "mechanisms"]

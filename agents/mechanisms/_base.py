@@ -5,10 +5,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Any, ClassVar
 
+from ...core.parameters import Parameters
 from ..messages.keys import Keys
 from ..messages.mail import Mail
-from ..messages.votes import Votes
-from ..parameters import Parameters
+from ..quorum import Votes
 
 __all__ = ["Entry", "Mechanism"]
 

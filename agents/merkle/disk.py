@@ -15,7 +15,7 @@ References
 from functools import lru_cache
 from typing import Any, Self
 
-from ..errors import InputError
+from ...core.errors import InputError
 from .hashing import Hashing
 
 __all__ = ["Disk"]

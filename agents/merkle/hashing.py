@@ -16,8 +16,8 @@ from typing import Any, Literal
 
 from pydantic import Field, model_validator
 
-from ..errors import InputError
-from ..parameters import Parameters
+from ...core.errors import InputError
+from ...core.parameters import Parameters
 
 __all__ = ["Digest", "Hashing"]
 

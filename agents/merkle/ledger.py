@@ -3,7 +3,7 @@
 from numbers import Real
 from typing import Any
 
-from ..errors import InputError, quoted
+from ...core.errors import InputError, quoted
 from .tree import MerkleTree, verify_inclusion
 
 __all__ = ["Ledger"]

@@ -15,7 +15,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, fields
 from typing import Any, Self
 
-from ..errors import InputError
+from ...core.errors import InputError
 from .hashing import Hashing
 from .tree import (
     consistency_proof_length,

@@ -23,7 +23,7 @@ from collections.abc import Iterable, Sequence
 from itertools import pairwise
 from typing import Any
 
-from ..errors import InputError
+from ...core.errors import InputError
 from .hashing import Hashing
 
 __all__ = [

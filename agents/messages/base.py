@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from enum import IntEnum, StrEnum
 from typing import Any, ClassVar
 
-from ..parameters import Parameters
+from ...core.parameters import Parameters
 from .machine import Machine, Message, Seat, State, Value
 
 __all__ = ["Faults", "Problem", "Protocol", "Timing", "at_least", "exactly"]

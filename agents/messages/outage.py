@@ -9,8 +9,8 @@ from typing import Any, ClassVar, Literal, NamedTuple
 
 from pydantic import Field, model_validator
 
-from ..errors import InputError
-from ..parameters import Parameters
+from ...core.errors import InputError
+from ...core.parameters import Parameters
 from .base import Faults
 from .faulty_machine import FaultyState, Puppet, Role
 from .machine import Decide, Effect, Message, Persist, Restart, Send, Step, Stop, Timer

@@ -6,7 +6,7 @@ from typing import Annotated, Any
 
 from pydantic import BeforeValidator
 
-from ..errors import InputError, quoted
+from ...core.errors import InputError, quoted
 
 __all__ = ["Quota", "read_quota", "votes_of"]
 

@@ -1,5 +1,5 @@
 """Opinions: the rules by which honest parties update their opinions."""
 
-from ...lazy import attach
+from ...core.lazy import attach
 
 __getattr__, __dir__ = attach(__name__)

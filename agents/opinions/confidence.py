@@ -6,9 +6,9 @@ import numpy as np
 from numpy.typing import ArrayLike, NDArray
 from pydantic import Field, field_serializer, field_validator
 
-from ..by_party import PerParty, numbers_in, serialised
-from ..errors import InputError
-from ..parameters import is_of_accord
+from ...core.by_party import PerParty, numbers_in, serialised
+from ...core.errors import InputError
+from ...core.parameters import is_of_accord
 from .rules import Coordinates, Rule, within
 
 __all__ = ["BoundedConfidence"]

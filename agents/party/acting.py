@@ -13,7 +13,7 @@ from typing import Any, ClassVar
 import mesa
 import numpy as np
 
-from ..errors import InputError, quoted
+from ...core.errors import InputError, quoted
 from ..messages.machine import Decide, Message, Send, Value, is_value
 from ..messages.mail import Mail
 

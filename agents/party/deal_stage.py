@@ -7,7 +7,7 @@ from typing import Any
 
 import numpy as np
 
-from ..errors import InputError
+from ...core.errors import InputError
 from .dealing import HOOKS
 from .parts import Agents
 from .reserved_names import ReservedNames

@@ -15,11 +15,11 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
+from ...core.errors import InputError, quoted
+from ...core.parameters import is_of_accord
 from ..bargaining.outcomes import Continuous
 from ..bargaining.view import View
-from ..errors import InputError, quoted
-from ..parameters import is_of_accord
-from . import Party
+from .base import Party
 
 __all__ = ["HOOKS", "KnownDeal", "MarketTurn", "TableTurn", "call", "hooks", "sold", "unnamed_methods"]
 

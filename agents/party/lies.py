@@ -6,9 +6,9 @@ from functools import lru_cache
 from inspect import isfunction
 from typing import Any
 
+from ...core.parameters import is_of_accord
 from ..messages.base import Faults
 from ..messages.machine import Effect, Message, Seat, Send, Value
-from ..parameters import is_of_accord
 
 __all__ = ["NO_LIE", "Lies"]
 

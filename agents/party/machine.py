@@ -9,7 +9,7 @@ from copy import deepcopy
 from dataclasses import dataclass, field
 from typing import Any
 
-from ..errors import InputError, UnknownNameError, quoted
+from ...core.errors import InputError, UnknownNameError, quoted
 from ..messages.base import Protocol
 from ..messages.faulty_machine import Puppet
 from ..messages.machine import Decide, Effect, Machine, Message, Seat, Send, Step, Timer, Value, is_value

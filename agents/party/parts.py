@@ -12,18 +12,22 @@ from typing import Annotated, Any, ClassVar, NoReturn, Self
 
 from pydantic import BeforeValidator, Field, create_model
 
+from ...core.errors import InputError, UnknownNameError, quoted
+from ...core.parameters import OWN_NAME, Parameters, changed
 from ..bargaining.acceptances.next import Next
 from ..bargaining.tactics import Tactic
 from ..conducts import Conduct, Joined
-from ..errors import InputError, UnknownNameError, quoted
 from ..market.traders import Trader
 from ..messages.base import Problem, Protocol, Timing
 from ..messages.faulty_machine import Puppet, Role
 from ..messages.machine import Message, Seat, Value
+from ..negotiator import Negotiator
 from ..opinions.rules import Rule
-from ..parameters import OWN_NAME, Parameters, changed
-from . import Client, Dealer, General, Negotiator, Party, Server, Traitor
+from ..server import Client, General, Server
+from ..trader import Dealer
+from ..traitor import Traitor
 from .acting import Said
+from .base import Party
 from .dealing import hooks
 from .machine import Lying
 

@@ -5,7 +5,7 @@ from contextlib import suppress
 from typing import Any
 from warnings import warn
 
-from ..errors import SettingWarning
+from ...core.errors import SettingWarning
 from .dealing import HOOKS, unnamed_methods
 
 __all__ = ["ReservedNames"]

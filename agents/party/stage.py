@@ -10,9 +10,9 @@ from inspect import signature
 from numbers import Number
 from typing import Any, NoReturn
 
-from ..errors import InputError
+from ...core.errors import InputError
 from ..messages.machine import Effect
-from . import Traitor
+from ..traitor import Traitor
 from .lies import NO_LIE, Lies
 from .parts import Agents
 from .reserved_names import ReservedNames

@@ -17,7 +17,7 @@ from typing import Self
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
-from ..errors import InputError, quoted
+from ...core.errors import InputError, quoted
 
 __all__ = ["Accounts", "Asset", "Result", "Transfers", "transfers"]
 

@@ -9,7 +9,7 @@ from ast import literal_eval
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple, Self
 
-from ..errors import InputError
+from ...core.errors import InputError
 from ..messages.keys import Keys, Signature
 
 __all__ = ["Evidence", "Statement", "contradictions", "convicted"]

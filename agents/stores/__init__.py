@@ -1,5 +1,5 @@
 """Stores: the clients and servers of replicated ledgers, registers and disks."""
 
-from ...lazy import attach
+from ...core.lazy import attach
 
 __getattr__, __dir__ = attach(__name__)

@@ -1,5 +1,5 @@
 """Swarm: how robots in the plane choose their motion from what they see."""
 
-from ...lazy import attach
+from ...core.lazy import attach
 
 __getattr__, __dir__ = attach(__name__)

@@ -16,7 +16,7 @@ invalid input, it cannot keep the last valid run.
 
 from typing import TYPE_CHECKING
 
-from ...lazy import attach
+from ...core.lazy import attach
 
 if TYPE_CHECKING:
     from . import views as views

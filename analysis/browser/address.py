@@ -5,8 +5,8 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 from urllib.parse import parse_qsl, quote
 
-from ...agents.errors import InputError, quoted
-from ...agents.parameters import read, written
+from ...core.errors import InputError, quoted
+from ...core.text_form import read, written
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import accepting
 from ...models.scenario import Scenario

@@ -11,12 +11,12 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from ...agents.errors import InputError
 from ...agents.language.answer_files import AnswerFiles
 from ...agents.language.asking import only_records
 from ...agents.language.meter import Meter, metered
 from ...agents.language.records import Answer, InMemory, kept_in, using
 from ...agents.language.speaker import speakers
+from ...core.errors import InputError
 from .address import Address
 
 __all__ = ["Allowance", "without_answers"]

@@ -5,8 +5,8 @@ module limits networks and single numbers. `accord.models.limits` has the browse
 state, such as parties times dimensions.
 """
 
-from ...agents.errors import InputError, shortened
-from ...agents.parameters import Parameters, owner_of
+from ...core.errors import InputError, shortened
+from ...core.parameters import Parameters, owner_of
 from ...models.limits import LINKS, PARTIES, LargeSize
 
 __all__ = ["require_watchable"]
@@ -23,7 +23,7 @@ def require_watchable(parameters: Parameters) -> None:
     >>> require_watchable(topologies.choose("complete(n=20000)"))
     Traceback (most recent call last):
     ...
-    accord.agents.errors.InputError: complete(n=20000): edges=199,990,000 is above the browser's limit of 250,000; ...
+    accord.core.errors.InputError: complete(n=20000): edges=199,990,000 is above the browser's limit of 250,000; ...
     """
     if isinstance(parameters, LargeSize):
         raise InputError(f"{parameters.refusal}, {_FIX}")

@@ -10,13 +10,15 @@ from html import escape
 
 import pandas as pd
 
-from ...agents.errors import InputError
-from ...agents.parameters import Parameters
-from ...agents.shell import command
+from ...core.errors import InputError
+from ...core.parameters import Parameters
+from ...core.shell import command
 from ...experiments.folders.manifest import common, difference, files_of, first_defaults
 from ...experiments.result import Result
+from ...experiments.user_code.fingerprints import user_code
 from ...experiments.user_code.loading import address as named
-from ...experiments.user_code.provenance import accord_code, told_apart, user_code, versions
+from ...experiments.user_code.origins import told_apart
+from ...experiments.user_code.provenance import accord_code, versions
 from ...experiments.user_code.stored_files import StoredFiles
 from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario

@@ -12,13 +12,13 @@ from matplotlib.colors import to_hex
 
 from ...experiments.frames.outcomes import with_failed_negotiations
 from ...experiments.result import Result
-from ..drawing.style import VALUES, VERMILION, ink
 from ..labels import heading, level_labels, number, plural, share, span
 from ..questions.tally import has_gaps, marks_of
 from ..runs.outcomes import properties
 from ..statistics.endings import Outcome, outcome_of
 from ..statistics.summary import summarise
 from ..statistics.tallies import opposite
+from ..styles.style import VALUES, VERMILION, ink
 from .cell_texts import AT_LEAST, NO_VALUE, cell_label, is_share, remark_with_ranges
 from .selection import Selection, level_texts, outcomes, places, worst
 from .views import Chart

@@ -14,10 +14,11 @@ from typing import Any, Literal, get_args, get_origin
 
 from pydantic.fields import FieldInfo
 
-from ...agents.by_party import PerParty
-from ...agents.errors import InputError, UnknownNameError
-from ...agents.fields import BOUNDS, bounds, entries, form
-from ...agents.parameters import Parameters, name_of, owner_of, read, written
+from ...core.by_party import PerParty
+from ...core.errors import InputError, UnknownNameError
+from ...core.fields import BOUNDS, bounds, entries, form
+from ...core.parameters import Parameters, name_of, owner_of
+from ...core.text_form import read, written
 from ...models.market.scenario import MarketScenario
 from ...models.scenario import Scenario
 

@@ -11,8 +11,8 @@ from textwrap import wrap
 from typing import Any, NamedTuple
 
 from ...models.records import Column
-from ..drawing.style import GREY
 from ..labels import axis_label
+from ..styles.style import GREY
 
 __all__ = [
     "TOOLTIP",

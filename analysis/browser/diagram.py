@@ -9,10 +9,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...models.agreement import AgreementModel
-from ..diagrams import HEIGHT
-from ..drawing.label_places import Label, label_places
-from ..drawing.node_link import layout
-from ..drawing.style import GREY, VERMILION
+from ..run_plots.diagrams import HEIGHT
+from ..styles.label_places import Label, label_places
+from ..styles.node_link import layout
+from ..styles.style import GREY, VERMILION
 from ..subjects.opinions import traitors_of
 
 __all__ = [

@@ -6,7 +6,7 @@ After a change of the settings, a page thereby shows its effect.
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ..drawing.style import GREY
+from ..styles.style import GREY
 from .curves import span
 
 __all__ = ["with_earlier"]

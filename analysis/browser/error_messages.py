@@ -1,6 +1,6 @@
 """Error messages on pages. They never contain a traceback."""
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 
 __all__ = ["message_of"]
 

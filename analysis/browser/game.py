@@ -9,8 +9,8 @@ from typing import Any
 from ...agents.bargaining.tactics import frontier
 from ...agents.bargaining.turns import Reply, Turn, played_by, recorded
 from ...agents.bargaining.view import Act, Answer
-from ...agents.errors import InputError
 from ...agents.language.speaker import speakers
+from ...core.errors import InputError
 from ...models.bargaining.procedures.alternating_offers import AlternatingOffers
 from ..reports.games import persons, points, terms
 from .address import Address

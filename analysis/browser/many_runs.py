@@ -9,7 +9,7 @@ from time import monotonic
 import solara
 from solara.alias import rv
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...models.scenario import Scenario
 from ..labels import plural
 from .choice import Choice

@@ -10,7 +10,7 @@ from solara.alias import rv
 from ...agents.bargaining.points import shown, value_points
 from ...agents.bargaining.turns import LONGEST_TEXT, Reply, Turn
 from ...agents.bargaining.view import Answer
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ..reports.games import briefing, conclusion, decision, hindsight, persons, points, worth
 from .address import Address
 from .choice import Choice

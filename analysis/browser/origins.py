@@ -12,7 +12,7 @@ from ipaddress import ip_address
 from typing import Any
 from urllib.parse import urlsplit
 
-from ...agents.errors import InputError, quoted
+from ...core.errors import InputError, quoted
 
 __all__ = ["guarded", "host_names", "own_names"]
 

@@ -6,8 +6,8 @@ import solara
 import solara.lab
 from solara.alias import rv
 
-from ...agents.errors import InputError
-from ..drawing.style import BLUE
+from ...core.errors import InputError
+from ..styles.style import BLUE
 from .address import Address
 from .home import Home
 from .model_page import ModelPage

@@ -4,11 +4,11 @@ from io import BytesIO
 from threading import Lock
 from typing import Literal
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...experiments.result import Result
-from ..drawing.style import style
 from ..figures import figures
 from ..labels import heading
+from ..styles.style import style
 
 __all__ = ["offered", "picture"]
 

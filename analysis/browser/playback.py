@@ -16,8 +16,8 @@ from time import monotonic
 from typing import Any
 
 from ...agents.bargaining.turns import Reply, Turn, played_by
-from ...agents.errors import InputError
 from ...agents.language.speaker import speakers
+from ...core.errors import InputError
 from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, features
 from ...models.limits import DEALING_STEPS, STEPS

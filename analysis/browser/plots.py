@@ -7,7 +7,7 @@ from typing import Any
 
 import numpy as np
 
-from ..diagrams.plots import Axis, Mark, Plot
+from ..run_plots.diagrams.plots import Axis, Mark, Plot
 from .curves import TOOLTIP, named_axis, rounded, upto
 from .diagram import named
 

@@ -8,7 +8,7 @@ from typing import Any
 import solara
 from solara.alias import rv
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...experiments.result import Result
 from ..figures import figures
 from ..labels import heading, plural

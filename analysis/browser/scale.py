@@ -7,7 +7,7 @@ import numpy as np
 from matplotlib import colormaps
 from matplotlib.colors import to_hex
 
-from ..drawing.style import VALUES
+from ..styles.style import VALUES
 
 __all__ = ["categories", "gradient"]
 

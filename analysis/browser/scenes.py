@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
-from ...agents.errors import UnknownNameError
+from ...core.errors import UnknownNameError
 from ...models.catalogue import models
 from .address import Address
 from .views import View, fitting

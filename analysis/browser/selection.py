@@ -8,7 +8,7 @@ from urllib.parse import parse_qsl, quote
 import numpy as np
 import pandas as pd
 
-from ...agents.errors import InputError, UnknownNameError, quoted
+from ...core.errors import InputError, UnknownNameError, quoted
 from ...experiments.frames.outcomes import NO_OUTCOMES
 from ...experiments.result import Result
 from ...experiments.user_code.loading import known_model

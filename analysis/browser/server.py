@@ -7,8 +7,8 @@ from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import Any
 
-from ...agents.errors import InputError, optional
-from ...agents.parameters import also_checked
+from ...core.errors import InputError, optional
+from ...core.parameters import also_checked
 from ...models.files import only_from
 from .bounds import require_watchable
 from .origins import guarded, host_names, own_names

@@ -5,8 +5,8 @@ from dataclasses import dataclass, field
 from importlib import import_module
 from pathlib import Path
 
-from ...agents.errors import UnknownNameError
-from ...agents.parameters import name_of
+from ...core.errors import UnknownNameError
+from ...core.parameters import name_of
 from ...experiments.folders.manifest import read_manifest
 from ...experiments.user_code.loading import load_model
 from ...models.agreement import AgreementModel

@@ -10,9 +10,10 @@ from typing import Any, NamedTuple
 import numpy as np
 import pandas as pd
 
-from ...agents.errors import InputError
-from ...agents.parameters import name_of, written
-from ...agents.shell import command
+from ...core.errors import InputError
+from ...core.parameters import name_of
+from ...core.shell import command
+from ...core.text_form import written
 from ...experiments.designs.levels import read_levels
 from ...experiments.designs.plan import Plan
 from ...models.agreement import AgreementModel

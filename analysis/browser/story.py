@@ -12,7 +12,7 @@ from solara.alias import rv
 from ...models.agreement import AgreementModel
 from ...models.catalogue.exchange import Exchange
 from ...models.verdict import Kind, Status, Verdict
-from ..diagrams.accusations import Accusations, has_accusations
+from ..run_plots.diagrams.accusations import Accusations, has_accusations
 from ..runs.deal_results import honest_settings, in_words, tiles, without_lies
 from .playback import Playback
 from .scenes import Scene, Side, scenes_of

@@ -7,7 +7,7 @@ from typing import NamedTuple
 import solara
 from solara.alias import rv
 
-from ...agents.parameters import read
+from ...core.text_form import read
 from ...models.catalogue import models
 from .address import Address
 from .controls import changed

@@ -7,10 +7,10 @@ import solara
 
 from ...agents.bargaining.turns import Turn
 from ...models.bargaining.session import Table
-from ..diagrams.plots import Axis, Mark, Plot
-from ..drawing.style import BLUE, GREY, VERMILION
 from ..labels import party_name
 from ..reports.games import Line, lines, names_in, persons
+from ..run_plots.diagrams.plots import Axis, Mark, Plot
+from ..styles.style import BLUE, GREY, VERMILION
 from .drawing import Drawing
 from .playback import Playback
 from .plots import plotted

@@ -7,11 +7,11 @@ from matplotlib.ticker import FixedLocator
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..drawing.style import GREY, colour_of, marker_of
 from ..labels import level_labels
 from ..runs.frames import require
 from ..runs.scenarios import finished_runs
 from ..statistics.summary import summarise
+from ..styles.style import GREY, colour_of, marker_of
 from ..subjects.negotiation import with_seller
 from . import Overview, figure
 

@@ -5,10 +5,10 @@ from matplotlib.axes import Axes
 from matplotlib.ticker import PercentFormatter
 from pandas import DataFrame, isna
 
-from ..drawing.style import BLACK, colour_of, marker_of
-from ..drawing.undecided import note
 from ..labels import number, plural
 from ..measures.availability import availability as measured
+from ..styles.style import BLACK, colour_of, marker_of
+from ..styles.undecided import note
 from ..theory.quorums import available
 from . import Overview, figure
 

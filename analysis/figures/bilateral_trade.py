@@ -5,9 +5,9 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..drawing.style import BLACK, BLUE, VERMILION
 from ..measures.bilateral_trade import bilateral_trade as measured
 from ..runs.scenarios import finished_runs
+from ..styles.style import BLACK, BLUE, VERMILION
 from ..subjects.bargaining import auction_weight
 from ..theory import bilateral_trade as theory
 from . import Overview, figure

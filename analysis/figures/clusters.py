@@ -5,10 +5,10 @@ from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator
 from pandas import DataFrame
 
-from ...agents.errors import InputError
-from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, VERMILION
+from ...core.errors import InputError
 from ..labels import level_labels
 from ..runs.scenarios import values
+from ..styles.style import BLACK, BLUE, GREEN, ORANGE, VERMILION
 from ..subjects.opinions import with_clusters
 from . import Overview, figure
 

@@ -7,9 +7,9 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION, font_size
 from ..labels import level_labels, plural
 from ..runs.frames import require
+from ..styles.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION, font_size
 from ..subjects.market import is_last, last_prices
 from . import Overview, figure
 

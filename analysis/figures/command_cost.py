@@ -10,11 +10,11 @@ from matplotlib.ticker import LogLocator, NullFormatter, StrMethodFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..drawing.levels import log_axis
-from ..drawing.style import GREY, colour_of, marker_of
 from ..labels import heading, level_labels
 from ..measures.command_cost import command_cost as measured
 from ..runs.scenarios import finished_runs
+from ..styles.levels import log_axis
+from ..styles.style import GREY, colour_of, marker_of
 from . import Overview, figure
 
 __all__ = ["command_cost"]

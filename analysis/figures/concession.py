@@ -10,10 +10,10 @@ from pandas import DataFrame, concat
 
 from ...agents.bargaining.tactics.time_dependent import TimeDependent
 from ...experiments.result import Result
-from ..drawing.undecided import cover_cells, note
 from ..labels import plural
 from ..runs.scenarios import finished_runs, values
 from ..statistics.endings import outcome_of
+from ..styles.undecided import cover_cells, note
 from ..subjects.tournaments import require_two_sides
 from . import Overview, figure
 

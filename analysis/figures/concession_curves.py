@@ -7,7 +7,7 @@ from pandas import DataFrame
 from ...agents.bargaining.tactics.time_dependent import TimeDependent
 from ...models.bargaining.session import Table
 from ...models.deals.deal import Ending
-from ..drawing.style import BLACK, BLUE, VERMILION
+from ..styles.style import BLACK, BLUE, VERMILION
 from ..subjects.negotiation import bids, examples, session_of
 from ..theory.concession import exponential, polynomial
 from . import figure

@@ -6,14 +6,14 @@ from matplotlib.ticker import MaxNLocator, PercentFormatter
 from pandas import DataFrame, to_numeric
 
 from ...experiments.result import Result
-from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
-from ..drawing.undecided import mark_range, mark_undecided, note
 from ..labels import level_labels
 from ..runs.scenarios import described, finished_runs
 from ..runs.verdicts import HARM, JUDGED
 from ..statistics.endings import outcome_of
 from ..statistics.summary import summarise
 from ..statistics.tallies import gaps_in_words
+from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
+from ..styles.undecided import mark_range, mark_undecided, note
 from ..subjects.messages import needed_connectivity
 from . import Overview, figure
 

@@ -7,12 +7,12 @@ from matplotlib.ticker import FixedLocator, NullFormatter, StrMethodFormatter
 from pandas import DataFrame, to_numeric
 
 from ...experiments.result import Result
-from ..drawing.style import BLACK, GREY, colour_of, marker_of
-from ..drawing.undecided import mark_undecided, note
 from ..labels import level_labels
 from ..runs.scenarios import finished_runs
 from ..statistics.summary import summarise
 from ..statistics.tallies import duration, gap, gaps_in_words
+from ..styles.style import BLACK, GREY, colour_of, marker_of
+from ..styles.undecided import mark_undecided, note
 from ..subjects.messages import rounds as predicted
 from . import Overview, figure
 

@@ -5,11 +5,11 @@ from typing import Any
 from matplotlib.axes import Axes
 from pandas import DataFrame, to_numeric
 
-from ..drawing.levels import log_axis
-from ..drawing.style import BLACK, BLUE, VERMILION
-from ..drawing.undecided import mark_range, note
 from ..statistics.summary import summarise
 from ..statistics.tallies import awaited, gaps_in_words
+from ..styles.levels import log_axis
+from ..styles.style import BLACK, BLUE, VERMILION
+from ..styles.undecided import mark_range, note
 from ..subjects.two_generals import attack as predicted
 from . import Overview, figure
 

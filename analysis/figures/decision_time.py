@@ -4,14 +4,14 @@ import numpy as np
 from matplotlib.axes import Axes
 from pandas import DataFrame, isna
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...experiments.result import Result
-from ..drawing.style import BLACK, GREY, colour_of, marker_of
-from ..drawing.undecided import mark_undecided, note
 from ..labels import level_labels, plural
 from ..runs.delay_bounds import stability
 from ..runs.scenarios import finished_runs
 from ..statistics.summary import summarise
+from ..styles.style import BLACK, GREY, colour_of, marker_of
+from ..styles.undecided import mark_undecided, note
 from ..theory.message_cost import delays
 from . import Overview, figure
 

@@ -9,12 +9,12 @@ from matplotlib.figure import Figure as Page
 from matplotlib.ticker import MaxNLocator, PercentFormatter
 from pandas import DataFrame, Series, concat
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...experiments.result import Result
-from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
 from ..labels import level_labels, plural
 from ..runs.scenarios import UNKNOWN, finished_runs, legible, values
 from ..statistics.summary import ratio_terms, summarise
+from ..styles.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
 from ..subjects.settlement import BY_NAME, DEFENCES, harms, named_defences, with_lies
 from . import Overview, figure
 

@@ -10,11 +10,11 @@ from pandas import DataFrame, Index, concat
 
 from ...experiments.result import Result
 from ...models.declarations import Theory
-from ..drawing.style import BLACK, colour_of
 from ..labels import axis_label, plural
 from ..runs.frames import marked_rows
 from ..runs.scenarios import beside_runs, finished_runs, origin, recorded_model
 from ..runs.starts import starts
+from ..styles.style import BLACK, colour_of
 from ..subjects.opinions import Decay, decay
 from . import figure
 

@@ -9,12 +9,12 @@ from pandas import DataFrame, concat
 
 from ...agents.conducts.misreport import Misreport
 from ...experiments.result import Result
-from ..drawing.style import BLACK, VALUES, VERMILION
 from ..labels import level_labels, plural
 from ..runs.rebuilding import rebuild
 from ..runs.scenarios import finished_runs, values
 from ..runs.separation import unmixed
 from ..runs.verdicts import ATTACK
+from ..styles.style import BLACK, VALUES, VERMILION
 from . import Overview, figure
 
 __all__ = ["dispatch_rounds"]

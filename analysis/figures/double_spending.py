@@ -5,12 +5,12 @@ from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator
 from pandas import DataFrame
 
-from ..drawing.levels import draw_means
-from ..drawing.style import GREY, colour_of
-from ..drawing.undecided import mark_range, note
 from ..labels import number
 from ..statistics.summary import summarise
 from ..statistics.tallies import awaited, gaps_in_words
+from ..styles.levels import draw_means
+from ..styles.style import GREY, colour_of
+from ..styles.undecided import mark_range, note
 from ..subjects.chains import double_spend as predicted
 from . import Overview, figure
 

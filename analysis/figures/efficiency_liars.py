@@ -4,12 +4,12 @@ from matplotlib.axes import Axes
 from matplotlib.ticker import FixedLocator, NullLocator, PercentFormatter
 from pandas import DataFrame, concat
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...experiments.result import Result
-from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from ..labels import level_labels
 from ..runs.scenarios import finished_runs, legible
 from ..statistics.summary import ratio_terms, summarise
+from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from . import Overview, figure
 
 __all__ = ["efficiency_liars"]

@@ -6,8 +6,8 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..drawing.style import BLACK
 from ..runs.scenarios import finished_runs
+from ..styles.style import BLACK
 from ..subjects.bargaining import division, is_equilibrium
 from ..subjects.bargaining import first_share as predicted
 from . import Overview, figure

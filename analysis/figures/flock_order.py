@@ -3,9 +3,9 @@
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
-from ..drawing.style import GREY, colour_of, marker_of
 from ..labels import plural
 from ..statistics.summary import summarise
+from ..styles.style import GREY, colour_of, marker_of
 from ..theory.flocks import random_order
 from . import Overview, figure
 

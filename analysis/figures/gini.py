@@ -5,10 +5,10 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..drawing.levels import draw_curve
-from ..drawing.style import BLACK, colour_of
 from ..runs.scenarios import beside_runs
 from ..statistics.tallies import by_step
+from ..styles.levels import draw_curve
+from ..styles.style import BLACK, colour_of
 from ..subjects.exchange import economies, runs_with_wealth, wealth
 from . import figure
 

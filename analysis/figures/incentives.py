@@ -6,10 +6,10 @@ from numpy import linspace
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..drawing.style import BLACK, BLUE, GREY, VERMILION, font_size
 from ..runs.frames import finished, group_numbers, require
 from ..runs.scenarios import legible
 from ..statistics.summary import row_name
+from ..styles.style import BLACK, BLUE, GREY, VERMILION, font_size
 from ..subjects.incentives import equilibria, estimate, expected, pairs_of, settings_of
 from . import Overview, figure
 

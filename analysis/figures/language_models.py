@@ -7,10 +7,10 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..drawing.style import GREY, colour_of, marker_of
 from ..labels import level_labels
 from ..runs.frames import finished, require
 from ..statistics.summary import summarise
+from ..styles.style import GREY, colour_of, marker_of
 from ..subjects.language import spoken
 from . import Overview, figure
 

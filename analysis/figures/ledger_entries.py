@@ -9,9 +9,9 @@ from matplotlib.ticker import MaxNLocator, PercentFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION, font_size
 from ..runs.scenarios import finished_runs, legible
 from ..statistics.summary import summarise
+from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION, font_size
 from ..subjects.price_ledger import mechanism_names, topology_names
 from . import Overview, figure
 

@@ -5,11 +5,11 @@ from matplotlib.ticker import StrMethodFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..drawing.levels import log_axis
-from ..drawing.style import colour_of, marker_of
 from ..labels import heading, level_labels
 from ..measures.locks import locks as measured
 from ..runs.scenarios import finished_runs
+from ..styles.levels import log_axis
+from ..styles.style import colour_of, marker_of
 from . import Overview, figure
 
 __all__ = ["locks"]

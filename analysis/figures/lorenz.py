@@ -5,9 +5,9 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...models.deals.inequality import lorenz as curve_of
-from ..drawing.style import BLACK, GREY, colour_of
 from ..labels import level_labels
 from ..runs.frames import at_the_end
+from ..styles.style import BLACK, GREY, colour_of
 from ..subjects.exchange import pays, runs_with_wealth
 from ..theory.wealth import geometric_lorenz
 from . import Overview, figure

@@ -12,10 +12,10 @@ from matplotlib.ticker import FixedLocator, NullFormatter, StrMethodFormatter
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..drawing.fitting import spread_apart
-from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from ..labels import level_labels
 from ..runs.scenarios import finished_runs
+from ..styles.fitting import spread_apart
+from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from ..theory.message_cost import messages
 from . import Overview, figure
 

@@ -8,10 +8,10 @@ from pandas import DataFrame
 
 from ...experiments.result import Result
 from ...models.bargaining.domains.random import Random
-from ..drawing.style import colour_of, marker_of
 from ..labels import plural
 from ..runs.scenarios import finished_runs, values
 from ..statistics.summary import summarise
+from ..styles.style import colour_of, marker_of
 from ..subjects.tournaments import require_two_sides
 from . import Overview, figure
 

@@ -6,12 +6,12 @@ from matplotlib.ticker import LogLocator, NullFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
-from ..drawing.undecided import note
 from ..labels import axis_label, level_labels, plural
 from ..runs.scenarios import finished_runs
 from ..runs.verdicts import is_unsafe
 from ..statistics.summary import summarise
+from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
+from ..styles.undecided import note
 from ..subjects.stores import nemeses
 from . import Overview, figure
 

@@ -8,9 +8,9 @@ from matplotlib.figure import Figure as Page
 from pandas import DataFrame
 
 from ...models.networks.network import Network
-from ..drawing.node_link import draw_links, ends_of_run, name_nodes, node_size
-from ..drawing.style import GREY, VALUES, VERMILION
 from ..runs.scenarios import finished_runs
+from ..styles.node_link import draw_links, ends_of_run, name_nodes, node_size
+from ..styles.style import GREY, VALUES, VERMILION
 from . import Overview, figure
 
 __all__ = ["network_gains"]

@@ -4,13 +4,13 @@ from matplotlib.axes import Axes
 from matplotlib.ticker import LogLocator, NullFormatter
 from pandas import DataFrame, concat
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...experiments.result import Result
-from ..drawing.style import BLACK, GREY, colour_of, marker_of
-from ..drawing.undecided import note
 from ..labels import axis_label, level_labels, plural
 from ..runs.scenarios import finished_runs
 from ..statistics.summary import summarise
+from ..styles.style import BLACK, GREY, colour_of, marker_of
+from ..styles.undecided import note
 from . import Overview, figure
 
 __all__ = ["offered_load"]

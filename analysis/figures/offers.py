@@ -4,7 +4,7 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...models.deals.deal import Ending
-from ..drawing.style import BLACK, BLUE, GREY, VERMILION
+from ..styles.style import BLACK, BLUE, GREY, VERMILION
 from ..subjects.negotiation import SOLUTIONS, OfferSpace, bids, examples, session_of
 from . import figure
 

@@ -9,12 +9,12 @@ from matplotlib.colors import Normalize
 from matplotlib.figure import Figure as Page
 from pandas import DataFrame, concat
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...experiments.result import Result
 from ...models.networks.network import Network
-from ..drawing.node_link import draw_links, ends_of_run, name_nodes, node_size
-from ..drawing.style import PURPLE, VALUES, VERMILION
 from ..runs.scenarios import beside_runs, typical_runs
+from ..styles.node_link import draw_links, ends_of_run, name_nodes, node_size
+from ..styles.style import PURPLE, VALUES, VERMILION
 from ..subjects.opinions import hull, rounding, trajectory
 from . import figure
 

@@ -3,7 +3,7 @@
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
-from ..drawing.median_lines import median_lines
+from ..styles.median_lines import median_lines
 from . import Overview, figure
 
 __all__ = ["optimisers"]

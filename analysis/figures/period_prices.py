@@ -5,8 +5,8 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...models.declarations import Theory
-from ..drawing.period_bands import LINES, period_bands
-from ..drawing.style import GREY
+from ..styles.period_bands import LINES, period_bands
+from ..styles.style import GREY
 from . import figure
 
 __all__ = ["period_prices"]

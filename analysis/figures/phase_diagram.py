@@ -14,10 +14,10 @@ from matplotlib.ticker import MaxNLocator, PercentFormatter
 from numpy.typing import NDArray
 from pandas import DataFrame
 
-from ..drawing.style import BLACK, GREY, VERMILION
-from ..drawing.undecided import UNDECIDED_LABEL, UNDECIDED_LOOK, cover_cells, note
 from ..runs.verdicts import ATTACK, JUDGED, is_unsafe
 from ..statistics.endings import outcome_of
+from ..styles.style import BLACK, GREY, VERMILION
+from ..styles.undecided import UNDECIDED_LABEL, UNDECIDED_LOOK, cover_cells, note
 from ..subjects.messages import proven_bound
 from . import Overview, figure
 

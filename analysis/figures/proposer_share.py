@@ -7,11 +7,11 @@ from matplotlib.ticker import MaxNLocator
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..drawing.levels import log_axis
-from ..drawing.style import BLACK, colour_of, marker_of
 from ..labels import level_labels, number
 from ..runs.scenarios import finished_runs
 from ..statistics.summary import summarise
+from ..styles.levels import log_axis
+from ..styles.style import BLACK, colour_of, marker_of
 from ..subjects.bargaining import proposer_share as predicted
 from . import Overview, figure
 

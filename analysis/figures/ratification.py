@@ -9,13 +9,13 @@ from matplotlib.ticker import MaxNLocator
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..drawing.style import BLACK, VALUES, colour_of, marker_of
-from ..drawing.undecided import mark_range, note
 from ..labels import plural, share
 from ..runs.frames import finished, require
 from ..statistics.endings import Outcome
 from ..statistics.summary import summarise
 from ..statistics.tallies import awaited, gaps_in_words
+from ..styles.style import BLACK, VALUES, colour_of, marker_of
+from ..styles.undecided import mark_range, note
 from ..subjects.treaties import approval, ratified, treaties
 from ..theory.ratification import most_safe
 from . import Overview, figure

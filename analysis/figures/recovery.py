@@ -4,13 +4,13 @@ import numpy as np
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
-from ..drawing.levels import draw_means, log_axis
-from ..drawing.style import colour_of, marker_of
-from ..drawing.undecided import mark_undecided, note
 from ..labels import level_labels, plural
 from ..statistics.endings import is_cut
 from ..statistics.summary import summarise
 from ..statistics.tallies import gap
+from ..styles.levels import draw_means, log_axis
+from ..styles.style import colour_of, marker_of
+from ..styles.undecided import mark_undecided, note
 from ..subjects.deadlock import end as predicted
 from . import Overview, figure
 

@@ -8,11 +8,11 @@ from matplotlib.ticker import MaxNLocator, PercentFormatter
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..drawing.fitting import spread_apart
-from ..drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION, font_size
 from ..labels import plural, share
 from ..runs.frames import finished, require
 from ..runs.verdicts import ATTACK
+from ..styles.fitting import spread_apart
+from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION, font_size
 from ..subjects.reputation import kept_gains, rule_names, with_rules, worst
 from . import Overview, figure
 

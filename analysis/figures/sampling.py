@@ -6,10 +6,10 @@ import numpy as np
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
-from ..drawing.style import colour_of, marker_of
-from ..drawing.undecided import note
 from ..labels import plural
 from ..measures.sampling import sampling as measured
+from ..styles.style import colour_of, marker_of
+from ..styles.undecided import note
 from . import Overview, figure
 
 __all__ = ["sampling"]

@@ -7,12 +7,12 @@ from matplotlib.ticker import StrMethodFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
-from ..drawing.undecided import mark_range, note
 from ..labels import heading, level_labels
 from ..measures.scaling import scaling as measured
 from ..runs.scenarios import finished_runs
 from ..statistics.tallies import gaps_in_words
+from ..styles.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
+from ..styles.undecided import mark_range, note
 from . import Overview, figure
 
 __all__ = ["scaling"]

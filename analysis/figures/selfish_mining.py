@@ -3,10 +3,10 @@
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
-from ..drawing.levels import draw_means
-from ..drawing.style import GREY, colour_of
 from ..labels import number
 from ..statistics.summary import summarise
+from ..styles.levels import draw_means
+from ..styles.style import GREY, colour_of
 from ..subjects.chains import revenue as predicted
 from . import Overview, figure
 

@@ -4,10 +4,10 @@ from matplotlib.axes import Axes
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..drawing.style import colour_of, marker_of
 from ..labels import plural
 from ..measures.shards import shards as measured
 from ..runs.scenarios import finished_runs
+from ..styles.style import colour_of, marker_of
 from . import Overview, figure
 
 __all__ = ["shards"]

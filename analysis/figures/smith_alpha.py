@@ -4,7 +4,7 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...models.declarations import Theory
-from ..drawing.period_bands import LINES, period_bands
+from ..styles.period_bands import LINES, period_bands
 from . import figure
 
 __all__ = ["smith_alpha"]

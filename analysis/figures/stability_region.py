@@ -5,8 +5,8 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..drawing.style import BLACK, BLUE, VERMILION
 from ..runs.scenarios import finished_runs
+from ..styles.style import BLACK, BLUE, VERMILION
 from ..theory.integral_action import integral_limit
 from . import Overview, figure
 

@@ -4,9 +4,9 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..drawing.style import colour_of, marker_of
 from ..labels import level_labels
 from ..runs.scenarios import finished_runs
+from ..styles.style import colour_of, marker_of
 from ..subjects.negotiation import with_prices
 from . import Overview, figure
 

@@ -8,10 +8,10 @@ from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator
 from pandas import DataFrame
 
-from ..drawing.market_curves import band, controls, curves
-from ..drawing.style import BLACK, GREY, VERMILION
 from ..runs.rebuilding import rebuild
 from ..runs.scenarios import finished_runs
+from ..styles.market_curves import band, controls, curves
+from ..styles.style import BLACK, GREY, VERMILION
 from ..subjects.market import DealPrices
 from . import Overview, figure
 

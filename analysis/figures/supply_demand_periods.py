@@ -7,14 +7,14 @@ from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator
 from pandas import DataFrame
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...experiments.result import Result
 from ...models.declarations import Theory
-from ..drawing.market_curves import band, controls, curves
-from ..drawing.style import BLACK, VERMILION
 from ..runs.frames import finished
 from ..runs.rebuilding import rebuild
 from ..runs.scenarios import described
+from ..styles.market_curves import band, controls, curves
+from ..styles.style import BLACK, VERMILION
 from ..subjects.market import DealPrices
 from . import figure
 

@@ -9,12 +9,12 @@ from matplotlib.patches import Patch
 from matplotlib.ticker import PercentFormatter
 from pandas import DataFrame
 
-from ..drawing.heat_map import heat_map
-from ..drawing.style import GREY
-from ..drawing.undecided import UNDECIDED_LABEL, UNDECIDED_LOOK, note
 from ..labels import level_labels, plural
 from ..runs.quantities import quantities
 from ..statistics.endings import outcome_of
+from ..styles.heat_map import heat_map
+from ..styles.style import GREY
+from ..styles.undecided import UNDECIDED_LABEL, UNDECIDED_LOOK, note
 from . import Overview, figure
 
 __all__ = ["tolerance_map"]

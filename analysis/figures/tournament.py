@@ -11,9 +11,9 @@ from matplotlib.patches import Rectangle
 from matplotlib.patheffects import withStroke
 from pandas import DataFrame
 
-from ..drawing.heat_map import heat_map
-from ..drawing.style import BLACK, VERMILION
 from ..labels import level_labels
+from ..styles.heat_map import heat_map
+from ..styles.style import BLACK, VERMILION
 from ..subjects.tournaments import encounters, payoffs
 from . import Overview, figure
 

@@ -6,10 +6,10 @@ from matplotlib.ticker import MaxNLocator
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..drawing.style import BLACK, colour_of
 from ..labels import party_name, plural, shortened
 from ..runs.frames import require
 from ..statistics.summary import summarise
+from ..styles.style import BLACK, colour_of
 from ..subjects.legislature import final_shares
 from . import figure
 

@@ -4,9 +4,9 @@ import numpy as np
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
-from ..drawing.levels import draw_curve
-from ..drawing.style import BLACK, colour_of
 from ..runs.frames import at_the_end
+from ..styles.levels import draw_curve
+from ..styles.style import BLACK, colour_of
 from ..subjects.exchange import economies, runs_with_wealth, tail
 from . import figure
 

@@ -7,11 +7,11 @@ from matplotlib.axes import Axes
 from matplotlib.ticker import FixedLocator, FuncFormatter, MaxNLocator, NullLocator
 from pandas import DataFrame
 
-from ..drawing.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
-from ..drawing.undecided import note
 from ..labels import level_labels
 from ..measures.wrong_reads import wrong_reads as measured
 from ..statistics.tallies import gaps_in_words
+from ..styles.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
+from ..styles.undecided import note
 from . import Overview, figure
 
 __all__ = ["wrong_reads"]

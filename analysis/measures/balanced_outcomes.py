@@ -7,7 +7,7 @@ from typing import Any
 import numpy as np
 from pandas import DataFrame
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...models.bargaining.domains.pie import Pie
 from ...models.catalogue.matching import Matching
 from ...models.networks.network import Network

@@ -6,7 +6,7 @@ from statistics import fmean
 from pandas import DataFrame
 
 from ...agents.conducts.misreport import Misreport
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...experiments.frames.controls import honest_gains
 from ..runs.frames import finished
 from ..runs.rebuilding import rebuilt

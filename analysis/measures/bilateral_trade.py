@@ -2,7 +2,7 @@
 
 from pandas import DataFrame
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ..runs.scenarios import described
 from ..statistics.digests import digest_of
 from ..statistics.summary import factors, summarise

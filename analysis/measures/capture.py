@@ -6,7 +6,7 @@ import numpy as np
 from pandas import DataFrame
 
 from ...agents.conducts.stubborn import Stubborn
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ..runs.frames import finished
 from ..runs.scenarios import described, values
 from ..runs.starts import starts

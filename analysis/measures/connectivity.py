@@ -2,7 +2,7 @@
 
 from pandas import DataFrame, to_numeric
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ..labels import level_labels
 from ..runs.scenarios import described
 from ..runs.verdicts import HARM, JUDGED

@@ -3,7 +3,7 @@
 import numpy as np
 from pandas import DataFrame, Series
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ..runs.scenarios import described, without_traitors
 from ..runs.verdicts import ATTACK
 from ..statistics.endings import held

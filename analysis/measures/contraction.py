@@ -6,7 +6,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pandas import DataFrame
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ..runs.frames import finished
 from ..runs.scenarios import described, values, without_traitors
 from ..runs.starts import starts

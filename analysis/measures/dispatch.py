@@ -3,7 +3,7 @@
 import numpy as np
 from pandas import DataFrame, concat
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...experiments.frames.controls import honest_gains
 from ...models.networks.topologies import topologies
 from ..runs.scenarios import described

@@ -2,7 +2,7 @@
 
 from pandas import DataFrame, Series, concat
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ..runs.quantities import quantities
 from ..runs.scenarios import described
 from ..statistics.comparisons import contradicts, significant

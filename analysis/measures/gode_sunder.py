@@ -6,8 +6,8 @@ from typing import Any, Final, NamedTuple
 import numpy as np
 from pandas import DataFrame, Series
 
-from ...agents.errors import InputError
 from ...agents.market.traders.zero_intelligence import ZeroIntelligence
+from ...core.errors import InputError
 from ...models.deals.deal import Ending
 from ...models.market.institutions.continuous_double_auction import ContinuousDoubleAuction
 from ...models.market.valuations.gode_sunder import GodeSunder

@@ -5,8 +5,8 @@ from collections.abc import Sequence
 import numpy as np
 from pandas import DataFrame, Series
 
-from ...agents.errors import InputError
 from ...agents.opinions.rules.w_msr import WMSR
+from ...core.errors import InputError
 from ...models.networks.network import Network
 from ..runs.frames import finished
 from ..runs.rebuilding import rebuild

@@ -23,7 +23,7 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...agents.conducts.honest import Honest
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...experiments.designs.levels import label
 from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model

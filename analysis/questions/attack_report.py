@@ -10,17 +10,18 @@ import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.ticker import PercentFormatter
 
-from ...agents.parameters import owner_of, written
-from ...agents.shell import command
+from ...core.parameters import owner_of
+from ...core.shell import command
+from ...core.text_form import written
 from ...experiments.sharing.run_file import write_run
-from ..drawing.lettering import formulas_in, keep_as_text
-from ..drawing.style import BLACK, BLUE, GREY, VERMILION, axes, style
 from ..labels import axis_label, heading, number, share
 from ..reports.document import Report, write_document
 from ..reports.first_screen import FirstScreen
 from ..reports.plain_text import code, code_block, escaped
 from ..reports.tables import without_absolute_paths, write_csv
 from ..statistics.endings import GAPS
+from ..styles.lettering import formulas_in, keep_as_text
+from ..styles.style import BLACK, BLUE, GREY, VERMILION, axes, style
 from .attack import Attack
 from .report_parts import figure_lines, reproduction_lines
 from .tally import remark_on, undecided

@@ -17,11 +17,12 @@ from typing import Annotated, Any, Literal, Self, Union, get_args, get_origin
 import numpy as np
 from pydantic.fields import FieldInfo
 
-from ...agents.catalogue import OWN
 from ...agents.conducts import Conduct, conducts
-from ...agents.errors import InputError
-from ...agents.fields import BOUNDS, entries
-from ...agents.parameters import Parameters, changed, name_of, parse, split
+from ...core.catalogue import OWN
+from ...core.errors import InputError
+from ...core.fields import BOUNDS, entries
+from ...core.parameters import Parameters, changed, name_of
+from ...core.text_form import parse, split
 from .market_lies import STARTS, Options, market_options
 
 __all__ = ["ConductSpace"]

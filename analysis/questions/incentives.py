@@ -12,8 +12,8 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from ...agents.errors import InputError
-from ...agents.parameters import owner_of
+from ...core.errors import InputError
+from ...core.parameters import owner_of
 from ...experiments.designs.levels import label
 from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model

@@ -3,14 +3,15 @@
 from dataclasses import replace
 from pathlib import Path
 
-from ...agents.parameters import owner_of, written
-from ..drawing.style import style
+from ...core.parameters import owner_of
+from ...core.text_form import written
 from ..figures.incentives import incentives as figure
 from ..measures.incentives import incentives as measure
 from ..reports.document import Report, write_document
 from ..reports.first_screen import FirstScreen, caveats_of
 from ..reports.plain_text import code
 from ..reports.tables import without_absolute_paths, write_csv
+from ..styles.style import style
 from .incentives import Incentives
 from .report_parts import figure_lines, reproduction_lines, table_lines
 

@@ -25,7 +25,7 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy.special import ndtri, stdtrit
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 
 __all__ = ["METHODS", "Index", "Method", "Morris", "Noise", "Pawn", "Sobol", "estimated", "noise"]
 

@@ -16,7 +16,7 @@ from typing import Any
 
 import numpy as np
 
-from ...agents.errors import InputError, optional
+from ...core.errors import InputError, optional
 from ...experiments.folders.questions import read_search_file
 from ...experiments.folders.writing import atomically
 from .strategies import Strategies, Strategy

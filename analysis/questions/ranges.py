@@ -14,8 +14,8 @@ from pydantic import TypeAdapter, ValidationError
 from pydantic.errors import PydanticUserError
 from pydantic.fields import FieldInfo
 
-from ...agents.errors import InputError, UnknownNameError, quoted
-from ...agents.parameters import name_of
+from ...core.errors import InputError, UnknownNameError, quoted
+from ...core.parameters import name_of
 from ...experiments.designs import sampling
 from ...experiments.designs.design import Design
 from ...experiments.designs.factors import field_of

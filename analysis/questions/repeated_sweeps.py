@@ -11,7 +11,7 @@ from warnings import catch_warnings
 
 import numpy as np
 
-from ...agents.errors import SettingWarning
+from ...core.errors import SettingWarning
 from ...experiments.executors.running import check_options, run_plan
 from ...experiments.folders.links import check_links
 from ...experiments.folders.manifest import MANIFEST, common, difference

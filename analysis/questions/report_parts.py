@@ -13,12 +13,12 @@ from matplotlib.figure import Figure
 
 from ...experiments.folders.manifest import files_of
 from ...experiments.result import Result
-from ..drawing.style import recolour
 from ..reports import document
 from ..reports.document import table_lines
 from ..reports.methods import provenance
 from ..reports.plain_text import code
 from ..reports.tables import markdown
+from ..styles.style import recolour
 from .ranges import Range
 
 __all__ = ["figure_lines", "range_lines", "reproduction_lines", "table_lines"]

@@ -13,7 +13,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import ArrayLike
 
-from ...agents.errors import InputError, UnknownNameError, quoted
+from ...core.errors import InputError, UnknownNameError, quoted
 from ...experiments.frames.columns import schema
 from ...experiments.frames.outcomes import (
     NO_OUTCOMES,

@@ -15,7 +15,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError, quoted
+from ...core.errors import InputError, quoted
 from ...experiments.designs.design import paired
 from ...experiments.designs.levels import label
 from ...experiments.designs.plan import Plan

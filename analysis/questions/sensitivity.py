@@ -14,8 +14,8 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError, UnknownNameError, optional, quoted
-from ...agents.parameters import name_of
+from ...core.errors import InputError, UnknownNameError, optional, quoted
+from ...core.parameters import name_of
 from ...experiments.designs.design import Design
 from ...experiments.designs.levels import labels
 from ...experiments.designs.plan import MOST_RUNS, Plan

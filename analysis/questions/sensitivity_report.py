@@ -13,14 +13,14 @@ from matplotlib.figure import Figure
 
 from ...experiments.result import Result
 from ...models.files.safe_names import file_name
-from ..drawing.lettering import formulas_in, keep_as_text
-from ..drawing.style import COLUMN, axes, colour_of, marker_of, style
 from ..labels import caption, heading, number, plural, share
 from ..reports.document import Report, write_document
 from ..reports.first_screen import MOST_ROWS, FirstScreen
 from ..reports.plain_text import code
 from ..reports.references import cited
 from ..reports.tables import plain
+from ..styles.lettering import formulas_in, keep_as_text
+from ..styles.style import COLUMN, axes, colour_of, marker_of, style
 from .indices import METHODS, Index, Method, Noise
 from .ranges import Range
 from .report_parts import figure_lines, range_lines, reproduction_lines, table_lines

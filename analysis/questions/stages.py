@@ -14,8 +14,8 @@ from warnings import warn
 import numpy as np
 
 from ...agents.conducts.honest import Honest
-from ...agents.errors import InputError, SettingWarning
-from ...agents.parameters import name_of
+from ...core.errors import InputError, SettingWarning
+from ...core.parameters import name_of
 from ...experiments.designs.design import paired
 from ...experiments.designs.plan import check_integer, check_seed
 from ...experiments.executors.progress import bar

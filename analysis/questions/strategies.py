@@ -13,8 +13,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts import conducts
-from ...agents.errors import InputError
-from ...agents.parameters import owner_of
+from ...core.errors import InputError
+from ...core.parameters import owner_of
 from ...experiments.designs.levels import labels, levels
 from ...models.networks.built import build
 from ...models.networks.network import Network

@@ -7,12 +7,12 @@ import pandas as pd
 from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator, PercentFormatter
 
-from ..drawing.lettering import formulas_in, keep_as_text, keep_in_legend
-from ..drawing.style import BLUE, COLUMN, GREY, PAGE, axes, colour_of, marker_of, style
 from ..labels import heading, level_labels, panel_title
 from ..runs.quantities import quantities
 from ..statistics.intervals import share_interval
 from ..statistics.summary import keys, row_name
+from ..styles.lettering import formulas_in, keep_as_text, keep_in_legend
+from ..styles.style import BLUE, COLUMN, GREY, PAGE, axes, colour_of, marker_of, style
 from .threshold_answer import Threshold
 
 __all__ = ["draw", "title"]

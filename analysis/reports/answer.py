@@ -8,11 +8,11 @@ import pandas as pd
 
 from ...experiments.result import Result
 from ..labels import heading, number, plural, share, span
-from ..pictures.factor_labels import run_labels, setting_name
 from ..runs.frames import group_numbers
 from ..statistics.directions import directions
 from ..statistics.endings import has_converged, outcome_of, title_of
 from ..statistics.of_result import Pairs, varied
+from ..sweep_plots.factor_labels import run_labels, setting_name
 from .first_screen import MOST_ROWS
 from .plain_text import code
 

@@ -11,11 +11,11 @@ from inspect import cleandoc
 from textwrap import wrap
 from typing import TYPE_CHECKING, Any
 
-from ...agents.catalogue import also_known_as, listed_words, named_like
-from ...agents.errors import UnknownNameError
+from ...core.errors import UnknownNameError
+from ...core.name_search import also_known_as, listed_words, named_like
 
 if TYPE_CHECKING:
-    from ...agents.catalogue import Catalogue
+    from ...core.catalogue import Catalogue
     from ...models.agreement import AgreementModel
 
 __all__ = [
@@ -254,7 +254,7 @@ def _reporters(kind: Any) -> Iterator[str]:
 
 def _parameters(entry: Any) -> Iterator[str]:
     """Yield the lines that list the parameters of an entry."""
-    from ...agents.fields import explained  # imports pydantic, which tab completion does not need
+    from ...core.fields import explained  # imports pydantic, which tab completion does not need
 
     fields = getattr(getattr(entry, "Scenario", entry), "model_fields", {})
     if fields:

@@ -11,7 +11,7 @@ from matplotlib.figure import Figure
 from pandas import DataFrame
 
 from ...models.files.safe_names import file_name
-from ..drawing.style import save
+from ..styles.style import save
 from .first_screen import FirstScreen
 from .plain_text import escaped, image, link
 from .tables import ROWS, markdown, write_csv, write_latex

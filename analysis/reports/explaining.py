@@ -16,8 +16,8 @@ from pathlib import Path
 from textwrap import wrap
 from typing import Any
 
-from ...agents.errors import InputError, quoted
-from ...agents.shell import command
+from ...core.errors import InputError, quoted
+from ...core.shell import command
 from .catalogue_entries import (
     KINDS,
     PARTIAL,
@@ -97,7 +97,7 @@ def _overview() -> Iterator[str]:
 
 
 def _listed(kind: str | None) -> Iterator[str]:
-    from ...agents.catalogue import summary
+    from ...core.name_search import summary
 
     if kind is None:
         yield from _overview()
@@ -118,8 +118,8 @@ def _listed(kind: str | None) -> Iterator[str]:
 
 
 def _explained(name: str) -> Iterator[str]:
-    from ...agents.catalogue import summary
-    from ...agents.permissions import has_file
+    from ...core.name_search import summary
+    from ...core.permissions import has_file
 
     kind, colon, entry = name.rpartition(":")
     is_module = kind.isidentifier() and kind != "parties" and entry[:1].isupper() and not is_kind(kind)

@@ -9,15 +9,16 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from ...agents.shell import command
+from ...core.shell import command
 from ...experiments.designs.levels import label
 from ...experiments.folders.manifest import files_of
-from ...experiments.user_code.provenance import DECISIVE, LEVEL, is_launcher, told_apart
+from ...experiments.user_code.origins import DECISIVE, LEVEL, told_apart
+from ...experiments.user_code.provenance import is_launcher
 from ...experiments.user_code.stored_files import without_folders
 from ..labels import number, plural, range_of
-from ..pictures.factor_labels import factor_labels
 from ..runs.scenarios import price_ranges
 from ..statistics import by_factor
+from ..sweep_plots.factor_labels import factor_labels
 from .plain_text import code, code_block, escaped
 from .tables import markdown
 

@@ -22,10 +22,10 @@ from typing import Any
 
 import pandas as pd
 
-from ...agents.errors import InputError
-from ...agents.fields import explained
-from ...agents.parameters import name_of
-from ...agents.shell import command
+from ...core.errors import InputError
+from ...core.fields import explained
+from ...core.parameters import name_of
+from ...core.shell import command
 from ...experiments.designs.levels import label
 from ...experiments.designs.plan import Plan
 from ...experiments.folders.links import check_destination

@@ -12,11 +12,10 @@ from typing import Any
 
 from matplotlib import pyplot as plt
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...experiments.result import Result
 from ...models.files.safe_names import file_name
 from ..labels import axis_label, heading
-from ..pictures.many_runs import draw, without_pooling
 from ..runs.frames import finished
 from ..runs.headlines import Headlines, headlines
 from ..runs.outcomes import equal_replicates, one_replicate, properties
@@ -27,6 +26,7 @@ from ..statistics.directions import baseline_of
 from ..statistics.effects import effects
 from ..statistics.endings import outcome_of, title_of
 from ..statistics.of_result import summary_of, varied
+from ..sweep_plots.picture import draw, without_pooling
 from .answer import Comparison
 from .document import figure_lines, table_lines
 from .first_screen import FirstScreen, caveats_of

@@ -4,9 +4,9 @@ import json
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
-from ...agents.errors import InputError
 from ...agents.language.answer_files import PROMPT_SET, AnswerFiles
 from ...agents.language.prompts import SETS, prompts_of
+from ...core.errors import InputError
 from ...experiments.folders.manifest import files_of
 from .plain_text import code, code_block
 

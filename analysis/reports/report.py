@@ -14,7 +14,7 @@ from itertools import product
 from pathlib import Path
 from typing import Any
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...experiments.folders.links import check_destination
 from ...experiments.result import Result
 from ...experiments.study import Study

@@ -9,16 +9,16 @@ from typing import Any, NamedTuple
 
 import pandas as pd
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...experiments.result import Result
 from ...experiments.study import Study
 from ...experiments.user_code.stored_files import without_folders
 from ..figures import figures
 from ..labels import heading
 from ..measures import measures
-from ..pictures import main_effects
 from ..runs.scenarios import described, recorded_model, settings, spelled_out
 from ..statistics import by_factor
+from ..sweep_plots import main_effects
 from .document import figure_lines, table_lines
 from .plain_text import code_block, escaped
 from .side_by_side import side_by_side

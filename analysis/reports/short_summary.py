@@ -9,11 +9,11 @@ import pandas as pd
 from ...experiments.frames.summary_names import ENDS, summary_names
 from ...experiments.result import Result
 from ..labels import heading, number
-from ..pictures.factor_labels import factor_labels
 from ..runs.headlines import headlines
 from ..runs.outcomes import one_replicate
 from ..statistics.endings import title_of
 from ..statistics.of_result import column_names, summary_of, varied
+from ..sweep_plots.factor_labels import factor_labels
 from .first_screen import MOST_ROWS, FirstScreen
 from .tables import cells, latex
 

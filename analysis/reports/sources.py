@@ -8,8 +8,8 @@ from typing import Any
 
 import pandas as pd
 
-from ...agents.fields import entries
-from ...agents.parameters import Parameters, name_of, spelled
+from ...core.fields import entries
+from ...core.parameters import Parameters, name_of, spelled
 from ...models.agreement import AgreementModel
 from ...models.bargaining.tactics import OwnTactics
 from ..labels import number

@@ -7,7 +7,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from ...agents.errors import InputError, quoted
+from ...core.errors import InputError, quoted
 from ...experiments.answer import Answer, Cell
 from ...experiments.frames.summary_names import ENDS
 from ...experiments.result import Result

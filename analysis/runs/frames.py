@@ -7,7 +7,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError, quoted
+from ...core.errors import InputError, quoted
 
 if TYPE_CHECKING:
     from ...experiments.result import Result

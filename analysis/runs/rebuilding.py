@@ -6,9 +6,9 @@ from typing import Any
 
 import pandas as pd
 
-from ...agents.errors import InputError, quoted
 from ...agents.language.records import recorded_in
-from ...agents.shell import command
+from ...core.errors import InputError, quoted
+from ...core.shell import command
 from ...experiments.user_code.loading import known_model
 from ...models.seeds import Seed
 from .scenarios import Row, design_points, scenario_of, settings

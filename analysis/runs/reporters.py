@@ -5,9 +5,9 @@ from copy import copy
 
 import pandas as pd
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...experiments.result import Result
-from ...models.mesa_model.model import TOTALS
+from ...models.mesa_model.deal_records import TOTALS
 from ...models.records import free_names
 from .quantities import quantities
 

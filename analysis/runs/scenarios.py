@@ -17,9 +17,9 @@ import pandas as pd
 from numpy.typing import NDArray
 from pydantic.fields import FieldInfo
 
-from ...agents.errors import InputError
-from ...agents.fields import entries
-from ...agents.parameters import Parameters, changed, name_of, spelled
+from ...core.errors import InputError
+from ...core.fields import entries
+from ...core.parameters import Parameters, changed, name_of, spelled
 from ...experiments.designs.factors import accepts, part_of
 from ...experiments.designs.setting_warnings import SettingWarnings
 from ...experiments.folders.manifest import files_in

@@ -11,7 +11,7 @@ from itertools import islice, product
 from pathlib import Path
 from typing import Any
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...experiments.designs.levels import readings
 from ...experiments.folders.file_names import MANIFEST
 from ...experiments.folders.manifest import read_manifest

@@ -13,8 +13,8 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from ...agents.errors import InputError
-from ...agents.parameters import parse
+from ...core.errors import InputError
+from ...core.text_form import parse
 from ...experiments.frames.columns import factor_dtype
 from ...experiments.frames.summary_names import ENDS
 from ..labels import number

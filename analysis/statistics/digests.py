@@ -5,8 +5,8 @@ from contextlib import suppress
 import numpy as np
 from pandas import DataFrame, concat
 
-from ...agents.errors import InputError
-from ...agents.parameters import parse
+from ...core.errors import InputError
+from ...core.text_form import parse
 from ...experiments.frames.summary_names import ENDS
 from ..labels import level_labels
 from .summary import keys, spread

@@ -23,8 +23,8 @@ import numpy as np
 import pandas as pd
 from numpy.typing import ArrayLike
 
-from ...agents.errors import InputError, UnknownNameError
-from ...agents.parameters import is_of_accord
+from ...core.errors import InputError, UnknownNameError
+from ...core.parameters import is_of_accord
 from ...experiments.frames.outcomes import (
     NO_OUTCOMES,
     decided,

@@ -19,7 +19,7 @@ import numpy as np
 from numpy.typing import ArrayLike, NDArray
 from scipy.special import stdtrit
 
-from ...agents.errors import InputError, quoted
+from ...core.errors import InputError, quoted
 from ...experiments.designs.precision import share_limits
 
 __all__ = ["mean_interval", "mean_intervals", "share_interval", "stratified"]

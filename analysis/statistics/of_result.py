@@ -7,7 +7,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError, UnknownNameError, quoted
+from ...core.errors import InputError, UnknownNameError, quoted
 from ...experiments.result import Result
 from ..runs.frames import group_numbers, require
 from ..runs.headlines import headlines

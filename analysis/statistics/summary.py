@@ -7,7 +7,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError, quoted
+from ...core.errors import InputError, quoted
 from ...experiments.frames.outcomes import has_lists, is_unfinished
 from ...experiments.frames.summary_names import summary_names
 from ..labels import level_labels, number, panel_title, plural

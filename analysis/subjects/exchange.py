@@ -17,7 +17,8 @@ from ...agents.conducts.bluff import Bluff
 from ...agents.conducts.breach import Breach
 from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.ring import Ring
-from ...agents.exchange.exchanges import ExchangeRule, Values
+from ...agents.exchange.exchanges import ExchangeRule
+from ...agents.exchange.exchanges._base import Values
 from ...agents.exchange.exchanges.coin import Coin
 from ...agents.exchange.exchanges.savings import Savings
 from ...agents.exchange.exchanges.split import Split

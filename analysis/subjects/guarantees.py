@@ -18,8 +18,8 @@ from typing import Any
 
 from pandas import DataFrame, Series
 
-from ...agents.errors import InputError
 from ...agents.opinions.rules.w_msr import WMSR
+from ...core.errors import InputError
 from ...models.declarations import Feature, Theory
 from ...models.opinions.equal_weights import EqualWeights
 from ...models.opinions.setup import same_in_all_runs

@@ -13,7 +13,7 @@ import pandas as pd
 from numpy.typing import NDArray
 from scipy.stats import binom, norm, t
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ..runs.frames import at_the_end
 from ..runs.scenarios import described
 from ..runs.verdicts import ATTACK

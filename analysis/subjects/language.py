@@ -9,8 +9,8 @@ from numpy.typing import NDArray
 from pandas import DataFrame
 
 from ...agents.bargaining.tactics.language_model import LanguageModel
-from ...agents.errors import InputError
 from ...agents.language.scripted import SCRIPTED
+from ...core.errors import InputError
 from ...models.networks.built import build
 from ...models.networks.topologies.file import File
 from ...models.networks.topologies.given import Given

@@ -10,15 +10,15 @@ from numpy.typing import NDArray
 from pandas import DataFrame, to_numeric
 
 from ...agents.bargaining.profile import Profile
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...experiments.result import Result
 from ...models.bargaining.deal_quality import POINTS, standing
 from ...models.bargaining.domains.trade import Trade
 from ...models.bargaining.session import Table
-from ..drawing.style import GREEN, GREY, ORANGE, PURPLE
 from ..runs.frames import at_the_end, require
 from ..runs.rebuilding import rebuild
 from ..runs.scenarios import Row, finished_runs, values
+from ..styles.style import GREEN, GREY, ORANGE, PURPLE
 
 __all__ = ["SOLUTIONS", "Bids", "OfferSpace", "bids", "examples", "session_of", "with_prices", "with_seller"]
 

@@ -9,10 +9,10 @@ from pandas import DataFrame
 from scipy.sparse import csr_array
 
 from ...agents.conducts.stubborn import Stubborn
-from ...agents.errors import InputError
 from ...agents.opinions.rules.hegselmann_krause import HegselmannKrause
 from ...agents.opinions.rules.voter import Voter
-from ...agents.parameters import name_of
+from ...core.errors import InputError
+from ...core.parameters import name_of
 from ...models import Averaging
 from ...models.declarations import Feature, Theory, features
 from ..runs.frames import at_the_end

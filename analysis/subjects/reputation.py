@@ -7,9 +7,9 @@ from typing import Any
 import numpy as np
 from pandas import DataFrame, isna
 
-from ...agents.errors import InputError
-from ...agents.parameters import name_of
 from ...agents.reputation.rules import Reputation
+from ...core.errors import InputError
+from ...core.parameters import name_of
 from ...experiments.frames.controls import differences, honest_gains
 from ...models.declarations import Theory
 from ...models.market.valuations import Valuation

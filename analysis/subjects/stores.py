@@ -8,8 +8,8 @@ from pandas import DataFrame, Series
 from ...agents.conducts import Conduct, Joined
 from ...agents.conducts.crash import Crash
 from ...agents.messages.base import Protocol
-from ...agents.parameters import name_of
 from ...agents.stores.protocols.merkle_disk import MerkleDisk
+from ...core.parameters import name_of
 from ...models.declarations import Theory
 from ...models.messages.channels import Channel, Row
 from ..labels import level_labels

@@ -19,7 +19,7 @@ from numpy.typing import NDArray
 from pandas import DataFrame, Index, concat
 from scipy.special import stdtrit
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ..runs.frames import finished
 from ..runs.scenarios import described
 from ..statistics.endings import is_cut, outcome_of

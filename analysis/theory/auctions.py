@@ -27,7 +27,7 @@ References
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
-from ...agents.errors import InputError, UnknownNameError
+from ...core.errors import InputError, UnknownNameError
 
 __all__ = ["all_pay_bid", "common_value_gain", "first_price_bid", "revenue", "surplus", "winners_curse"]
 

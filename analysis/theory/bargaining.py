@@ -13,7 +13,7 @@ References
        doi:10.2307/2298115.
 """
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 
 __all__ = ["rubinstein", "stahl", "unanimity"]
 

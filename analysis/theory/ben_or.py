@@ -32,7 +32,7 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy.stats import binom, hypergeom
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 
 __all__ = ["LARGEST", "best_rounds", "random_rounds", "worst_rounds"]
 

@@ -17,7 +17,7 @@ References
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 
 __all__ = ["ask", "bid", "efficiency", "gains", "trade_probability"]
 

@@ -8,7 +8,7 @@ References
        of Modern Physics C 16 (2005) 259-270, doi:10.1142/S0129183105007078.
 """
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 
 __all__ = ["expected_clusters"]
 

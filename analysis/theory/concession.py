@@ -19,7 +19,7 @@ import numpy as np
 from numpy.typing import ArrayLike, NDArray
 from scipy.optimize import brentq
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 
 __all__ = ["crossing", "exponential", "polynomial"]
 

@@ -13,8 +13,8 @@ References
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
-from ...agents.errors import InputError
 from ...agents.exchange.edgeworth import marginal_rates, utilities, walras_allocation, walras_price
+from ...core.errors import InputError
 
 __all__ = [
     "contract_curve",

@@ -23,7 +23,7 @@ from numpy.typing import NDArray
 from scipy.sparse import csr_array, eye_array
 from scipy.sparse.csgraph import connected_components
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 
 __all__ = ["social_influence"]
 

@@ -27,7 +27,7 @@ References
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 
 __all__ = ["one_proposer", "proposers_by_lot", "proposers_in_turn"]
 

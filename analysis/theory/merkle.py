@@ -26,7 +26,7 @@ References
 
 from math import expm1, log1p
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 
 __all__ = [
     "collision",

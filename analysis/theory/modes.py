@@ -17,7 +17,7 @@ import numpy as np
 from numpy.typing import ArrayLike, NDArray
 from scipy.sparse import csr_array
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from .matrix_cache import cached_by_matrix
 
 __all__ = ["modal_disagreement"]

@@ -24,7 +24,7 @@ from math import exp, log, log1p
 from scipy.optimize import brentq
 from scipy.special import expit
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 
 __all__ = ["egalitarian", "kalai_smorodinsky", "nash", "surplus_split", "utilitarian", "zeuthen"]
 

@@ -19,7 +19,7 @@ References
 from collections.abc import Callable, Mapping
 from math import comb, fsum
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 
 __all__ = [
     "QUORUMS",

@@ -14,7 +14,7 @@ References
 
 from math import comb, fsum
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 
 __all__ = ["approval", "most_borne", "most_safe", "passes"]
 

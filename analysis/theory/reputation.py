@@ -11,9 +11,9 @@ Any other victim has used up its quota with true accusations, and each traitor c
 from math import nan
 from typing import NamedTuple
 
-from ...agents.errors import InputError
 from ...agents.reputation.rules import Reputation
 from ...agents.reputation.rules.accusers import Accusers
+from ...core.errors import InputError
 
 __all__ = ["Bounds", "bounds", "gain_of_last_breach", "most_cheated_by_experience"]
 

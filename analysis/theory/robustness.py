@@ -33,7 +33,7 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import csr_array, diags_array, eye_array, hstack, kron
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...models.networks.arguments import as_network
 from ...models.networks.laplacian import laplacian
 from ...models.networks.network import Network

@@ -21,7 +21,7 @@ from math import inf
 import numpy as np
 from scipy.special import poch
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 
 __all__ = ["gamma_gini", "savings_shape", "savings_variance"]
 

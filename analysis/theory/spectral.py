@@ -14,7 +14,7 @@ import math
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...models.networks.convergence import spectral_rate, steps_to
 
 __all__ = ["momentum_rate", "predicted_disagreement", "spectral_rate", "steps_to"]

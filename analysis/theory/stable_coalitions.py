@@ -15,7 +15,7 @@ References
 
 from itertools import combinations
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...models.treaties.abatement import Abatement, Indifferent
 
 __all__ = ["ENUMERABLE", "gap_closed", "stable_coalitions", "stable_size"]

@@ -21,7 +21,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...models.deals.clarke import Outcome, clarke
 from ...models.market.supply_demand import Schedules
 

@@ -9,7 +9,7 @@ References
 import numpy as np
 from scipy.linalg import solve_banded
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 
 __all__ = ["consensus_time"]
 

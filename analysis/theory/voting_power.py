@@ -21,7 +21,7 @@ from operator import mul
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError, quoted, shortened
+from ...core.errors import InputError, quoted, shortened
 from .halves import winning_coalitions
 
 __all__ = ["MOST_BYTES", "MOST_MEMBERS", "banzhaf", "shapley_shubik"]

@@ -24,7 +24,7 @@ from numpy.typing import ArrayLike, NDArray
 from scipy.optimize import brentq
 from scipy.special import gammaln, logsumexp
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 
 __all__ = [
     "coin_distribution",

@@ -19,7 +19,7 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy.integrate import cumulative_trapezoid
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 
 __all__ = ["RATIOS", "condensed_gini", "taxed_distribution", "taxed_gini"]
 

@@ -18,7 +18,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
-from ...agents.errors import InputError, quoted
+from ...core.errors import InputError, quoted
 from ...models.seeds import derived_seeds
 from .levels import PLAIN, are_same, check_distinct, label, labels, levels, read_levels, same_level
 

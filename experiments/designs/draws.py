@@ -13,8 +13,8 @@ from warnings import catch_warnings, warn
 
 import numpy as np
 
-from ...agents.errors import InputError, SettingWarning
-from ...agents.parameters import name_of
+from ...core.errors import InputError, SettingWarning
+from ...core.parameters import name_of
 from ...models.networks.built import size_of
 from ...models.placements.worst import Worst
 from ...models.seeds import Seed, many_runs

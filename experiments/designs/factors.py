@@ -11,9 +11,10 @@ from typing import Annotated, Any, Union, get_args, get_origin
 from pydantic import PydanticUserError, TypeAdapter
 from pydantic.fields import FieldInfo
 
-from ...agents.advice import advice
-from ...agents.errors import InputError, UnknownNameError, quoted
-from ...agents.parameters import Parameters, changed, incomplete, name_of, parse
+from ...core.advice import advice
+from ...core.errors import InputError, UnknownNameError, quoted
+from ...core.parameters import Parameters, changed, incomplete, name_of
+from ...core.text_form import parse
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import accepting
 from .design import Design

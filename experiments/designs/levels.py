@@ -13,9 +13,10 @@ from typing import Any
 import numpy as np
 from pydantic_core import PydanticSerializationError
 
-from ...agents.errors import InputError, quoted, shortened
-from ...agents.parameters import LONGEST_ADVICE, Parameters, name_of, names_files, parse, read, split
-from ...agents.shell import command
+from ...core.errors import InputError, quoted, shortened
+from ...core.parameters import Parameters, name_of
+from ...core.shell import command
+from ...core.text_form import LONGEST_ADVICE, names_files, parse, read, split
 from ..user_code.level_contents import checksum
 from ..user_code.value_checksums import value_checksum
 

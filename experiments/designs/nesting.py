@@ -10,8 +10,8 @@ from typing import Any
 
 import numpy as np
 
-from ...agents.errors import InputError, quoted
-from ...agents.parameters import Parameters, changed
+from ...core.errors import InputError, quoted
+from ...core.parameters import Parameters, changed
 from ...models.agreement import AgreementModel
 from .design import Design, grid
 from .factors import check_names, part_of

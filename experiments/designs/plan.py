@@ -11,10 +11,10 @@ from warnings import warn
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.by_party import parts_of
-from ...agents.errors import InputError, NoEffectWarning, UnknownNameError, quoted, shortened
 from ...agents.language.speaker import Speaker, speakers
-from ...agents.parameters import Parameters, has_own_code, is_of_accord, name_of
+from ...core.by_party import parts_of
+from ...core.errors import InputError, NoEffectWarning, UnknownNameError, quoted, shortened
+from ...core.parameters import Parameters, has_own_code, is_of_accord, name_of
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import accepting
 from ...models.networks.built import build
@@ -29,9 +29,11 @@ from ...models.seeds import Seed, many_runs
 from ..executors.block import Block, Job
 from ..folders.layout import Layout
 from ..frames.columns import schema
+from ..user_code.fingerprints import code_by_name, user_code
 from ..user_code.level_contents import code_in
 from ..user_code.loading import address, load_model, result_name
-from ..user_code.provenance import DECISIVE, LEVEL, accord_code, code_by_name, user_code, versions
+from ..user_code.origins import DECISIVE, LEVEL
+from ..user_code.provenance import accord_code, versions
 from ..user_code.read_values import ReadValues
 from ..user_code.stored_files import checksums
 from .design import Design, grid

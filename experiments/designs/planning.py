@@ -20,7 +20,7 @@ from typing import Annotated, Any, Union, get_args, get_origin
 
 from pydantic.fields import FieldInfo
 
-from ...agents.errors import InputError, UnknownNameError, quoted
+from ...core.errors import InputError, UnknownNameError, quoted
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import accepting
 from ..user_code.loading import load_model

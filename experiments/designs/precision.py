@@ -23,7 +23,7 @@ import numpy as np
 from numpy.typing import ArrayLike, NDArray
 from scipy.special import betaincinv, stdtrit
 
-from ...agents.errors import InputError, UnknownNameError, quoted
+from ...core.errors import InputError, UnknownNameError, quoted
 from ...models.records import Column
 from ..frames.outcomes import gaps_of, is_cut, outcome_ends
 

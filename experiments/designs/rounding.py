@@ -10,7 +10,7 @@ from decimal import Decimal
 from math import ceil, floor, isfinite
 from typing import Any
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...models.agreement import AgreementModel
 from ...models.scenario import Grain
 from .design import Design, paired

@@ -4,8 +4,8 @@ from collections import Counter
 from collections.abc import Mapping
 from warnings import warn
 
-from ...agents.errors import NoEffectWarning, SettingWarning, shortened
 from ...agents.party.lies import NO_LIE
+from ...core.errors import NoEffectWarning, SettingWarning, shortened
 from .design import Design
 
 __all__ = ["warn_of_runs"]

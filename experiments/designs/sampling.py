@@ -14,7 +14,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError, quoted
+from ...core.errors import InputError, quoted
 from .levels import MOST_LEVELS, NUMBER, levels
 
 __all__ = ["METHODS", "Range", "read_range", "sampled"]

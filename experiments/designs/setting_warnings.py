@@ -3,8 +3,8 @@
 import re
 from collections.abc import Iterator, Mapping, Sized
 
-from ...agents.errors import NoEffectWarning, SettingWarning
-from ...agents.parameters import Parameters, has_own_code
+from ...core.errors import NoEffectWarning, SettingWarning
+from ...core.parameters import Parameters, has_own_code
 from ...models.parties.hooks import ignored_hooks
 from ...models.parties.scenario import PartyScenario
 from ...models.scenario import Scenario

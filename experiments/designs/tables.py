@@ -10,9 +10,9 @@ from typing import TYPE_CHECKING, Any, Final
 
 import numpy as np
 
-from ...agents.errors import InputError, UnknownNameError, quoted, shortened
-from ...agents.parameters import parse, read
-from ...agents.permissions import has_file
+from ...core.errors import InputError, UnknownNameError, quoted, shortened
+from ...core.permissions import has_file
+from ...core.text_form import parse, read
 from ...models.spreadsheets import SUFFIXES, Spreadsheet, checked_table
 from ...models.spreadsheets.decimals import is_amount, is_missing, with_points
 from ...models.spreadsheets.workbook import with_other_sheets

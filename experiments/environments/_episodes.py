@@ -9,8 +9,8 @@ from warnings import warn
 
 import numpy as np
 
-from ...agents.by_party import PerParty
-from ...agents.errors import InputError, NoEffectWarning, quoted
+from ...core.by_party import PerParty
+from ...core.errors import InputError, NoEffectWarning, quoted
 from ...models.placements.given import Given
 from ...models.seeds import Purpose, Seed
 

@@ -9,8 +9,8 @@ from gymnasium.spaces import Box, Discrete, MultiDiscrete
 from numpy.typing import NDArray
 from pettingzoo import ParallelEnv
 
-from ...agents.errors import InputError, quoted
 from ...agents.language.speaker import InvalidAnswers
+from ...core.errors import InputError, quoted
 from ...models.catalogue.market import Market
 from ...models.market.judge import kept
 from ...models.market.sealed import require_sealed

@@ -9,8 +9,8 @@ from numpy.typing import NDArray
 from pettingzoo import AECEnv
 
 from ...agents.bargaining.policy import ACTIONS, act_of, observation_of
-from ...agents.by_party import PerParty
-from ...agents.errors import InputError
+from ...core.by_party import PerParty
+from ...core.errors import InputError
 from ...models.bargaining.session import OpenMove
 from ...models.catalogue.negotiation import Negotiation
 from ...models.deals.deal import UNANSWERED

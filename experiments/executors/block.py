@@ -9,12 +9,12 @@ from itertools import islice
 from time import perf_counter
 from typing import Any
 
-from ...agents.catalogue import GUESTS
 from ...agents.language.meter import Meter, metered
 from ...agents.language.records import Records, Usage, using
 from ...agents.language.server import HaltError
 from ...agents.language.speaker import InvalidAnswers, Refused, speakers
-from ...agents.parameters import is_of_accord
+from ...core.catalogue import GUESTS
+from ...core.parameters import is_of_accord
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import accepting, adapted
 from ...models.records import Record

@@ -15,7 +15,7 @@ from queue import Empty, SimpleQueue
 from time import monotonic
 from typing import TYPE_CHECKING, Any
 
-from ...agents.errors import InputError, optional
+from ...core.errors import InputError, optional
 from ...models.files import digest
 from .block import Block, Job
 from .packet import Outcome, Packet, RunStatus

@@ -15,7 +15,7 @@ from time import perf_counter
 from typing import Any
 from uuid import uuid4
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...models.files import has_checksum
 from ..user_code.provenance import accord_code, versions
 from .packet import Packet

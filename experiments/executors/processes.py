@@ -22,8 +22,8 @@ from typing import TYPE_CHECKING, Any
 import cloudpickle
 from threadpoolctl import threadpool_limits
 
-from ...agents.errors import InputError
-from ...compiled import QUIET
+from ...core.compiled import QUIET
+from ...core.errors import InputError
 from ..user_code.own_modules import is_own_module
 from .copies import Copy, copyable, postponed_interrupts
 from .packet import Outcome, Packet, RunStatus

@@ -12,11 +12,11 @@ from typing import Any
 
 import numpy as np
 
-from ...agents.errors import InputError, quoted
 from ...agents.language.answer_files import PROMPT_SET
 from ...agents.language.asking import Request, Worded, answered_by, ask
 from ...agents.language.meter import BudgetError, is_same_model, label
 from ...agents.language.records import Answer, InMemory, Records, key_of, using
+from ...core.errors import InputError, quoted
 from ..designs.plan import Plan
 
 __all__ = ["check_workers", "preview", "rehearse"]

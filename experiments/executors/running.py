@@ -16,12 +16,12 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError
 from ...agents.language.answer_files import AnswerFiles
 from ...agents.language.meter import Meter, metered
 from ...agents.language.records import Answer
 from ...agents.language.server import HaltError, most_requests
-from ...agents.parameters import name_of
+from ...core.errors import InputError
+from ...core.parameters import name_of
 from ...models.mesa_model import MesaModel
 from ...models.networks.stored import contents, is_intact
 from ..designs.design import Design

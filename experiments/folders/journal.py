@@ -21,8 +21,8 @@ from pathlib import Path
 from typing import IO
 from zlib import crc32
 
-from ...agents.errors import InputError
-from ...agents.shell import command
+from ...core.errors import InputError
+from ...core.shell import command
 
 __all__ = ["Journal", "entry", "examined", "read_journal"]
 

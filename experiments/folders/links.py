@@ -8,7 +8,7 @@ first checks that it contains no links. The results folder itself can be a link,
 from collections.abc import Iterator
 from pathlib import Path
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from .file_names import MANIFEST
 from .other_programs import paths_in
 from .questions import QUESTION

@@ -8,7 +8,7 @@ from typing import Self
 
 from filelock import FileLock, Timeout
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from .links import check_links
 from .sessions import now
 

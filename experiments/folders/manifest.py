@@ -20,9 +20,9 @@ from operator import index
 from pathlib import Path
 from typing import Any
 
-from ...agents.catalogue import is_changed
-from ...agents.errors import InputError
-from ...agents.shell import command
+from ...core.catalogue import is_changed
+from ...core.errors import InputError
+from ...core.shell import command
 from ...models.networks.stored import search_in
 from ...models.records import Column
 from ..designs.design import Design
@@ -33,8 +33,7 @@ from ..frames.columns import MODEL, RESULTS_FOLDER
 from ..maintenance.rewriting import check_complete, complete, is_interrupted
 from ..user_code.loading import located, relative, result_name
 from ..user_code.model_source import ModelSource, copies
-from ..user_code.own_parts import origins
-from ..user_code.provenance import (
+from ..user_code.origins import (
     CODE,
     INCOMPLETE,
     LEVEL,
@@ -45,6 +44,7 @@ from ..user_code.provenance import (
     has_values,
     model_sources,
 )
+from ..user_code.own_parts import origins
 from ..user_code.stored_files import NO_FILES, StoredFiles, with_absolute_paths, with_relative_paths
 from ..user_code.value_changes import warn_of_unchecked
 from .file_names import MANIFEST, MANIFEST_COPY, shard_files

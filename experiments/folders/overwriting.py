@@ -13,8 +13,8 @@ from pathlib import Path
 from types import ModuleType
 from typing import TypeVar
 
-from ...agents.errors import InputError
 from ...agents.language.answer_files import ANSWERS
+from ...core.errors import InputError
 from ..designs.parts import Part
 from ..executors.dry import is_dry
 from ..maintenance.contents import besides_results

@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 
 __all__ = ["ANOTHER_FOLDER", "CannotContinueError"]
 

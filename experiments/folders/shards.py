@@ -18,8 +18,8 @@ import pyarrow.compute as pc
 import pyarrow.parquet as pq
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError
-from ...agents.shell import command
+from ...core.errors import InputError
+from ...core.shell import command
 from ...models.records import Column
 from ..executors.packet import unpack
 from ..frames.unanswered import can_be_unanswered, without_unanswered

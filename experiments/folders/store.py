@@ -16,8 +16,8 @@ from typing import Any, Self
 
 import numpy as np
 
-from ...agents.errors import InputError
 from ...agents.language.records import Answer, Records, recorded_in
+from ...core.errors import InputError
 from ...models.declarations import features
 from ..designs.parts import Needed, Part
 from ..designs.plan import Plan
@@ -29,8 +29,9 @@ from ..maintenance.mixtures import check_mixture
 from ..maintenance.rewriting import SHARD_RUNS, compact, complete, forget_runs
 from ..maintenance.verifying import mend
 from ..user_code.model_source import ModelSource
+from ..user_code.origins import INCOMPLETE
 from ..user_code.own_parts import origins, store_parts
-from ..user_code.provenance import INCOMPLETE, accord_code, command, git, versions
+from ..user_code.provenance import accord_code, command, git, versions
 from ..user_code.stored_files import contents
 from ..user_code.value_changes import warn_of_carried
 from .file_names import MANIFEST, journal_file, shard_file, shard_files

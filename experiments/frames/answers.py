@@ -5,9 +5,9 @@ from contextlib import suppress
 from logging import getLogger
 from typing import TYPE_CHECKING, Any
 
-from ...agents.errors import InputError
 from ...agents.language.asking import only_records
 from ...agents.language.records import Usage
+from ...core.errors import InputError
 
 if TYPE_CHECKING:
     import pandas as pd

@@ -8,7 +8,7 @@ verdict, and the step that decided it. Each factor of the design also has a colu
 from collections.abc import Iterable, Mapping
 from typing import Any, TypeVar
 
-from ...agents.parameters import Parameters
+from ...core.parameters import Parameters
 from ...models.agreement import USAGE, AgreementModel
 from ...models.records import Column, free_names
 from ..designs.levels import label

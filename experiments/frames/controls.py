@@ -8,7 +8,7 @@ that the lie causes for the same parties.
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from .outcomes import is_cut
 
 if TYPE_CHECKING:

@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ..designs.precision import Precision, intervals
 from .outcomes import gaps_of, is_cut, is_ok, outcome_ends
 from .summary_names import summary_names

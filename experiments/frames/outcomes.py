@@ -9,7 +9,7 @@ from operator import or_
 from typing import TYPE_CHECKING, Any
 from warnings import warn
 
-from ...agents.errors import InputError, SettingWarning, UnknownNameError
+from ...core.errors import InputError, SettingWarning, UnknownNameError
 from ...models.scenario import Scenario
 from ..user_code.loading import known_model
 

@@ -6,8 +6,9 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError
-from ...agents.parameters import Parameters, parse, read
+from ...core.errors import InputError
+from ...core.parameters import Parameters
+from ...core.text_form import parse, read
 from ...models.agreement import AgreementModel
 from ..designs.design import Design
 from ..designs.factors import field_of, part_of

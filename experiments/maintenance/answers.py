@@ -8,10 +8,10 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from ...agents.errors import InputError
 from ...agents.language.answer_files import ANSWERS, PACKED, PROMPT_SET, AnswerFiles, content_of
 from ...agents.language.prompts import SETS
-from ...agents.shell import command
+from ...core.errors import InputError
+from ...core.shell import command
 
 __all__ = ["check_same_answers", "lost_answers", "packed"]
 

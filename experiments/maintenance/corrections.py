@@ -10,11 +10,11 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from ...agents.bargaining.solutions import solve
-from ...agents.by_party import parts_of
 from ...agents.conducts.misreport import Misreport
 from ...agents.opinions.rules import Contact
-from ...agents.parameters import is_of_accord, name_of
 from ...agents.party.parts import Agents
+from ...core.by_party import parts_of
+from ...core.parameters import is_of_accord, name_of
 from ...models.bargaining.domains.trade import Trade
 from ...models.bargaining.procedures.alternating_offers import AlternatingOffers
 from ...models.bargaining.procedures.sealed_offers import SealedOffers

@@ -36,7 +36,7 @@ from ..folders.manifest import (
 from ..folders.sessions import attributed, renumbered
 from ..folders.shard_tables import Tables
 from ..folders.shards import read_shards, read_statuses
-from ..user_code.provenance import VALUE, changed, model_sources
+from ..user_code.origins import VALUE, changed, model_sources
 from .rewriting import rewritten
 from .verifying import mend
 

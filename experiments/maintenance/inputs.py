@@ -11,8 +11,8 @@ from numbers import Real
 from pathlib import Path
 from typing import Any
 
-from ...agents.errors import InputError
 from ...agents.language.speaker import speakers
+from ...core.errors import InputError
 from ...models.seeds import Seed
 from ..designs.plan import Plan
 from ..folders.layout import Layout

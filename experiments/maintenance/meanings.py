@@ -10,8 +10,8 @@ from pathlib import Path
 
 import numpy as np
 
-from ...agents.errors import InputError
-from ...agents.parameters import Parameters
+from ...core.errors import InputError
+from ...core.parameters import Parameters
 from ...models.mesa_model import MesaModel
 from ..designs.plan import Plan
 from ..folders.file_names import MANIFEST

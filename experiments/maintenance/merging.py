@@ -10,8 +10,8 @@ import numpy as np
 import pyarrow as pa
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError
-from ...agents.shell import command
+from ...core.errors import InputError
+from ...core.shell import command
 from ..designs.parts import Part
 from ..folders.file_names import MANIFEST, MANIFEST_COPY, shard_files, shard_numbers
 from ..folders.layout import Layout
@@ -32,7 +32,7 @@ from ..folders.sessions import attributed, renumbered
 from ..folders.shards import read_shards, read_statuses
 from ..folders.writing import atomically
 from ..result import Result
-from ..user_code.provenance import VALUE, changed, model_sources
+from ..user_code.origins import VALUE, changed, model_sources
 from .answers import check_same_answers, lost_answers, packed
 from .rewriting import NewShards, rewritten
 from .verifying import check_intact, mend

@@ -13,8 +13,8 @@ import numpy as np
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from ...agents.errors import InputError
-from ...agents.parameters import Parameters, name_of
+from ...core.errors import InputError
+from ...core.parameters import Parameters, name_of
 from ...models.mesa_model import MesaModel
 from ..designs.plan import Plan
 from ..folders.file_names import shard_numbers

@@ -10,7 +10,7 @@ from logging import getLogger
 from pathlib import Path
 from typing import Any
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ...models.catalogue import models
 from ..designs.levels import restored
 from ..designs.plan import Plan

@@ -17,8 +17,8 @@ import pyarrow as pa
 import pyarrow.compute as pc
 import pyarrow.parquet as pq
 
-from ...agents.errors import InputError
-from ...agents.shell import command
+from ...core.errors import InputError
+from ...core.shell import command
 from ...models.files import as_recorded
 from ..folders.file_names import (
     CHECKSUMS,

@@ -19,8 +19,8 @@ from typing import Any
 
 import numpy as np
 
-from ...agents.errors import InputError
-from ...agents.shell import command
+from ...core.errors import InputError
+from ...core.shell import command
 from ...models.files import has_checksum
 from ...models.networks.stored import is_intact
 from ..executors.packet import count_runs

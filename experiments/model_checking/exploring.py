@@ -15,14 +15,14 @@ from time import monotonic
 from typing import Any
 from warnings import catch_warnings, filterwarnings
 
-from ...agents.errors import InputError, NoEffectWarning, UnknownNameError, quoted
 from ...agents.locks import Lock, locks
 from ...agents.messages.base import Problem, Protocol, Timing
 from ...agents.messages.lockstep import Lockstep
 from ...agents.messages.machine import Value
 from ...agents.messages.protocols import protocols
-from ...agents.parameters import parse
 from ...agents.party.parts import Agents
+from ...core.errors import InputError, NoEffectWarning, UnknownNameError, quoted
+from ...core.text_form import parse
 from ...models.catalogue.generals import Generals
 from ...models.exploration.cycles import endless
 from ...models.exploration.graph import event_graph, round_graph

@@ -10,11 +10,12 @@ from importlib.metadata import PackageNotFoundError, packages_distributions, req
 from pathlib import Path
 from typing import Any
 
-from ...agents.parameters import parse
-from ...agents.shell import command
+from ...core.shell import command
+from ...core.text_form import parse
 from ..result import Result
+from ..user_code.fingerprints import imported_names
 from ..user_code.model_source import copies
-from ..user_code.provenance import imported_names, told_apart
+from ..user_code.origins import told_apart
 from ..user_code.stored_files import HERE, renamed
 
 __all__ = ["constraints", "packages_of", "question_readme", "readme", "study"]

@@ -22,10 +22,10 @@ from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 import pyarrow as pa
 import pyarrow.parquet as pq
 
-from ...agents.errors import InputError
 from ...agents.language.answer_files import ANSWERS, PACKED, AnswerFiles
-from ...agents.parameters import written
-from ...agents.shell import command
+from ...core.errors import InputError
+from ...core.shell import command
+from ...core.text_form import written
 from ...models.files import as_recorded, digest, has_checksum
 from ...models.files.safe_names import file_name, with_same_suffix
 from ..folders.file_names import CHECKSUMS, journal_file, shard_file, shard_files

@@ -11,7 +11,7 @@ from ..executors.block import one_line, status_of
 from ..executors.packet import Outcome, Packet, RunStatus, unpack
 from ..frames.unanswered import status_by_ending
 from ..maintenance.meanings import PARTIES
-from ..user_code.provenance import told_apart
+from ..user_code.origins import told_apart
 
 __all__ = ["VersionWarning", "replayed"]
 

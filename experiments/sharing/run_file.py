@@ -19,10 +19,10 @@ from typing import Annotated, Any, Literal
 
 from pydantic import BaseModel, ConfigDict, Field, ValidationError, model_validator
 
-from ...agents.errors import InputError, UnknownNameError
 from ...agents.language.answer_files import is_answer
 from ...agents.language.records import kept_in
-from ...agents.parameters import name_of
+from ...core.errors import InputError, UnknownNameError
+from ...core.parameters import name_of
 from ...models.agreement import AgreementModel
 from ...models.files import text as decoded
 from ...models.messages.simulation import START, TIMER, Choice, Coin

@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING
 
-from ...agents.catalogue import Catalogue
+from ...core.catalogue import Catalogue
 
 if TYPE_CHECKING:
     from ..study import Study

@@ -11,7 +11,7 @@ therefore not those of the paper.
 
 from pathlib import Path
 
-from ...agents.parameters import written
+from ...core.text_form import written
 from ..study import Answer, Small, Study, cell
 
 __all__ = ["collusion"]

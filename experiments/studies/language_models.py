@@ -16,7 +16,7 @@ from contextlib import nullcontext
 from itertools import product
 from typing import TYPE_CHECKING, Any
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ..study import Answer, Small, Study, cell
 
 if TYPE_CHECKING:

@@ -20,7 +20,7 @@ from typing import Any
 
 import networkx as nx
 
-from ...agents.parameters import written
+from ...core.text_form import written
 from ..study import Answer, Small, Study, cell
 
 __all__ = ["reputation"]

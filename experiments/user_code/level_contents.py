@@ -15,7 +15,7 @@ from typing import Any
 
 import numpy as np
 
-from ...agents.errors import InputError, shortened
+from ...core.errors import InputError, shortened
 
 __all__ = ["checksum", "code_in", "enclosed"]
 

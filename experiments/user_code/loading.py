@@ -8,15 +8,15 @@ from importlib.machinery import PathFinder
 from pathlib import Path
 from typing import Any
 
-from ...agents.errors import InputError, UnknownNameError
-from ...agents.parameters import name_of
-from ...agents.shell import command
+from ...core.errors import InputError, UnknownNameError
+from ...core.parameters import name_of
+from ...core.shell import command
 from ...models.agreement import AgreementModel
 from ...models.catalogue import models
 from ...models.mesa_model import adapted
+from .fingerprints import OWN_PACKAGE, loaded_source
 from .model_source import ModelSource, copies
 from .own_modules import compiled, is_own_module, module_name, offer
-from .provenance import OWN_PACKAGE, loaded_source
 
 __all__ = [
     "address",

@@ -20,7 +20,7 @@ from pathlib import Path
 
 from ...models.files import as_recorded, has_checksum, line_end_forms
 from ..folders.writing import atomically
-from .provenance import imported_names, is_users_file
+from .fingerprints import imported_names, is_users_file
 
 __all__ = ["ModelSource", "copies"]
 

@@ -19,12 +19,12 @@ from typing import Any
 import cloudpickle
 
 from ...agents.bargaining.tactics.negmas import Negmas
-from ...agents.catalogue import GUESTS, OWN
-from ...agents.errors import InputError
-from ...agents.parameters import OWN_NAME, Parameters
-from ...agents.party import Party
-from ...agents.permissions import has_file
-from ...agents.shell import command
+from ...agents.party.base import Party
+from ...core.catalogue import GUESTS, OWN
+from ...core.errors import InputError
+from ...core.parameters import OWN_NAME, Parameters
+from ...core.permissions import has_file
+from ...core.shell import command
 from .loading import file_address, from_here, imported, located, relative
 from .model_source import ModelSource, copies
 

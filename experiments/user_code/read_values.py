@@ -23,13 +23,14 @@ from typing import Any
 
 import numpy as np
 
-from ...agents.parameters import Parameters, has_own_code, is_of_accord
-from ...agents.permissions import has_file
+from ...core.parameters import Parameters, has_own_code, is_of_accord
+from ...core.permissions import has_file
 from ...models.agreement import AgreementModel
 from ...models.files import line_end_digests
+from .fingerprints import is_users, is_users_file, user_code
 from .level_contents import checksum, enclosed
 from .name_uses import ATTRIBUTE, name_uses
-from .provenance import CODE, INCOMPLETE, INPUT, VALUE, is_users, is_users_file, user_code
+from .origins import CODE, INCOMPLETE, INPUT, VALUE
 from .value_checksums import value_checksum
 
 __all__ = ["ReadValues"]

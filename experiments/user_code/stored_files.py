@@ -18,8 +18,9 @@ from functools import cached_property
 from pathlib import Path, PureWindowsPath
 from typing import Any, Self
 
-from ...agents.errors import InputError
-from ...agents.parameters import Parameters, parse, read, texts_in_quotes, written
+from ...core.errors import InputError
+from ...core.parameters import Parameters
+from ...core.text_form import parse, read, texts_in_quotes, written
 from ...models.files import as_recorded, has_checksum, line_end_digests
 from ...models.files.safe_names import file_name, with_same_suffix
 from ...models.networks.topologies import topologies

@@ -7,8 +7,8 @@ from time import perf_counter
 from typing import Any
 from warnings import warn
 
-from ...agents.errors import SettingWarning, shortened
-from .provenance import INCOMPLETE, INPUT, VALUE, changed, has_values
+from ...core.errors import SettingWarning, shortened
+from .origins import INCOMPLETE, INPUT, VALUE, changed, has_values
 from .read_values import ReadValues
 from .value_checksums import value_checksum
 

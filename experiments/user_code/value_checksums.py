@@ -16,9 +16,10 @@ from typing import Any
 
 import numpy as np
 
-from ...agents.parameters import Parameters, is_of_accord
+from ...core.parameters import Parameters, is_of_accord
+from .fingerprints import is_users
 from .level_contents import checksum, enclosed
-from .provenance import INCOMPLETE, is_users
+from .origins import INCOMPLETE
 
 __all__ = ["value_checksum"]
 

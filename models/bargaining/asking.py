@@ -6,8 +6,8 @@ from warnings import warn
 
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.view import Act, Answer, View
-from ...agents.errors import InputError, NoEffectWarning, quoted
 from ...agents.party.dealing import TableTurn, call
+from ...core.errors import InputError, NoEffectWarning, quoted
 from .liars import Lying
 from .session import Table
 

@@ -12,7 +12,7 @@ from numpy.typing import NDArray
 
 from ...agents.bargaining.outcomes import Space
 from ...agents.bargaining.profile import Profile
-from ...agents.errors import InputError, quoted
+from ...core.errors import InputError, quoted
 from ..deals.ranges import range_text
 from .saving import save
 

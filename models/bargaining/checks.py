@@ -5,9 +5,10 @@ from typing import Any
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.tactics.equilibrium import Equilibrium
 from ...agents.bargaining.tactics.negmas import Negmas
-from ...agents.by_party import PerParty
-from ...agents.errors import InputError
-from ...agents.parameters import changed, written
+from ...core.by_party import PerParty
+from ...core.errors import InputError
+from ...core.parameters import changed
+from ...core.text_form import written
 from .procedures.alternating_offers import AlternatingOffers
 from .procedures.deferred_acceptance import DeferredAcceptance
 from .seating import Seating

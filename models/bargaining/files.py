@@ -46,7 +46,7 @@ from ...agents.bargaining.preferences import Utility, preferences
 from ...agents.bargaining.preferences.additive import Additive
 from ...agents.bargaining.preferences.quasi_linear import QuasiLinear
 from ...agents.bargaining.profile import Profile
-from ...agents.errors import InputError, UnknownNameError, quoted
+from ...core.errors import InputError, UnknownNameError, quoted
 from .. import files
 from . import genius, genius_web
 from .bargain import Bargain

@@ -40,10 +40,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.bargaining.outcomes import Categorical, Continuous, Integer, Issue, Space, Value
-from ...agents.bargaining.preferences import along
+from ...agents.bargaining.preferences._base import along
 from ...agents.bargaining.preferences.constraints import Constraints
 from ...agents.bargaining.profile import Profile
-from ...agents.errors import InputError, quoted
+from ...core.errors import InputError, quoted
 from ..spreadsheets.decimals import is_missing, number_in
 from .bargain import Bargain
 from .genius_xml import Element, parsed

@@ -24,9 +24,9 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.bargaining.outcomes import Categorical, Continuous, Issue, Space
-from ...agents.bargaining.preferences import along
+from ...agents.bargaining.preferences._base import along
 from ...agents.bargaining.profile import Profile
-from ...agents.errors import InputError, UnknownNameError, quoted, shortened
+from ...core.errors import InputError, UnknownNameError, quoted, shortened
 from .. import files
 from .bargain import Bargain
 from .genius import distinct

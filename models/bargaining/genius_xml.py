@@ -17,7 +17,7 @@ from math import isfinite
 from pathlib import Path
 from typing import NoReturn
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from .. import files
 
 __all__ = ["Element", "parsed"]

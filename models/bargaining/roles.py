@@ -12,9 +12,10 @@ from typing import Annotated, Any
 import numpy as np
 from pydantic import BeforeValidator, PlainSerializer, WithJsonSchema
 
-from ...agents.by_party import FromAttribute, name_in
-from ...agents.errors import InputError, UnknownNameError, quoted
-from ...agents.parameters import Parameters, read, written
+from ...core.by_party import FromAttribute, name_in
+from ...core.errors import InputError, UnknownNameError, quoted
+from ...core.parameters import Parameters
+from ...core.text_form import read, written
 from ..networks.attributes import values
 from ..networks.built import build
 from ..networks.network import Network

@@ -11,8 +11,8 @@ from typing import Any, cast
 import numpy as np
 
 from ...agents.conducts.silent import Silent
-from ...agents.errors import InputError
 from ...agents.party.dealing import KnownDeal, call
+from ...core.errors import InputError
 from ..deals.base import DealingModel
 from ..deals.deal import UNANSWERED, Catch, Deal, Ending
 from ..seeds import GlobalNumbers, Purpose

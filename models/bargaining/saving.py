@@ -17,10 +17,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.bargaining.outcomes import Categorical, Continuous, Integer, Issue, Space, Value
-from ...agents.bargaining.preferences import along
+from ...agents.bargaining.preferences._base import along
 from ...agents.bargaining.preferences.quasi_linear import QuasiLinear
 from ...agents.bargaining.profile import Profile
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ..files.safe_names import file_name
 
 __all__ = ["save"]

@@ -10,13 +10,13 @@ from pydantic import Field, PrivateAttr, field_serializer, field_validator, mode
 from ...agents.bargaining.profile import Profile
 from ...agents.bargaining.tactics import Tactic, tactics
 from ...agents.bargaining.tactics.stubborn import Stubborn
-from ...agents.by_party import PerParty, numbers_in, serialised
 from ...agents.conducts import Conduct
 from ...agents.conducts.inventing import Inventing
 from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.silent import Silent
-from ...agents.errors import InputError
-from ...agents.parameters import changed, is_of_accord
+from ...core.by_party import PerParty, numbers_in, serialised
+from ...core.errors import InputError
+from ...core.parameters import changed, is_of_accord
 from ..deals.base import DealingScenario
 from ..limits import UTILITIES, Sizes
 from ..networks.built import size_of

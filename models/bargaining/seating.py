@@ -10,8 +10,8 @@ import numpy as np
 
 from ...agents.bargaining.profile import Profile
 from ...agents.bargaining.tactics import Tactic
-from ...agents.by_party import PerParty
-from ...agents.errors import InputError
+from ...core.by_party import PerParty
+from ...core.errors import InputError
 from ..networks.built import build, build_undirected
 from ..networks.names import with_names
 from ..networks.network import Network

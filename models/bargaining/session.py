@@ -15,9 +15,9 @@ from ...agents.bargaining.profile import Profile, once_a_pair
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.transcript import Kind
 from ...agents.bargaining.view import Act, Answer, SessionResult, View
-from ...agents.errors import InputError, quoted
 from ...agents.language.records import asking_for, usages
 from ...agents.language.speaker import InvalidAnswers, Refused
+from ...core.errors import InputError, quoted
 from ..deals.deal import UNANSWERED, Deal, Ending
 from .bargain import Bargain
 from .history import HISTORY, Discounting, RecordedSession

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from typing import Annotated, ClassVar
 
 from ...agents.bargaining.tactics import Tactic, tactics
-from ...agents.by_party import ByParty
+from ...core.by_party import ByParty
 
 __all__ = ["OwnTactics"]
 

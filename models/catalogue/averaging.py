@@ -23,11 +23,12 @@ from pydantic import Field, model_validator
 from scipy.sparse import csr_array
 
 from ...agents.conducts import Conduct, conducts
-from ...agents.errors import InputError
+from ...agents.negotiator import Negotiator
 from ...agents.opinions.rules import Contact, Coordinates, Rule, rules
-from ...agents.party import Negotiator, Traitor
 from ...agents.party.reserved_names import ReservedNames
 from ...agents.party.stage import Stage, acting_parts
+from ...agents.traitor import Traitor
+from ...core.errors import InputError
 from ..agreement import AgreementModel, AnyScenario, together
 from ..deals.quotes import mean_quoted
 from ..declarations import Feature, Theory

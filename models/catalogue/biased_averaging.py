@@ -19,9 +19,9 @@ from numpy.typing import NDArray
 from pydantic import Field, model_validator
 from scipy.sparse import csr_array
 
-from ...agents.errors import InputError
-from ...agents.fields import Number
 from ...agents.regulation.controllers import Controller, State, controllers
+from ...core.errors import InputError
+from ...core.fields import Number
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature, Theory
 from ..limits import PLACED, Sizes

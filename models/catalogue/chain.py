@@ -25,8 +25,8 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import BeforeValidator, Field, model_validator
 
-from ...agents.errors import InputError
-from ...compiled import is_worthwhile
+from ...core.compiled import is_worthwhile
+from ...core.errors import InputError
 from ..agreement import AgreementModel, AnyScenario
 from ..chains import mining
 from ..chains.lags import distances

@@ -21,10 +21,10 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import BeforeValidator, Field, field_serializer, field_validator, model_validator
 
-from ...agents.by_party import PerParty, numbers_in, serialised
-from ...agents.errors import InputError
-from ...agents.parameters import read
-from ...agents.party import Negotiator
+from ...agents.negotiator import Negotiator
+from ...core.by_party import PerParty, numbers_in, serialised
+from ...core.errors import InputError
+from ...core.text_form import read
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature
 from ..networks.built import build

@@ -19,7 +19,7 @@ from numpy.typing import NDArray
 from pydantic import Field
 
 from ...agents.deadlock import Recovery, recoveries
-from ...agents.party import Party
+from ...agents.party.base import Party
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature, Theory
 from ..networks.network import Network

@@ -21,8 +21,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.exchange.edgeworth import walras_price
-from ...agents.exchange.exchanges import Values
-from ...agents.party import Holder
+from ...agents.exchange.exchanges._base import Values
+from ...agents.negotiator import Holder
 from ..agreement import AnyScenario, together
 from ..deals.base import DealingModel
 from ..deals.deal import Catch, Deal, Ending

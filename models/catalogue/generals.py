@@ -18,15 +18,16 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from ...agents.errors import InputError, shortened
 from ...agents.messages.keys import Keys
 from ...agents.messages.machine import Message, Seat, Value
 from ...agents.messages.protocols import Problem
-from ...agents.parameters import is_of_accord
-from ...agents.party import General, Traitor
 from ...agents.party.machine import messages_for
 from ...agents.party.reserved_names import ReservedNames
 from ...agents.party.stage import Stage, acting_parts
+from ...agents.server import General
+from ...agents.traitor import Traitor
+from ...core.errors import InputError, shortened
+from ...core.parameters import is_of_accord
 from ..agreement import AnyScenario, together
 from ..messages.base import MessageModel, MessageScenario
 from ..messages.batch import BatchResult, batch_results

@@ -32,7 +32,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ..agreement import AgreementModel, AnyScenario
 from ..chains.double_spend import rosenfeld
 from ..chains.lags import distances

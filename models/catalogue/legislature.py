@@ -21,7 +21,7 @@ from typing import Any, ClassVar
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.party import Legislator
+from ...agents.negotiator import Legislator
 from ..agreement import AgreementModel, AnyScenario
 from ..bargaining.legislature.columns import DEALS, PARTIES, RUNS, STEPS
 from ..bargaining.legislature.judge import PROPERTIES, Account, Proposal, judge

@@ -23,7 +23,7 @@ from numpy.typing import NDArray
 from pydantic import Field
 
 from ...agents.locks import Lock, Phase, State, Thread, locks
-from ...agents.party import Party
+from ...agents.party.base import Party
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature, Theory
 from ..locks.memory import Memory

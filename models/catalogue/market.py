@@ -21,9 +21,9 @@ from typing import Any, ClassVar, Self
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.parameters import is_of_accord
-from ...agents.party import Buyer, Seller
 from ...agents.party.deal_stage import DealStage
+from ...agents.trader import Buyer, Seller
+from ...core.parameters import is_of_accord
 from ..agreement import together
 from ..deals.base import DealingModel
 from ..deals.deal import Deal

@@ -24,8 +24,8 @@ from pydantic import Field, model_validator
 from ...agents.conducts import Claims, Conduct
 from ...agents.conducts._several import claims_of, honoured_by
 from ...agents.conducts.stubborn import Stubborn
-from ...agents.errors import InputError
-from ...agents.party import Negotiator
+from ...agents.negotiator import Negotiator
+from ...core.errors import InputError
 from ..agreement import AnyScenario
 from ..deals.base import DealingModel, DealingScenario
 from ..deals.deal import Catch, Deal

@@ -28,10 +28,10 @@ from numpy.typing import NDArray
 
 from ...agents.bargaining.view import Act
 from ...agents.conducts._several import conducts_of
-from ...agents.errors import InputError, quoted
-from ...agents.party import Bargainer
+from ...agents.negotiator import Bargainer
 from ...agents.party.deal_stage import DealStage
 from ...agents.party.parts import Agents
+from ...core.errors import InputError, quoted
 from ..bargaining import columns
 from ..bargaining.alternatives import Alternatives, binds
 from ..bargaining.asking import seat_agent

@@ -20,11 +20,11 @@ from pydantic import Field, model_validator
 from scipy.sparse import csr_array
 
 from ...agents.conducts import Conduct, conducts
-from ...agents.errors import InputError
 from ...agents.opinions.rules import Contact, Rule, rules
 from ...agents.optimisation.algorithms import Algorithm, State, algorithms
 from ...agents.optimisation.losses import Loss, losses
-from ...agents.parameters import name_of
+from ...core.errors import InputError
+from ...core.parameters import name_of
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature, Theory
 from ..limits import HEARD, PRODUCTS, Sizes

@@ -23,9 +23,9 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts._several import Several, conducts_of
-from ...agents.errors import InputError
 from ...agents.mechanisms import Entry
 from ...agents.messages.keys import Keys
+from ...core.errors import InputError
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature
 from ..networks.built import build

@@ -27,8 +27,8 @@ from numpy.typing import NDArray
 from ...agents.conducts import Claims
 from ...agents.conducts._several import claims_of, honoured_by
 from ...agents.opinions.rules import Rule
-from ...agents.party import Buyer, Seller
 from ...agents.settlement.evidence import Evidence
+from ...agents.trader import Buyer, Seller
 from ..agreement import AnyScenario
 from ..deals.base import DealingModel
 from ..deals.deal import Catch, Deal, Ending

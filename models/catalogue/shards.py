@@ -19,8 +19,9 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
-from ...agents.errors import InputError
-from ...agents.party import Negotiator, Traitor
+from ...agents.negotiator import Negotiator
+from ...agents.traitor import Traitor
+from ...core.errors import InputError
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature, Theory
 from ..limits import PARTIES, Sizes

@@ -20,9 +20,10 @@ from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
 from ...agents.conducts import Conduct, View, conducts
-from ...agents.errors import InputError
-from ...agents.party import Negotiator, Traitor
+from ...agents.negotiator import Negotiator
 from ...agents.swarm.behaviours import Behaviour, Scene, behaviours
+from ...agents.traitor import Traitor
+from ...core.errors import InputError
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature, Theory
 from ..limits import PARTIES, SEEN, Sizes

@@ -21,7 +21,7 @@ from numpy.typing import NDArray
 from pydantic import Field
 
 from ...agents.messages.protocols import Problem, Protocol, protocols
-from ...agents.party import Country
+from ...agents.server import Country
 from ..agreement import AnyScenario
 from ..bargaining.domains import Domain, domains
 from ..deals.base import DealingModel, party_gains, run_gains

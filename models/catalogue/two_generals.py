@@ -23,8 +23,8 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
-from ...agents.errors import InputError
-from ...agents.party import Party
+from ...agents.party.base import Party
+from ...core.errors import InputError
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature, Theory
 from ..networks.network import Network

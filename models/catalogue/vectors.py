@@ -17,8 +17,8 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from ...agents.errors import InputError
 from ...agents.opinions.rules import Coordinates, Rule, rules
+from ...core.errors import InputError
 from ..agreement import AgreementModel, AnyScenario
 from ..deals.quotes import mean_quoted
 from ..declarations import Feature

@@ -7,7 +7,7 @@ from numpy.typing import NDArray
 from scipy.sparse import csr_array
 from scipy.sparse.csgraph import shortest_path
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ..networks.network import Network
 from ..networks.routes import is_complete
 

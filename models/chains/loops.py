@@ -1,6 +1,6 @@
-"""The functions of `mining`, compiled. Import this module only if `accord.compiled.is_fast` returns true."""
+"""The functions of `mining`, compiled. Import this module only if `accord.core.compiled.is_fast` returns true."""
 
-from ...compiled import compiled
+from ...core.compiled import compiled
 from . import mining
 
 __all__ = ["mine", "settle"]

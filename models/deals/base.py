@@ -20,10 +20,10 @@ from ...agents.conducts import Conduct, Joined, conducts
 from ...agents.conducts._several import Several
 from ...agents.conducts.named import Named
 from ...agents.conducts.ring import Ring
-from ...agents.errors import InputError
-from ...agents.parameters import has_own_code, is_of_accord
 from ...agents.party.deal_stage import DealStage
 from ...agents.party.parts import Agents
+from ...core.errors import InputError
+from ...core.parameters import has_own_code, is_of_accord
 from ..agreement import AgreementModel
 from ..declarations import Feature
 from ..networks.built import check_traitors

@@ -2,9 +2,10 @@
 
 from typing import TYPE_CHECKING
 
-from ...lazy import attach
+from ...core.lazy import attach
 
 if TYPE_CHECKING:
+    from ..catalogue.dispatch import Dispatch as Dispatch
     from .economic_dispatch import optimum as optimum
 
 __getattr__, __dir__ = attach(__name__)

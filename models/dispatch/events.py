@@ -12,8 +12,9 @@ from typing import Annotated, Any, ClassVar, NamedTuple
 import numpy as np
 from pydantic import BeforeValidator, Field
 
-from ...agents.errors import InputError, UnknownNameError, quoted
-from ...agents.parameters import Parameters, parse, split, written
+from ...core.errors import InputError, UnknownNameError, quoted
+from ...core.parameters import Parameters
+from ...core.text_form import parse, split, written
 from ..networks.network import Network
 from .units import Units
 

@@ -25,7 +25,7 @@ from typing import Final, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError, quoted
+from ...core.errors import InputError, quoted
 from .. import files
 from .units import Curve, Units
 

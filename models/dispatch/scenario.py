@@ -9,8 +9,8 @@ from warnings import warn
 import numpy as np
 from pydantic import Field, model_validator
 
-from ...agents.errors import InputError
 from ...agents.opinions.rules import Rule, rules
+from ...core.errors import InputError
 from ..deals.base import DealingScenario
 from ..networks.built import build, build_undirected
 from ..networks.names import with_names

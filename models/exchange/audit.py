@@ -5,7 +5,7 @@ from math import inf, nan
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.exchange.exchanges import Units, Values
+from ...agents.exchange.exchanges._base import Units, Values
 from .encounters import Encounters, Terms
 from .judge import Account
 

@@ -12,7 +12,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts._several import Several
-from ...agents.exchange.exchanges import ExchangeRule, Values
+from ...agents.exchange.exchanges import ExchangeRule
+from ...agents.exchange.exchanges._base import Values
 from ..deals.inequality import gini
 from ..records import Detail
 from .encounters import Encounters

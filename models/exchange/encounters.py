@@ -19,7 +19,8 @@ from numpy.typing import NDArray
 from ...agents.conducts import Claims, Conduct, View
 from ...agents.conducts._several import claims_of, honoured_by, quoters, quotes_of
 from ...agents.exchange.edgeworth import walras_price
-from ...agents.exchange.exchanges import ExchangeRule, Held, TradingPairs, Units, Values
+from ...agents.exchange.exchanges import ExchangeRule, TradingPairs
+from ...agents.exchange.exchanges._base import Held, Units, Values
 from .pairs import Nodes, Pairs
 
 __all__ = ["Encounters", "Outcome", "Terms"]

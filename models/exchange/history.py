@@ -6,7 +6,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.exchange.exchanges import Values
+from ...agents.exchange.exchanges._base import Values
 from ..deals.deal import Ending
 from .encounters import Encounters
 

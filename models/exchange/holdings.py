@@ -2,8 +2,9 @@
 
 import numpy as np
 
-from ...agents.errors import InputError
-from ...agents.exchange.exchanges import ExchangeRule, Units
+from ...agents.exchange.exchanges import ExchangeRule
+from ...agents.exchange.exchanges._base import Units
+from ...core.errors import InputError
 from .endowments import Endowment
 
 __all__ = ["counted"]

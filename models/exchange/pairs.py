@@ -10,7 +10,7 @@ from collections.abc import Iterator
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ..networks.network import Network
 from ..networks.routes import is_complete
 

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 import numpy as np
 
-from ...agents.exchange.exchanges import Units
+from ...agents.exchange.exchanges._base import Units
 from .encounters import Encounters, Terms
 from .pairs import Nodes
 

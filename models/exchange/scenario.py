@@ -8,8 +8,8 @@ from pydantic import Field, model_validator
 
 from ...agents.conducts import Conduct
 from ...agents.conducts.silent import Silent
-from ...agents.errors import InputError
 from ...agents.exchange.exchanges import ExchangeRule, exchanges
+from ...core.errors import InputError
 from ..deals.base import DealingScenario
 from ..networks.built import build_undirected
 from ..networks.topologies import Topology, topologies

@@ -8,7 +8,7 @@ References
 
 import numpy as np
 
-from ...agents.exchange.exchanges import Units
+from ...agents.exchange.exchanges._base import Units
 
 __all__ = ["redistribute"]
 

@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from ...agents.errors import InputError
 from ...agents.messages.machine import Effect, Flip, Machine, Message, Send, State
+from ...core.errors import InputError
 from ..messages.simulation import START, TIMER, Coin
 
 __all__ = ["Reaction", "reactions"]

@@ -20,8 +20,8 @@ from itertools import chain, combinations
 from math import inf
 from typing import Any, NamedTuple
 
-from ...agents.errors import InputError
 from ...agents.messages.machine import Decide, Effect, Machine, Send, State, Timer, Value
+from ...core.errors import InputError
 from ..messages.simulation import DIGITS, START, TIMER, Choice, Coin
 from .reactions import Reaction, reactions
 

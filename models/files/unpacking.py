@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import IO, Final
 from zipfile import BadZipFile, ZipFile
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 
 __all__ = ["SUFFIXES", "ZIP", "beginning", "unpacked"]
 

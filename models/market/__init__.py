@@ -2,9 +2,10 @@
 
 from typing import TYPE_CHECKING
 
-from ...lazy import attach
+from ...core.lazy import attach
 
 if TYPE_CHECKING:
+    from ..catalogue.market import Market as Market
     from .supply_demand import dues as dues
     from .supply_demand import equilibrium as equilibrium
 

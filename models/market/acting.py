@@ -7,11 +7,11 @@ from typing import Any, cast
 
 import numpy as np
 
-from ...agents.errors import InputError, NoEffectWarning, quoted
 from ...agents.market.traders import ROUNDING, Asked, Seats, Unlearning, in_ticks
-from ...agents.party import Buyer, Seller
 from ...agents.party.deal_stage import DealStage
 from ...agents.party.dealing import KnownDeal, MarketTurn, call, sold
+from ...agents.trader import Buyer, Seller
+from ...core.errors import InputError, NoEffectWarning, quoted
 from ..deals.deal import Catch
 from .session import Amounts, Session, Values
 

@@ -15,7 +15,7 @@ from numpy.typing import NDArray
 
 from ...agents.market.stream import begin, read, write
 from ...agents.market.traders import Seats, Trader
-from ...compiled import is_worthwhile
+from ...core.compiled import is_worthwhile
 from ..networks.built import build
 from ..records import Detail, RunColumns
 from ..seeds import Purpose, Seed

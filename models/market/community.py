@@ -13,12 +13,12 @@ from typing import NamedTuple
 import numpy as np
 
 from ...agents.conducts import Conduct
-from ...agents.errors import InputError
-from ...agents.parameters import is_of_accord
 from ...agents.reputation.outlook import Outlook, Plan
 from ...agents.reputation.rules import Reputation
 from ...agents.reputation.rules.accusers import Accusers
 from ...agents.reputation.tally import Accusation, Dealt
+from ...core.errors import InputError
+from ...core.parameters import is_of_accord
 from .acting import ActingSession
 from .bans import Ban, Refusals
 from .session import Session

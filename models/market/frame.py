@@ -6,7 +6,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ..deals.frame import deal_outcomes
 from ..records import Column
 from .judge import Account

@@ -14,8 +14,8 @@ from ...agents.conducts.stubborn import Stubborn
 from ...agents.market.traders.shaded import Shaded
 from ...agents.market.traders.truthful import Truthful
 from ...agents.market.traders.zero_intelligence import ZeroIntelligence
-from ...agents.parameters import is_of_accord
 from ...agents.reputation.rules.accusers import Accusers
+from ...core.parameters import is_of_accord
 from ..networks.built import build
 from .institutions import Auction
 from .institutions.call_auction import CallAuction

@@ -5,8 +5,8 @@ from typing import Any
 
 import numpy as np
 
-from ...agents.by_party import PerParty
 from ...agents.market.traders import Trader, traders
+from ...core.by_party import PerParty
 from ..networks.built import build
 from ..seeds import UNUSED
 from .institutions.call_auction import CallAuction

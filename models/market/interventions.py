@@ -24,8 +24,8 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError
 from ...agents.market.traders import ROUNDING
+from ...core.errors import InputError
 from .supply_demand import Equilibrium, Schedules, crossings, dues, equilibrium
 from .ticks import digits, padded, permitted
 

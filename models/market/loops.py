@@ -1,6 +1,6 @@
 """Compiled loops for the continuous double auction. A period equals `ContinuousDoubleAuction.trade`.
 
-All traders must be honest and see all quotes. Import this module only if `accord.compiled.is_fast` returns true.
+All traders must be honest and see all quotes. Import this module only if `accord.core.compiled.is_fast` returns true.
 """
 
 from typing import Any, NamedTuple
@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from ...agents.market.stream import enable, following, integer
-from ...compiled import callable_in_loops, compiled
+from ...core.compiled import callable_in_loops, compiled
 from .order_book import Standing, find_best, find_match, take_best
 
 __all__ = ["Rules", "markets", "period"]

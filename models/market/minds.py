@@ -8,7 +8,7 @@ from numpy.typing import NDArray
 
 from ...agents.market.traders import Asked, Form, Mind, OwnDeal, Report, Seats, Shout, Trader, Unlearning
 from ...agents.market.traders.truthful import Truthful
-from ...agents.parameters import is_of_accord
+from ...core.parameters import is_of_accord
 
 __all__ = ["Minds", "follows_periods"]
 

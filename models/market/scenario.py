@@ -8,16 +8,16 @@ from typing import Annotated, Any, ClassVar, Literal, Self
 import numpy as np
 from pydantic import BeforeValidator, Field, PrivateAttr, model_validator
 
-from ...agents.by_party import PerParty
 from ...agents.conducts import Conduct, conducts
-from ...agents.errors import InputError, shortened
 from ...agents.market.traders import Trader
 from ...agents.market.traders import traders as strategies
-from ...agents.parameters import changed, is_of_accord
-from ...agents.party import Buyer, Seller
 from ...agents.reputation.rules import Reputation, reputations
 from ...agents.reputation.rules.accusers import Accusers
 from ...agents.reputation.rules.none import NoMemory
+from ...agents.trader import Buyer, Seller
+from ...core.by_party import PerParty
+from ...core.errors import InputError, shortened
+from ...core.parameters import changed, is_of_accord
 from ..deals.base import DealingScenario
 from ..limits import PARTIES, UNITS, Sizes
 from ..networks.attributes import name_in

@@ -5,8 +5,8 @@ from typing import Any
 
 import numpy as np
 
-from ...agents.errors import InputError, quoted
 from ...agents.market.traders import ROUNDING
+from ...core.errors import InputError, quoted
 from .institutions import Institution, SealedBids
 from .institutions.all_pay import AllPay
 from .institutions.call_auction import CallAuction

@@ -18,9 +18,9 @@ from numpy.typing import NDArray
 
 from ...agents.conducts import Claims, Conduct
 from ...agents.conducts._several import Several, claims_of
-from ...agents.errors import InputError
 from ...agents.market.stream import read, write
 from ...agents.market.traders import Form, OwnDeal, Seats, Shout, Trader
+from ...core.errors import InputError
 from ..deals.deal import Catch, Deal, Ending
 from ..networks.network import Network
 from ..seeds import Purpose, Seed

@@ -5,7 +5,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ..networks.attributes import values
 from ..networks.everybody import Everybody
 from ..networks.names import with_names

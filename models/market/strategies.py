@@ -8,10 +8,11 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import BeforeValidator, PlainSerializer, WithJsonSchema, model_validator
 
-from ...agents.by_party import ByParty
-from ...agents.errors import InputError, quoted
 from ...agents.market.traders import Trader, traders
-from ...agents.parameters import Parameters, read, written
+from ...core.by_party import ByParty
+from ...core.errors import InputError, quoted
+from ...core.parameters import Parameters
+from ...core.text_form import read, written
 
 __all__ = ["BY_NAME", "BY_SHARE", "Mix", "OwnStrategies", "assigned"]
 

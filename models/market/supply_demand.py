@@ -22,7 +22,7 @@ from math import fsum, isfinite, nan
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from .groups import means, sums
 from .ticks import padded
 

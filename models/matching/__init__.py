@@ -2,9 +2,10 @@
 
 from typing import TYPE_CHECKING
 
-from ...lazy import attach
+from ...core.lazy import attach
 
 if TYPE_CHECKING:
+    from ..catalogue.matching import Matching as Matching
     from .manea import equilibrium as equilibrium
     from .manea import limit_shares as limit_shares
 

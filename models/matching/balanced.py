@@ -40,7 +40,7 @@ from numpy.typing import NDArray
 from scipy.optimize import linprog
 from scipy.sparse import coo_array
 
-from ...compiled import is_worthwhile
+from ...core.compiled import is_worthwhile
 from .links import Links
 from .offers import offer
 from .settling import settled

@@ -7,14 +7,14 @@ algorithm then never changes its dual variables, and each search for an augmenti
 A blossom is an odd cycle that a search treats as a single node. Nodes have the numbers 0 to n - 1, and blossoms have
 greater numbers. Links of a search tree are stored as `source` and `target`, by the node or blossom that they reach.
 
-Import this module only if `accord.compiled.is_fast` returns true.
+Import this module only if `accord.core.compiled.is_fast` returns true.
 """
 
 from typing import Any
 
 import numpy as np
 
-from ...compiled import compiled
+from ...core.compiled import compiled
 
 __all__ = ["matched"]
 

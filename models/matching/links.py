@@ -7,8 +7,8 @@ from typing import Any
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
-from ...agents.errors import InputError
-from ...compiled import is_fast
+from ...core.compiled import is_fast
+from ...core.errors import InputError
 from ..networks.network import Network
 
 __all__ = ["Links"]

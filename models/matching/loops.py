@@ -1,12 +1,12 @@
 """Compiled loops over the links of each node. They equal the methods of `Links` with the same names.
 
-Import this module only if `accord.compiled.is_fast` returns true.
+Import this module only if `accord.core.compiled.is_fast` returns true.
 """
 
 import numpy as np
 from numpy.typing import NDArray
 
-from ...compiled import callable_in_loops, compiled
+from ...core.compiled import callable_in_loops, compiled
 from .offers import share
 
 __all__ = ["greatest", "greatest_of_others", "settled"]

@@ -35,7 +35,7 @@ from scipy.sparse import coo_array, csr_array, diags_array, eye_array
 from scipy.sparse.csgraph import breadth_first_order, maximum_flow, reverse_cuthill_mckee
 from scipy.sparse.linalg import cg, spsolve
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from .links import Links
 
 __all__ = ["equilibrium", "limit_shares"]

@@ -13,12 +13,12 @@ import mesa
 import numpy as np
 
 from ...agents.bargaining.tactics import tactics
-from ...agents.by_party import PerParty
 from ...agents.conducts import Claims, conducts
-from ...agents.errors import InputError, NoEffectWarning, SettingWarning, quoted
 from ...agents.market.traders.truthful import Truthful
 from ...agents.party.dealing import KnownDeal, call, hooks, sold
 from ...agents.party.parts import Agents
+from ...core.by_party import PerParty
+from ...core.errors import InputError, NoEffectWarning, SettingWarning, quoted
 from .. import Bargain, Ending, Seed, Table
 from ..bargaining.asking import seat_agent
 from ..bargaining.domains.trade import Trade
@@ -28,7 +28,7 @@ from ..market.institutions import institutions
 from ..market.interventions import Interventions
 from ..market.session import Session
 from ..networks.everybody import Everybody
-from .model import RECORD
+from .deal_records import RECORD
 
 __all__ = ["Sale", "bargain", "check_tactic", "clear"]
 

@@ -15,7 +15,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ..records import free_names
 from .simulator import MODELS_HAVE_TIME
 from .snapshots import agents_then, column_then

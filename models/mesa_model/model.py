@@ -8,35 +8,33 @@ runs could not be repeated. During a run, accord therefore seeds the global gene
 seed even if the constructor does not pass one on.
 """
 
-import ast
 import inspect
-import re
 from collections.abc import Collection, Iterable
 from copy import copy
 from dataclasses import replace
 from functools import cache
-from itertools import takewhile
 from typing import Any, ClassVar, Self
 
 import mesa
-import pandas as pd
 from mesa.agent import Agent
 from mesa.discrete_space import Cell
 from numpy.typing import NDArray
-from pydantic import ConfigDict, Field, TypeAdapter, create_model
-from pydantic.errors import PydanticUserError
+from pydantic import Field, create_model
 
-from ...agents.errors import InputError
 from ..agreement import AgreementModel
 from ..records import Column, Detail, Record, by_column, free_names
 from ..scenario import Scenario
 from ..seeds import GlobalNumbers
 from .collected import Collected
-from .constructor import constructor, nodes
+from .constructor import constructor
+from .deal_records import DEAL_COLUMNS, RECORD, TOTALS, deals
+from .missing_data import NO_TABLES, missing_data
+from .scenario_fields import scenario_field
 from .simulator import advanced, simulator_of
 from .snapshots import snapshots
 
-__all__ = ["MesaModel", "accepting", "adapted", "deals"]
+__all__ = ["MesaModel", "accepting", "adapted"]
+
 
 _TAKEN = {
     "run", "model", "control", "replicate", "seed", "status", "witnesses", "vacuous", "steps", "model_seed",
@@ -44,25 +42,8 @@ _TAKEN = {
 }  # fmt: skip
 """Names of accord's columns. The columns of reporters with these names end in `_reported`."""
 
-TOTALS = ("contracts", "price", "lies")  # the results of a model that deals
-RECORD = "_deals_of_accord"  # the attribute of a Mesa model with its rows of `_DEALS`
-_DEALS = {
-    "step": Column("int64", "steps", "step of the model in which it called `bargain` or `clear`"),
-    **{side: Column("int64", "1", f"`unique_id` of the {side}") for side in ("buyer", "seller")},
-    "value": Column("float64", "money", "true value of the buyer"),
-    "cost": Column("float64", "money", "true cost of the seller"),
-    "price": Column("float64", "money", "agreed price; missing without an agreement"),
-    "ending": Column("str", "1", "agreed, breached, deadline or left"),
-    "liars": Column("str", "1", "who lied or broke the deal: buyer, seller, both or none"),
-}
-
 _SEED = "model_seed"
 _CHOSEN = "seed that the constructor receives; by default, it follows from the seed of the run"
-
-_NO_DATA = "{} has no DataCollector, so the results have only the steps, the status and any deals of each run"
-_NO_TABLES = (
-    "the results do not contain the tables of the DataCollector; to store them, record steps and tables"
-)
 _MOMENT = Column(
     "int64",
     "steps",
@@ -105,7 +86,7 @@ class MesaModel(AgreementModel):
                 "str", "1", "the table as a JSON object, with a list of values for each column"
             ),
         },
-        Detail.DEALS.value: _DEALS,
+        Detail.DEALS.value: DEAL_COLUMNS,
     }
     mesa_class: ClassVar[Any]  # a subclass of mesa.Model; Mesa 3.3 has no types
     others: ClassVar[tuple[str, ...]] = ()
@@ -124,8 +105,8 @@ class MesaModel(AgreementModel):
 
     @classmethod
     def note_on(cls, record: Collection[str]) -> str:
-        note = _note(cls.mesa_class)
-        return "" if note == _NO_TABLES and Detail.TABLES in record else note
+        note = missing_data(cls.mesa_class)
+        return "" if note == NO_TABLES and Detail.TABLES in record else note
 
     def setup(self) -> None:
         """Create the user's model."""
@@ -194,21 +175,13 @@ class MesaModel(AgreementModel):
 
     def frame_columns(self, frame: str) -> dict[str, NDArray[Any]]:
         if frame == Detail.DEALS:
-            return by_column(vars(self.mesa_model).get(RECORD, ()), _DEALS)
+            return by_column(vars(self.mesa_model).get(RECORD, ()), DEAL_COLUMNS)
         return self._collected.tables()
 
     def recorded(self) -> Record:
         """Return the record of the run. Its steps include the data that the model has collected between two steps."""
         record = super().recorded()
         return replace(record, steps=self._collected.steps()) if record.steps else record
-
-
-def deals(model: Any) -> pd.DataFrame:
-    """Return a row for each call of `bargain` in a Mesa model, and for each unit that `clear` has matched."""
-    model = getattr(model, "mesa_model", model)
-    if not isinstance(model, mesa.Model) or (isinstance(model, AgreementModel) and RECORD not in vars(model)):
-        raise InputError(f"{type(model).__name__} is no plain Mesa model; read its attribute deals instead")
-    return pd.DataFrame(by_column(vars(model).get(RECORD, ()), _DEALS))
 
 
 def _let_go(model: Any) -> None:
@@ -245,7 +218,7 @@ def accepting(model: type[AgreementModel], parameters: Iterable[str]) -> type[Ag
 @cache
 def _made(kind: Any, others: tuple[str, ...]) -> type[MesaModel]:
     settings = constructor(kind).settings
-    fields: Any = {name: _field(kind, each) for name, each in settings.items() if name != "max_steps"}
+    fields: Any = {name: scenario_field(kind, each) for name, each in settings.items() if name != "max_steps"}
     fields.setdefault(_SEED, (int | None, Field(None, ge=0, description=_CHOSEN)))
     limit = settings["max_steps"].default if "max_steps" in settings else None
     if type(limit) is int and limit > 0:
@@ -256,7 +229,8 @@ def _made(kind: Any, others: tuple[str, ...]) -> type[MesaModel]:
     if others:
         base = _made(kind, ()).Scenario
         fields = {
-            each: _field(kind, inspect.Parameter(each, inspect.Parameter.KEYWORD_ONLY)) for each in others
+            each: scenario_field(kind, inspect.Parameter(each, inspect.Parameter.KEYWORD_ONLY))
+            for each in others
         }
     scenario = create_model(f"{kind.__name__}Scenario", __base__=base, __module__=kind.__module__, **fields)
     content = {
@@ -271,60 +245,3 @@ def _made(kind: Any, others: tuple[str, ...]) -> type[MesaModel]:
     # Mesa itself sets attributes such as `steps`, which can be parameters
     made._protected = frozenset(("scenario",))
     return made
-
-
-@cache
-def _note(kind: Any) -> str:
-    """Return a sentence about data that the results will not contain; empty if the code of the model shows none."""
-    owners = takewhile(lambda each: each is not mesa.Model, kind.__mro__)
-    waiting = [each for owner in owners for each in vars(owner).values()]
-    seen, collects = set(), False
-    while waiting:
-        function = inspect.unwrap(waiting.pop())
-        if not inspect.isfunction(function) or function in seen:
-            continue
-        seen.add(function)
-        names = function.__code__.co_names
-        collects |= "datacollector" in names or "DataCollector" in names
-        if "DataCollector" in names and _makes_tables(function):
-            return _NO_TABLES
-        waiting += [function.__globals__.get(name) for name in names]
-    return "" if collects else _NO_DATA.format(kind.__name__)
-
-
-def _makes_tables(function: Any) -> bool:
-    """Return whether a function creates a DataCollector with tables."""
-    return any(
-        isinstance(node, ast.Call)
-        and ast.unparse(node.func).endswith("DataCollector")
-        and any(each.arg == "tables" for each in node.keywords)
-        for node in nodes(function)
-    )
-
-
-def _field(kind: Any, parameter: inspect.Parameter) -> tuple[Any, Any]:
-    """Return the type and the field of the scenario for a parameter of a constructor."""
-    name = parameter.name
-    if name.startswith("_") or hasattr(Scenario, name):
-        raise InputError(
-            f"{kind.__name__}: accord cannot set the parameter {name}, because it uses this name itself; rename it"
-        )
-    described = re.search(rf"^\s*{name}\b[^:\n]*:\s*(.+)$", inspect.getdoc(kind.__init__) or "", re.MULTILINE)
-    meaning = described[1] if described else f"parameter {name} of {kind.__name__}"
-    required = parameter.default is parameter.empty
-    default = ... if required else parameter.default
-    return _type(parameter), Field(default, description=meaning, validate_default=False)
-
-
-def _type(parameter: inspect.Parameter) -> Any:
-    """Return the type of a parameter: its annotation, or else the type of its default."""
-    default = parameter.default
-    if parameter.annotation is parameter.empty or isinstance(parameter.annotation, str):
-        plain = {bool: bool, int: int | float, float: int | float, str: str}  # 1 can also stand for 1.0
-        return plain.get(type(default), Any)
-    try:
-        kind = parameter.annotation if default is not None else parameter.annotation | None
-        TypeAdapter(kind, config=ConfigDict(arbitrary_types_allowed=True))
-    except (PydanticUserError, TypeError):  # an annotation can be any object, such as the function `callable`
-        return Any
-    return kind

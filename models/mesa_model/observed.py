@@ -8,7 +8,7 @@ from warnings import warn
 
 import mesa
 
-from ...agents.errors import InputError, NoEffectWarning, quoted
+from ...core.errors import InputError, NoEffectWarning, quoted
 from ..agreement import AgreementModel
 
 __all__ = ["observed"]

@@ -19,7 +19,8 @@ from pydantic import Field, model_validator
 from ...agents.conducts import Conduct, conducts
 from ...agents.messages.machine import Effect, Machine, State
 from ...agents.messages.protocols import Problem, Protocol, Timing, protocols
-from ...agents.party import Party, Traitor
+from ...agents.party.base import Party
+from ...agents.traitor import Traitor
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature, Theory
 from ..limits import CONNECTIONS, MESSAGES, Sizes

@@ -7,9 +7,9 @@ from itertools import count
 import numpy as np
 from pydantic import Field, model_validator
 
-from ...agents.errors import InputError
 from ...agents.messages.machine import Message
-from ...agents.parameters import name_of
+from ...core.errors import InputError
+from ...core.parameters import name_of
 from .channels import Arrivals, Channel
 
 __all__ = ["Border"]

@@ -12,12 +12,12 @@ from math import inf
 from typing import Any
 
 from ...agents.conducts.stale import Stale
-from ...agents.errors import InputError
 from ...agents.messages.machine import Seat, Value
 from ...agents.messages.protocols import Faults, Timing
-from ...agents.parameters import name_of
 from ...agents.party.parts import Agents
 from ...agents.party.stage import acting_parts
+from ...core.errors import InputError
+from ...core.parameters import name_of
 from ..networks.built import check_traitors
 from ..networks.network import Network
 from ..networks.routes import connectivity, is_complete

@@ -19,12 +19,12 @@ from ...agents.conducts.random import Random
 from ...agents.conducts.selective import Selective
 from ...agents.conducts.stale import Stale
 from ...agents.conducts.stubborn import Stubborn
-from ...agents.errors import InputError
 from ...agents.messages.machine import Decide, Send
 from ...agents.messages.protocols import Problem
 from ...agents.messages.protocols.ben_or import BenOr
 from ...agents.messages.protocols.minimum import Minimum
-from ...agents.parameters import is_of_accord
+from ...core.errors import InputError
+from ...core.parameters import is_of_accord
 from ..networks.routes import is_complete
 from ..seeds import UNUSED, Seed
 from .channels.constant import Constant

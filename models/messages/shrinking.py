@@ -19,8 +19,8 @@ References
 from collections.abc import Callable, Hashable, Sequence
 from typing import Any, TypeVar
 
-from ...agents.errors import InputError, UnknownNameError, quoted
-from ...agents.parameters import name_of
+from ...core.errors import InputError, UnknownNameError, quoted
+from ...core.parameters import name_of
 from ..agreement import AgreementModel
 from ..placements.given import Given
 from .simulation import Choice, Coin

@@ -20,9 +20,9 @@ from itertools import chain
 from math import inf
 from typing import Any, NamedTuple, TypeVar
 
-from ...agents.errors import InputError
 from ...agents.messages.protocols import Timing
-from ...agents.parameters import name_of
+from ...core.errors import InputError
+from ...core.parameters import name_of
 from ..agreement import AgreementModel
 from .channels import Channel, Row
 from .schedulers import Event

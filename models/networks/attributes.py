@@ -5,9 +5,9 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.by_party import FromAttribute, name_in
-from ...agents.errors import InputError, UnknownNameError
-from ...agents.parameters import written
+from ...core.by_party import FromAttribute, name_in
+from ...core.errors import InputError, UnknownNameError
+from ...core.text_form import written
 from .network import Network
 
 __all__ = ["FromAttribute", "entries_of", "name_in", "numbers", "values"]

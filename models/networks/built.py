@@ -7,9 +7,9 @@ from typing import Any
 
 import numpy as np
 
-from ...agents.by_party import parts_of
-from ...agents.errors import InputError
-from ...agents.parameters import is_of_accord
+from ...core.by_party import parts_of
+from ...core.errors import InputError
+from ...core.parameters import is_of_accord
 from ..seeds import numbers_for
 from .network import Network
 

@@ -12,7 +12,7 @@ from typing import Annotated
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from .network import Network
 from .topologies import Topology, topologies
 

@@ -16,7 +16,7 @@ from typing import Any
 import numpy as np
 from scipy.sparse import csr_array, eye_array
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from .spectrum import DENSE_LIMIT, extreme_eigenvalues
 
 __all__ = ["spectral_rate", "steps_to"]

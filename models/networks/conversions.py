@@ -10,7 +10,7 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import csr_array, issparse, triu
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from .phrases import arcs_as_edges, count, reason_against
 from .room import require_room
 

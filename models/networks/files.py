@@ -11,7 +11,7 @@ from importlib import import_module
 from pathlib import Path
 from typing import Final
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from .. import files
 from ..files import unpacking
 from .formats.checks import without_errors

@@ -8,7 +8,7 @@ from dataclasses import replace
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError, quoted
+from ...core.errors import InputError, quoted
 from .everybody import Everybody
 from .network import Network
 

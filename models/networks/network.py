@@ -27,7 +27,7 @@ from numpy.typing import ArrayLike, NDArray
 from scipy.sparse import csr_array
 from scipy.sparse.csgraph import breadth_first_order, connected_components
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from . import conversions
 from .graph_data import GraphData
 from .merging import extremes, merged_links, simple_links

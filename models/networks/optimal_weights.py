@@ -36,7 +36,7 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import csr_array, eye_array, vstack
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from .network import Network
 
 __all__ = ["Design", "design"]

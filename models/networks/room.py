@@ -6,7 +6,7 @@ A computer with 16 GB of memory can build them. The topology that needs most is 
 
 from typing import Final
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 
 __all__ = ["MAX_EDGES", "MAX_NODES", "require_room"]
 

@@ -26,7 +26,7 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import csr_array, eye_array
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from .arguments import as_network, without_directions
 from .laplacian import laplacian
 from .topologies import Undirected

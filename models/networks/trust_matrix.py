@@ -17,8 +17,8 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import csr_array, issparse
 
-from ...agents.errors import InputError
-from ...agents.fields import index_names
+from ...core.errors import InputError
+from ...core.fields import index_names
 from .. import files
 from ..spreadsheets import SUFFIXES as TABLES
 from ..spreadsheets.decimals import is_amount, with_points

@@ -1,29 +1,13 @@
 """Openings: the initial opinions of the parties."""
 
-from abc import ABC, abstractmethod
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-import numpy as np
-from numpy.typing import NDArray
-
-from ...agents.catalogue import Catalogue
-from ...agents.parameters import Parameters, read
-from ..networks.network import Network
+from ...core.catalogue import Catalogue
+from ...core.text_form import read
+from ._base import Opening
 
 __all__ = ["Opening", "openings"]
-
-
-class Opening(Parameters, ABC):
-    """Base of all openings."""
-
-    @abstractmethod
-    def opinions(self, network: Network, rng: np.random.Generator) -> NDArray[np.float64]:
-        """Return one opinion for each node, with shape (n,)."""
-
-    def coordinate(self, number: int) -> "Opening":
-        """Return the opening of one coordinate of vectors. By default, all coordinates have this opening."""
-        return self
 
 
 class _Openings(Catalogue[type[Opening]]):

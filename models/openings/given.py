@@ -13,8 +13,8 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
-from ...agents.errors import InputError
-from ...agents.fields import Number, index_names
+from ...core.errors import InputError
+from ...core.fields import Number, index_names
 from ..networks.names import places
 from ..networks.network import Network
 from . import Opening

@@ -7,7 +7,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from ...agents.fields import Number
+from ...core.fields import Number
 from ..networks.network import Network
 from . import Opening
 

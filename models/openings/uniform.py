@@ -7,8 +7,8 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
-from ...agents.errors import InputError
-from ...agents.fields import Number
+from ...core.errors import InputError
+from ...core.fields import Number
 from ..networks.network import Network
 from . import Opening
 

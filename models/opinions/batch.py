@@ -9,8 +9,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts import Conduct
-from ...agents.errors import InputError
 from ...agents.opinions.rules import Contact, Rule
+from ...core.errors import InputError
 from ..networks.convergence import spectral_rate, steps_to
 from ..records import Detail
 from .columns import HIGH, LOW, MEAN, outcome, party_columns, sd, step_columns

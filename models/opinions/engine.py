@@ -20,7 +20,7 @@ from numpy.typing import NDArray
 
 from ...agents.conducts import Conduct, View
 from ...agents.opinions.rules import Contact, Rule
-from ...compiled import is_worthwhile
+from ...core.compiled import is_worthwhile
 from ..networks.routes import is_complete
 from .all_neighbours import AllNeighbours
 from .averages import Averages

@@ -7,7 +7,7 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import csr_array
 
-from ...agents.parameters import is_of_accord
+from ...core.parameters import is_of_accord
 from ..networks.everybody import is_unlisted
 from ..networks.network import Network
 from ..networks.schemes import Scheme

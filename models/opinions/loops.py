@@ -1,7 +1,7 @@
 """Compiled loops over parties and meetings. Their results are those of the forms with numpy, to the last bit.
 
-Import this module only if `accord.compiled.is_fast` returns true. The rule is an argument of a loop: the compiled form
-of the method `for_one_party`. A loop therefore works for every rule that has this method.
+Import this module only if `accord.core.compiled.is_fast` returns true. The rule is an argument of a loop: the compiled
+form of the method `for_one_party`. A loop therefore works for every rule that has this method.
 """
 
 from collections.abc import Callable
@@ -11,7 +11,7 @@ from typing import Any
 import numpy as np
 
 from ...agents.opinions.rules import Rule
-from ...compiled import compiled, compiled_argument
+from ...core.compiled import compiled, compiled_argument
 from .reductions import LANES
 
 __all__ = ["averages", "form", "greatest_changes", "meetings", "statistics", "updates"]

@@ -16,10 +16,10 @@ from numpy.typing import NDArray
 from scipy.sparse import csr_array
 
 from ...agents.conducts import Conduct, View
-from ...agents.errors import InputError
 from ...agents.opinions.rules import Rule
 from ...agents.party.parts import Agents
 from ...agents.party.stage import Stage
+from ...core.errors import InputError
 from ..records import Detail
 from .batch import Batch
 from .engine import Opinions

@@ -12,8 +12,8 @@ from numpy.typing import NDArray
 from scipy.optimize import minimize, root
 from scipy.sparse import csr_array
 
-from ...agents.errors import InputError
 from ...agents.optimisation.losses import Loss
+from ...core.errors import InputError
 from .data_sets import Samples
 
 __all__ = ["Optimum", "PrivateLosses"]

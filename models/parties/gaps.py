@@ -11,7 +11,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import BeforeValidator, Field
 
-from ...agents.errors import InputError, quoted
+from ...core.errors import InputError, quoted
 from ..networks.everybody import Everybody, is_unlisted
 from ..networks.network import Network
 from ..spreadsheets.decimals import number_in, reason_against_comma

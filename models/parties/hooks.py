@@ -8,9 +8,10 @@ from collections.abc import Collection
 from ...agents.bargaining.tactics import Tactic
 from ...agents.conducts import Conduct, Joined
 from ...agents.market.traders import Trader, Unlearning
-from ...agents.parameters import is_of_accord
-from ...agents.party import Party, Traitor
+from ...agents.party.base import Party
 from ...agents.party.dealing import HOOKS, unnamed_methods
+from ...agents.traitor import Traitor
+from ...core.parameters import is_of_accord
 
 __all__ = ["Calls", "agent_calls", "calls", "conduct_calls", "ignored_hooks"]
 

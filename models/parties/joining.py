@@ -11,8 +11,8 @@ from typing import Any
 
 import numpy as np
 
-from ...agents.errors import InputError, quoted
-from ...agents.parameters import name_of
+from ...core.errors import InputError, quoted
+from ...core.parameters import name_of
 from ..networks.built import build
 from ..networks.everybody import Everybody, is_unlisted
 from ..networks.names import plain_id, spelled_like

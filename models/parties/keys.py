@@ -6,8 +6,8 @@ from functools import lru_cache
 from pathlib import PurePath
 from typing import Any, Final
 
-from ...agents.errors import UnknownNameError
-from ...agents.permissions import permitted
+from ...core.errors import UnknownNameError
+from ...core.permissions import permitted
 from ..networks.built import Same
 from ..networks.names import spelled_like
 from ..networks.roster import Roster

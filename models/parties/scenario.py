@@ -11,10 +11,10 @@ from typing import TYPE_CHECKING, Any, ClassVar
 import numpy as np
 from pydantic import PrivateAttr
 
-from ...agents.by_party import FromAttribute, GivenNumbers, PerParty, parts_of
 from ...agents.conducts.named import Named
-from ...agents.errors import InputError, quoted
-from ...agents.parameters import Parameters, has_own_code
+from ...core.by_party import FromAttribute, GivenNumbers, PerParty, parts_of
+from ...core.errors import InputError, quoted
+from ...core.parameters import Parameters, has_own_code
 from ..limits import PLACED, Sizes
 from ..networks.attributes import entries_of
 from ..networks.built import build, size_of

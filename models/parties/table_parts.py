@@ -12,9 +12,10 @@ from typing import TYPE_CHECKING, Annotated, Any, ClassVar
 
 from pydantic import BeforeValidator, Field, PlainSerializer
 
-from ...agents.by_party import parts_of
-from ...agents.errors import InputError, quoted
-from ...agents.parameters import Parameters, changed, name_of, written
+from ...core.by_party import parts_of
+from ...core.errors import InputError, quoted
+from ...core.parameters import Parameters, changed, name_of
+from ...core.text_form import written
 from .. import files
 from ..networks.built import Same
 from ..networks.roster import Roster

@@ -3,52 +3,10 @@
 Results depend on these nodes, so studies can compare several placements.
 """
 
-from abc import ABC, abstractmethod
-from typing import ClassVar
-
-import numpy as np
-from numpy.typing import NDArray
-
-from ...agents.catalogue import Catalogue
-from ...agents.parameters import Parameters
-from ..networks.network import Network
+from ...core.catalogue import Catalogue
+from ._base import Placement
 
 __all__ = ["Placement", "placements"]
-
-
-class Placement(Parameters, ABC):
-    """Base of all placements.
-
-    Attributes
-    ----------
-    is_fixed
-        True if the network alone determines the nodes.
-    """
-
-    is_fixed: ClassVar[bool] = False
-
-    @property
-    def tried(self) -> int:
-        """The number of candidates that a run tries."""
-        return 1
-
-    @abstractmethod
-    def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
-        """Return candidate placements, as an array of node ids with shape (candidates, traitors).
-
-        Most placements return one candidate. If there are several, the model uses the most harmful one.
-        """
-
-    def fixed(self, network: Network, traitors: int) -> list[int] | None:
-        """Return the nodes that the traitors have in every run on a network; None if they can differ between runs."""
-        if not self.is_fixed:
-            return None
-        nodes: list[int] = self.candidates(network, traitors, np.random.default_rng(0))[0].tolist()
-        return nodes
-
-    def check_fit(self, network: Network, traitors: int) -> None:
-        """Raise InputError if the traitors cannot be placed. By default, this method tries to place them."""
-        self.candidates(network, traitors, np.random.default_rng(0))
 
 
 placements: Catalogue[type[Placement]] = Catalogue(__name__, "placement")

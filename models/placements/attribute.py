@@ -20,7 +20,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from ...agents.errors import InputError, quoted
+from ...core.errors import InputError, quoted
 from ..networks.attributes import FromAttribute, values
 from ..networks.network import Network
 from . import Placement

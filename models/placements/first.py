@@ -14,7 +14,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ..networks.network import Network
 from . import Placement
 

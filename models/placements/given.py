@@ -19,7 +19,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from ...agents.errors import InputError, UnknownNameError
+from ...core.errors import InputError, UnknownNameError
 from ..networks.network import Network
 from . import Placement
 

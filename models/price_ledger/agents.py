@@ -9,7 +9,9 @@ from typing import Any
 from ...agents.conducts import Conduct
 from ...agents.conducts.bluff import Bluff
 from ...agents.mechanisms import Entry
-from ...agents.party import Negotiator, Server, Traitor
+from ...agents.negotiator import Negotiator
+from ...agents.server import Server
+from ...agents.traitor import Traitor
 from ..mesa_model.calls import Sale, bargain
 from .lies import Lies
 

@@ -14,7 +14,7 @@ from numpy.typing import NDArray
 from ...agents.conducts import Claims, Conduct, View
 from ...agents.conducts.misreport import Misreport
 from ...agents.messages.mail import Mail
-from ...agents.parameters import has_own_code
+from ...core.parameters import has_own_code
 from .evidence import EVIDENCE, Evidence
 
 __all__ = ["USUAL_LIE", "Lies", "can_lie"]

@@ -10,9 +10,9 @@ from ...agents.bargaining.tactics import Tactic, tactics
 from ...agents.conducts import Conduct, Joined, conducts
 from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.replaying import Replaying
-from ...agents.errors import InputError, UnknownNameError
 from ...agents.mechanisms import Mechanism, mechanisms
-from ...agents.parameters import changed, has_own_code, name_of
+from ...core.errors import InputError, UnknownNameError
+from ...core.parameters import changed, has_own_code, name_of
 from ..limits import LEDGER_MESSAGES, Sizes
 from ..mesa_model.calls import check_tactic
 from ..networks.built import build, check_traitors, size_of

@@ -10,10 +10,10 @@ from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
 from ...agents.conducts import Conduct, conducts
-from ...agents.errors import InputError
 from ...agents.messages.base import Faults
 from ...agents.messages.protocols import Problem, Protocol, protocols
 from ...agents.opinions.rules import Rule, rules
+from ...core.errors import InputError
 from ..deals.base import DealingScenario
 from ..deals.ranges import range_text
 from ..limits import PARTIES, PLACED, SETTLED, TRADER_PAIRS, Sizes

@@ -7,7 +7,7 @@ from typing import Annotated, Any, Final, NamedTuple
 import numpy as np
 from pydantic import Field
 
-from ...agents.errors import InputError, quoted, shortened
+from ...core.errors import InputError, quoted, shortened
 from .decimals import has_two_readings, is_amount, is_error, is_missing, reason_against_comma, with_points
 from .header import Rows
 

@@ -32,7 +32,7 @@ import pyarrow as pa
 import pyarrow.compute as pc
 from numpy.typing import NDArray
 
-from ...agents.errors import quoted
+from ...core.errors import quoted
 
 __all__ = ["FUNCTIONS", "evaluated"]
 

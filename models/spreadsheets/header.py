@@ -9,7 +9,7 @@ from collections.abc import Callable, Sequence
 from itertools import pairwise
 from typing import Final
 
-from ...agents.errors import shortened
+from ...core.errors import shortened
 from .decimals import currency_of, is_amount, is_missing
 from .separators import MOST_TITLES
 

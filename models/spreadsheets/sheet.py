@@ -18,7 +18,7 @@ from typing import TYPE_CHECKING, Any, Final, NoReturn
 
 import numpy as np
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from .. import files
 from .choice import choose
 from .decimals import currency_of, has_two_readings, is_amount, is_error, with_points

@@ -7,7 +7,7 @@ from typing import Annotated, Final
 
 from pydantic import BeforeValidator, Field
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from .. import files
 from ..files import unpacking
 from . import workbook

@@ -7,8 +7,8 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final, Self
 
-from ...agents.errors import InputError, quoted, shortened
-from ...agents.fields import index_names
+from ...core.errors import InputError, quoted, shortened
+from ...core.fields import index_names
 from .choice import choose
 from .decimals import currency_of, has_two_readings, is_amount, reason_against_comma, with_points
 from .footnotes import LAST_ROWS, footnotes

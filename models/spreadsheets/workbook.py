@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import Any, Final
 from zipfile import BadZipFile, ZipFile
 
-from ...agents.errors import InputError, UnknownNameError, quoted, shortened
+from ...core.errors import InputError, UnknownNameError, quoted, shortened
 from ..files import digest
 from ..files.unpacking import ZIP
 from .decimals import has_two_readings

@@ -16,11 +16,12 @@ from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
 from ...agents.conducts import Conduct, conducts
-from ...agents.errors import InputError
 from ...agents.messages.machine import Value
 from ...agents.messages.protocols import Problem
-from ...agents.party import Client, Party, Server
+from ...agents.party.base import Party
+from ...agents.server import Client, Server
 from ...agents.stores.command import Command
+from ...core.errors import InputError
 from ..declarations import Feature
 from ..limits import CONNECTIONS, Sizes
 from ..messages.base import MessageModel, MessageScenario

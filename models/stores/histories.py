@@ -15,7 +15,7 @@ from collections.abc import Hashable, Iterable
 from dataclasses import dataclass
 from enum import StrEnum
 
-from ...agents.errors import InputError, quoted
+from ...core.errors import InputError, quoted
 from ..verdict import Judgement
 
 __all__ = ["Access", "Finding", "Operation", "by_key"]

@@ -17,7 +17,7 @@ References
 from math import inf, isnan
 from typing import TYPE_CHECKING, Any
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 
 if TYPE_CHECKING:
     import pandas as pd

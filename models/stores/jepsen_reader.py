@@ -17,7 +17,7 @@ from math import inf
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
-from ...agents.errors import InputError, quoted, shortened
+from ...core.errors import InputError, quoted, shortened
 from .. import files
 from .edn import read_edn
 from .histories import Access, Operation

@@ -1,5 +1,10 @@
 """Swarm: the plane in which robots move, who sees whom, and how they avoid collisions."""
 
-from ...lazy import attach
+from typing import TYPE_CHECKING
+
+from ...core.lazy import attach
+
+if TYPE_CHECKING:
+    from ..catalogue.swarm import Swarm as Swarm
 
 __getattr__, __dir__ = attach(__name__)

@@ -8,7 +8,7 @@ from scipy.sparse import coo_array
 from scipy.sparse.csgraph import connected_components
 from scipy.spatial import cKDTree
 
-from ...agents.errors import InputError
+from ...core.errors import InputError
 from ..limits import SEEN
 
 __all__ = ["Plane", "keep_apart"]

@@ -8,10 +8,10 @@ from typing import Any, Literal, Self
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.errors import InputError
 from ...agents.messages.abstaining import Abstaining
 from ...agents.messages.machine import Machine, Seat, Value
-from ...agents.parameters import name_of
+from ...core.errors import InputError
+from ...core.parameters import name_of
 from ..bargaining.bargain import Bargain
 from ..bargaining.ties import with_lots
 from ..messages.setup import MessageSetup

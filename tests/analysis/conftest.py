@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 from accord import Result, sweep
-from accord.agents.errors import NoEffectWarning
 from accord.agents.language.scripted import scripted_server
+from accord.core.errors import NoEffectWarning
 from accord.experiments.studies import studies
 from accord.models import Generals
 from accord.models.messages.shrinking import shrink

@@ -6,7 +6,7 @@ from typing import Any
 import accord
 import pandas as pd
 import pytest
-from accord.agents.errors import SettingWarning
+from accord.core.errors import SettingWarning
 from accord.models import Market, Negotiation
 
 VALUES = pd.DataFrame(

@@ -5,9 +5,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.commands.fit import _split
 from accord.commands.options import nested_levels_of
+from accord.core.errors import InputError
 
 
 @pytest.fixture(autouse=True)

@@ -8,7 +8,7 @@ from warnings import catch_warnings
 from zipfile import ZipFile
 
 import pytest
-from accord.agents.errors import NoEffectWarning
+from accord.core.errors import NoEffectWarning
 from accord.experiments import compare, verify
 from accord.experiments.folders.questions import sweeps_in
 

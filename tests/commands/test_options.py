@@ -3,8 +3,8 @@
 from pathlib import Path
 
 import pytest
-from accord.agents.errors import InputError
 from accord.commands.options import check_writable, levels_of, single_levels_of, widths_of
+from accord.core.errors import InputError
 
 
 def test_both_forms_of_settings_have_the_same_meaning() -> None:

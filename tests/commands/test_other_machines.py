@@ -16,9 +16,9 @@ import accord
 import networkx as nx
 import pytest
 from accord import sweep
-from accord.agents.catalogue import OWN
 from accord.agents.language.scripted import scripted_server
-from accord.display import escape_unknown_letters
+from accord.core.catalogue import OWN
+from accord.core.display import escape_unknown_letters
 from accord.experiments import Result, bundle, compare, merge, read_run, resume, verify, write_run
 from accord.experiments.folders.manifest import manifest_text
 from accord.experiments.maintenance.contents import besides_results

@@ -8,10 +8,10 @@ from typing import Any
 import accord
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
-from accord.agents.parameters import read
 from accord.analysis.questions.fitting.fit import fit
 from accord.analysis.questions.fitting.observed import read_observed
+from accord.core.errors import InputError
+from accord.core.text_form import read
 from accord.experiments import read_study
 from accord.experiments.user_code.loading import load_model
 

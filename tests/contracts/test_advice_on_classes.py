@@ -7,7 +7,7 @@ from typing import Any
 import accord
 import mesa
 import pytest
-from accord.agents.fields import entries
+from accord.core.fields import entries
 from accord.models.catalogue import models
 
 

@@ -10,10 +10,8 @@ from accord.agents.bargaining.acceptances import acceptances
 from accord.agents.bargaining.opponents import opponents
 from accord.agents.bargaining.preferences import preferences
 from accord.agents.bargaining.tactics import tactics
-from accord.agents.catalogue import Catalogue
 from accord.agents.conducts import conducts
 from accord.agents.deadlock import recoveries
-from accord.agents.errors import UnknownNameError
 from accord.agents.exchange.exchanges import exchanges
 from accord.agents.locks import locks
 from accord.agents.market.traders import traders
@@ -21,9 +19,11 @@ from accord.agents.messages.protocols import protocols
 from accord.agents.opinions.rules import rules
 from accord.agents.optimisation.algorithms import algorithms
 from accord.agents.optimisation.losses import losses
-from accord.agents.parameters import Parameters, name_of
 from accord.agents.regulation.controllers import controllers
 from accord.agents.swarm.behaviours import behaviours
+from accord.core.catalogue import Catalogue
+from accord.core.errors import UnknownNameError
+from accord.core.parameters import Parameters, name_of
 from accord.models.bargaining.domains import domains
 from accord.models.bargaining.procedures import procedures
 from accord.models.dispatch.cases import cases

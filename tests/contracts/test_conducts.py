@@ -9,10 +9,10 @@ from typing import Any
 import numpy as np
 import pytest
 from accord.agents.conducts import Claims, Conduct, conducts
-from accord.agents.errors import InputError
 from accord.agents.messages.keys import Signature
 from accord.agents.messages.machine import Effect, Machine, Message, State, Step
 from accord.agents.messages.protocols import Timing, protocols
+from accord.core.errors import InputError
 from accord.models import Averaging, Generals
 from accord.models.catalogue import models
 from accord.models.messages.simulation import Choice

@@ -8,7 +8,7 @@ import pkgutil
 from importlib import import_module
 
 import pytest
-from accord.agents.parameters import Parameters
+from accord.core.parameters import Parameters
 
 PACKAGES = [
     *(f"accord.agents.{subject}" for subject in ("market", "bargaining", "reputation")),

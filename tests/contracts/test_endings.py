@@ -12,11 +12,11 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord import Result
-from accord.agents.errors import InputError
 from accord.analysis.figures import figures
 from accord.analysis.measures import measures
 from accord.analysis.reports.tables import markdown
 from accord.analysis.statistics.endings import counts_in_words, is_cut
+from accord.core.errors import InputError
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure as Page
 

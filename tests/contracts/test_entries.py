@@ -6,14 +6,14 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
-from accord.agents.fields import entries
-from accord.agents.parameters import read
+from accord.core.errors import InputError
+from accord.core.fields import entries
+from accord.core.text_form import read
 from accord.models import models
 from accord.models.networks.topologies import topologies
 
 pytestmark = pytest.mark.filterwarnings(
-    "ignore::accord.agents.errors.NoEffectWarning", "ignore:.*has no effect:FutureWarning"
+    "ignore::accord.core.errors.NoEffectWarning", "ignore:.*has no effect:FutureWarning"
 )
 
 NEED_INPUT = {"attribute", "file", "given", "language-model", "person"}

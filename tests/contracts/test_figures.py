@@ -13,11 +13,11 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord import Result, sweep
-from accord.agents.errors import InputError
 from accord.agents.language.scripted import scripted_server
-from accord.analysis.drawing.style import GREY
 from accord.analysis.figures import figures
 from accord.analysis.runs.verdicts import ATTACK
+from accord.analysis.styles.style import GREY
+from accord.core.errors import InputError
 from accord.experiments.designs.design import paired
 from accord.models.catalogue import models
 from matplotlib.collections import LineCollection, PathCollection, QuadMesh

@@ -5,12 +5,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
-from accord.agents.fields import entries, form
-from accord.agents.parameters import also_checked, name_of
 from accord.analysis.browser import bounds, small_sweep
 from accord.analysis.questions.fitting import fit, settings
 from accord.analysis.theory import voting_power
+from accord.core.errors import InputError
+from accord.core.fields import entries, form
+from accord.core.parameters import also_checked, name_of
 from accord.experiments.designs import levels, plan
 from accord.experiments.model_checking import exploring
 from accord.models import StoreScenario, limits, models

@@ -13,7 +13,6 @@ from typing import Any
 import pandas as pd
 import pytest
 from accord import Result, sweep
-from accord.agents.errors import InputError
 from accord.agents.language.scripted import scripted_server
 from accord.analysis.labels import number
 from accord.analysis.measures import measures
@@ -21,6 +20,7 @@ from accord.analysis.runs.scenarios import described
 from accord.analysis.runs.verdicts import ATTACK
 from accord.analysis.statistics.endings import GAPS
 from accord.analysis.statistics.summary import keys
+from accord.core.errors import InputError
 from accord.models import models
 
 # a settlement accepts the weights of earlier versions with a warning

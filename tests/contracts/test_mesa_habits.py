@@ -6,8 +6,9 @@ from typing import Any
 
 import mesa
 import pytest
-from accord.agents.errors import InputError, NoEffectWarning
-from accord.agents.party import Party, Traitor
+from accord.agents.party.base import Party
+from accord.agents.traitor import Traitor
+from accord.core.errors import InputError, NoEffectWarning
 from accord.models.catalogue import models
 from accord.models.seeds import Seed
 

@@ -9,9 +9,9 @@ from weakref import ref
 import networkx as nx
 import pytest
 from accord import models as room
-from accord.agents.errors import InputError
-from accord.agents.fields import entries
-from accord.agents.parameters import name_of
+from accord.core.errors import InputError
+from accord.core.fields import entries
+from accord.core.parameters import name_of
 from accord.experiments import sweep
 from accord.models import models
 from accord.models.agreement import AgreementModel

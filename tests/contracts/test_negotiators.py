@@ -13,7 +13,7 @@ from accord.agents.bargaining.tactics import Tactic, tactics
 from accord.agents.bargaining.view import Answer, View
 from accord.agents.language.records import kept_in
 from accord.agents.language.scripted import scripted_server
-from accord.agents.parameters import name_of
+from accord.core.parameters import name_of
 from accord.models.bargaining.bargain import Bargain
 from accord.models.bargaining.procedures import procedures
 from accord.models.bargaining.session import Table

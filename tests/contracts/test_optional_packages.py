@@ -10,11 +10,11 @@ from typing import Any
 
 import accord
 import pytest
-from accord.agents.errors import EXTRAS, InputError
 from accord.analysis.browser.server import serve
 from accord.analysis.browser.site import Site
 from accord.analysis.questions.optimiser import Optimiser
 from accord.analysis.questions.sensitivity import sensitivity
+from accord.core.errors import EXTRAS, InputError
 from accord.experiments.executors.cluster import connected
 from accord.models.dispatch.cases.ieee import IEEE
 

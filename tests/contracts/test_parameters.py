@@ -10,8 +10,8 @@ import networkx as nx
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
-from accord.agents.fields import entries
+from accord.core.errors import InputError
+from accord.core.fields import entries
 from accord.models import models
 from accord.models.records import Record
 

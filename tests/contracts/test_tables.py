@@ -14,8 +14,8 @@ from zipfile import ZipFile
 
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.questions.fitting.observed import read_observed
+from accord.core.errors import InputError
 from accord.experiments.designs.tables import tabulated
 from accord.models import Averaging
 from accord.models.market.valuations import valuations

@@ -23,7 +23,6 @@ import mesa
 import pytest
 import solara
 from accord import Result
-from accord.agents.errors import InputError
 from accord.agents.language.scripted import scripted_server
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.download import frames_of
@@ -34,6 +33,7 @@ from accord.analysis.browser.results_page import ResultsPage
 from accord.analysis.browser.site import SITE
 from accord.analysis.figures import figures
 from accord.analysis.reports.report import BUG
+from accord.core.errors import InputError
 from accord.experiments.sharing.bundling import bundle
 from accord.models.catalogue import models
 from markdown_it import MarkdownIt

@@ -6,7 +6,7 @@ from typing import Any
 import networkx as nx
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks.topologies import RandomTopology, Topology, topologies
 from hypothesis import given, settings
 from hypothesis import strategies as st

@@ -1,7 +1,7 @@
 """Docstrings become Markdown without a change of their meaning."""
 
 import pytest
-from accord.generate.docstrings import inline, markdown, table
+from accord.docs.generate.docstrings import inline, markdown, table
 
 
 @pytest.mark.parametrize(

@@ -3,13 +3,15 @@
 import re
 
 import pytest
+from accord.docs.generate.gallery import GROUPS, PAGES, START, gallery
 from accord.experiments.studies import studies
-from accord.generate.gallery import GROUPS, PAGES, START, gallery
 
 
 def test_each_study_has_one_page_and_one_place_in_the_index() -> None:
     assert sorted(page.stem for page in PAGES.glob("*.md")) == sorted(studies)
-    assert sorted(" ".join(GROUPS.values()).split()) == sorted(studies), "edit GROUPS in generate/gallery.py"
+    assert sorted(" ".join(GROUPS.values()).split()) == sorted(studies), (
+        "edit GROUPS in docs/generate/gallery.py"
+    )
 
 
 @pytest.mark.parametrize("name", studies)
@@ -24,4 +26,4 @@ def test_a_page_has_the_question_an_answer_a_figure_and_the_command(name: str) -
 
 
 def test_the_index_is_current() -> None:
-    assert (PAGES.parent / "results.md").read_text(encoding="utf-8") == gallery(), "run python -m generate"
+    assert (PAGES.parent / "results.md").read_text(encoding="utf-8") == gallery(), "run make generate"

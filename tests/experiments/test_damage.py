@@ -19,8 +19,8 @@ import networkx as nx
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.reports.report import write_report
+from accord.core.errors import InputError
 from accord.experiments import Result, Study, bundle, compare, merge, resume, sweep, verify
 from accord.experiments.folders import store
 

@@ -8,9 +8,9 @@ from typing import Any, ClassVar
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.messages.machine import Decide, Machine, Message, Seat, Step, Value
 from accord.agents.messages.protocols import Problem, Protocol, Timing
+from accord.core.errors import InputError
 from accord.experiments import Result, VersionWarning, resume, sweep
 from accord.experiments.folders import store
 from accord.models import Generals

@@ -13,7 +13,7 @@ from typing import Any
 
 import psutil
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments import Result, resume, sweep
 from accord.experiments.designs.design import paired
 from accord.experiments.executors.copies import Copy

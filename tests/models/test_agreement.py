@@ -13,8 +13,8 @@ from typing import Any, ClassVar
 import mesa
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
-from accord.agents.party import Negotiator
+from accord.agents.negotiator import Negotiator
+from accord.core.errors import InputError
 from accord.models import Averaging
 from accord.models.agreement import AgreementModel
 from accord.models.records import Column

@@ -3,7 +3,7 @@
 from inspect import signature
 
 import pytest
-from accord.agents.errors import UnknownNameError
+from accord.core.errors import UnknownNameError
 from accord.models import AgreementModel, Averaging, Market, Scenario
 from accord.models.catalogue import models
 from accord.models.declarations import ATTRIBUTES, Feature, features

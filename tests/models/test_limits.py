@@ -4,9 +4,9 @@ from typing import Any
 
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.questions.fitting.fit import fit
 from accord.analysis.questions.sensitivity import sensitivity
+from accord.core.errors import InputError
 from accord.models import models
 
 

@@ -8,7 +8,7 @@ import mesa
 import numpy as np
 import pytest
 from accord.agents import Buyer, Dealer, Negotiator, Seller
-from accord.agents.errors import InputError, NoEffectWarning
+from accord.core.errors import InputError, NoEffectWarning
 from accord.models import AgreementModel, Averaging, Chain, Generals, Market, Scenario
 from accord.models.networks import network
 

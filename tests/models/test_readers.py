@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.bargaining.domains.file import File as Domain
 from accord.models.dispatch.cases.file import File as Case
 from accord.models.market.valuations.file import File as Valuation

@@ -1,7 +1,7 @@
 """Scenarios: dotted names and keys."""
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Averaging, Generals
 from accord.models.catalogue import models
 from accord.models.networks.topologies.ring import Ring

@@ -6,7 +6,7 @@ from itertools import combinations
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.seeds import GlobalNumbers, Purpose, Seed, many_runs
 
 

@@ -17,8 +17,8 @@ import networkx as nx
 import numpy as np
 import pytest
 from accord.__main__ import main
-from accord.analysis.diagrams import diagrams
 from accord.analysis.reports.catalogue_entries import KINDS, catalogue
+from accord.analysis.run_plots.diagrams import diagrams
 from accord.models import Generals, Market, Negotiation, Servers
 from accord.models.networks import network
 
@@ -52,7 +52,7 @@ def _added(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
 
 def entry(file: Path) -> tuple[str, str]:
     """Return the kind and the name of the catalogue entry in a file."""
-    package = package_of(file.relative_to(HERE).parent).replace("diagrams", "browser.views")
+    package = package_of(file.relative_to(HERE).parent).replace("run_plots.diagrams", "browser.views")
     kind = next(kind for kind in KINDS if package in catalogue(kind)._packages)
     return kind, file.stem.replace("_", "-")
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import accord
 import pytest
-from accord.moved import current_name
+from accord.compat.moved import current_name
 
 HERE = Path(__file__).parent
 LATER = ("last_offer.py", "follower.py", "strikes.py")  # extensions that are newer than version 0.1

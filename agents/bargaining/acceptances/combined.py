@@ -19,7 +19,8 @@ import numpy as np
 from pydantic import Field
 
 from ..profile import Profile
-from . import Acceptance, Values
+from . import Acceptance
+from ._base import Values
 
 __all__ = ["Combined"]
 

@@ -17,7 +17,8 @@ from typing import Any
 from pydantic import Field
 
 from ..profile import Profile
-from . import Acceptance, Values
+from . import Acceptance
+from ._base import Values
 
 __all__ = ["Next"]
 

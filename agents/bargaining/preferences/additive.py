@@ -27,9 +27,10 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
-from ...errors import InputError
+from ....core.errors import InputError
 from ..outcomes import Space
-from . import Utility, along, levels_worth
+from . import Utility
+from ._base import along, levels_worth
 
 __all__ = ["Additive"]
 

@@ -26,9 +26,10 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from ...errors import InputError, quoted
+from ....core.errors import InputError, quoted
 from ..outcomes import Space
-from . import Utility, along
+from . import Utility
+from ._base import along
 
 __all__ = ["CobbDouglas"]
 

@@ -29,7 +29,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from ...errors import InputError, quoted
+from ....core.errors import InputError, quoted
 from ..outcomes import Space
 from . import Utility
 

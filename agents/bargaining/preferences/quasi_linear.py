@@ -35,9 +35,10 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
-from ...errors import InputError, UnknownNameError, quoted
+from ....core.errors import InputError, UnknownNameError, quoted
 from ..outcomes import Space
-from . import Utility, along, levels_worth
+from . import Utility
+from ._base import along, levels_worth
 
 __all__ = ["QuasiLinear"]
 

@@ -16,7 +16,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from ...errors import InputError
+from ....core.errors import InputError
 from ..outcomes import Space
 from . import Utility
 

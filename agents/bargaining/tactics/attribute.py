@@ -4,8 +4,8 @@ from typing import Any
 
 from pydantic import Field
 
-from ...by_party import FromAttribute, PerParty
-from ...errors import InputError
+from ....core.by_party import FromAttribute, PerParty
+from ....core.errors import InputError
 from ..view import View
 from . import Tactic, tactics
 

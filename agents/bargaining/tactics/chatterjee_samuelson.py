@@ -24,7 +24,7 @@ from typing import ClassVar
 
 from pydantic import Field
 
-from ...parameters import Derived
+from ....core.parameters import Derived
 from ..profile import Profile
 from ..view import View
 from . import Tactic

@@ -13,7 +13,7 @@ from typing import Self
 
 from pydantic import Field, model_validator
 
-from ...errors import InputError
+from ....core.errors import InputError
 from ...language.prompts import Prompts
 from ...language.speaker import Speaker
 from ..question import Question

@@ -16,9 +16,9 @@ from typing import Any, ClassVar, Self
 
 from pydantic import Field, field_validator, model_validator
 
-from ...catalogue import GUESTS, OWN
-from ...errors import InputError, UnknownNameError, optional, shortened
-from ...parameters import changed
+from ....core.catalogue import GUESTS, OWN
+from ....core.errors import InputError, UnknownNameError, optional, shortened
+from ....core.parameters import changed
 from ..view import Act, SessionResult, View
 from . import Tactic
 

@@ -29,7 +29,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
-from ...errors import InputError
+from ....core.errors import InputError
 from ..profile import Profile
 from ..view import View
 from . import Aspiring

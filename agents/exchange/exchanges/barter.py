@@ -35,9 +35,10 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
-from ...errors import InputError
+from ....core.errors import InputError
 from ..edgeworth import utilities, walras_allocation
-from . import ExchangeRule, Held, TradingPairs, Units, Values
+from . import ExchangeRule, TradingPairs
+from ._base import Held, Units, Values
 
 __all__ = ["Barter"]
 

@@ -23,7 +23,8 @@ Examples
 
 import numpy as np
 
-from . import ExchangeRule, TradingPairs, Units
+from . import ExchangeRule, TradingPairs
+from ._base import Units
 
 __all__ = ["Coin"]
 

@@ -27,7 +27,8 @@ from typing import ClassVar
 import numpy as np
 from pydantic import Field
 
-from . import ExchangeRule, TradingPairs, Units
+from . import ExchangeRule, TradingPairs
+from ._base import Units
 
 __all__ = ["Savings"]
 

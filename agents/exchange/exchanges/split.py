@@ -24,7 +24,8 @@ from typing import ClassVar
 
 import numpy as np
 
-from . import ExchangeRule, TradingPairs, Units
+from . import ExchangeRule, TradingPairs
+from ._base import Units
 
 __all__ = ["Split"]
 

@@ -28,7 +28,8 @@ from typing import ClassVar
 import numpy as np
 from pydantic import Field
 
-from . import ExchangeRule, TradingPairs, Units, Values
+from . import ExchangeRule, TradingPairs
+from ._base import Units, Values
 
 __all__ = ["YardSale"]
 

@@ -12,7 +12,8 @@ from typing import ClassVar
 import numpy as np
 from pydantic import Field
 
-from . import ROUNDING, Asked, Report, Seats, Shout, Trader, Values
+from . import ROUNDING, Asked, Report, Seats, Shout, Trader
+from ._base import Values
 
 __all__ = ["Choices", "Reinforced"]
 

@@ -5,8 +5,8 @@ from typing import Any
 import numpy as np
 from pydantic import Field
 
-from ...by_party import FromAttribute, PerParty
-from ...errors import InputError
+from ....core.by_party import FromAttribute, PerParty
+from ....core.errors import InputError
 from . import Mind, Seats, Trader, traders
 
 __all__ = ["Attribute"]

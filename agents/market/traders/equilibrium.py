@@ -32,9 +32,10 @@ from typing import ClassVar, Protocol, runtime_checkable
 
 import numpy as np
 
-from ...errors import InputError
+from ....core.errors import InputError
 from ..beliefs import Beliefs, Common, Format, Private
-from . import ROUNDING, Asked, Mind, Seats, Shout, Trader, Values, in_ticks, whole
+from . import ROUNDING, Asked, Mind, Seats, Shout, Trader, in_ticks, whole
+from ._base import Values
 
 __all__ = ["Equilibrium"]
 

@@ -35,7 +35,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from ....compiled import callable_in_loops
+from ....core.compiled import callable_in_loops
 from . import Asked, Form, Mind, Seats, Shout, Trader, compiled_hear, compiled_quote, in_ticks, whole
 
 __all__ = ["GjerstadDickhaut"]

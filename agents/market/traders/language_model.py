@@ -16,11 +16,12 @@ from typing import ClassVar
 
 import numpy as np
 
-from ...errors import InputError
+from ....core.errors import InputError
 from ...language.briefing import Briefing, Numbers, listed
 from ...language.records import asking_for
 from ...language.speaker import Speaker
-from . import Asked, Mind, Seats, Shout, Trader, Values
+from . import Asked, Mind, Seats, Shout, Trader
+from ._base import Values
 
 __all__ = ["LanguageModel"]
 

@@ -26,7 +26,7 @@ from typing import Any
 
 from pydantic import Field
 
-from ....compiled import choose
+from ....core.compiled import choose
 from . import Formula, in_ticks
 
 __all__ = ["Shaded"]

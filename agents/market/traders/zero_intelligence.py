@@ -29,7 +29,7 @@ from typing import Any
 import numpy as np
 from pydantic import Field
 
-from ....compiled import choose
+from ....core.compiled import choose
 from . import Formula
 
 __all__ = ["ZeroIntelligence"]

@@ -34,8 +34,8 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
-from ....compiled import callable_in_loops, choose
-from ...errors import InputError
+from ....core.compiled import callable_in_loops, choose
+from ....core.errors import InputError
 from ..stream import skip, uniform
 from . import ROUNDING, Asked, Form, Mind, Seats, Shout, Trader, compiled_hear, compiled_quote, in_ticks
 

@@ -3,7 +3,7 @@
 Protocols for ledgers, registers and disks are in `accord.agents.stores.protocols`. The catalogue lists both folders.
 """
 
-from ...catalogue import Catalogue
+from ....core.catalogue import Catalogue
 from ..base import Faults, Problem, Protocol, Timing, at_least, exactly
 
 __all__ = ["Faults", "Problem", "Protocol", "Timing", "at_least", "exactly", "protocols"]

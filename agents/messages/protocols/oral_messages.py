@@ -47,7 +47,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from ...errors import InputError
+from ....core.errors import InputError
 from ..batch import Batch
 from ..machine import Decide, Effect, Machine, Message, Seat, Send, Step, Timer, Value, is_value
 from . import Problem, Protocol, Timing, at_least

@@ -43,7 +43,7 @@ from typing import Any, ClassVar, NamedTuple
 
 from pydantic import Field
 
-from ...errors import InputError
+from ....core.errors import InputError
 from ..keys import Keys, Signature
 from ..machine import Accuse, Decide, Machine, Message, Seat, Send, Step, Value, is_value
 from ..quota import Quota, votes_of

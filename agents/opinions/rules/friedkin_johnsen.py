@@ -29,8 +29,8 @@ import numpy as np
 from numpy.typing import ArrayLike, NDArray
 from pydantic import Field, field_serializer, field_validator, model_validator
 
-from ...by_party import GivenNumbers, PerParty, numbers_in, serialised
-from ...errors import InputError
+from ....core.by_party import GivenNumbers, PerParty, numbers_in, serialised
+from ....core.errors import InputError
 from . import Rule
 from .linear import Linear
 

@@ -29,7 +29,7 @@ from typing import Any, ClassVar
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
-from ....compiled import compiled, is_worthwhile
+from ....core.compiled import compiled, is_worthwhile
 from ..confidence import BoundedConfidence
 from . import Rule, within
 

@@ -20,7 +20,8 @@ from math import inf
 
 import numpy as np
 
-from . import Algorithm, Parties, State, Values
+from . import Algorithm, Parties, State
+from ._base import Values
 
 __all__ = ["Admm"]
 

@@ -17,7 +17,8 @@ References
 
 import numpy as np
 
-from . import Algorithm, Parties, State, Values
+from . import Algorithm, Parties, State
+from ._base import Values
 
 __all__ = ["Extra"]
 

@@ -15,7 +15,8 @@ References
 
 from typing import ClassVar
 
-from . import Algorithm, Parties, State, Values
+from . import Algorithm, Parties, State
+from ._base import Values
 
 __all__ = ["GradientTracking"]
 

@@ -4,51 +4,10 @@ A party has samples, and each sample has features and a target. The prediction f
 each multiplied by a coefficient. The parties look for the coefficients with the least mean loss.
 """
 
-from abc import ABC, abstractmethod
-
-import numpy as np
-from numpy.typing import NDArray
-
-from ...catalogue import Catalogue
-from ...parameters import Parameters
+from ....core.catalogue import Catalogue
+from ._base import Loss
 
 __all__ = ["Loss", "losses"]
-
-Values = NDArray[np.float64]
-
-
-class Loss(Parameters, ABC):
-    """A convex function of the prediction for a sample.
-
-    All methods take and return arrays with one entry for each sample.
-    """
-
-    @property
-    def greatest_curvature(self) -> float:
-        """The greatest second derivative for any prediction; by default 1."""
-        return 1.0
-
-    @abstractmethod
-    def value(self, predicted: Values, targets: Values) -> Values:
-        """Return the losses."""
-
-    @abstractmethod
-    def slope(self, predicted: Values, targets: Values) -> Values:
-        """Return the first derivatives of the losses by the prediction."""
-
-    @abstractmethod
-    def curvature(self, predicted: Values, targets: Values) -> Values:
-        """Return the second derivatives of the losses by the prediction."""
-
-    def has_minimum(self, features: Values, targets: Values) -> bool:
-        """Return whether some coefficients minimise the sum of the losses; True by default.
-
-        Parameters
-        ----------
-        features : (samples, coefficients)
-        targets : (samples,)
-        """
-        return True
 
 
 losses: Catalogue[type[Loss]] = Catalogue(__name__, "loss")

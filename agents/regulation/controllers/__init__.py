@@ -4,84 +4,10 @@ The *internal model principle* says which controller removes a bias: it must con
 bias needs one integrator, which adds up the disagreement. A bias that grows by the same amount in each step needs two.
 """
 
-from abc import ABC, abstractmethod
-from collections.abc import Sequence
-from typing import Any, Self
-
-import numpy as np
-from numpy.typing import NDArray
-from pydantic import Field
-from scipy.sparse import csr_array
-
-from ...catalogue import Catalogue
-from ...parameters import Parameters
+from ....core.catalogue import Catalogue
+from ._base import Controller, State
 
 __all__ = ["Controller", "State", "controllers"]
-
-Values = NDArray[np.float64]
-State = tuple[Values, ...]
-"""The numbers that all parties remember, each (n,). The first ones are their opinions."""
-
-_ROUNDING = 1e-12
-
-
-class Controller(Parameters, ABC):
-    """A linear rule for the opinions of parties on a network with the Laplacian matrix L."""
-
-    proportional: float | None = Field(
-        None,
-        gt=0,
-        description="gain a: how much a party reacts to its present disagreement with its neighbours; by default, "
-        "1 / lambda_n for the largest eigenvalue lambda_n of L",
-    )
-
-    def tuned(self, smallest: float, largest: float) -> Self:
-        """Return the controller with its default gains, for the smallest and largest positive eigenvalue of L."""
-        return self.filled(proportional=1 / largest)
-
-    def gain(self, name: str) -> float:
-        """Return a gain of a tuned controller."""
-        value = getattr(self, name)
-        assert value is not None, "the controller is not tuned"
-        return float(value)
-
-    def filled(self, **gains: float) -> Self:
-        """Return the controller with values for the gains that are None."""
-        missing = {name: value for name, value in gains.items() if getattr(self, name) is None}
-        changed: Self = self.but(**missing) if missing else self
-        return changed
-
-    def start(self, opinions: Values) -> State:
-        """Return the first state. By default, parties remember only their opinions."""
-        return (opinions,)
-
-    @abstractmethod
-    def advance(self, state: State, laplacian: csr_array, initial: Values, error: Values) -> State:
-        """Return the next state, without the bias of the opinions.
-
-        Parameters
-        ----------
-        state
-            The current state.
-        laplacian : (n, n)
-            The matrix L. Its product with the opinions is the disagreement of each party with its neighbours.
-        initial : (n,)
-            The initial opinions.
-        error : (n,)
-            The error of each party's sensor.
-        """
-
-    @abstractmethod
-    def mode(self, eigenvalue: float) -> Sequence[Sequence[float]]:
-        """Return the matrix that changes the state in a step, for a component of the opinions.
-
-        The component is an eigenvector of L with the given eigenvalue.
-        """
-
-    def is_stable(self, eigenvalues: NDArray[np.float64]) -> bool:
-        """Return whether all disagreement vanishes if there is no bias, for the positive eigenvalues of L."""
-        matrices: Any = np.array([self.mode(float(each)) for each in eigenvalues])
-        return bool(np.abs(np.linalg.eigvals(matrices)).max() < 1 - _ROUNDING)
 
 
 controllers: Catalogue[type[Controller]] = Catalogue(__name__, "controller")

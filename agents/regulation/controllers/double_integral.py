@@ -19,7 +19,8 @@ import numpy as np
 from pydantic import Field
 from scipy.sparse import csr_array
 
-from . import State, Values
+from . import State
+from ._base import Values
 from .integral import Integral
 
 __all__ = ["DoubleIntegral"]

@@ -21,7 +21,8 @@ import numpy as np
 from pydantic import Field
 from scipy.sparse import csr_array
 
-from . import Controller, State, Values
+from . import Controller, State
+from ._base import Values
 
 __all__ = ["Integral"]
 

@@ -16,7 +16,8 @@ from collections.abc import Sequence
 
 from scipy.sparse import csr_array
 
-from . import Controller, State, Values
+from . import Controller, State
+from ._base import Values
 
 __all__ = ["Proportional"]
 

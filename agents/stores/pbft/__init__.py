@@ -3,6 +3,6 @@
 The protocol is described in `accord.agents.stores.protocols.pbft`.
 """
 
-from ....lazy import attach
+from ....core.lazy import attach
 
 __getattr__, __dir__ = attach(__name__)

@@ -45,7 +45,7 @@ from typing import Any, ClassVar, NamedTuple
 
 from pydantic import Field, model_validator
 
-from ...errors import InputError
+from ....core.errors import InputError
 from ...messages.base import Faults, Problem, Protocol, Timing, at_least
 from ...messages.machine import (
     Commit,

@@ -29,7 +29,7 @@ from typing import ClassVar
 
 from pydantic import Field
 
-from ...errors import InputError
+from ....core.errors import InputError
 from ...messages.base import Faults, Timing, at_least
 from ...messages.machine import Machine, Seat, Step
 from ..registers.base import Consistency, RegisterProtocol

@@ -1,5 +1,5 @@
 """Registers: values that servers store without a common order of commands."""
 
-from ....lazy import attach
+from ....core.lazy import attach
 
 __getattr__, __dir__ = attach(__name__)

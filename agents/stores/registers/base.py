@@ -16,7 +16,7 @@ from typing import Annotated, ClassVar
 
 from pydantic import Field, model_validator
 
-from ...errors import InputError
+from ....core.errors import InputError
 from ...messages.base import Problem, Protocol, Timing, at_least
 from ...messages.keys import Keys
 from ...messages.machine import Machine, Message, Seat, Value

@@ -19,7 +19,7 @@ from enum import StrEnum
 from functools import cached_property
 from itertools import combinations_with_replacement
 
-from ...errors import InputError, quoted
+from ....core.errors import InputError, quoted
 
 __all__ = ["Listed", "Purpose", "Quorums", "Threshold"]
 
@@ -61,7 +61,7 @@ class Quorums(ABC):
 
         >>> Listed(4, [{0, 1}, {2, 3}]).check(0, Purpose.CRASH)
         Traceback (most recent call last):
-        accord.agents.errors.InputError: quorums {0, 1} and {2, 3} share 0 of the parties, and crash quorums that
+        accord.core.errors.InputError: quorums {0, 1} and {2, 3} share 0 of the parties, and crash quorums that
         tolerate f=0 must share at least 1; use larger quorums, such as any 3 of the 4 parties
         """
         if f < 0:

@@ -20,7 +20,8 @@ import numpy as np
 from pydantic import Field
 from scipy.spatial import cKDTree
 
-from . import Behaviour, Scene, Values
+from . import Behaviour, Scene
+from ._base import Values
 
 __all__ = ["Coverage"]
 

@@ -18,7 +18,8 @@ from typing import ClassVar, Literal
 import numpy as np
 from pydantic import Field
 
-from . import Behaviour, Scene, Values
+from . import Behaviour, Scene
+from ._base import Values
 
 __all__ = ["Formation"]
 

@@ -16,7 +16,8 @@ References
 import numpy as np
 from pydantic import Field
 
-from . import Behaviour, Scene, Values
+from . import Behaviour, Scene
+from ._base import Values
 
 __all__ = ["Rendezvous"]
 

@@ -17,7 +17,8 @@ from typing import ClassVar
 
 import numpy as np
 
-from . import Behaviour, Scene, Values
+from . import Behaviour, Scene
+from ._base import Values
 
 __all__ = ["Vicsek"]
 

@@ -1,6 +1,7 @@
 """Views: functions that return a chart of a run at its present step. Each view has its own file.
 
-Each diagram of `accord.analysis.diagrams` is a view. This folder has the views that are interactive or very large.
+Each diagram of `accord.analysis.run_plots.diagrams` is a view. This folder has the views that are interactive or very
+large.
 
 The features of a model determine its views, so you need not write a page for a new model. `accord.models.declarations`
 lists the features. A view declares its title and the features that it needs::
@@ -10,36 +11,18 @@ lists the features. A view declares its title and the features that it needs::
         return chart([...], playback.step, HEIGHT)
 """
 
-from collections.abc import Callable, Mapping
 from functools import cache, cached_property
-from typing import TYPE_CHECKING, Any, Unpack
+from typing import TYPE_CHECKING, Any
 
-from ....agents.catalogue import Catalogue
-from ...diagrams import HEIGHT, Declaration, Diagram, Options, diagrams
+from ....core.catalogue import Catalogue
+from ...run_plots.diagrams import HEIGHT, Diagram, diagrams
+from ._base import Chart, View, view
 
 if TYPE_CHECKING:
     from ....models.agreement import AgreementModel
     from ..playback import Playback
 
 __all__ = ["HEIGHT", "Chart", "View", "fitting", "view", "views"]
-
-Chart = Mapping[str, Any]
-"""A chart in the format of Apache ECharts. It is plain data, and it depends only on the run and the step."""
-
-
-class View(Declaration):
-    """A function that takes a playback and returns a chart. `Declaration` explains the parameters."""
-
-    def __call__(self, playback: "Playback") -> Chart:
-        """Return the chart of the present step."""
-        with playback.lock:
-            chart: Chart = self._draw(playback)
-        return chart
-
-
-def view(title: str, **options: Unpack[Options]) -> "Callable[[Callable[[Playback], Chart]], View]":
-    """Turn a function into a view. `accord.analysis.diagrams.Declaration` explains the parameters."""
-    return lambda draw: View(draw, title, **options)
 
 
 @cache

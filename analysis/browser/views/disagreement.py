@@ -15,8 +15,8 @@ from ....models.catalogue.matching import Matching
 from ....models.declarations import Theory
 from ....models.matching.matchings.replacement import Replacement
 from ....models.records import Column
-from ...drawing.style import BLUE, GREY
 from ...runs.delay_bounds import stability
+from ...styles.style import BLUE, GREY
 from ...subjects.bargaining import proposer_share
 from ...subjects.opinions import Decay, decay
 from ...theory.message_cost import delays

@@ -5,7 +5,7 @@ from typing import Any
 
 import numpy as np
 
-from ...drawing.style import BLACK
+from ...styles.style import BLACK
 from ...subjects.held_values import kind_of
 from ..diagram import foot, is_drawable, links, mark, parties, places, plane, segments, size, symbols
 from ..playback import Playback

@@ -9,11 +9,11 @@ import numpy as np
 
 from ....models.agreement import AgreementModel
 from ....models.declarations import Feature, features
-from ...diagrams import is_model
-from ...diagrams.plane import first_opinions
-from ...drawing.label_places import Label
-from ...drawing.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
 from ...labels import axis_label
+from ...run_plots.diagrams import is_model
+from ...run_plots.diagrams.plane import first_opinions
+from ...styles.label_places import Label
+from ...styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
 from ...subjects.held_values import held, quantity
 from ...subjects.opinions import rounding, shown_opinions
 from ..curves import upto

@@ -10,9 +10,9 @@ import numpy as np
 from ....models.agreement import AgreementModel
 from ....models.catalogue.negotiation import Negotiation
 from ....models.declarations import Feature, features
-from ...diagrams.offers import colours_of
-from ...drawing.style import BLUE, VERMILION
 from ...labels import axis_label
+from ...run_plots.diagrams.offers import colours_of
+from ...styles.style import BLUE, VERMILION
 from ...subjects.held_values import Trail, held, quantity
 from ...subjects.opinions import traitors_of
 from ..curves import upto

@@ -3,8 +3,8 @@
 import numpy as np
 
 from ....models.agreement import AgreementModel
-from ...drawing.style import BLUE, GREEN, GREY, ORANGE, PURPLE
 from ...labels import axis_label, heading
+from ...styles.style import BLUE, GREEN, GREY, ORANGE, PURPLE
 from ..curves import Panel, chart, curve, meaning, span
 from ..playback import Playback
 from . import HEIGHT, Chart, view

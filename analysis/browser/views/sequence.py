@@ -7,10 +7,10 @@ from math import ceil
 from typing import Any
 
 from ....models.agreement import AgreementModel
-from ...drawing.style import BLUE, GREEN, GREY, ORANGE, VERMILION
 from ...labels import number, party_name, shortened, stacked
-from ...sequences.chart import SequenceChart
-from ...sequences.lines import CAME, FALLS, Line
+from ...run_plots.sequences.chart import SequenceChart
+from ...run_plots.sequences.lines import CAME, FALLS, Line
+from ...styles.style import BLUE, GREEN, GREY, ORANGE, VERMILION
 from ..curves import WIDE_TOOLTIP
 from ..diagram import segments
 from ..playback import Playback

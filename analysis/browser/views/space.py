@@ -12,8 +12,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ....models.networks.network import Network
-from ...drawing.node_link import layout
-from ...drawing.style import colour_of
+from ...styles.node_link import layout
+from ...styles.style import colour_of
 from ...subjects.mesa_model import agents_in, scaled, space_of, traits
 from ..diagram import SIDE, links, plane, size
 from ..playback import Playback

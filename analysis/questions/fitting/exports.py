@@ -5,8 +5,8 @@ from collections.abc import Iterable
 from dataclasses import replace
 from pathlib import Path
 
-from ....agents.errors import InputError, UnknownNameError, quoted
-from ....agents.shell import command
+from ....core.errors import InputError, UnknownNameError, quoted
+from ....core.shell import command
 from ....models import files
 from ....models.files.unpacking import beginning
 from ....models.spreadsheets import Spreadsheet

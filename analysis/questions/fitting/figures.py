@@ -15,9 +15,9 @@ from matplotlib.ticker import LogLocator, MaxNLocator, NullFormatter, StrMethodF
 from numpy.typing import NDArray
 
 from ....experiments.designs.levels import label
-from ...drawing.lettering import keep_as_text
-from ...drawing.style import BLACK, BLUE, COLUMN, GREY, PAGE, VERMILION, Page, style
 from ...labels import heading, number, shortened
+from ...styles.lettering import keep_as_text
+from ...styles.style import BLACK, BLUE, COLUMN, GREY, PAGE, VERMILION, Page, style
 from ..ranges import Range
 from .observed import Observed
 from .panel import errors_of

@@ -25,8 +25,8 @@ import numpy as np
 import pandas as pd
 from scipy.special import softmax
 
-from ....agents.errors import InputError, quoted
-from ....agents.parameters import name_of
+from ....core.errors import InputError, quoted
+from ....core.parameters import name_of
 from ....experiments.designs.plan import check_integer, check_seed
 from ....experiments.executors.progress import bar
 from ....experiments.result import Result

@@ -30,8 +30,8 @@ from typing import Any
 
 import pandas as pd
 
-from ....agents.errors import InputError, UnknownNameError, quoted
-from ....agents.parameters import name_of
+from ....core.errors import InputError, UnknownNameError, quoted
+from ....core.parameters import name_of
 from ....experiments.designs.levels import label
 from ....experiments.designs.tables import parts_of_table
 from ....models import files

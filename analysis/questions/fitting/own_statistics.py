@@ -7,7 +7,7 @@ from typing import Any, Self
 import numpy as np
 import pandas as pd
 
-from ....agents.errors import InputError, quoted
+from ....core.errors import InputError, quoted
 from ....experiments.result import Result
 from ....experiments.sweeps import sweep
 from ....models.agreement import AgreementModel

@@ -12,8 +12,8 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from ....agents.errors import InputError, quoted
-from ....agents.parameters import name_of
+from ....core.errors import InputError, quoted
+from ....core.parameters import name_of
 from ....experiments.designs.levels import label
 from ....experiments.designs.plan import Plan
 from ....experiments.frames.outcomes import is_ok, is_stopped

@@ -9,7 +9,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ....experiments.designs.plan import Plan
 from ....experiments.executors.running import run_plan
 from ....models.networks.topologies.given import Given as GivenNetwork

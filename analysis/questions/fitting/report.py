@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pandas as pd
 
-from ....agents.errors import InputError
-from ....agents.shell import command
+from ....core.errors import InputError
+from ....core.shell import command
 from ....experiments.result import Result
 from ...labels import plural
 from ...reports.document import Report, write_document

@@ -6,8 +6,8 @@ from typing import Any
 
 import numpy as np
 
-from ....agents.errors import InputError, quoted
-from ....agents.shell import command
+from ....core.errors import InputError, quoted
+from ....core.shell import command
 from ....experiments.designs.design import Design, paired
 from ....experiments.designs.levels import label
 from ....experiments.designs.rounding import rounded

@@ -18,12 +18,12 @@ import pandas as pd
 from numpy.typing import NDArray
 from scipy.stats import qmc
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ....experiments.designs.plan import Plan
 from ....experiments.executors.running import run_plan
 from ....experiments.folders.manifest import another_run, read_manifest
 from ....experiments.result import Result
-from ....experiments.user_code.provenance import changed_levels
+from ....experiments.user_code.origins import changed_levels
 from ....experiments.user_code.stored_files import line_end_variants
 from ....models.agreement import AgreementModel
 from ..repeated_sweeps import round_seed

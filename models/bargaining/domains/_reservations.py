@@ -9,7 +9,7 @@ from typing import Annotated, Any
 
 from pydantic import BeforeValidator, Field
 
-from ....agents.errors import InputError, UnknownNameError
+from ....core.errors import InputError, UnknownNameError
 from ..bargain import Bargain
 from . import one_each
 

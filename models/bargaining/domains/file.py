@@ -15,7 +15,7 @@ Examples
 >>> File("my flat.toml")
 Traceback (most recent call last):
 ...
-accord.agents.errors.InputError: file: my flat.toml: there is no such file; check the path, ...
+accord.core.errors.InputError: file: my flat.toml: there is no such file; check the path, ...
 """
 
 from typing import Any, Self
@@ -23,7 +23,7 @@ from typing import Any, Self
 import numpy as np
 from pydantic import Field, model_validator
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ..bargain import Bargain
 from ..files import checked_path, digest, read
 from . import Domain

@@ -17,7 +17,7 @@ from pydantic import BeforeValidator, Field
 
 from ....agents.bargaining.outcomes import Integer, Space
 from ....agents.bargaining.profile import Profile
-from ....agents.errors import InputError, quoted
+from ....core.errors import InputError, quoted
 from ..bargain import NUMBERED, Bargain
 from . import Domain
 

@@ -20,8 +20,8 @@ from pydantic import Field, NonNegativeFloat, PositiveInt, model_validator
 
 from ....agents.bargaining.outcomes import Integer, Space
 from ....agents.bargaining.profile import Profile
-from ....agents.errors import InputError
-from ....agents.parameters import is_complete
+from ....core.errors import InputError
+from ....core.parameters import is_complete
 from ..bargain import Bargain
 from . import Discount, Domain, Reservation, one_each
 

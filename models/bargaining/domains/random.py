@@ -41,7 +41,7 @@ from ....agents.bargaining import solutions
 from ....agents.bargaining.outcomes import MOST_OUTCOMES, Integer, Space
 from ....agents.bargaining.preferences.additive import Additive
 from ....agents.bargaining.profile import Profile
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ..bargain import Bargain
 from . import Discount, Domain, Reservation, one_each
 

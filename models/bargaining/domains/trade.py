@@ -38,9 +38,9 @@ from pydantic import Field, field_serializer, field_validator, model_validator
 from ....agents.bargaining.outcomes import MOST_OUTCOMES, Continuous, Space
 from ....agents.bargaining.preferences.quasi_linear import QuasiLinear
 from ....agents.bargaining.profile import Profile
-from ....agents.by_party import AttributeNumbers, numbers_in, serialised
-from ....agents.errors import InputError
-from ....agents.parameters import Derived, is_complete
+from ....core.by_party import AttributeNumbers, numbers_in, serialised
+from ....core.errors import InputError
+from ....core.parameters import Derived, is_complete
 from ...deals.ranges import range_text
 from ..bargain import Bargain
 from . import Discount, Domain, one_each

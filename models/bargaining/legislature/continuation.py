@@ -23,7 +23,7 @@ from typing import Literal, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ...networks.network import Network
 from ...networks.routes import is_complete
 

@@ -11,9 +11,10 @@ from typing import Any
 
 from pydantic import BeforeValidator, ConfigDict, PlainSerializer, WithJsonSchema
 
-from ....agents.by_party import AttributeNumbers, name_in
-from ....agents.errors import InputError, UnknownNameError, quoted
-from ....agents.parameters import Parameters, read, written
+from ....core.by_party import AttributeNumbers, name_in
+from ....core.errors import InputError, UnknownNameError, quoted
+from ....core.parameters import Parameters
+from ....core.text_form import read, written
 from ...spreadsheets.decimals import number_in
 
 __all__ = ["PerMember", "per_member"]

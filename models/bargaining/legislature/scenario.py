@@ -9,7 +9,7 @@ from typing import Annotated, Any, ClassVar, Literal
 import numpy as np
 from pydantic import Field, model_validator
 
-from ....agents.errors import InputError, quoted
+from ....core.errors import InputError, quoted
 from ...limits import CONTINUATIONS, Sizes
 from ...networks.built import Same, build_undirected, size_of
 from ...networks.network import Network

@@ -9,8 +9,8 @@ from typing import Annotated, Any, Final
 
 from pydantic import BeforeValidator
 
-from ....agents.errors import InputError, quoted
 from ....agents.messages.quota import read_quota, votes_of
+from ....core.errors import InputError, quoted
 from ...spreadsheets.decimals import number_in
 
 __all__ = ["QuotaOrShare", "needed_votes", "scale_of"]

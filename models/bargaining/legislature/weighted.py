@@ -6,7 +6,7 @@ from math import ceil, gcd
 import numpy as np
 from numpy.typing import NDArray
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ...networks.network import Network
 from ...networks.routes import is_complete
 from .coalitions import MOST_LISTED, MOST_VOTES

@@ -22,7 +22,7 @@ from dataclasses import dataclass
 import numpy as np
 
 from ....agents.bargaining.view import Act, Answer
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ...deals.deal import Ending
 from ..session import Table
 from . import Stepwise

@@ -16,8 +16,8 @@ from pydantic import Field
 
 from ....agents.conducts.inventing import Inventing
 from ....agents.conducts.silent import Silent
-from ....agents.errors import InputError
-from ....agents.parameters import changed
+from ....core.errors import InputError
+from ....core.parameters import changed
 from ...deals.deal import Ending
 from ..liars import Lying
 from ..session import Table

@@ -20,7 +20,7 @@ References
 from typing import NamedTuple
 
 from ....agents.bargaining.view import Answer
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ...deals.deal import Ending
 from ..session import Table
 from . import Stepwise

@@ -22,7 +22,7 @@ from pydantic import Field
 from ....agents.bargaining.outcomes import Space
 from ....agents.bargaining.transcript import ONE_ROUND
 from ....agents.bargaining.view import Answer
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ...deals.deal import Ending
 from ..session import Table
 from . import Stepwise

@@ -27,7 +27,7 @@ Examples
 >>> File("my units.toml")
 Traceback (most recent call last):
 ...
-accord.agents.errors.InputError: file: my units.toml: there is no such file; check the path, ...
+accord.core.errors.InputError: file: my units.toml: there is no such file; check the path, ...
 """
 
 from collections.abc import Mapping
@@ -37,7 +37,7 @@ from typing import Any, Final, Self
 import numpy as np
 from pydantic import Field, model_validator
 
-from ....agents.errors import InputError, UnknownNameError, quoted
+from ....core.errors import InputError, UnknownNameError, quoted
 from ... import files
 from .. import power_cases
 from ..units import Units

@@ -30,7 +30,7 @@ from typing import Any
 import numpy as np
 from pydantic import Field
 
-from ....agents.errors import MissingPackageError, UnknownNameError, optional
+from ....core.errors import MissingPackageError, UnknownNameError, optional
 from .. import power_cases
 from ..units import Units
 from . import Case, Quadratic

@@ -1,39 +1,9 @@
 """Endowments: the initial holdings of the parties."""
 
-from abc import ABC, abstractmethod
-from typing import Annotated
-
-import numpy as np
-from numpy.typing import NDArray
-from pydantic import Field
-
-from ....agents.catalogue import Catalogue
-from ....agents.parameters import Parameters
-from ...networks.network import Network
+from ....core.catalogue import Catalogue
+from ._base import Amount, Endowment
 
 __all__ = ["Amount", "Endowment", "endowments"]
-
-Amount = Annotated[float, Field(ge=0)]
-
-
-class Endowment(Parameters, ABC):
-    """Base of all endowments."""
-
-    @property
-    def is_random(self) -> bool:
-        """Whether `build` uses `rng`.
-
-        If it does, amounts of coins are rounded down. Otherwise, they must be whole numbers.
-        """
-        return False
-
-    def on(self, network: Network) -> "Endowment":
-        """Return the endowment for the parties of a network. Most endowments do not depend on the network."""
-        return self
-
-    @abstractmethod
-    def build(self, n: int, goods: int, rng: np.random.Generator) -> NDArray[np.float64]:
-        """Return the amount of each good that each of n parties has, (n, goods)."""
 
 
 endowments: Catalogue[type[Endowment]] = Catalogue(__name__, "endowment")

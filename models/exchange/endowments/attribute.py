@@ -19,7 +19,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import BeforeValidator, Field
 
-from ....agents.errors import InputError, quoted
+from ....core.errors import InputError, quoted
 from ...networks.attributes import FromAttribute, numbers
 from ...networks.network import Network
 from . import Endowment

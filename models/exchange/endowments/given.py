@@ -7,7 +7,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from . import Amount, Endowment
 
 __all__ = ["Given"]

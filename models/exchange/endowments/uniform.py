@@ -7,7 +7,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from . import Endowment
 
 __all__ = ["Uniform"]

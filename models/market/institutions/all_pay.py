@@ -26,8 +26,8 @@ from typing import ClassVar
 
 import numpy as np
 
-from ....agents.errors import InputError
 from ....agents.market.beliefs import Format
+from ....core.errors import InputError
 from ..valuations import Valuation
 from . import Auction, Lot
 

@@ -32,7 +32,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from ....compiled import is_worthwhile
+from ....core.compiled import is_worthwhile
 from ..order_book import LocalBook, OrderBook
 from ..session import BLOCK, Session
 from . import Institution

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, Annotated, Final, Self
 import numpy as np
 from pydantic import Field, model_validator
 
-from ....agents.errors import InputError, quoted, shortened
-from ....agents.parameters import is_complete
+from ....core.errors import InputError, quoted, shortened
+from ....core.parameters import is_complete
 from ...networks.names import plain_id
 from ...parties.table_parts import FromTable, notes_on
 from ...spreadsheets import Spreadsheet

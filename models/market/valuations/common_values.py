@@ -24,9 +24,9 @@ Examples
 import numpy as np
 from pydantic import Field, model_validator
 
-from ....agents.errors import InputError
-from ....agents.fields import Number
 from ....agents.market.beliefs import Common
+from ....core.errors import InputError
+from ....core.fields import Number
 from ..supply_demand import Schedules
 from ._drawn import Drawn, Redraw
 

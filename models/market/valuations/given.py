@@ -16,7 +16,7 @@ from typing import Annotated, Any
 import numpy as np
 from pydantic import BeforeValidator, Field
 
-from ....agents.errors import InputError, quoted
+from ....core.errors import InputError, quoted
 from ..supply_demand import Schedules
 from . import Valuation
 

@@ -34,7 +34,7 @@ from typing import Annotated, Self
 import numpy as np
 from pydantic import Field, model_validator
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ...limits import UNITS
 from ..supply_demand import Schedules
 from . import Valuation

@@ -18,8 +18,8 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
-from ....agents.errors import InputError
-from ....agents.fields import Number
+from ....core.errors import InputError
+from ....core.fields import Number
 from ..supply_demand import Schedules
 from ._drawn import Drawn, Redraw
 

@@ -22,7 +22,7 @@ Examples
 ((0, 1, 2, 5), (2, 3, 4, 5))
 """
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ..borders import Border
 from .partition import Partition
 

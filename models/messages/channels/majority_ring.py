@@ -19,7 +19,7 @@ Examples
 ((0, 1, 5), (1, 2, 5), (2, 3, 5), (3, 4, 5), (4, 0, 5))
 """
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ..borders import Border
 from .partition import Partition
 

@@ -27,7 +27,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field, model_validator
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ..borders import Border
 
 __all__ = ["Partition"]

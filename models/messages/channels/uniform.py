@@ -15,8 +15,8 @@ from typing import Any, ClassVar
 import numpy as np
 from pydantic import Field, model_validator
 
-from ....agents.errors import InputError
 from ....agents.messages.machine import Message
+from ....core.errors import InputError
 from . import Arrivals, Channel
 
 __all__ = ["Uniform"]

@@ -20,7 +20,7 @@ from typing import TYPE_CHECKING, Annotated
 import numpy as np
 from pydantic import Field
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ..pool import Pool, drawn
 from . import Event, Queue, Scheduler
 

@@ -5,7 +5,7 @@ from typing import Final
 
 import numpy as np
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ...spreadsheets.decimals import is_error
 from ..network import Network
 from .columns import Columns, texts

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, Annotated, Any, Final
 
 from pydantic import BeforeValidator, Field
 
-from ....agents.errors import InputError, UnknownNameError, shortened
-from ....agents.parameters import written
+from ....core.errors import InputError, UnknownNameError, shortened
+from ....core.text_form import written
 from ...spreadsheets.decimals import is_amount
 
 if TYPE_CHECKING:

@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING, Any, Final
 
 import numpy as np
 
-from ....agents.errors import InputError
-from ....agents.fields import index_names
+from ....core.errors import InputError
+from ....core.fields import index_names
 from ...spreadsheets import Spreadsheet
 from ...spreadsheets.choice import choose
 from ...spreadsheets.header import further_headers

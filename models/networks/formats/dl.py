@@ -28,7 +28,7 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import block_array, csr_array
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ... import files
 from ..network import Network, require_room
 from .edges import Edges, of_matrix

@@ -18,7 +18,7 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import coo_array, csr_array
 
-from ....agents.errors import InputError, quoted
+from ....core.errors import InputError, quoted
 from ...spreadsheets.choice import choose, in_condition
 from ...spreadsheets.decimals import currency_of, is_amount, reason_against_comma, with_points
 from ...spreadsheets.spelling import notes_on_spelling

@@ -12,7 +12,7 @@ from typing import Final
 
 import numpy as np
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ...spreadsheets.decimals import is_amount, number_in
 from . import neighbours
 from .columns import Columns, texts

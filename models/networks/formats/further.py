@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any, Final
 import numpy as np
 from numpy.typing import NDArray
 
-from ....agents.errors import InputError, quoted
+from ....core.errors import InputError, quoted
 from ...spreadsheets.choice import in_condition
 from ...spreadsheets.decimals import is_missing
 from ..phrases import count

@@ -19,7 +19,7 @@ from html import unescape
 from pathlib import Path
 from typing import Final
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ... import files
 from ..network import Network
 from . import graphml

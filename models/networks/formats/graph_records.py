@@ -10,7 +10,7 @@ from typing import Any, Final
 import numpy as np
 from numpy.typing import NDArray
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from .edges import Edges
 from .mentions import Mentions
 

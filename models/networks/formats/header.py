@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from itertools import chain
 from typing import Final
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ...spreadsheets.decimals import is_amount, is_number
 from ...spreadsheets.header import has_words_above_numbers
 from ...spreadsheets.sheet import Sheet

@@ -13,7 +13,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ... import files
 from ..network import Network
 from .graph_records import GraphRecords

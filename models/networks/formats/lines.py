@@ -10,7 +10,7 @@ from typing import Final
 import numpy as np
 from numpy.typing import NDArray
 
-from ....compiled import is_worthwhile
+from ....core.compiled import is_worthwhile
 from ..threads import in_threads
 
 __all__ = ["names_in_lines"]

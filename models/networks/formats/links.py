@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ...spreadsheets.decimals import is_number, number_in
 from ..network import Network
 from ..phrases import count

@@ -1,12 +1,12 @@
 """Compiled loops over names. They compute the same as the forms with numpy in `lines` and `numbering`.
 
-Import this module only if `accord.compiled.is_fast` returns true.
+Import this module only if `accord.core.compiled.is_fast` returns true.
 """
 
 import numpy as np
 from numpy.typing import NDArray
 
-from ....compiled import compiled
+from ....core.compiled import compiled
 
 __all__ = ["distinct", "read_names"]
 

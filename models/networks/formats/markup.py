@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Final
 from xml.parsers import expat
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ... import files
 
 __all__ = ["parse"]

@@ -11,7 +11,7 @@ from typing import Any, Final, TypeVar
 
 import numpy as np
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ..network import Network, require_room
 from .edges import of_matrix
 

@@ -13,7 +13,7 @@ from io import BytesIO
 from pathlib import Path
 from typing import Any
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ... import files
 from ..network import Network, require_room
 from . import table

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 import numpy as np
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ... import files
 from ...spreadsheets.decimals import is_number
 from ...spreadsheets.header import shown

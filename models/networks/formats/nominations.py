@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 import numpy as np
 
-from ....agents.errors import quoted
+from ....core.errors import quoted
 from ..phrases import count
 from .columns import Columns, texts
 from .header import names_friends

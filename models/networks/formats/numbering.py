@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any, Final, overload
 import numpy as np
 from numpy.typing import NDArray
 
-from ....compiled import is_worthwhile
+from ....core.compiled import is_worthwhile
 from ..sorting import sort, stable_order
 from ..threads import in_blocks
 from .lines import names_in_lines

@@ -30,7 +30,7 @@ from typing import Any, Final
 import numpy as np
 from scipy.sparse import coo_array, triu
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ... import files
 from ..network import Network
 from .edges import Edges

@@ -9,7 +9,7 @@ import re
 from pathlib import Path
 from typing import Final
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ...files import unpacking
 from ...spreadsheets import workbook
 from ...spreadsheets.sources import refuse_other_formats

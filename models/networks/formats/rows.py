@@ -6,7 +6,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ...spreadsheets.decimals import is_amount
 from ...spreadsheets.separators import split
 from ...spreadsheets.sheet import Sheet

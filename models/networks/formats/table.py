@@ -10,7 +10,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ...spreadsheets.decimals import is_number
 from ...spreadsheets.sheet import Sheet
 from ..network import Network

@@ -16,7 +16,7 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import block_array, csr_array
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ...spreadsheets.decimals import is_amount, is_number, reason_against_comma
 from ...spreadsheets.sheet import Sheet
 from ...spreadsheets.totals import could_be_total, totals

@@ -5,80 +5,11 @@ minus the sum of these weights, so the rows of the matrix W always sum to one. A
 x to W x.
 """
 
-from abc import ABC, abstractmethod
-from dataclasses import replace
-from typing import ClassVar
-
-import numpy as np
-from numpy.typing import NDArray
-from scipy.sparse import csr_array
-
-from ....agents.catalogue import Catalogue, FileCatalogue
-from ....agents.errors import InputError
-from ....agents.parameters import Parameters, name_of
-from ..laplacian import with_diagonal
-from ..network import Network
+from ....core.catalogue import Catalogue, FileCatalogue
 from ..trust_matrix import SUFFIXES
+from ._base import Scheme
 
 __all__ = ["Scheme", "schemes"]
-
-
-class Scheme(Parameters, ABC):
-    """A weight matrix as a function of the network.
-
-    Attributes
-    ----------
-    is_symmetric
-        True if W equals its transpose.
-    conserves_average
-        True if the columns of W sum to one, like the rows. Averaging then does not change the mean of x. None if this
-        depends on the user's matrix.
-    keeps_directions
-        True if the scheme uses the arcs of a directed network. Other schemes treat each arc as an edge. On a directed
-        network, `is_symmetric` and `conserves_average` apply only to these other schemes.
-    is_local
-        True if the weights can be computed again whenever links change during a run. They then depend only on degrees,
-        and the network need not be connected.
-    """
-
-    is_symmetric: ClassVar[bool] = True
-    conserves_average: ClassVar[bool | None] = True
-    keeps_directions: ClassVar[bool] = False
-    is_local: ClassVar[bool] = False
-
-    def suited(self, network: Network) -> Network:
-        """Return the network to which the scheme applies: without directions, unless the scheme uses them.
-
-        The notes of the new network report the change.
-        """
-        if self.keeps_directions or not network.directed:
-            return network
-        without = network.undirected()
-        note = f"weights={self} need an undirected network; weights=uniform keeps the directions"
-        return replace(without, notes=(*without.notes, note))
-
-    @abstractmethod
-    def neighbour_weights(self, network: Network) -> NDArray[np.float64]:
-        """Return the weight that each party gives to each neighbour, in the order of ``network.indices``."""
-
-    def among_all(self, n: int) -> float | None:
-        """Return the weight of each link in the complete network of n nodes; None if only `matrix` can compute it."""
-        return None
-
-    def matrix(self, network: Network) -> csr_array:
-        """Return the weight matrix W, (n, n) float64 CSR; its rows sum to one."""
-        network = self.suited(network)
-        given = self.neighbour_weights(network) if network.m else np.empty(0)
-        rows = csr_array((given, network.indices, network.indptr), shape=(network.n, network.n))
-        return with_diagonal(network, given, 1.0 - rows.sum(axis=1))
-
-    def _require_connected(self, network: Network) -> None:
-        if not network.is_connected:
-            raise InputError(
-                f"{name_of(type(self))}: {network.name} has {network.components.max() + 1} components, which cannot "
-                "agree with each other; use its giant component, or weights='metropolis' to let each component "
-                "converge"
-            )
 
 
 schemes: Catalogue[type[Scheme]] = FileCatalogue(__name__, "weight scheme", SUFFIXES, "values", own="trust")

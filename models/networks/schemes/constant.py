@@ -29,7 +29,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ..laplacian import laplacian
 from ..network import Network
 from ..spectrum import largest_eigenvalue_bound, spectrum

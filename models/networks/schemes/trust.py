@@ -34,7 +34,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import BeforeValidator, Field, PlainSerializer, WithJsonSchema, model_validator
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ...files import has_checksum
 from ...spreadsheets import SheetName, Where
 from ...spreadsheets.sources import refuse_sheet

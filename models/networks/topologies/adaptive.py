@@ -23,8 +23,8 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from ....agents.errors import InputError
 from ....agents.opinions.rules import within
+from ....core.errors import InputError
 from ..changing import ChangingTopology
 from ..network import Network
 from ..sampling import free

@@ -24,7 +24,7 @@ Examples
 >>> File("my friends.csv", weight=None)
 Traceback (most recent call last):
 ...
-accord.agents.errors.InputError: file: my friends.csv: there is no such file; check the path, ...
+accord.core.errors.InputError: file: my friends.csv: there is no such file; check the path, ...
 """
 
 from typing import Any, Self
@@ -32,7 +32,7 @@ from typing import Any, Self
 import numpy as np
 from pydantic import Field, model_validator
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ...files import has_checksum
 from ...spreadsheets import SheetName, Where
 from ...spreadsheets.workbook import with_other_sheets

@@ -28,8 +28,8 @@ import numpy as np
 from pydantic import BeforeValidator, Field, model_validator
 from scipy.sparse import issparse
 
-from ....agents.errors import InputError
-from ....agents.parameters import Parameters
+from ....core.errors import InputError
+from ....core.parameters import Parameters
 from ...spreadsheets import Where
 from ..formats.checks import without_errors
 from ..formats.columns import Asked, Nobody, Source, Target, Weight

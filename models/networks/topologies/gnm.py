@@ -21,7 +21,7 @@ from typing import Any, Self
 import numpy as np
 from pydantic import Field, model_validator
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ..network import Network
 from ..sampling import arcs, distinct, pairs
 from . import Connected, Directed, RandomTopology, Seed

@@ -24,7 +24,7 @@ from typing import Self
 import numpy as np
 from pydantic import Field, model_validator
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ..network import Network
 from . import Topology
 

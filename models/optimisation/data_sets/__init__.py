@@ -4,92 +4,11 @@ A sample has features and a target. The first feature is always 1, so the first 
 catalogue also accepts the path of a user's own file, and a data frame.
 """
 
-from abc import ABC, abstractmethod
-from typing import ClassVar, NamedTuple
-
-import numpy as np
-from numpy.typing import NDArray
-
-from ....agents.catalogue import Catalogue, FileCatalogue
-from ....agents.errors import InputError
-from ....agents.parameters import Parameters
-from ...networks.network import Network
+from ....core.catalogue import Catalogue, FileCatalogue
 from ...spreadsheets import SUFFIXES
+from ._base import DataSet, Samples
 
 __all__ = ["DataSet", "Samples", "data_sets"]
 
-Values = NDArray[np.float64]
-
-
-class Samples(NamedTuple):
-    """The samples of all parties.
-
-    Parameters
-    ----------
-    features : (samples, coefficients)
-        The features. The first column is 1.
-    targets : (samples,)
-    owners : (samples,)
-        The node of the party that has each sample.
-    """
-
-    features: Values
-    targets: Values
-    owners: NDArray[np.intp]
-
-    @classmethod
-    def of(
-        cls, features: Values, targets: Values, network: Network, owners: NDArray[np.intp] | None = None
-    ) -> "Samples":
-        """Return samples with a first feature of 1.
-
-        Without `owners`, the parties get the samples in turn: sample k belongs to node k modulo n.
-        """
-        if owners is None:
-            owners = np.arange(len(targets), dtype=np.intp) % network.n
-        return cls(np.column_stack([np.ones(len(targets)), features]), targets, owners)
-
-
-class DataSet(Parameters, ABC):
-    """Base of all data sets.
-
-    Attributes
-    ----------
-    is_random : bool
-        True if the samples depend on the seed.
-    """
-
-    is_random: ClassVar[bool] = False
-
-    @property
-    def has_same_features(self) -> bool:
-        """Whether the features are the same in every run. The targets can still be random."""
-        return not self.is_random
-
-    def shape(self, parties: int) -> tuple[int, int]:
-        """Return the numbers of samples and of coefficients if parameters determine them; zeros for the user's data."""
-        return 0, 0
-
-    @abstractmethod
-    def samples(self, network: Network, rng: np.random.Generator) -> Samples:
-        """Return the samples of the parties on the nodes of a network."""
-
-
-def require_finite(values: Values, place: str) -> None:
-    """Check that all numbers are finite, and small enough for sums of their squares.
-
-    Raises
-    ------
-    InputError
-        If a number is not. `place` is the start of the message.
-    """
-    wrong = ~(np.abs(values) <= _LARGEST)
-    if wrong.any():
-        raise InputError(
-            f"{place} has {values[wrong][0]:g}; use finite numbers from -{_LARGEST:g} to {_LARGEST:g}"
-        )
-
-
-_LARGEST = 1e50
 
 data_sets: Catalogue[type[DataSet]] = FileCatalogue(__name__, "data set", SUFFIXES, frames=True)

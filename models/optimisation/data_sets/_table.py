@@ -8,8 +8,8 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
-from ....agents.errors import InputError, UnknownNameError, quoted, shortened
-from ....agents.parameters import is_complete
+from ....core.errors import InputError, UnknownNameError, quoted, shortened
+from ....core.parameters import is_complete
 from ...networks.built import Same
 from ...networks.names import spelled_like
 from ...networks.network import Network
@@ -17,7 +17,8 @@ from ...networks.phrases import count
 from ...parties.table_parts import FromTable
 from ...spreadsheets import Spreadsheet
 from ...spreadsheets.decimals import is_amount
-from . import DataSet, Samples, require_finite
+from . import DataSet, Samples
+from ._base import require_finite
 
 __all__ = ["PARTY", "Party", "Standardise", "Tabulated", "Target"]
 

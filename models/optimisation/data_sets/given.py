@@ -18,9 +18,10 @@ from typing import Self
 import numpy as np
 from pydantic import Field, model_validator
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ...networks.network import Network
-from . import DataSet, Samples, require_finite
+from . import DataSet, Samples
+from ._base import require_finite
 
 __all__ = ["Given"]
 

@@ -11,7 +11,7 @@ from typing import ClassVar
 import numpy as np
 from pydantic import Field
 
-from ....agents.fields import Number
+from ....core.fields import Number
 from ...networks.network import Network
 from . import DataSet, Samples
 

@@ -5,7 +5,7 @@ from typing import ClassVar, Self
 import numpy as np
 from pydantic import Field, model_validator
 
-from ....agents.errors import InputError
+from ....core.errors import InputError
 from ... import files
 from ...networks.roster import Roster
 from ...spreadsheets import SheetName, Where

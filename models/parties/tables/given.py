@@ -5,7 +5,7 @@ from typing import Annotated, Any
 import numpy as np
 from pydantic import BeforeValidator
 
-from ....agents.fields import index_names
+from ....core.fields import index_names
 from ...networks.roster import Roster
 from ...spreadsheets import Where
 from ..gaps import Missing

@@ -31,8 +31,8 @@ from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Seq
 from itertools import accumulate
 from math import ceil, inf
 
-from ....agents.errors import InputError
 from ....agents.stores.registers.base import Consistency
+from ....core.errors import InputError
 from ...verdict import Status
 from ..histories import Access, Finding, Operation, by_key
 from ..linearizability import linearizable

@@ -10,11 +10,12 @@ from typing import Any
 import numpy as np
 import pytest
 from accord import sweep
-from accord.agents import InputError, SettingWarning, catalogue
+from accord.agents import InputError, SettingWarning
 from accord.agents.bargaining.outcomes import Categorical, Continuous, Integer, Ordinal, Space
 from accord.agents.bargaining.profile import Profile
 from accord.agents.bargaining.tactics import negmas as tactic_module
 from accord.agents.bargaining.view import Answer, SessionResult, View
+from accord.core import catalogue
 from accord.models import Negotiation
 from accord.models.bargaining.bargain import Bargain
 

@@ -13,7 +13,7 @@ from accord.agents.bargaining.outcomes import (
     Ordinal,
     Space,
 )
-from accord.agents.errors import InputError, UnknownNameError
+from accord.core.errors import InputError, UnknownNameError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

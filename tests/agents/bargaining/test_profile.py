@@ -6,7 +6,7 @@ import weakref
 import numpy as np
 import pytest
 from accord.agents.bargaining.profile import Profile, once_a_pair
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

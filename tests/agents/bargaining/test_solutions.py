@@ -17,7 +17,7 @@ from accord.agents.bargaining.solutions import (
     solve,
     utilitarian,
 )
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from numpy.typing import NDArray

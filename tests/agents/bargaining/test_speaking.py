@@ -6,7 +6,7 @@ from accord.agents.bargaining.profile import Profile
 from accord.agents.bargaining.question import Question
 from accord.agents.bargaining.speaking import Speaking
 from accord.agents.bargaining.view import Act, Answer, View
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 
 VIEW = View(Space([Integer("x", 0, 1)]), Profile([0, 1], reservation=2), 0, 5)
 

@@ -8,7 +8,7 @@ from accord.agents.bargaining.profile import Profile
 from accord.agents.bargaining.question import Question
 from accord.agents.bargaining.turns import Reply, Turn, played_by, player, recorded
 from accord.agents.bargaining.view import Answer, View
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 
 SPACE = Space([Continuous("share", 0, 1, levels=11), Categorical("size", ["1", "large"])])
 

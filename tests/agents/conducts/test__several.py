@@ -7,7 +7,7 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord.agents.conducts import conducts
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Market, Negotiation, models
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")

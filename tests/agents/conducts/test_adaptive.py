@@ -2,9 +2,9 @@
 
 import pytest
 from accord.agents.conducts import conducts
-from accord.agents.errors import InputError
 from accord.agents.messages.machine import Decide, Message, Send, Timer
 from accord.agents.messages.protocols import Faults
+from accord.core.errors import InputError
 from accord.models import Generals, Servers
 
 

@@ -4,7 +4,7 @@ from typing import Any
 
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Averaging, Exchange, Generals, Swarm
 from accord.models.seeds import Seed
 

@@ -6,9 +6,9 @@ from dataclasses import replace
 import pytest
 from accord.agents.conducts import conducts
 from accord.agents.conducts.crash import Crash
-from accord.agents.errors import InputError
 from accord.agents.messages.outage import Phase
 from accord.agents.messages.protocols import Faults
+from accord.core.errors import InputError
 from accord.models import Servers
 from hypothesis import given, settings
 from hypothesis import strategies as st

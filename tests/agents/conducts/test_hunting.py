@@ -4,10 +4,10 @@ from typing import Any
 
 import pytest
 from accord.agents.conducts import conducts
-from accord.agents.errors import InputError
 from accord.agents.messages.machine import Commit, Lead, Message, Send, Timer
 from accord.agents.messages.outage import Phase
 from accord.agents.messages.protocols import Faults
+from accord.core.errors import InputError
 from accord.models import Generals, Servers
 
 BUSY: dict[str, Any] = {"clients": 2, "commands": 20, "pause": 5, "max_steps": 2000, "record": (), "rng": 1}

@@ -5,10 +5,10 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.language.records import kept_in
 from accord.agents.language.scripted import scripted_server
 from accord.agents.language.speaker import InvalidAnswers
+from accord.core.errors import InputError
 from accord.models import Averaging, Market, models
 from accord.models.market.supply_demand import Schedules
 from accord.models.market.valuations.given import Given

@@ -5,8 +5,8 @@ from dataclasses import replace
 
 import pytest
 from accord.agents.conducts import conducts
-from accord.agents.errors import InputError
 from accord.agents.messages.protocols import Faults
+from accord.core.errors import InputError
 
 
 @pytest.mark.parametrize(

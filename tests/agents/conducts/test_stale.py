@@ -5,10 +5,10 @@ from typing import Any
 
 import pytest
 from accord.agents.conducts import conducts
-from accord.agents.errors import InputError
 from accord.agents.messages.faulty_machine import Role
 from accord.agents.messages.machine import Flip, Machine, Message, Seat, Send, Step, Timer
 from accord.agents.messages.protocols import Faults
+from accord.core.errors import InputError
 from accord.models import Generals, Servers
 
 

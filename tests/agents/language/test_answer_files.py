@@ -7,8 +7,8 @@ from pathlib import Path
 from threading import Barrier
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.language.answer_files import AnswerFiles
+from accord.core.errors import InputError
 
 from ...waiting import PATIENCE
 

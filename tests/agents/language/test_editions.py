@@ -10,9 +10,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.language import kept_in, recorded_in, scripted_server
 from accord.agents.language.scripted import any_valid
+from accord.core.errors import InputError
 from accord.experiments import Result, verify
 from accord.experiments.maintenance.answers import check_same_answers
 from accord.models import Negotiation

@@ -4,12 +4,12 @@ from typing import Any
 
 import accord
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.language.asking import answered_by
 from accord.agents.language.prompts import prompts_of
 from accord.agents.language.records import kept_in, recorded_in
 from accord.agents.language.scripted import any_valid, scripted_server
 from accord.analysis.reports.prompts import prompts
+from accord.core.errors import InputError
 from accord.experiments.result import Result
 from accord.models import Market, Negotiation
 

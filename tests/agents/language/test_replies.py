@@ -4,11 +4,11 @@ import json
 
 import pytest
 from accord.agents.bargaining.tactics.language_model import LanguageModel
-from accord.agents.errors import InputError
 from accord.agents.language.records import kept_in
 from accord.agents.language.replies import advice, read
 from accord.agents.language.scripted import scripted_server
 from accord.agents.language.server import Server
+from accord.core.errors import InputError
 
 
 def reply(finish="stop", **message):

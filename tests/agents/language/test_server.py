@@ -8,9 +8,9 @@ from threading import Event, Thread
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.language import server as module
 from accord.agents.language.server import HaltError, Server, ServerError, most_requests
+from accord.core.errors import InputError
 
 KEY = "sk-made/up-0123456789"
 REQUEST = {"model": "m", "messages": []}

@@ -3,7 +3,7 @@
 import numpy as np
 import pytest
 from accord.agents.market import stream
-from accord.compiled import compiled, is_fast
+from accord.core.compiled import compiled, is_fast
 
 pytestmark = pytest.mark.skipif(not is_fast(), reason="numba is not installed")
 

@@ -3,11 +3,11 @@
 from typing import Any, ClassVar
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.merkle.disk import Disk
 from accord.agents.merkle.hashing import Hashing
 from accord.agents.merkle.tree import MerkleTree, verify_inclusion
 from accord.analysis.theory.merkle import longest_path, path_length, shortest_path
+from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

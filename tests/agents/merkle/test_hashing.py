@@ -6,8 +6,8 @@ import pickle
 from typing import Any, get_args
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.merkle.hashing import Hashing
+from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 from accord.agents import ConsistencyProof, InclusionProof, MerkleTree
-from accord.agents.errors import InputError
 from accord.agents.merkle.hashing import Hashing
+from accord.core.errors import InputError
 from accord.models import Disks
 
 LEAVES = [b"a", b"b", b"c", b"d", b"e"]

@@ -6,7 +6,6 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.merkle.hashing import Hashing
 from accord.agents.merkle.tree import (
     MerkleTree,
@@ -15,6 +14,7 @@ from accord.agents.merkle.tree import (
     verify_inclusion,
     way_to_root,
 )
+from accord.core.errors import InputError
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 

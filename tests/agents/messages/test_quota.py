@@ -1,9 +1,9 @@
 """Quotas."""
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.messages.quota import Quota, votes_of
-from accord.agents.parameters import Parameters
+from accord.core.errors import InputError
+from accord.core.parameters import Parameters
 from hypothesis import given
 from hypothesis import strategies as st
 

@@ -3,7 +3,10 @@
 import mesa
 import pytest
 from accord.agents.messages.faulty_machine import Puppet
-from accord.agents.party import Bargainer, General, Negotiator, Party, Traitor
+from accord.agents.negotiator import Bargainer, Negotiator
+from accord.agents.party.base import Party
+from accord.agents.server import General
+from accord.agents.traitor import Traitor
 from accord.models import Averaging, Generals, Negotiation, Servers
 
 

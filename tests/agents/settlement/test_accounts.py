@@ -4,8 +4,8 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.settlement.accounts import Accounts, Asset, Result, transfers
+from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

@@ -3,9 +3,9 @@
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.messages.keys import Keys
 from accord.agents.settlement.evidence import Evidence, Statement, contradictions, convicted
+from accord.core.errors import InputError
 
 MINE, YOURS, ANYBODY = Keys((1,), b"run"), Keys((2,), b"run"), Keys((), b"run")
 SOLD = Statement.signed(MINE, 1, "transfer", 3, ("unit", "to 5"))

@@ -1,6 +1,6 @@
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.browser.address import Address
+from accord.core.errors import InputError
 from accord.models.catalogue import models
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st

@@ -6,13 +6,13 @@ from pathlib import Path
 
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
 from accord.agents.language.scripted import ScriptedServer, scripted_server
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.allowance import Allowance
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.site import SITE
 from accord.analysis.browser.small_sweep import SmallSweep
+from accord.core.errors import InputError
 from accord.models import Negotiation
 
 SETTINGS = {"domain": "pie(steps=4)", "deadline": "4", "tactic": "language-model(model=scripted)"}

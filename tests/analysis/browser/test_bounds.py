@@ -2,12 +2,12 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
-from accord.agents.parameters import also_checked
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.bounds import require_watchable
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.small_sweep import SmallSweep
+from accord.core.errors import InputError
+from accord.core.parameters import also_checked
 from accord.models import Swarm, limits
 from accord.models.catalogue import models
 

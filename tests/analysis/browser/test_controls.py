@@ -1,10 +1,10 @@
 from typing import Annotated, Literal
 
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.controls import changed, controls, with_needs
 from accord.analysis.browser.scenes import named
+from accord.core.errors import InputError
 from accord.models.catalogue import models
 from accord.models.networks.topologies import Topology, topologies
 from accord.models.scenario import Scenario

@@ -5,7 +5,7 @@ from typing import Any
 import numpy as np
 import pytest
 from accord.analysis.browser.diagram import SIDE, links, mark, parties, places, plane, size, symbols
-from accord.analysis.drawing.style import VERMILION
+from accord.analysis.styles.style import VERMILION
 from accord.models.catalogue import models
 
 

@@ -6,7 +6,7 @@ from accord.analysis.browser.address import Address
 from accord.analysis.browser.earlier import with_earlier
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.views import views
-from accord.analysis.drawing.style import GREY
+from accord.analysis.styles.style import GREY
 from accord.models.catalogue import models
 
 

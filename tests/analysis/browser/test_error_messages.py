@@ -1,5 +1,5 @@
-from accord.agents.errors import InputError, UnknownNameError
 from accord.analysis.browser.error_messages import message_of
+from accord.core.errors import InputError, UnknownNameError
 
 
 def test_other_errors_begin_with_their_type() -> None:

@@ -9,13 +9,13 @@ from zipfile import ZipFile
 import pytest
 from accord.agents.bargaining.turns import Reply
 from accord.agents.bargaining.view import Answer
-from accord.agents.errors import InputError
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.download import frames_of
 from accord.analysis.browser.game import best_reply, next_game
 from accord.analysis.browser.home import GAME as JOB
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.transcript import said
+from accord.core.errors import InputError
 from accord.models import Negotiation
 
 GAME = Address("negotiation", {"domain": "pie(steps=10)", "deadline": "6", "tactic": "person"})

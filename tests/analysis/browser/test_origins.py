@@ -6,8 +6,8 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.browser.origins import guarded, host_names, own_names
+from accord.core.errors import InputError
 
 LOCAL = own_names("localhost", "127.0.0.1")
 

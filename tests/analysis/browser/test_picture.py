@@ -1,8 +1,8 @@
 import matplotlib as mpl
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
 from accord.analysis.browser.picture import offered, picture
+from accord.core.errors import InputError
 from accord.experiments import Result
 
 

@@ -2,10 +2,10 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.site import SITE
+from accord.core.errors import InputError
 from accord.experiments import explore
 from accord.models import Generals
 from accord.models.catalogue import models

@@ -1,8 +1,8 @@
 from math import nan
 
 from accord.analysis.browser.plots import plotted
-from accord.analysis.diagrams.plots import Axis, Mark, Plot, ways
-from accord.analysis.diagrams.sketch import Sketch
+from accord.analysis.run_plots.diagrams.plots import Axis, Mark, Plot, ways
+from accord.analysis.run_plots.diagrams.sketch import Sketch
 
 
 def test_two_panels_share_a_key_and_are_stacked_on_a_narrow_screen() -> None:

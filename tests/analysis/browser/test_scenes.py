@@ -10,10 +10,10 @@ from typing import Any
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.browser.controls import Control, controls, with_needs
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.scenes import Scene, Side, named, scenes, scenes_of, side_of, views_in
+from accord.core.errors import InputError
 from accord.models.catalogue import models
 from accord.models.records import Detail
 from accord.models.scenario import Scenario
@@ -799,7 +799,7 @@ def differs(run: Run, scenario: Scenario, seed: int) -> bool:
 
 
 @pytest.mark.filterwarnings(
-    "ignore::accord.agents.errors.SettingWarning", "ignore::accord.agents.errors.NoEffectWarning"
+    "ignore::accord.core.errors.SettingWarning", "ignore::accord.core.errors.NoEffectWarning"
 )
 @pytest.mark.parametrize("name", scenes())
 def test_the_three_telling_settings_are_controls_that_change_the_run(name: str) -> None:

@@ -1,9 +1,9 @@
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
 from accord.analysis.browser.selection import Selection, mixed, outcomes, properties
 from accord.analysis.figures import figures
 from accord.analysis.runs.quantities import quantities
+from accord.core.errors import InputError
 from accord.experiments import Result
 from accord.experiments.designs.design import grid, paired
 from accord.experiments.frames.columns import schema

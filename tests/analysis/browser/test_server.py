@@ -3,9 +3,9 @@ import sys
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.browser.server import serve
 from accord.analysis.browser.site import Site
+from accord.core.errors import InputError
 
 
 def told(**where: Any) -> str:

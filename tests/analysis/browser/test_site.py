@@ -1,8 +1,8 @@
 from pathlib import Path
 
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.browser.site import Site
+from accord.core.errors import InputError
 from accord.models.catalogue import models
 
 OWN = """

@@ -4,10 +4,10 @@ import shlex
 
 import accord
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.small_sweep import SmallSweep
+from accord.core.errors import InputError
 from accord.experiments.designs.levels import read_levels
 from accord.models.catalogue import models
 from accord.models.mesa_model.model import MesaModel

@@ -2,8 +2,8 @@
 
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
 from accord.analysis.figures.clusters import clusters
+from accord.core.errors import InputError
 
 
 def test_it_has_a_line_for_each_rule_and_a_dashed_line() -> None:

@@ -6,8 +6,8 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord import Result, sweep
-from accord.analysis.drawing.style import BLACK, VERMILION
 from accord.analysis.figures.dispatch_rounds import dispatch_rounds
+from accord.analysis.styles.style import BLACK, VERMILION
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 

@@ -3,9 +3,9 @@
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.figures.false_accepts import false_accepts
 from accord.analysis.theory.merkle import false_accept
+from accord.core.errors import InputError
 from matplotlib.figure import Figure
 
 

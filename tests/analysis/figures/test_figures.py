@@ -9,10 +9,10 @@ import matplotlib as mpl
 import pandas as pd
 import pytest
 from accord import Result, sweep
-from accord.agents.errors import InputError
 from accord.analysis.figures import Figure, figures
 from accord.analysis.runs.frames import finished
 from accord.analysis.runs.scenarios import beside_runs, described
+from accord.core.errors import InputError
 from matplotlib.axes import Axes
 from matplotlib.backends.backend_agg import FigureCanvasAgg
 from matplotlib.collections import QuadMesh

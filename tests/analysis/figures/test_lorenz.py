@@ -4,9 +4,9 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
 from accord.analysis.figures.lorenz import lorenz
 from accord.analysis.theory.wealth import geometric_lorenz
+from accord.core.errors import InputError
 from matplotlib.figure import Figure
 
 

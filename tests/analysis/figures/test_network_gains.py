@@ -3,8 +3,8 @@
 import pandas as pd
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
 from accord.analysis.figures.network_gains import network_gains
+from accord.core.errors import InputError
 from accord.models.networks import network
 from accord.models.networks.network import Network
 from matplotlib.axes import Axes

@@ -2,8 +2,8 @@
 
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.figures.offered_load import offered_load
+from accord.core.errors import InputError
 from accord.experiments.result import Result
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure

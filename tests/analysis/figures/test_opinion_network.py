@@ -3,8 +3,8 @@
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.figures.opinion_network import opinion_network
+from accord.core.errors import InputError
 from accord.models.networks import network
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure

@@ -1,8 +1,8 @@
 """The figure of a tournament: ranked rows, a column of means, and frames for best responses."""
 
 import pandas as pd
-from accord.analysis.drawing.style import VERMILION
 from accord.analysis.figures.tournament import tournament
+from accord.analysis.styles.style import VERMILION
 from matplotlib.colors import to_rgba
 from matplotlib.figure import Figure
 from matplotlib.patches import Rectangle

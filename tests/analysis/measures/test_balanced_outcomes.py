@@ -3,8 +3,8 @@
 import pandas as pd
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
 from accord.analysis.measures.balanced_outcomes import balanced_outcomes
+from accord.core.errors import InputError
 
 GAME = {"domain": "pie(size=24, steps=24)", "deadline": 10}
 

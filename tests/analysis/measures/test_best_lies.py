@@ -3,8 +3,8 @@
 import pandas as pd
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
 from accord.analysis.measures.best_lies import best_lies
+from accord.core.errors import InputError
 
 LIES = ["misreport(factor=1.0)", "misreport(factor=1.05)", "misreport(factor=1.1)", "misreport(factor=1.15)"]
 

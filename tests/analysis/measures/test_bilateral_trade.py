@@ -4,8 +4,8 @@ from typing import Any
 
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.measures.bilateral_trade import bilateral_trade
+from accord.core.errors import InputError
 
 
 def runs(k: float, traded: int, of: int, welfare: float = 0.5, **more: Any) -> list[dict[str, Any]]:

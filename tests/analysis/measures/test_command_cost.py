@@ -4,8 +4,8 @@ from typing import Any
 
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.measures.command_cost import command_cost
+from accord.core.errors import InputError
 
 
 def run(n: int, commands: int, messages: int, latency: float = 5.0, **more: Any) -> dict[str, Any]:

@@ -2,8 +2,8 @@
 
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.measures.connectivity import connectivity
+from accord.core.errors import InputError
 
 HELD = {"agreement": "held", "validity": "held", "integrity": "held", "termination": "held"}
 

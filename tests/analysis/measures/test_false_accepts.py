@@ -4,8 +4,8 @@ from typing import Any
 
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.measures.false_accepts import false_accepts
+from accord.core.errors import InputError
 
 
 def runs(protocol: str, believed: int, of: int, keys: int = 64, **more: Any) -> list[dict[str, Any]]:

@@ -4,8 +4,8 @@ from typing import Any
 
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.measures.first_share import first_share
+from accord.core.errors import InputError
 
 
 def run(share: float, deadline: int | None = None, **more: Any) -> dict[str, Any]:

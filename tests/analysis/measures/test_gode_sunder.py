@@ -5,8 +5,8 @@ from typing import Any
 import pandas as pd
 import pytest
 from accord import Result, sweep
-from accord.agents.errors import InputError
 from accord.analysis.measures.gode_sunder import gode_sunder
+from accord.core.errors import InputError
 from accord.models.deals.deal import Deal, Ending
 
 FREE = "zero-intelligence(constrained=false)"

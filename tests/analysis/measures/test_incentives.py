@@ -2,8 +2,8 @@
 
 import accord
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.measures.incentives import incentives
+from accord.core.errors import InputError
 from accord.models.market.valuations.given import Given, Schedules
 
 TRUTHFUL = {"trader": "truthful", "periods": 1}

@@ -6,11 +6,11 @@ from typing import Any
 import pandas as pd
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
 from accord.analysis.figures.efficiency_liars import efficiency_liars
 from accord.analysis.measures.liars import liars
 from accord.analysis.reports.tables import markdown
 from accord.analysis.statistics.intervals import mean_interval
+from accord.core.errors import InputError
 
 
 def run(

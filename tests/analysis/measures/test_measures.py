@@ -8,9 +8,9 @@ from functools import cache
 import pandas as pd
 import pytest
 from accord import Result, sweep
-from accord.agents.errors import InputError
 from accord.analysis.measures import Measure, measures
 from accord.analysis.reports.tables import plain
+from accord.core.errors import InputError
 
 # columns without values in failed runs
 MISSING = {

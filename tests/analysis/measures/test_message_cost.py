@@ -5,8 +5,8 @@ from typing import Any
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.measures.message_cost import message_cost
+from accord.core.errors import InputError
 
 
 def run(n: int, messages: int, **more: Any) -> dict[str, Any]:

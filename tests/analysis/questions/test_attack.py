@@ -7,10 +7,10 @@ from typing import Any
 import numpy as np
 import pytest
 from accord.agents import SettingWarning
-from accord.agents.errors import InputError
 from accord.analysis.questions import attack as module
 from accord.analysis.questions import stages
 from accord.analysis.questions.attack import Attack, attack
+from accord.core.errors import InputError
 from accord.models import Averaging
 
 Searched = Callable[..., Attack]

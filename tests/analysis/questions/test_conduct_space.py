@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 from accord.agents.conducts import Conduct, conducts
-from accord.agents.errors import InputError
 from accord.analysis.questions.conduct_space import ConductSpace
+from accord.core.errors import InputError
 from pydantic import Field
 
 

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import accord
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.questions.attack_report import answer
+from accord.core.errors import InputError
 from accord.models.market.valuations.given import Given, Schedules
 
 TRUTHFUL = {"trader": "truthful", "periods": 1}

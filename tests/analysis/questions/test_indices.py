@@ -4,9 +4,9 @@ from math import pi
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.questions.indices import METHODS, Morris, Pawn, Sobol, estimated, noise
 from accord.analysis.statistics.intervals import mean_interval
+from accord.core.errors import InputError
 from SALib.test_functions import Ishigami
 
 # T. Ishigami, T. Homma, "An importance quantification technique in uncertainty analysis for computer models", ISUMA

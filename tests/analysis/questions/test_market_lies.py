@@ -5,11 +5,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from accord.agents.errors import NoEffectWarning
 from accord.analysis.questions.attack import attack
 from accord.analysis.questions.conduct_space import ConductSpace
 from accord.analysis.questions.optimiser import Optimiser
 from accord.analysis.questions.strategies import Strategies
+from accord.core.errors import NoEffectWarning
 from accord.models import Market, Negotiation
 
 MARKET: dict[str, Any] = {

@@ -5,8 +5,8 @@ from typing import Any
 import mesa
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.questions.ranges import Range, ranges_of
+from accord.core.errors import InputError
 from accord.models import Averaging
 from accord.models.mesa_model import MesaModel
 

@@ -5,8 +5,8 @@ from pathlib import Path
 import networkx as nx
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
 from accord.analysis.questions.repeated_sweeps import claim, notes_once, resumable
+from accord.core.errors import InputError
 
 
 def test_each_note_appears_once(caplog: pytest.LogCaptureFixture) -> None:

@@ -4,7 +4,6 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
 from accord.analysis.questions.response import (
     Response,
     check_response,
@@ -14,6 +13,7 @@ from accord.analysis.questions.response import (
     successes,
     with_steps,
 )
+from accord.core.errors import InputError
 from accord.experiments.designs.plan import Plan
 from accord.models import Averaging, Generals
 

@@ -6,9 +6,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.questions.sensitivity import ResponseError, sensitivity
 from accord.analysis.questions.sensitivity_report import Sensitivity
+from accord.core.errors import InputError
 from accord.experiments import Result
 from SALib.analyze import sobol
 

@@ -3,8 +3,8 @@
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.questions.strategies import Strategies
+from accord.core.errors import InputError
 from accord.models import Averaging, Generals, Market, Negotiation
 
 TRAITOR = {"traitors": 1}

@@ -6,9 +6,9 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.questions.threshold import Threshold, threshold
 from accord.analysis.questions.threshold_report import answer
+from accord.core.errors import InputError
 from accord.experiments import Result
 from accord.experiments.studies import studies
 

@@ -1,7 +1,6 @@
 """Entries: kinds and names are found as users type them."""
 
 import pytest
-from accord.agents.errors import UnknownNameError
 from accord.analysis.reports.catalogue_entries import (
     KINDS,
     PARTIAL,
@@ -13,6 +12,7 @@ from accord.analysis.reports.catalogue_entries import (
     kind_of,
     models_with,
 )
+from accord.core.errors import UnknownNameError
 from accord.experiments.frames.columns import listed
 from accord.models.catalogue import models
 

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import accord
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 
 
 def test_texts_are_shown_with_their_lines() -> None:

@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 from accord import Result, sweep
 from accord.agents import Rule
-from accord.agents.errors import InputError
 from accord.analysis.reports.odd import write_odd
+from accord.core.errors import InputError
 from accord.models import models
 from accord.models.agreement import AgreementModel
 

@@ -3,8 +3,8 @@
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.runs.frames import at_the_end, finished, marked_rows, require
+from accord.core.errors import InputError
 
 
 def test_require_names_the_first_missing_column() -> None:

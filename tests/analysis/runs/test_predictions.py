@@ -1,8 +1,8 @@
 """A prediction is computed once for each setting, and only for the models that declare its theory."""
 
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.runs.predictions import prediction
+from accord.core.errors import InputError
 from accord.models.declarations import Theory
 from pandas import DataFrame
 

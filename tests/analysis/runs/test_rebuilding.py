@@ -4,9 +4,9 @@ from typing import Any
 
 import pytest
 from accord import Result, sweep
-from accord.agents.errors import InputError
 from accord.analysis.runs.rebuilding import rebuild, rebuilt
 from accord.analysis.runs.scenarios import described, recorded_model
+from accord.core.errors import InputError
 from accord.models.catalogue import models
 
 

@@ -3,7 +3,6 @@
 import pandas as pd
 import pytest
 from accord import Result, sweep
-from accord.agents.errors import InputError
 from accord.analysis.measures import measures
 from accord.analysis.runs.rebuilding import rebuild
 from accord.analysis.runs.scenarios import (
@@ -19,6 +18,7 @@ from accord.analysis.runs.scenarios import (
     values,
     without_traitors,
 )
+from accord.core.errors import InputError
 from accord.models import Servers
 from accord.models.catalogue import models
 

@@ -8,10 +8,10 @@ import pytest
 from accord import Result, sweep
 from accord.agents.language.scripted import scripted_server
 from accord.analysis.labels import level_labels
-from accord.analysis.pictures.factor_labels import factor_labels
 from accord.analysis.runs.rebuilding import rebuild
 from accord.analysis.runs.scenarios import described
 from accord.analysis.subjects.language import spoken
+from accord.analysis.sweep_plots.factor_labels import factor_labels
 from accord.experiments import resume
 
 TEXTS = [

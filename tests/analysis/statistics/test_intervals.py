@@ -4,8 +4,8 @@ import math
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.statistics.intervals import mean_interval, share_interval, stratified
+from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from scipy.stats import binomtest, ttest_1samp

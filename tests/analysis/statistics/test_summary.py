@@ -3,9 +3,9 @@
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.statistics.intervals import mean_interval, share_interval
 from accord.analysis.statistics.summary import factors, summarise
+from accord.core.errors import InputError
 
 RUNS = pd.DataFrame(
     {

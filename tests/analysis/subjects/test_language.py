@@ -4,9 +4,9 @@ from math import nan
 
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
 from accord.agents.language.scripted import scripted_server
 from accord.analysis.subjects.language import agrees, spoken
+from accord.core.errors import InputError
 
 
 @pytest.mark.parametrize("discounting", ["all", "deals"])

@@ -4,10 +4,10 @@ import pandas as pd
 import pytest
 from accord import Result, sweep
 from accord.agents.bargaining.solutions import pareto
-from accord.agents.errors import InputError
 from accord.analysis.figures.offers import offers
 from accord.analysis.runs.scenarios import described
 from accord.analysis.subjects.negotiation import OfferSpace, bids, session_of, with_seller
+from accord.core.errors import InputError
 from accord.models import Negotiation
 
 

@@ -7,7 +7,6 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
 from accord.analysis.subjects.opinions import (
     decay,
     hull,
@@ -19,6 +18,7 @@ from accord.analysis.subjects.opinions import (
     trajectory,
     with_clusters,
 )
+from accord.core.errors import InputError
 from accord.models import Averaging, Dispatch
 
 RUN = {"network": "petersen", "rng": 3, "replicate": 1}

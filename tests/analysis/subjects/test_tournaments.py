@@ -5,8 +5,8 @@ from typing import Any
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.subjects.tournaments import Payoffs, encounters, have_two_roles, payoffs
+from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

@@ -2,7 +2,6 @@
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory.auctions import (
     all_pay_bid,
     common_value_gain,
@@ -10,6 +9,7 @@ from accord.analysis.theory.auctions import (
     revenue,
     winners_curse,
 )
+from accord.core.errors import InputError
 
 
 def test_known_revenues() -> None:

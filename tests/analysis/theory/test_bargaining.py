@@ -1,8 +1,8 @@
 """Offers in turn: numbers of the papers, backward induction, and fixed points of the games."""
 
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory.bargaining import rubinstein, stahl, unanimity
+from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

@@ -6,10 +6,10 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.messages.machine import Decide, Flip, Message, Seat
 from accord.agents.messages.protocols.ben_or import BenOr, _Proposal, _Report
 from accord.analysis.theory.ben_or import best_rounds, random_rounds, worst_rounds
+from accord.core.errors import InputError
 from scipy.stats import binom
 
 # Known answers

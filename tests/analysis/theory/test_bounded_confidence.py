@@ -2,8 +2,8 @@
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory.bounded_confidence import expected_clusters
+from accord.core.errors import InputError
 from accord.models import Averaging
 
 

@@ -2,8 +2,8 @@
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory.concession import crossing, exponential, polynomial
+from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

@@ -1,7 +1,7 @@
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory.exchange import contract_curve, efficient_rate, marginal_rates, walras_allocation
+from accord.core.errors import InputError
 
 
 def test_on_the_contract_curve_both_have_the_same_rate() -> None:

@@ -1,7 +1,7 @@
 import networkx as nx
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory.influence import social_influence
+from accord.core.errors import InputError
 from accord.models import Averaging
 from scipy.sparse import csr_array
 

@@ -4,12 +4,12 @@ from itertools import pairwise
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory.legislative_bargaining import (
     one_proposer,
     proposers_by_lot,
     proposers_in_turn,
 )
+from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

@@ -3,7 +3,6 @@
 from math import ceil, log2
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.merkle.tree import MerkleTree
 from accord.analysis.theory.merkle import (
     collision,
@@ -14,6 +13,7 @@ from accord.analysis.theory.merkle import (
     path_length,
     shortest_path,
 )
+from accord.core.errors import InputError
 
 
 def split(size: int) -> int:

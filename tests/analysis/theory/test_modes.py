@@ -2,9 +2,9 @@
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory import modes
 from accord.analysis.theory.modes import modal_disagreement
+from accord.core.errors import InputError
 from accord.models import Averaging
 from scipy.sparse import csr_array
 

@@ -2,7 +2,6 @@
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory.pie import (
     egalitarian,
     kalai_smorodinsky,
@@ -11,6 +10,7 @@ from accord.analysis.theory.pie import (
     utilitarian,
     zeuthen,
 )
+from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

@@ -4,7 +4,6 @@ from collections.abc import Iterable
 from itertools import combinations
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.messages.machine import Seat
 from accord.agents.messages.protocols.bracha import Bracha
 from accord.analysis.theory.quorums import (
@@ -17,6 +16,7 @@ from accord.analysis.theory.quorums import (
     masking,
     overlap,
 )
+from accord.core.errors import InputError
 from accord.models import Servers
 
 

@@ -4,9 +4,9 @@ from itertools import combinations, product
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory.quorums import dissemination
 from accord.analysis.theory.ratification import approval, most_borne, most_safe, passes
+from accord.core.errors import InputError
 from accord.models.bargaining.domains.random import Random
 from hypothesis import given
 from hypothesis import strategies as st

@@ -8,11 +8,11 @@ import networkx as nx
 import numpy as np
 import pytest
 from accord.agents.conducts import Conduct
-from accord.agents.errors import InputError
 from accord.agents.reputation.outlook import Plan
 from accord.agents.reputation.rules.accusers import Accusers
 from accord.agents.reputation.rules.own import Own
 from accord.analysis.theory.reputation import bounds, gain_of_last_breach, most_cheated_by_experience
+from accord.core.errors import InputError
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
 from hypothesis import given, settings

@@ -3,9 +3,9 @@ import itertools
 import networkx as nx
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory import robustness
 from accord.analysis.theory.robustness import is_rs_robust, largest_s, r_robustness, tolerated_traitors
+from accord.core.errors import InputError
 from accord.models.networks.network import Network
 from accord.models.networks.topologies import topologies
 from hypothesis import given, settings

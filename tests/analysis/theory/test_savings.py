@@ -2,8 +2,8 @@
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory.savings import gamma_gini, savings_shape, savings_variance
+from accord.core.errors import InputError
 from accord.models import Exchange
 from accord.models.seeds import Seed
 from scipy import stats

@@ -2,8 +2,8 @@ import math
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory.spectral import momentum_rate, predicted_disagreement, spectral_rate, steps_to
+from accord.core.errors import InputError
 from accord.models.networks.topologies import topologies
 from accord.models.networks.weights import weights
 from hypothesis import given, settings

@@ -3,8 +3,8 @@
 from itertools import combinations
 
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory.stable_coalitions import gap_closed, stable_coalitions, stable_size
+from accord.core.errors import InputError
 from accord.models.treaties.abatement import Abatement, Indifferent
 
 

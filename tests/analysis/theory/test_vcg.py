@@ -2,8 +2,8 @@
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory.vcg import best_alternative, double_auction, units_auction
+from accord.core.errors import InputError
 from accord.models.market.supply_demand import Schedules, equilibrium
 from accord.models.market.valuations.smith import Smith
 from hypothesis import given, settings

@@ -3,8 +3,8 @@
 import math
 
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory.voter import consensus_time
+from accord.core.errors import InputError
 
 
 @pytest.mark.parametrize(("n", "steps"), [(10, 5.810714), (50, 33.479111), (100, 68.129046)])

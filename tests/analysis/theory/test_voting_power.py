@@ -6,9 +6,9 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory import halves
 from accord.analysis.theory.voting_power import banzhaf, shapley_shubik
+from accord.core.errors import InputError
 
 
 def test_the_council_of_1958() -> None:

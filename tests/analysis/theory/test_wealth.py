@@ -2,7 +2,6 @@ from itertools import product
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory.wealth import (
     coin_distribution,
     coin_gini,
@@ -11,6 +10,7 @@ from accord.analysis.theory.wealth import (
     geometric_lorenz,
     mean_wealth_beside_defaulters,
 )
+from accord.core.errors import InputError
 from accord.models.deals.inequality import gini, lorenz
 
 

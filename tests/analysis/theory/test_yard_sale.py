@@ -2,8 +2,8 @@
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory.yard_sale import RATIOS, condensed_gini, taxed_distribution, taxed_gini
+from accord.core.errors import InputError
 from accord.models import Exchange
 from scipy import stats
 

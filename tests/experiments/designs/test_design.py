@@ -4,8 +4,8 @@ from pathlib import Path
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.opinions.rules.w_msr import WMSR
+from accord.core.errors import InputError
 from accord.experiments.designs.design import Design, grid, label, paired
 from hypothesis import given, settings
 from hypothesis import strategies as st

@@ -1,8 +1,8 @@
 """Factors: each one sets a field, and its levels become objects of the type of this field."""
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.opinions.rules.w_msr import WMSR
+from accord.core.errors import InputError
 from accord.experiments.designs.design import Design
 from accord.experiments.designs.factors import field_of, finished, part_of, with_defaults
 from accord.models import Averaging

@@ -6,8 +6,8 @@ import networkx as nx
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.opinions.rules.w_msr import WMSR
+from accord.core.errors import InputError
 from accord.experiments.designs.levels import label, levels, read_levels
 
 

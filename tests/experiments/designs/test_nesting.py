@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments.designs.nesting import nested
 from accord.models import Averaging
 

@@ -6,9 +6,9 @@ from typing import Annotated, Any
 import numpy as np
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError, UnknownNameError
 from accord.agents.opinions.rules import Rule, rules
 from accord.agents.opinions.rules.w_msr import WMSR
+from accord.core.errors import InputError, UnknownNameError
 from accord.experiments.designs.design import paired
 from accord.experiments.designs.plan import Plan
 from accord.models import Averaging

@@ -9,7 +9,7 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord import Result, sweep
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments import merge, resume
 from accord.experiments.designs.planning import planned
 from accord.experiments.executors.in_process import in_process

@@ -6,7 +6,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments import estimates, resume, sweep
 from accord.experiments.designs.precision import Precision, intervals
 from accord.experiments.folders.file_names import shard_number, shard_numbers

@@ -7,10 +7,10 @@ import accord
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.questions.fitting.settings import settings_of
 from accord.analysis.questions.ranges import ranges_of
 from accord.analysis.questions.sensitivity import sensitivity
+from accord.core.errors import InputError
 from accord.experiments.designs.planning import planned
 from accord.experiments.designs.rounding import rounded
 from accord.experiments.designs.sampling import METHODS, Range

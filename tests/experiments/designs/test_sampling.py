@@ -4,7 +4,7 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments.designs.sampling import Range, read_range, sampled
 from scipy.stats import qmc
 

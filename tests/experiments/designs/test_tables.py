@@ -6,7 +6,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments.designs.tables import tabulated
 
 KNOWN = ("network", "traitors", "tolerance", "f")

@@ -10,9 +10,9 @@ import networkx as nx
 import numpy as np
 import pytest
 from accord.agents import InputError
-from accord.agents.errors import NoEffectWarning
 from accord.agents.language.records import kept_in
 from accord.agents.language.scripted import any_valid, scripted_server
+from accord.core.errors import NoEffectWarning
 from accord.models.market.supply_demand import Schedules
 
 pytest.importorskip("pettingzoo")

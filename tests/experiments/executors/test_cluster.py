@@ -16,7 +16,7 @@ import dask
 import numpy as np
 import psutil
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments import Result, sweep
 from accord.experiments.designs.plan import Plan
 from accord.experiments.executors import cluster, cluster_task

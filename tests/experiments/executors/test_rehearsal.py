@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
 from accord.agents.language.scripted import scripted_server
+from accord.core.errors import InputError
 
 MODEL = "language-model(model=scripted)"
 

@@ -6,11 +6,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.questions.repeated_sweeps import claim
 from accord.analysis.reports.odd import write_odd
 from accord.analysis.reports.report import write_report
 from accord.commands.options import check_writable
+from accord.core.errors import InputError
 from accord.experiments import Result, Study, bundle, merge, resume, sweep, write_run
 from accord.models import Generals
 

@@ -5,7 +5,7 @@ import platform
 from pathlib import Path
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments.folders.locking import Lock
 from filelock import FileLock
 

@@ -7,7 +7,7 @@ from typing import Any
 
 import networkx as nx
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments import Result, resume, sweep
 from accord.experiments.folders.manifest import difference, read_manifest
 

@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 from accord import Result, Study, sweep, threshold
 from accord.__main__ import main
-from accord.agents.errors import InputError
 from accord.agents.language.scripted import scripted_server
+from accord.core.errors import InputError
 from accord.experiments import dry_run, resume, verify
 from accord.experiments.folders.locking import Lock
 from accord.experiments.folders.manifest import difference

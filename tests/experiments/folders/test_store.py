@@ -8,7 +8,7 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments import Result, sweep
 from accord.experiments.designs.plan import Plan
 from accord.experiments.executors.block import perform

@@ -2,8 +2,8 @@
 
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
 from accord.agents.language.scripted import scripted_server
+from accord.core.errors import InputError
 
 
 def test_each_answer_has_its_run_and_party() -> None:

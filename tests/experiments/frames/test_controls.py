@@ -3,7 +3,7 @@
 import pandas as pd
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments import Result
 from accord.experiments.designs.design import grid
 from accord.experiments.frames.controls import differences, honest_gains

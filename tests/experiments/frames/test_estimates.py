@@ -3,7 +3,7 @@
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments import estimates, sweep
 
 

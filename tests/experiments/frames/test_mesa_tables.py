@@ -6,7 +6,7 @@ import mesa
 import pandas as pd
 import pytest
 from accord import Result, sweep
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments import verify
 
 

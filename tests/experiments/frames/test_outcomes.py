@@ -1,7 +1,7 @@
 """Outcomes as numbers: failed runs have no value, and texts are rejected."""
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments.frames.outcomes import has_status, outcome_values
 from pandas import NA, DataFrame
 

@@ -2,8 +2,8 @@
 
 import pytest
 from accord import sweep
-from accord.agents.errors import SettingWarning
 from accord.analysis.runs.scenarios import setting_warnings
+from accord.core.errors import SettingWarning
 from accord.models import Negotiation
 
 GAME = {"domain": "pie(steps=10)", "deadline": 3}

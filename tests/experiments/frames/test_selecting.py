@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from accord import sweep
 from accord.agents.bargaining.tactics.time_dependent import TimeDependent
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments import Result
 from accord.experiments.designs.design import Design
 from accord.experiments.frames.selecting import points_with

@@ -9,11 +9,11 @@ from typing import Any
 import pandas as pd
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
 from accord.agents.language.answer_files import AnswerFiles
 from accord.agents.language.records import key_of
 from accord.agents.language.scripted import any_valid, scripted_server
 from accord.analysis.runs.rebuilding import rebuild
+from accord.core.errors import InputError
 from accord.experiments import Result, bundle, compare, merge, read_run, resume, verify, write_run
 from accord.experiments.maintenance.answers import check_same_answers
 from accord.experiments.maintenance.contents import besides_results

@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments import Result, merge, resume, sweep
 from accord.experiments.maintenance.corrections import CORRECTIONS
 from accord.models import Averaging

@@ -6,7 +6,7 @@ from typing import Any
 
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments import Result, sweep
 from accord.experiments.designs.design import paired
 from accord.experiments.folders import store

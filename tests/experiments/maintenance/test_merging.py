@@ -7,7 +7,7 @@ from typing import Any
 
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments import Result, merge, resume, sweep, verify
 from accord.experiments.folders.store import Store
 from accord.experiments.maintenance import rewriting

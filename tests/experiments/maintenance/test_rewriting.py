@@ -5,7 +5,7 @@ from typing import Any
 
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments import Result, resume, sweep, verify
 from accord.experiments.folders import store
 from accord.experiments.folders.shards import read_shards, shard_numbers

@@ -9,7 +9,7 @@ from zipfile import ZipFile
 import networkx as nx
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments import Result, bundle, resume, sweep, verify
 from accord.experiments.folders import store
 from accord.experiments.folders.journal import read_journal

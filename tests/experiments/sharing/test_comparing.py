@@ -8,7 +8,7 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord import Result, sweep
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments import compare
 from accord.experiments.designs.design import paired
 from accord.experiments.sharing import comparing

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments import VersionWarning, read_run, write_run
 from accord.experiments.user_code.loading import load_model
 from accord.models import Averaging, Disks, Generals, Registers, Servers

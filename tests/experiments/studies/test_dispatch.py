@@ -1,9 +1,9 @@
 """The study of dispatch: effects of a stubborn price, robustness of trimmed means, and gains from false costs."""
 
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.measures.best_lies import best_lies
 from accord.analysis.measures.dispatch import dispatch
+from accord.core.errors import InputError
 from accord.experiments.studies import studies
 
 STUDY = studies["dispatch"]

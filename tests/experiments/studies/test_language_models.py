@@ -1,8 +1,8 @@
 """The study of language models: its small version starts a scripted server, and says so."""
 
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.measures.language_models import language_models
+from accord.core.errors import InputError
 from accord.experiments.studies import studies
 
 STUDY = studies["language-models"]

@@ -17,8 +17,8 @@ import pytest
 from accord.agents import InputError, Integer, Profile, Space
 from accord.experiments import Result, sweep
 from accord.experiments.designs.levels import labels, levels
+from accord.experiments.user_code.fingerprints import code_by_name
 from accord.experiments.user_code.level_contents import checksum
-from accord.experiments.user_code.provenance import code_by_name
 from accord.models import Bargain
 
 SAVERS = """

@@ -5,8 +5,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.runs.scenarios import recorded_model
+from accord.core.errors import InputError
 from accord.experiments import Result, sweep
 from accord.experiments.user_code.loading import address, known_model, load_model
 from accord.models.agreement import AgreementModel

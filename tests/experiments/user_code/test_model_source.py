@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments import Result, resume, sweep
 from accord.experiments.user_code.loading import known_model
 from accord.experiments.user_code.model_source import ModelSource

@@ -9,10 +9,10 @@ from py_compile import PycInvalidationMode
 from py_compile import compile as cached
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments import Result, sweep
+from accord.experiments.user_code.fingerprints import user_code
 from accord.experiments.user_code.loading import address, imported, known_model, load_model
-from accord.experiments.user_code.provenance import user_code
 
 from ...waiting import PATIENCE
 

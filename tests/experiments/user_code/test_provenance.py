@@ -10,18 +10,13 @@ from typing import Any
 
 import pytest
 from accord import __version__
+from accord.experiments.user_code.fingerprints import user_code
 from accord.experiments.user_code.loading import load_model
-from accord.experiments.user_code.provenance import (
-    accord_code,
-    command,
-    git,
-    model_sources,
-    user_code,
-    versions,
-)
+from accord.experiments.user_code.origins import model_sources
+from accord.experiments.user_code.provenance import accord_code, command, git, versions
 
 SCRIPT = """
-from accord.experiments.user_code.provenance import user_code
+from accord.experiments.user_code.fingerprints import user_code
 from accord.models.agreement import AgreementModel
 from accord.models.scenario import Scenario
 

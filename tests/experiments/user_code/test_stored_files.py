@@ -8,10 +8,10 @@ from typing import Any
 
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.measures import measures
 from accord.analysis.runs.rebuilding import rebuild
 from accord.analysis.runs.scenarios import described, merged, values
+from accord.core.errors import InputError
 from accord.experiments import Result, read_run, resume, sweep, write_run
 from accord.experiments.folders.store import Store
 from accord.experiments.user_code import stored_files as module

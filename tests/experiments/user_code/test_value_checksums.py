@@ -16,7 +16,7 @@ import networkx as nx
 import numpy as np
 import pandas as pd
 import pytest
-from accord.experiments.user_code.provenance import INCOMPLETE
+from accord.experiments.user_code.origins import INCOMPLETE
 from accord.experiments.user_code.value_checksums import value_checksum
 from pydantic import BaseModel
 from scipy import sparse, stats

@@ -5,7 +5,7 @@ import pickle
 import pytest
 from accord.agents.bargaining.outcomes import Integer, Space
 from accord.agents.bargaining.profile import Profile
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.bargaining.bargain import Bargain
 
 SPACE = Space([Integer("price", 0, 2)])

@@ -2,7 +2,7 @@
 
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 
 
 @pytest.mark.parametrize("network", ["ring(n=5)", "erdos-renyi(n=5, p=0.9)"])

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 from accord.agents.bargaining.outcomes import Categorical, Continuous, Integer, Ordinal
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.bargaining.files import digest, read
 
 FLAT = Path(__file__).parent / "bargains" / "flat.toml"

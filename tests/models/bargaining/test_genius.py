@@ -7,7 +7,7 @@ import numpy as np
 import pytest
 from accord.agents.bargaining.outcomes import Categorical, Continuous, Integer
 from accord.agents.bargaining.solutions import opposition
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.bargaining import genius
 from accord.models.bargaining.bargain import Bargain
 

@@ -5,7 +5,7 @@ import time
 from pathlib import Path
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.bargaining import genius_xml
 from accord.models.bargaining.genius_xml import parsed
 

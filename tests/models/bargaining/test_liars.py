@@ -8,7 +8,7 @@ import pytest
 from accord.agents.bargaining.tactics import Tactic
 from accord.agents.bargaining.view import Answer, View
 from accord.agents.conducts import Conduct, conducts
-from accord.agents.errors import SettingWarning
+from accord.core.errors import SettingWarning
 from accord.models import Negotiation
 from accord.models.bargaining.liars import Lying
 from accord.models.deals.deal import Catch, Ending

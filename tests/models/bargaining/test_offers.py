@@ -5,7 +5,7 @@ from typing import Any
 import accord
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Negotiation
 
 LINEAR = {

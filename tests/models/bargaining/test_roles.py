@@ -7,7 +7,7 @@ import accord
 import networkx as nx
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError, NoEffectWarning
+from accord.core.errors import InputError, NoEffectWarning
 from accord.experiments.result import Result
 from accord.models import Negotiation
 

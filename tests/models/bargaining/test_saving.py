@@ -8,7 +8,7 @@ import pytest
 from accord.agents.bargaining.outcomes import Categorical, Continuous, Integer, Space
 from accord.agents.bargaining.preferences.quasi_linear import QuasiLinear
 from accord.agents.bargaining.profile import Profile
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.bargaining.bargain import Bargain
 from accord.models.bargaining.domains import domains
 from accord.models.bargaining.domains.file import File

@@ -6,8 +6,8 @@ import accord
 import pandas as pd
 import pytest
 from accord.agents import Categorical, Integer, Profile, Space
-from accord.agents.errors import SettingWarning
 from accord.analysis.browser.controls import controls
+from accord.core.errors import SettingWarning
 from accord.models import Bargain, Negotiation
 
 PLAY = "chatterjee-samuelson"

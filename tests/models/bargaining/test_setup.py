@@ -5,7 +5,7 @@ from typing import Any
 
 import accord
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments.result import Result
 from accord.models import Negotiation
 

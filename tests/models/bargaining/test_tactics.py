@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 from accord.agents.bargaining.tactics import tactics
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Negotiation
 from accord.models.bargaining.tactics import OwnTactics
 

@@ -10,9 +10,10 @@ from typing import Any, ClassVar
 import networkx as nx
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
-from accord.agents.party import Negotiator, Traitor
+from accord.agents.negotiator import Negotiator
+from accord.agents.traitor import Traitor
 from accord.analysis.browser.address import Address
+from accord.core.errors import InputError
 from accord.models import Averaging
 from accord.models.seeds import Seed
 

@@ -4,8 +4,8 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.subjects.regulation import final_disagreement
+from accord.core.errors import InputError
 from accord.models import BiasedAveraging
 
 PETERSEN = {"network": "petersen", "placement": "given(nodes=[3])", "bias": 1, "rng": 1}

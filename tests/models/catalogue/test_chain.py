@@ -4,8 +4,8 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory.mining import rosenfeld, selfish_revenue, stale_share
+from accord.core.errors import InputError
 from accord.models import Chain
 from accord.models.networks.network import Network
 from accord.models.seeds import Seed

@@ -5,8 +5,8 @@ from typing import Any
 import numpy as np
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
 from accord.analysis.theory.stable_coalitions import gap_closed, stable_coalitions
+from accord.core.errors import InputError
 from accord.models import Coalition
 
 

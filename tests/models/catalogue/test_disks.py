@@ -4,12 +4,12 @@ from math import nan, sqrt
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.messages.machine import Commit, Machine, Message, Seat, State, Step
 from accord.agents.stores.command import Command
 from accord.agents.stores.owner import Claim, Owner
 from accord.agents.stores.protocols.merkle_disk import MerkleDisk
 from accord.analysis.theory.merkle import false_accept, longest_path, mean_path, path_length
+from accord.core.errors import InputError
 from accord.models import Disks
 from accord.models.seeds import Seed
 

@@ -8,9 +8,9 @@ from typing import Any
 import numpy as np
 import pytest
 from accord.agents.conducts import conducts
-from accord.agents.errors import InputError
 from accord.analysis.theory.dispatch import lie
 from accord.analysis.theory.robustness import is_rs_robust
+from accord.core.errors import InputError
 from accord.models import Dispatch
 from accord.models.deals.deal import Catch, Ending
 from accord.models.dispatch.convergence import feedback_limit

@@ -8,10 +8,10 @@ import networkx as nx
 import numpy as np
 import pytest
 from accord.agents.conducts import conducts
-from accord.agents.errors import InputError
 from accord.agents.exchange.exchanges import exchanges
 from accord.analysis.theory.exchange import efficient_rate
 from accord.analysis.theory.wealth import coin_distribution, coin_gini, mean_wealth_beside_defaulters
+from accord.core.errors import InputError
 from accord.models import Exchange
 from accord.models.catalogue import exchange as module
 from accord.models.deals.inequality import gini

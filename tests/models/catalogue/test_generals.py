@@ -7,8 +7,9 @@ import networkx as nx
 import numpy as np
 import pytest
 from accord.agents.conducts import conducts
-from accord.agents.errors import InputError
-from accord.agents.party import General, Traitor
+from accord.agents.server import General
+from accord.agents.traitor import Traitor
+from accord.core.errors import InputError
 from accord.models import Generals
 from accord.models.messages.shrinking import shrink
 from accord.models.messages.trace import Schedule

@@ -5,8 +5,8 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory.legislative_bargaining import proposers_by_lot, proposers_in_turn
+from accord.core.errors import InputError
 from accord.models import Legislature
 from accord.models.catalogue.legislature import Proposal
 from accord.models.deals.deal import Deal, Ending

@@ -5,7 +5,7 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Matching
 from accord.models.deals.deal import Ending
 from accord.models.networks.network import Network

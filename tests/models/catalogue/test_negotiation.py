@@ -10,10 +10,10 @@ import pandas as pd
 import pytest
 from accord.agents.bargaining.tactics.stubborn import Stubborn
 from accord.agents.conducts import conducts
-from accord.agents.errors import InputError
-from accord.agents.party import Bargainer
+from accord.agents.negotiator import Bargainer
 from accord.analysis.theory.bargaining import rubinstein, stahl
 from accord.analysis.theory.pie import kalai_smorodinsky, nash
+from accord.core.errors import InputError
 from accord.experiments.designs.plan import Plan
 from accord.models import Negotiation
 from accord.models.agreement import AgreementModel

@@ -2,8 +2,8 @@
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError, NoEffectWarning
 from accord.analysis.theory.optimisation import gradient_descent_limit
+from accord.core.errors import InputError, NoEffectWarning
 from accord.models import Optimisation
 
 # party i has the loss (x - i)² / 2 on Petersen's graph, with W = I - L / 4, whose smallest eigenvalue is -1/4

@@ -5,7 +5,8 @@ from typing import Any
 
 import mesa
 import pytest
-from accord.agents.party import Client, Server, Traitor
+from accord.agents.server import Client, Server
+from accord.agents.traitor import Traitor
 from accord.models import Registers
 from accord.models.messages.shrinking import shrink
 from accord.models.messages.trace import Schedule

@@ -4,7 +4,7 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Sampling
 from accord.models.catalogue.sampling import _chances
 from accord.models.seeds import Seed

@@ -8,13 +8,14 @@ from typing import Any
 
 import mesa
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.messages.machine import Commit, Machine, Message, Seat, Send, Step
 from accord.agents.messages.protocols import Protocol, protocols
-from accord.agents.party import Client, Server, Traitor
+from accord.agents.server import Client, Server
 from accord.agents.stores.command import Command
 from accord.agents.stores.pbft.certificates import PrePrepare
 from accord.agents.stores.protocols.raft import Raft
+from accord.agents.traitor import Traitor
+from accord.core.errors import InputError
 from accord.models import Averaging, Servers
 from accord.models.messages.shrinking import shrink
 from accord.models.messages.simulation import Choice

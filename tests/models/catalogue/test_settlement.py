@@ -8,9 +8,9 @@ import networkx as nx
 import numpy as np
 import pytest
 from accord.agents.conducts import conducts
-from accord.agents.errors import InputError
 from accord.agents.settlement.blocks import broken_link
 from accord.agents.settlement.evidence import Evidence, Statement, convicted
+from accord.core.errors import InputError
 from accord.models import Settlement
 from accord.models.market.supply_demand import Schedules
 from hypothesis import given, settings

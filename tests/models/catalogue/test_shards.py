@@ -4,8 +4,8 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory.shards import throughput
+from accord.core.errors import InputError
 from accord.models import Shards
 
 

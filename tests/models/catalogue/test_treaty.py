@@ -7,10 +7,10 @@ from typing import Any
 import numpy as np
 import pytest
 from accord.agents.conducts import Conduct, conducts
-from accord.agents.errors import InputError
 from accord.agents.messages.abstaining import Abstaining
-from accord.analysis.sequences.chart import SequenceChart
+from accord.analysis.run_plots.sequences.chart import SequenceChart
 from accord.analysis.theory.quorums import dissemination, overlap
+from accord.core.errors import InputError
 from accord.models import Treaty
 from accord.models.bargaining.bargain import Bargain
 from accord.models.messages.shrinking import shrink

@@ -2,7 +2,7 @@
 
 import numpy as np
 import pytest
-from accord.compiled import is_fast
+from accord.core.compiled import is_fast
 from accord.models.chains import mining
 from accord.models.chains.mining import Attack, Blocks, Luck, Progress, Rules
 

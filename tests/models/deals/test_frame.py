@@ -3,7 +3,7 @@
 import numpy as np
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import models
 from accord.models.declarations import Feature
 from accord.models.seeds import Seed

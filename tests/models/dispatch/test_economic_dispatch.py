@@ -2,7 +2,7 @@
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.dispatch.cases import cases
 from accord.models.dispatch.economic_dispatch import Curve, Units, optimal_prices, optimum, payments
 from hypothesis import given, settings

@@ -6,7 +6,7 @@ from typing import Any
 import numpy as np
 import pytest
 from accord import Result, sweep
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Dispatch
 
 A, B = np.array([0.001562, 0.00194, 0.00482]), np.array([7.92, 7.85, 7.97])  # the three units of the book

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Dispatch
 from accord.models.dispatch.cases import cases
 from accord.models.dispatch.cases.file import File

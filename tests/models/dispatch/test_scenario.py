@@ -3,7 +3,7 @@
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Dispatch
 from accord.models.dispatch.scenario import DispatchScenario
 

@@ -4,7 +4,7 @@ import math
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.dispatch.economic_dispatch import optimum
 from accord.models.dispatch.units import Curve, Units
 

@@ -4,7 +4,8 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.exchange.exchanges import Meeting, Units
+from accord.agents.exchange.exchanges import Meeting
+from accord.agents.exchange.exchanges._base import Units
 from accord.agents.exchange.exchanges.coin import Coin
 from accord.models import Exchange
 from accord.models.exchange import batch

@@ -4,8 +4,8 @@ from math import log2
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.exchange.exchanges import exchanges
+from accord.core.errors import InputError
 from accord.models.exchange.endowments import endowments
 from accord.models.exchange.holdings import counted
 from hypothesis import example, given

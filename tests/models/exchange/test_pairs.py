@@ -1,6 +1,6 @@
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.exchange.pairs import Pairs, waves
 from accord.models.networks import network
 from hypothesis import given, settings

@@ -4,9 +4,9 @@ from typing import Any, ClassVar
 
 import accord
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.locks import Kind, Lock, Operation, Phase, State, Thread
 from accord.agents.locks.ticket import Ticket
+from accord.core.errors import InputError
 
 
 class NeverReleased(Lock):

@@ -1,9 +1,9 @@
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.messages.machine import Decide, Flip, Machine, Message, Seat, Send
 from accord.agents.messages.protocols import protocols
+from accord.core.errors import InputError
 from accord.models.exploration.reactions import reactions
 from accord.models.messages.simulation import START, Coin
 

@@ -4,7 +4,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Averaging, Dispatch, Market, Negotiation, Optimisation
 from accord.models.files import checked_path, digest, only_from, point_at_byte, text, toml
 

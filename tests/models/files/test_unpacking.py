@@ -2,7 +2,7 @@ from zipfile import ZipFile
 
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.files.unpacking import beginning, unpacked
 
 

@@ -6,7 +6,7 @@ import numpy as np
 import pytest
 from accord.agents.market.traders import Asked
 from accord.agents.market.traders.truthful import Truthful
-from accord.compiled import is_fast
+from accord.core.compiled import is_fast
 from accord.experiments.executors.block import Block, Job, perform
 from accord.experiments.executors.packet import Outcome, Packet, RunStatus, unpack
 from accord.models import Market

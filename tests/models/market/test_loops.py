@@ -6,7 +6,7 @@ import numpy as np
 import pytest
 from accord.agents.market.traders import Asked, traders
 from accord.agents.market.traders.truthful import Truthful
-from accord.compiled import is_fast
+from accord.core.compiled import is_fast
 from accord.models import Market
 from accord.models.market import batch
 from accord.models.market.institutions import continuous_double_auction

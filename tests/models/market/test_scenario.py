@@ -3,7 +3,7 @@
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.limits import PARTIES, UNITS
 from accord.models.market import batch
 from accord.models.market.scenario import MarketScenario

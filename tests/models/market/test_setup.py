@@ -3,7 +3,7 @@
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Market
 from accord.models.market.scenario import MarketScenario
 from accord.models.market.setup import everybody, seated

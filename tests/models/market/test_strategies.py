@@ -5,7 +5,7 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Market
 from accord.models.market.strategies import Mix, OwnStrategies
 

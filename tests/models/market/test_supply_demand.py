@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.market.supply_demand import Equilibrium, Schedules, alpha, alphas, dues, equilibrium
 from hypothesis import given, settings
 from hypothesis import strategies as st

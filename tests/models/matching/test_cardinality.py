@@ -3,7 +3,7 @@
 import networkx as nx
 import numpy as np
 import pytest
-from accord.compiled import is_fast
+from accord.core.compiled import is_fast
 from accord.models.matching import balanced
 
 pytestmark = pytest.mark.skipif(not is_fast(), reason="numba is not installed")

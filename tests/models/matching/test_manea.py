@@ -5,7 +5,7 @@ from itertools import chain, combinations
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.matching import manea
 from accord.models.matching.links import Links
 from accord.models.matching.manea import equilibrium, limit_shares

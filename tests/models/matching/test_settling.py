@@ -2,7 +2,7 @@
 
 import numpy as np
 import pytest
-from accord.compiled import is_fast
+from accord.core.compiled import is_fast
 from accord.models.matching.balanced import balanced
 from accord.models.matching.links import Links
 from accord.models.networks import network

@@ -9,8 +9,8 @@ import accord
 import mesa
 import pytest
 from accord import InputError, bargain, clear, deals
-from accord.agents.errors import NoEffectWarning, SettingWarning
 from accord.analysis.runs.reporters import reporters
+from accord.core.errors import NoEffectWarning, SettingWarning
 from accord.models import Market, Negotiation
 from pandas.testing import assert_frame_equal
 

@@ -5,7 +5,7 @@ from typing import Any
 
 import mesa
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments import resume, sweep
 from accord.models.mesa_model.constructor import constructor
 

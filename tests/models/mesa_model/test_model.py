@@ -12,8 +12,8 @@ import mesa
 import numpy as np
 import pytest
 from accord.__main__ import main
-from accord.agents.errors import InputError
 from accord.analysis.browser.views import fitting
+from accord.core.errors import InputError
 from accord.experiments import Result, resume, sweep
 from accord.experiments.executors.block import Job
 from accord.models.mesa_model import MesaModel

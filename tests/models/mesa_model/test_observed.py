@@ -4,8 +4,8 @@ import mesa
 import pytest
 from accord import sweep
 from accord.agents import NoEffectWarning
-from accord.agents.errors import InputError
-from accord.experiments.user_code.provenance import user_code
+from accord.core.errors import InputError
+from accord.experiments.user_code.fingerprints import user_code
 from accord.models import Averaging, observed
 from mesa.examples import BoltzmannWealth
 

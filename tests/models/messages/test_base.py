@@ -6,7 +6,7 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.party import Traitor
+from accord.agents.traitor import Traitor
 from accord.models import Generals, Servers
 from accord.models.catalogue import models
 from accord.models.messages.base import MessageModel

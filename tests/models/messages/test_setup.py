@@ -3,9 +3,9 @@
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.messages.faulty_machine import Puppet
 from accord.agents.messages.relay import Relay
+from accord.core.errors import InputError
 from accord.models import Generals
 from accord.models.messages.setup import MessageSetup
 from accord.models.seeds import Seed

@@ -5,9 +5,9 @@ from typing import Any, ClassVar
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.messages.machine import Decide, Machine, Message, Seat, Send, Step, Value
 from accord.agents.messages.protocols import Problem, Protocol, Timing
+from accord.core.errors import InputError
 from accord.models import Averaging, Generals
 from accord.models.messages.schedulers import Event, Scheduler
 from accord.models.messages.shrinking import minimised, shrink

@@ -3,10 +3,10 @@
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.messages.keys import Signature
 from accord.agents.messages.machine import Decide
 from accord.agents.messages.protocols import Timing
+from accord.core.errors import InputError
 from accord.models import Averaging, Generals
 from accord.models.messages.channels import channels
 from accord.models.messages.schedulers import schedulers

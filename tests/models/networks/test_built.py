@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.bargaining.domains import domains
 from accord.models.networks.built import Same, build, check_traitors
 from accord.models.networks.network import Network

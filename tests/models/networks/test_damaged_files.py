@@ -7,7 +7,7 @@ from contextlib import suppress
 from pathlib import Path
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks.files import read
 from accord.models.networks.network import Network
 

@@ -11,7 +11,7 @@ from typing import Any
 import networkx as nx
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks.files import SUFFIXES, checked_path, digest, read
 from accord.models.networks.network import Network
 from scipy.sparse import coo_array, csc_array, csr_array, save_npz

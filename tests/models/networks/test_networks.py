@@ -8,7 +8,7 @@ from typing import Any
 import networkx as nx
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks import Network, network, spectrum, topologies, weights
 from accord.models.networks.topologies.ring import Ring
 

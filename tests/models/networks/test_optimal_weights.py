@@ -3,7 +3,7 @@ from importlib import import_module
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks.network import Network
 from accord.models.networks.optimal_weights import design
 from accord.models.networks.topologies import topologies

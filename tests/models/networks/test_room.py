@@ -1,7 +1,7 @@
 """The largest networks."""
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks.room import MAX_EDGES, MAX_NODES, require_room
 from accord.models.networks.topologies import topologies
 

@@ -3,7 +3,7 @@ from importlib import import_module
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks.laplacian import laplacian
 from accord.models.networks.network import Network
 from accord.models.networks.spectrum import extreme_eigenvalues, largest_eigenvalue_bound, spectrum

@@ -3,7 +3,7 @@ import bz2
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks.schemes.trust import Trust
 from accord.models.networks.trust_matrix import TrustMatrix, read
 from scipy.sparse import csr_array, eye_array

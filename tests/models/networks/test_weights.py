@@ -1,6 +1,6 @@
 import numpy as np
 import pytest
-from accord.agents.errors import InputError, UnknownNameError
+from accord.core.errors import InputError, UnknownNameError
 from accord.models.networks.network import Network
 from accord.models.networks.schemes.constant import Constant
 from accord.models.networks.weights import weights

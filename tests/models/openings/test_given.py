@@ -3,8 +3,8 @@
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.opinions.rules.friedkin_johnsen import FriedkinJohnsen
+from accord.core.errors import InputError
 from accord.models import Averaging
 from accord.models.networks.network import Network
 from accord.models.openings.given import Given

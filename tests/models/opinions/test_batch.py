@@ -7,7 +7,7 @@ from typing import Any
 import numpy as np
 import pytest
 from accord.agents import Rule
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Averaging
 from accord.models.seeds import Seed
 from accord.models.verdict import Status

@@ -11,7 +11,7 @@ from accord.models import Averaging, Seed, Vectors
 from accord.models.networks import everybody
 from accord.models.opinions import averages, engine, neighbourhoods, random_contacts, setup
 
-pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.errors.NoEffectWarning")
+pytestmark = pytest.mark.filterwarnings("ignore::accord.core.errors.NoEffectWarning")
 
 
 def same_with_and_without_list(kind: Any, monkeypatch: pytest.MonkeyPatch, **parameters: Any) -> None:

@@ -5,7 +5,7 @@ import numpy as np
 import pytest
 from accord.agents.conducts import conducts
 from accord.agents.opinions.rules import Coordinates, Rule, rules
-from accord.compiled import is_fast
+from accord.core.compiled import is_fast
 from accord.models.networks.network import Network
 from accord.models.networks.schemes import schemes
 from accord.models.opinions.engine import Opinions

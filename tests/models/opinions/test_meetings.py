@@ -5,8 +5,8 @@ from copy import deepcopy
 import numpy as np
 import pytest
 from accord.agents.conducts import conducts
-from accord.agents.errors import InputError
 from accord.agents.opinions.rules import Contact, Rule, rules
+from accord.core.errors import InputError
 from accord.models import Averaging
 from accord.models.networks import network
 from accord.models.networks.network import Network

@@ -2,7 +2,7 @@
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError, NoEffectWarning
+from accord.core.errors import InputError, NoEffectWarning
 from accord.models import Averaging
 from accord.models.networks import network
 from accord.models.opinions.layout import Layout

@@ -4,8 +4,8 @@ from itertools import pairwise
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.optimisation.losses import losses
+from accord.core.errors import InputError
 from accord.models.networks import network
 from accord.models.optimisation.data_sets import Samples
 from accord.models.optimisation.data_sets.random import Random

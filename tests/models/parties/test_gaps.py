@@ -5,7 +5,7 @@ from typing import Any
 import pandas as pd
 import pytest
 from accord import models
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 
 PEOPLE = pd.DataFrame({"name": [*"abcd"], "x": [1, None, 2, 6], "age": [None, 3, 4, 5]})
 RING = [("a", "b", 1), ("b", "c", 2), ("c", "d", 3), ("d", "a", 4)]

@@ -6,7 +6,7 @@ import accord
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Averaging, Coalition, Dispatch, Legislature
 
 LINKS = [("zoe", "ann"), ("ann", "bob")]

@@ -4,7 +4,7 @@ from itertools import pairwise
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks.network import Network
 from accord.models.placements.random import Random
 

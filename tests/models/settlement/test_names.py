@@ -5,7 +5,7 @@ from typing import Any
 import networkx as nx
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.experiments.sharing.replaying import VersionWarning, replayed
 from accord.models import Market, Settlement
 from accord.models.market.supply_demand import Schedules

@@ -4,7 +4,7 @@ from typing import Any
 
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.limits import PARTIES, PLACED, SETTLED, TRADER_PAIRS
 from accord.models.market.supply_demand import Schedules
 from accord.models.settlement.scenario import SettlementScenario

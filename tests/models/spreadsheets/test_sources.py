@@ -1,6 +1,6 @@
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.spreadsheets import Spreadsheet, checked_table
 
 

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.spreadsheets import Spreadsheet
 
 TABLE = "name;size\nann;1,5\nbob;2\n"

@@ -3,7 +3,7 @@ from zipfile import ZIP_DEFLATED, ZipFile
 
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Averaging
 from accord.models.networks import network
 from accord.models.spreadsheets import Spreadsheet, workbook

@@ -4,11 +4,12 @@ from typing import Any
 
 import pytest
 from accord.agents.conducts import Conduct, conducts
-from accord.agents.errors import InputError
 from accord.agents.messages.faulty_machine import Puppet
 from accord.agents.messages.protocols import Faults
-from accord.agents.party import Client, Traitor
+from accord.agents.server import Client
 from accord.agents.stores.command import Command
+from accord.agents.traitor import Traitor
+from accord.core.errors import InputError
 from accord.models import Disks, Registers, Servers
 from accord.models.stores.histories import Access
 

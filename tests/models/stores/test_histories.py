@@ -1,7 +1,7 @@
 """Operations: precedence and text form."""
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.stores.histories import Access, Operation, by_key
 from hypothesis import given, settings
 from hypothesis import strategies as st

@@ -4,7 +4,7 @@ import re
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Registers, Servers, jepsen_history
 
 LINE = re.compile(

@@ -4,7 +4,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Servers, jepsen_history
 from accord.models.stores.histories import Access, Operation
 from accord.models.stores.jepsen_reader import operations, read_history

@@ -3,7 +3,7 @@
 import pytest
 from accord.agents.bargaining.acceptances.constant import Constant
 from accord.agents.bargaining.profile import Profile
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 
 
 @pytest.mark.parametrize(

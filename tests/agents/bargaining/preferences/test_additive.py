@@ -5,7 +5,7 @@ import pytest
 from accord.agents.bargaining.outcomes import Categorical, Continuous, Integer, Ordinal, Space
 from accord.agents.bargaining.preferences.additive import Additive
 from accord.agents.bargaining.preferences.quasi_linear import QuasiLinear
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

@@ -5,7 +5,7 @@ import pytest
 from accord.agents.bargaining.outcomes import Categorical, Continuous, Integer, Space
 from accord.agents.bargaining.preferences.cobb_douglas import CobbDouglas
 from accord.agents.bargaining.solutions import pareto
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

@@ -4,7 +4,7 @@ import numpy as np
 import pytest
 from accord.agents.bargaining.outcomes import Integer, Space
 from accord.agents.bargaining.preferences.constraints import Constraints
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

@@ -3,7 +3,7 @@
 import pytest
 from accord.agents.bargaining.outcomes import Categorical, Integer, Space
 from accord.agents.bargaining.preferences.quasi_linear import QuasiLinear
-from accord.agents.errors import InputError, UnknownNameError
+from accord.core.errors import InputError, UnknownNameError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

@@ -3,7 +3,7 @@
 import pytest
 from accord.agents.bargaining.outcomes import Categorical, Integer, Space
 from accord.agents.bargaining.preferences.table import Table
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 
 SPACE = Space([Categorical("where", ["opera", "football"]), Integer("seats", 1, 2)])
 

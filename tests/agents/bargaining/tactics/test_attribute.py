@@ -2,7 +2,7 @@
 
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Negotiation
 
 TABLE = pd.DataFrame({"name": ["ann", "bob", "cy"], "tactic": ["micro", "time-dependent(beta=3)", "micro"]})

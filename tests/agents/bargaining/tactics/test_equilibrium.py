@@ -10,8 +10,8 @@ import pytest
 from accord.agents.bargaining.profile import Profile
 from accord.agents.bargaining.tactics.equilibrium import Equilibrium
 from accord.agents.bargaining.view import Answer, View
-from accord.agents.errors import InputError
 from accord.analysis.theory.bargaining import rubinstein, stahl
+from accord.core.errors import InputError
 from accord.models import Negotiation
 from accord.models.deals.deal import Ending
 from hypothesis import given, settings

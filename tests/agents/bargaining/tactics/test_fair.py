@@ -7,7 +7,7 @@ import numpy as np
 import pytest
 from accord.agents.bargaining.tactics.fair import Fair
 from accord.agents.bargaining.view import Answer, View
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Negotiation
 
 See = Callable[..., View]

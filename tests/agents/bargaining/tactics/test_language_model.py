@@ -5,9 +5,9 @@ from typing import Any
 
 import networkx as nx
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.language.records import kept_in
 from accord.agents.language.scripted import scripted_server
+from accord.core.errors import InputError
 from accord.models import Negotiation
 
 MODEL = "language-model(model=scripted)"

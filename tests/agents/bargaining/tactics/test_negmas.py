@@ -12,8 +12,8 @@ from accord import Result, sweep
 from accord.__main__ import main
 from accord.agents import InputError, Tactic
 from accord.agents.bargaining.question import Question
-from accord.agents.catalogue import GUESTS, OWN
 from accord.analysis.browser.address import Address
+from accord.core.catalogue import GUESTS, OWN
 from accord.experiments.sharing.run_file import read_run
 from accord.experiments.sweeps import resume
 from accord.experiments.user_code import own_parts

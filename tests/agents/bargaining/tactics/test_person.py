@@ -4,9 +4,9 @@ import pytest
 from accord.agents.bargaining.tactics import tactics
 from accord.agents.bargaining.turns import Reply, played_by
 from accord.agents.bargaining.view import Answer
-from accord.agents.errors import InputError
 from accord.agents.language.asking import ask
 from accord.agents.language.records import kept_in
+from accord.core.errors import InputError
 from accord.models import Negotiation
 
 

@@ -8,7 +8,7 @@ from accord.agents.bargaining.tactics import Tactic, tactics
 from accord.agents.bargaining.tactics.stubborn import Stubborn
 from accord.agents.bargaining.tactics.time_dependent import TimeDependent
 from accord.agents.bargaining.view import Answer, View
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 
 
 @pytest.mark.parametrize(("later", "refusal"), [(0.8, 10), (1.2, Answer.LEAVE)])

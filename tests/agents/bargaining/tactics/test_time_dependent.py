@@ -8,8 +8,8 @@ import pytest
 from accord.agents.bargaining.profile import Profile
 from accord.agents.bargaining.tactics.time_dependent import TimeDependent
 from accord.agents.bargaining.view import Answer, View
-from accord.agents.errors import InputError
 from accord.analysis.theory.concession import exponential, polynomial
+from accord.core.errors import InputError
 from accord.models import Negotiation
 
 QUARTERS = np.array([0.25, 0.5, 0.75])

@@ -3,9 +3,9 @@ from math import log
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.exchange.exchanges import TradingPairs
 from accord.agents.exchange.exchanges.barter import Barter
+from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

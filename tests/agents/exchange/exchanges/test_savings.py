@@ -2,9 +2,9 @@
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.exchange.exchanges import TradingPairs
 from accord.agents.exchange.exchanges.savings import Savings
+from accord.core.errors import InputError
 
 
 def moved(propensity: float, first: int, second: int, luck: float) -> int:

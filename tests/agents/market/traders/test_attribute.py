@@ -2,7 +2,7 @@
 
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Market
 
 NAMES = [f"{side} {number}" for side in ("seller", "buyer") for number in range(1, 12)]

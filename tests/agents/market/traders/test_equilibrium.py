@@ -4,7 +4,6 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.market.traders import Asked, Seats, Shout
 from accord.agents.market.traders.equilibrium import Equilibrium
 from accord.analysis.theory.auctions import (
@@ -14,6 +13,7 @@ from accord.analysis.theory.auctions import (
     revenue,
     winners_curse,
 )
+from accord.core.errors import InputError
 from accord.models import Market
 from accord.models.market.institutions import institutions
 from accord.models.market.valuations import valuations

@@ -7,12 +7,12 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.language.asking import answered_by
 from accord.agents.language.records import kept_in
 from accord.agents.language.scripted import scripted_server
 from accord.agents.language.speaker import InvalidAnswers
 from accord.agents.market.traders import Asked, Seats, Shout, traders
+from accord.core.errors import InputError
 from accord.models import Market
 from accord.models.market.institutions import institutions
 from accord.models.market.supply_demand import Schedules

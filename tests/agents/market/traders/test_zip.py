@@ -4,11 +4,11 @@ from math import ceil, floor
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.market import stream
 from accord.agents.market.traders import Asked, Mind, Seats, Shout
 from accord.agents.market.traders.zip import Zip
-from accord.compiled import compiled, is_fast
+from accord.core.compiled import compiled, is_fast
+from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from numpy.typing import NDArray

@@ -7,11 +7,11 @@ from typing import Any
 import numpy as np
 import pytest
 from accord.agents.conducts import Conduct
-from accord.agents.errors import InputError
 from accord.agents.messages.lockstep import Said
 from accord.agents.messages.machine import Decide, Seat, Send
 from accord.agents.messages.protocols.approximate import Approximate
 from accord.analysis.theory.message_cost import approximate_rounds
+from accord.core.errors import InputError
 from accord.models import Generals
 from hypothesis import given, settings
 from hypothesis import strategies as st

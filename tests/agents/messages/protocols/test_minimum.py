@@ -1,6 +1,6 @@
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.messages.protocols import protocols
+from accord.core.errors import InputError
 from accord.models import Generals
 
 

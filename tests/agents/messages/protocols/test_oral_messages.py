@@ -8,10 +8,10 @@ from zlib import crc32
 
 import pytest
 from accord.agents.conducts import Conduct
-from accord.agents.errors import InputError
 from accord.agents.messages.faulty_machine import Puppet, Role
 from accord.agents.messages.machine import Decide, Effect, Machine, Message, Seat, Send, Step, Timer
 from accord.agents.messages.protocols.oral_messages import OralMessages, _Order
+from accord.core.errors import InputError
 from accord.models import Generals
 from hypothesis import given, settings
 from hypothesis import strategies as st

@@ -4,10 +4,10 @@ from itertools import product
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.messages.machine import Decide, Machine, Persist, Seat, Send, Timer
 from accord.agents.messages.protocols.paxos import Paxos, _Accept, _Accepted, _Kept, _Prepare, _Promise
 from accord.analysis.theory.quorums import overlap
+from accord.core.errors import InputError
 from accord.models import Generals
 from accord.models.messages.channels import channels
 from hypothesis import given, settings

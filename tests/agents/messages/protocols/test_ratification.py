@@ -4,7 +4,6 @@ from itertools import product
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.messages.keys import Keys
 from accord.agents.messages.machine import Accuse, Decide, Seat, Send
 from accord.agents.messages.protocols.ratification import (
@@ -14,6 +13,7 @@ from accord.agents.messages.protocols.ratification import (
     _signed,
     _Vote,
 )
+from accord.core.errors import InputError
 from accord.models import Generals
 
 ALL = Keys(tuple(range(7)), b"run")

@@ -2,8 +2,8 @@
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.opinions.rules.friedkin_johnsen import FriedkinJohnsen
+from accord.core.errors import InputError
 from accord.models import Averaging
 from accord.models.seeds import Seed
 

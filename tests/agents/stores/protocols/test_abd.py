@@ -3,10 +3,10 @@
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.messages.machine import Value
 from accord.agents.stores.command import Command
 from accord.agents.stores.protocols.abd import ABD
+from accord.core.errors import InputError
 from accord.models import Registers
 from accord.models.stores.linearizability import linearizable
 from accord.models.stores.registers.consistency import durable, regular

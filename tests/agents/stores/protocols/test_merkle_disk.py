@@ -3,7 +3,6 @@
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.merkle.disk import Disk
 from accord.agents.merkle.tree import verify_inclusion
 from accord.agents.messages.keys import Keys, Signature
@@ -11,6 +10,7 @@ from accord.agents.messages.machine import Commit, Message, Persist, Seat, Send,
 from accord.agents.stores.command import Command
 from accord.agents.stores.owner import BLANK, Claim, Fetch, Write, Written
 from accord.agents.stores.protocols.merkle_disk import _BATCH, _EARLY, _REQUESTS, MerkleDisk, _Lacking
+from accord.core.errors import InputError
 from accord.models import Disks
 
 KEYS = {node: Keys((node,), b"run") for node in range(5)}

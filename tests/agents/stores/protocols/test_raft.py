@@ -5,7 +5,6 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.messages.machine import (
     Commit,
     Flip,
@@ -38,6 +37,7 @@ from accord.agents.stores.protocols.raft import (
     _Vote,
     _with,
 )
+from accord.core.errors import InputError
 from accord.models import Servers
 from accord.models.stores.judge import same_order
 from accord.models.stores.linearizability import linearizable

@@ -3,9 +3,9 @@
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.stores.command import Command
 from accord.agents.stores.protocols.read_one import ReadOne
+from accord.core.errors import InputError
 from accord.models import Registers
 from accord.models.stores.linearizability import linearizable
 from accord.models.stores.registers.consistency import durable, regular

@@ -5,13 +5,13 @@ from itertools import combinations
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.messages.keys import Keys
 from accord.agents.messages.machine import Seat
 from accord.agents.messages.protocols import protocols
 from accord.agents.stores.registers.base import Consistency, QuorumProtocol, RegisterProtocol
 from accord.agents.stores.registers.quorums import Listed, Threshold
 from accord.agents.stores.registers.register import Answer, Query, Write, Written
+from accord.core.errors import InputError
 from accord.models import Registers
 
 BY_QUORUMS = ["abd", "dissemination", "masking"]

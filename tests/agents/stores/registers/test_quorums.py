@@ -5,9 +5,9 @@ from itertools import combinations
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.stores.registers.quorums import Listed, Purpose, Quorums, Threshold
 from accord.analysis.theory import quorums as theory
+from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

@@ -10,7 +10,7 @@ from accord.analysis.browser.address import Address
 from accord.analysis.browser.diagram import SIDE, is_drawable
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.views.network import network
-from accord.analysis.drawing.style import BLUE, GREY, ORANGE, PURPLE, VERMILION
+from accord.analysis.styles.style import BLUE, GREY, ORANGE, PURPLE, VERMILION
 from accord.models.catalogue import models
 
 

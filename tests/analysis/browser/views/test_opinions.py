@@ -10,7 +10,7 @@ from accord.analysis.browser.address import Address
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.views import views
 from accord.analysis.browser.views.opinions import opinions
-from accord.analysis.drawing.style import VERMILION
+from accord.analysis.styles.style import VERMILION
 from accord.analysis.subjects.opinions import trajectory
 from accord.models.catalogue import models
 

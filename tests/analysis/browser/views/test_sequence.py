@@ -7,7 +7,7 @@ import pytest
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.views.sequence import sequence
-from accord.analysis.drawing.style import VERMILION
+from accord.analysis.styles.style import VERMILION
 from accord.models import Averaging, Generals, Servers
 
 BROADCAST: Any = {"network": "complete(n=4)", "traitors": "1", "conduct": "silent", "placement": "last"}

@@ -6,9 +6,9 @@ from typing import Any
 
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.questions.fitting.observed import read_observed
 from accord.analysis.questions.fitting.panel import read_panel
+from accord.core.errors import InputError
 from accord.models import Averaging, Market
 
 OTREE = pd.DataFrame(

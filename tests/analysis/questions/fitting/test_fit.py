@@ -6,8 +6,8 @@ from typing import Any
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.questions.fitting.fit import fit
+from accord.core.errors import InputError
 from accord.experiments import Result
 
 DATA = pd.DataFrame({"x": [0, 0, 0, 0, 1, 1, 1, 1, 1], "y": [0.9, 1.1, 1, 1, 1.4, 1.6, 1.5, 1.5, None]})

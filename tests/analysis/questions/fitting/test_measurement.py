@@ -5,12 +5,12 @@ from typing import Any
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.questions.fitting.fit import fit
 from accord.analysis.questions.fitting.likelihood import Likelihood
 from accord.analysis.questions.fitting.measurement import Measurement, add_error
 from accord.analysis.questions.fitting.posterior import Posterior
 from accord.analysis.questions.fitting.settings import settings_of
+from accord.core.errors import InputError
 from scipy.stats import t
 
 PLACES = np.linspace(0, 1, 30)[:, None]

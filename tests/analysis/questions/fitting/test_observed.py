@@ -6,8 +6,8 @@ from typing import Any
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.questions.fitting.observed import Observed, read_observed
+from accord.core.errors import InputError
 from accord.models import Averaging, Market
 from accord.models.mesa_model import MesaModel
 

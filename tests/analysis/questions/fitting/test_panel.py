@@ -5,11 +5,11 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
 from accord.analysis.questions.fitting.fit import fit
 from accord.analysis.questions.fitting.observed import Observed
 from accord.analysis.questions.fitting.panel import errors_of, panel_values, read_panel
 from accord.analysis.questions.fitting.report import write_fit
+from accord.core.errors import InputError
 from accord.models import Averaging, Vectors
 
 ROWS = "party,step,opinion\na,1,0\nb,1,3\nc,1,6\na,2,1\nb,2,\nc,2,5\na,4,2\n"

@@ -3,8 +3,8 @@
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.questions.fitting.fit import fit
+from accord.core.errors import InputError
 
 
 def test_a_fit_finds_the_susceptibility_of_exact_answers_and_refuses_chance() -> None:

@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.questions.fitting.fit import Fit, fit
 from accord.analysis.questions.fitting.observed import read_observed
 from accord.analysis.questions.fitting.report import write_fit
+from accord.core.errors import InputError
 from accord.experiments import Result
 from accord.models import Exchange
 

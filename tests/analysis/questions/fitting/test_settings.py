@@ -4,8 +4,8 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.questions.fitting.settings import settings_of
+from accord.core.errors import InputError
 from accord.models import Averaging
 
 DEFFUANT = {"network": "ring", "rule": "deffuant", "rule.epsilon": 0.3, "rule.mu": "0.1..0.5"}

@@ -5,10 +5,10 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.questions.fitting.settings import settings_of
 from accord.analysis.questions.fitting.waves import Condition, Explored, Waves
 from accord.analysis.questions.response import statistic_values
+from accord.core.errors import InputError
 from accord.experiments.folders.manifest import read_manifest
 from accord.models import Averaging
 

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Negotiation
 from accord.models.bargaining.domains import domains
 

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.bargaining.domains import domains
 from accord.models.bargaining.domains.file import File
 

@@ -5,7 +5,7 @@ import shutil
 from pathlib import Path
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.bargaining.domains import domains
 from accord.models.bargaining.domains.file import File
 

@@ -1,8 +1,8 @@
 """The domain `items`: its points, and a game of a language model."""
 
 import pytest
-from accord.agents.errors import InputError
 from accord.agents.language import kept_in, scripted_server
+from accord.core.errors import InputError
 from accord.models import Negotiation
 
 BOOKS = "items(goods=[books, hats], counts=[3, 1], first=[1, 7], second=[2, 4], reservation=[1, 2])"

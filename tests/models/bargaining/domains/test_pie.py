@@ -2,7 +2,7 @@
 
 import pytest
 from accord.agents.bargaining.solutions import egalitarian, kalai_smorodinsky, nash, opposition
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.bargaining.domains.pie import Pie
 
 

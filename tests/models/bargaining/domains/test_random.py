@@ -3,7 +3,7 @@
 import numpy as np
 import pytest
 from accord.agents.bargaining.solutions import opposition
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.bargaining.domains.random import Random
 from hypothesis import given, settings
 from hypothesis import strategies as st

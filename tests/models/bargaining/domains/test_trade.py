@@ -4,7 +4,7 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord.agents.bargaining.solutions import nash, rational
-from accord.agents.errors import InputError, SettingWarning
+from accord.core.errors import InputError, SettingWarning
 from accord.experiments import Result, compare, merge, sweep
 from accord.models import Negotiation
 from accord.models.bargaining.domains import domains

@@ -2,8 +2,8 @@
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory.legislative_bargaining import proposers_by_lot, proposers_in_turn
+from accord.core.errors import InputError
 from accord.models.bargaining.legislature.continuation import Continuation, Recognition, purchase
 from accord.models.networks.network import Network
 from accord.models.networks.topologies import topologies

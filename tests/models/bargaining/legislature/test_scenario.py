@@ -5,7 +5,7 @@ from typing import Any
 import networkx as nx
 import pytest
 from accord import sweep
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Legislature
 from accord.models.bargaining.legislature.equilibrium import Game
 

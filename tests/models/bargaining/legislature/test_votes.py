@@ -4,7 +4,7 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Legislature
 from accord.models.bargaining.legislature.coalitions import cheapest_partners
 from accord.models.bargaining.legislature.votes import needed_votes

@@ -7,7 +7,7 @@ import numpy as np
 import pytest
 from accord.agents.bargaining.tactics.stubborn import Stubborn
 from accord.agents.bargaining.view import Answer
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Negotiation
 from accord.models.bargaining.procedures.alternating_offers import AlternatingOffers, State
 from accord.models.bargaining.session import Table

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Negotiation, Table
 from accord.models.bargaining.procedures import procedures
 from accord.models.bargaining.procedures.alternating_offers import AlternatingOffers

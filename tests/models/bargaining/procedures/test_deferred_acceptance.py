@@ -10,8 +10,8 @@ import pytest
 from accord import Negotiator, Traitor, sweep
 from accord.agents.bargaining.tactics import Tactic
 from accord.agents.conducts import Conduct
-from accord.agents.errors import InputError, NoEffectWarning
 from accord.analysis.measures.incentives import incentives
+from accord.core.errors import InputError, NoEffectWarning
 from accord.models import Negotiation
 
 PEOPLE = pd.DataFrame({"name": [*"OABCD"], "limit": [900, 1200, 1150, 1100, 920]})

@@ -6,7 +6,7 @@ import numpy as np
 import pytest
 from accord.agents.bargaining.tactics.random import Random
 from accord.agents.bargaining.view import Answer
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Negotiation
 from accord.models.bargaining.session import Table
 from accord.models.deals.deal import Deal, Ending

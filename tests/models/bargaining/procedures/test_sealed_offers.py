@@ -5,8 +5,8 @@ from typing import Any
 import numpy as np
 import pytest
 from accord.agents.bargaining.tactics.stubborn import Stubborn
-from accord.agents.errors import InputError
 from accord.analysis.theory import bilateral_trade
+from accord.core.errors import InputError
 from accord.models import Negotiation
 from accord.models.agreement import AgreementModel
 from accord.models.bargaining.procedures.sealed_offers import SealedOffers

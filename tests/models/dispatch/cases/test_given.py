@@ -1,7 +1,7 @@
 """Units written down on the spot."""
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.dispatch.cases import cases
 from accord.models.dispatch.cases.given import Given
 

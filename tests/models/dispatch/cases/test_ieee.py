@@ -4,7 +4,7 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError, UnknownNameError
+from accord.core.errors import InputError, UnknownNameError
 from accord.models.dispatch.cases.ieee import IEEE
 from accord.models.dispatch.economic_dispatch import optimum
 

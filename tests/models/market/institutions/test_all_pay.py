@@ -1,7 +1,7 @@
 """The all-pay auction: who pays what."""
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
 

@@ -5,11 +5,11 @@ from typing import Any
 import numpy as np
 import pytest
 from accord.agents.conducts import conducts
-from accord.agents.errors import InputError
 from accord.agents.language.records import kept_in
 from accord.agents.language.scripted import scripted_server
 from accord.analysis.subjects.market import auction_revenue, forecast
 from accord.analysis.theory.auctions import all_pay_bid, first_price_bid, revenue, surplus
+from accord.core.errors import InputError
 from accord.models import Market
 from accord.models.market.institutions import institutions
 from accord.models.market.institutions.second_price import SecondPrice

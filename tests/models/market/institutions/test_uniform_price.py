@@ -2,7 +2,7 @@
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Market
 
 

@@ -4,7 +4,7 @@ import pickle
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Market, Settlement
 from accord.models.market import batch
 from accord.models.market.supply_demand import equilibrium

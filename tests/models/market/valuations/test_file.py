@@ -4,7 +4,7 @@ import pickle
 from pathlib import Path
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.market.supply_demand import equilibrium
 from accord.models.market.valuations import valuations
 from accord.models.market.valuations.file import File

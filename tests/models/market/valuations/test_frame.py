@@ -4,7 +4,7 @@ import pickle
 
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.market.valuations import valuations
 
 TABLE = pd.DataFrame({"trader": ["a", "b"], "side": ["buyer", "seller"], "value": [6, 2]})

@@ -1,7 +1,7 @@
 """Schedules made in Python."""
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.market.supply_demand import Schedules
 from accord.models.market.valuations import valuations
 from accord.models.market.valuations.given import Given

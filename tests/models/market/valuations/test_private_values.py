@@ -2,7 +2,7 @@
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.market.valuations.private_values import PrivateValues
 from scipy.stats import kstest
 

@@ -4,7 +4,7 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Market
 from accord.models.market import batch
 from accord.models.market.institutions import continuous_double_auction

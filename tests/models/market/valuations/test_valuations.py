@@ -2,7 +2,7 @@
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError, UnknownNameError
+from accord.core.errors import InputError, UnknownNameError
 from accord.models.market.valuations import Valuation, valuations
 
 FIXED = [name for name in valuations if name not in ("file", "given")]

@@ -1,7 +1,7 @@
 """Two halves that share one server."""
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Servers
 from accord.models.messages.channels.bridge import Bridge
 from accord.models.messages.channels.partition import Partition

@@ -3,7 +3,7 @@
 from math import inf
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Generals
 from accord.models.messages.channels import Row, channels
 

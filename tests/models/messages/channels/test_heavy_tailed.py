@@ -4,7 +4,7 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.messages.channels.heavy_tailed import HeavyTailed
 from scipy.stats import kstest
 

@@ -1,7 +1,7 @@
 """Each server reaches a different majority."""
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Servers
 from accord.models.messages.channels.majority_ring import MajorityRing
 

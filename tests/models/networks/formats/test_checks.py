@@ -6,7 +6,7 @@ from itertools import permutations
 import numpy as np
 import openpyxl
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks import network
 from hypothesis import example, given, settings
 from hypothesis import strategies as st

@@ -8,7 +8,7 @@ from pathlib import Path
 import pandas as pd
 import pytest
 from accord.__main__ import main
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Averaging
 from accord.models.networks import network
 

@@ -2,7 +2,7 @@ from pathlib import Path
 
 import networkx as nx
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks.files import read
 
 

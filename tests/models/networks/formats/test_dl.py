@@ -4,7 +4,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks.files import read
 from accord.models.networks.network import Network
 

@@ -3,7 +3,7 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks.formats.edges import Edges, as_numbers, of_matrix
 
 FILE = Path("a.gml")

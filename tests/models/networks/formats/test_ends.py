@@ -1,7 +1,7 @@
 """The choice of the columns with the ends of links."""
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 
 
 @pytest.mark.parametrize("as_frame", [False, True])

@@ -1,7 +1,7 @@
 """Weights, ids of edges, and lists of all pairs."""
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 
 
 @pytest.mark.parametrize(

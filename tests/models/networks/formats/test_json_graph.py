@@ -6,7 +6,7 @@ from typing import Any
 
 import networkx as nx
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks.files import read
 from accord.models.networks.network import Network
 

@@ -1,7 +1,7 @@
 """Titles, totals and workbooks, for each form of a table of links."""
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks import network
 from accord.models.networks.topologies.file import File
 from openpyxl import Workbook

@@ -1,6 +1,6 @@
 import numpy as np
 import pytest
-from accord.compiled import is_fast
+from accord.core.compiled import is_fast
 from accord.models.networks.formats import lines, numbering
 from accord.models.networks.formats.lines import names_in_lines
 

@@ -1,7 +1,7 @@
 from pathlib import Path
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks.formats.markup import parse
 
 

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks.files import read
 from accord.models.networks.formats import matrix
 from scipy.sparse import csr_array, save_npz

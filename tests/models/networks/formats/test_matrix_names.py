@@ -1,6 +1,6 @@
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks import network
 
 PATH = ["0,1,0,0", "1,0,1,0", "0,1,0,1", "0,0,1,0"]

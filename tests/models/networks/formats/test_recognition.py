@@ -4,7 +4,7 @@ from pathlib import Path
 
 import networkx as nx
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks.files import checked_path, read
 from accord.models.networks.formats.recognition import suffix_by_content
 

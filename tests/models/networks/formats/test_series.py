@@ -4,7 +4,7 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks.formats import gexf, graphml, markup
 from accord.models.networks.formats.graph_records import GraphRecords
 

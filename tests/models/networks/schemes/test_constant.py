@@ -1,6 +1,6 @@
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks.laplacian import laplacian
 from accord.models.networks.network import Network
 from accord.models.networks.schemes.constant import Constant

@@ -4,8 +4,8 @@ import networkx as nx
 import numpy as np
 import pandas as pd
 import pytest
-from accord.agents.errors import InputError
 from accord.analysis.theory.influence import social_influence
+from accord.core.errors import InputError
 from accord.experiments import Result, sweep
 from accord.models import Averaging
 from accord.models.networks.network import Network

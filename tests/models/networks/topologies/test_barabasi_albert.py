@@ -1,7 +1,7 @@
 import networkx as nx
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks.topologies.barabasi_albert import BarabasiAlbert
 from scipy.stats import chi2_contingency
 

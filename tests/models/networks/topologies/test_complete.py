@@ -1,6 +1,6 @@
 import networkx as nx
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks.topologies.complete import Complete
 
 

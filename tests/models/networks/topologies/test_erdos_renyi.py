@@ -1,6 +1,6 @@
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks.topologies.erdos_renyi import ErdosRenyi
 from scipy.stats import chisquare
 

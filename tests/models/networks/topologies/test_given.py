@@ -4,7 +4,7 @@ from typing import Any
 import networkx as nx
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks import network
 from accord.models.networks.network import Network
 from accord.models.networks.topologies import topologies

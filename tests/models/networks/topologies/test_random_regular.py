@@ -1,6 +1,6 @@
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks.topologies.random_regular import RandomRegular
 from scipy.stats import chisquare
 

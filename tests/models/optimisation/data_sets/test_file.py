@@ -4,7 +4,7 @@ from pathlib import Path
 
 import numpy as np
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Optimisation
 from accord.models.networks import network
 from accord.models.optimisation.data_sets.file import File

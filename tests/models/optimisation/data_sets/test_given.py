@@ -1,5 +1,5 @@
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.networks import network
 from accord.models.optimisation.data_sets.given import Given
 

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import accord
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models import Averaging
 
 START = {"initial": "attribute(name=opinion)"}

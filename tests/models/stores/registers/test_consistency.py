@@ -5,7 +5,7 @@ from itertools import combinations, permutations
 from typing import Any
 
 import pytest
-from accord.agents.errors import InputError
+from accord.core.errors import InputError
 from accord.models.stores.histories import Access, Finding, Operation
 from accord.models.stores.linearizability import linearizable
 from accord.models.stores.registers.consistency import (

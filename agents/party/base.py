@@ -1,0 +1,172 @@
+"""The base classes of negotiators, traders, servers and traitors."""
+
+from collections.abc import Collection
+from typing import TYPE_CHECKING, Any
+from warnings import warn
+
+from ...core.errors import InputError, NoEffectWarning, quoted
+from ...core.parameters import is_of_accord
+from .acting import Acting, Shown
+
+if TYPE_CHECKING:
+    from ..messages.machine import Machine, State
+
+__all__ = ["Host", "Party"]
+
+
+class Party(Acting):
+    """A party of a model, as a Mesa agent.
+
+    Parameters
+    ----------
+    model
+        The model. It holds all opinions in one array.
+    node
+        The party's node id, from 0. By default, it follows that of the latest agent. An acting agent has its node
+        already.
+
+    Attributes
+    ----------
+    node : int
+    label : str
+        The node's name in the network.
+    """
+
+    _is_dishonest = False
+
+    def __init__(self, model: Any, node: int | None = None) -> None:
+        if self._acts:  # the model registers the agent, because a restart calls this method again
+            return
+        if node is None and not hasattr(model, "parties_at"):  # agents can leave a plain Mesa model
+            super().__init__(model)
+            self.node = vars(self)["unique_id"] - 1
+            return
+        node = len(model.agents) if node is None else node
+        self.node = node  # the model reads it when Mesa registers the agent
+        super().__init__(model)
+        self.unique_id = node + 1  # Mesa counts from 1
+
+    def step(self) -> None:
+        """Act for one step. Define this method in your own class, and give the class to a model.
+
+        For example, ``Averaging(rule=Follower)`` runs these agents::
+
+            class Follower(Negotiator):
+                def step(self):
+                    self.opinion = max([self.opinion, *self.heard.values()])
+
+        Built-in parties do nothing here, because the model moves them. The model refuses a call that expects more.
+        """
+        if not self._acts and hasattr(self.model, "check_idle_call"):
+            self.model.check_idle_call("step")
+
+    def advance(self) -> None:
+        """Do nothing, because all agents act at once in `step`."""
+        if hasattr(self.model, "check_idle_call"):
+            self.model.check_idle_call("advance")
+
+    @classmethod
+    def defines(cls, method: str) -> bool:
+        """Return whether the user's class has its own form of a method or attribute, such as "step"."""
+        owner = next((base for base in cls.__mro__ if method in vars(base)), Party)
+        return not is_of_accord(owner)
+
+    @classmethod
+    def as_part(cls, choice: Any) -> Any:
+        """Return the part of a scenario for a class of agents, or for a mapping from parties to classes."""
+        from .parts import part_of
+
+        return part_of(choice)
+
+    @property
+    def is_traitor(self) -> bool:
+        """Whether the party lies, fails or breaks deals. In models with deals, its class does not show this."""
+        if "is_traitor" in vars(self):  # a class of the user has set it
+            return bool(vars(self)["is_traitor"])
+        traitors = getattr(self.model, "traitors", ())
+        return self._is_dishonest or (isinstance(traitors, Collection) and self.node in traitors)
+
+    @is_traitor.setter
+    def is_traitor(self, value: bool) -> None:
+        if is_of_accord(type(self)) and is_of_accord(type(self.model)) and value != self.is_traitor:
+            warn(
+                f"is_traitor={quoted(value)} does not change how the party behaves; choose traitors with the "
+                "parameters of the model, such as traitors and placement",
+                NoEffectWarning,
+                stacklevel=2,
+            )
+        self.__dict__["is_traitor"] = value
+
+    @Shown
+    def label(self) -> str:
+        """The node's name."""
+        return str(self.model.label(self.node))
+
+    @property
+    def opinion(self) -> float:
+        """The opinion that the party holds. Servers and clients have none.
+
+        An acting agent can change its own opinion, and an honest one cannot read those of others. Between steps, you
+        can change opinions only in the model `Averaging`. In other models, a new value has no effect, and Python shows
+        a warning.
+        """
+        if self._stage.turn is self:
+            own: float = self._opinion_of_accord
+            return own
+        return float(self._of_model("opinions", "opinions", "state")[self.node])
+
+    @opinion.setter
+    def opinion(self, value: float) -> None:
+        if self._stage.turn is self:
+            self._opinion_of_accord = value
+            return
+        if (turn := getattr(getattr(self.model, "stage", None), "turn", None)) is not None:
+            raise InputError(f"{type(turn).__name__} can change only its own opinion; set self.opinion")
+        before = str(self.opinion)  # text, because NaN is not equal to itself
+        self.model.opinions[self.node] = value
+        if str(self.opinion) == before != str(float(value)):
+            warn(
+                f"opinion={quoted(value)} has no effect, because the model {type(self.model).__name__} computes "
+                "opinions itself; change the parameters of the model, or use the model Averaging",
+                stacklevel=2,
+            )
+
+    @Shown
+    def neighbours(self) -> list["Party"]:
+        """The party's neighbours in the network.
+
+        A client has every server as a neighbour.
+        """
+        parties: list[Party] = self.model.parties_at(self.model.neighbours(self.node))
+        return parties
+
+    def _of_model(self, name: str, noun: str, instead: str) -> Any:
+        """Return an attribute of the model. If there is none, the error suggests other attributes of the party."""
+        found = getattr(self.model, name, None)
+        if found is None:
+            raise AttributeError(
+                f"the parties of the model {type(self.model).__name__} have no {noun}; use party.{instead}"
+            )
+        return found
+
+    def __repr__(self) -> str:
+        return f"<{type(self).__name__} {self.label}: {self.model.holding(self.node)}>"
+
+
+class Host(Party):
+    """A party that runs the state machine of a protocol."""
+
+    @Shown
+    def machine(self) -> "Machine":
+        """The party's state machine."""
+        machine: Machine = self._simulation.machines[self.node]
+        return machine
+
+    @Shown
+    def state(self) -> "State":
+        """The state of its machine; None before the start."""
+        return self._simulation.states[self.node]
+
+    @property
+    def _simulation(self) -> Any:
+        return self._of_model("simulation", "state machines", "opinion and party.quotes")

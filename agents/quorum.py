@@ -1,0 +1,46 @@
+"""Quorum voting: count the messages of an inbox until a value has enough votes.
+
+`mechanisms/quorum.py` uses such votes to spread a price over a network. The protocols in `messages/protocols/` and
+`stores/protocols/` have quorums of their own.
+"""
+
+from collections import Counter
+from collections.abc import Iterable
+
+from .messages.machine import Value
+from .messages.mail import Mail
+
+__all__ = ["Votes"]
+
+
+class Votes(dict[int, Value]):
+    """The first vote of each sender, by its node. A traitor therefore cannot vote twice.
+
+    >>> votes = Votes()
+    >>> votes.count([Mail(0, 7), Mail(1, 7), Mail(2, 3), Mail(2, 7)])
+    >>> votes.quorum(2), votes.quorum(3)
+    (7, None)
+    """
+
+    def count(self, inbox: Iterable[Mail], topic: str = "") -> None:
+        """Add the messages with a topic as votes."""
+        for mail in inbox:
+            if mail.topic == topic:
+                self.setdefault(mail.sender, mail.value)
+
+    def quorum(self, size: int) -> Value | None:
+        """Return the value with the most votes if it has at least `size`; else None. In a tie, the smaller one wins."""
+        tally = Counter(self.values())
+        best = min(tally, key=lambda value: (-tally[value], value), default=None)
+        return best if best is not None and tally[best] >= size else None
+
+    def plurality(self, size: int) -> Value | None:
+        """Return the value with at least `size` votes and more than any other; else None. A tie decides nothing.
+
+        >>> Votes({0: 7, 1: 3, 2: 3}).plurality(2), Votes({0: 7, 1: 7, 2: 3, 3: 3}).plurality(2)
+        (3, None)
+        """
+        if len(self) < size:
+            return None
+        (best, most), (_, second), *_ = [*Counter(self.values()).most_common(2), (None, 0), (None, 0)]
+        return best if most >= size and most > second else None

@@ -1,0 +1,368 @@
+"""The class of all figures, and the decorator that turns a function into one."""
+
+from collections.abc import Callable, Collection, Mapping, Sequence
+from functools import update_wrapper
+from inspect import signature
+from typing import TYPE_CHECKING, Any, NamedTuple, Required, TypedDict, Unpack, cast
+
+from ...core.errors import InputError
+from ...models.declarations import Feature, Theory, members
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+    from matplotlib.figure import Figure as Page
+    from pandas import DataFrame
+
+    from ...experiments.result import Result
+    from ...models.agreement import AgreementModel
+
+__all__ = ["Figure", "FigureOptions", "Overview", "figure"]
+
+
+_PANELS = 24  # largest number of rows of panels, and of panels in a row
+
+
+class Overview(NamedTuple):
+    """The map with which the results page of a study opens. It shows a quantity of the study's figure or measures.
+
+    Parameters
+    ----------
+    shown
+        The quantity in the cells: a column of the frame of runs, or a name in `accord.analysis.runs.quantities`.
+    columns, rows
+        The factors whose levels are the columns and the rows, such as "traitors" or "network.n".
+    worst
+        Factors whose most harmful combination the figure shows at each point.
+    combined
+        Factors whose levels the figure combines at each point.
+    """
+
+    shown: str
+    columns: str
+    rows: str = ""
+    worst: tuple[str, ...] = ()
+    combined: tuple[str, ...] = ()
+
+
+class FigureOptions(TypedDict, total=False):
+    """The options of a figure, for type checkers. `Figure` has their meanings and their defaults."""
+
+    needs: Required[Sequence[str]]
+    features: Collection[str]
+    theory: Collection[str]
+    cases: "Callable[[Result], DataFrame] | None"
+    record: "Callable[[Result, DataFrame], DataFrame] | None"
+    rows: str | None
+    columns: str | None
+    separates: "Sequence[str] | Callable[[DataFrame], DataFrame] | None"
+    combines: Sequence[str]
+    compares: bool
+    key: "Callable[[Page, Sequence[Axes]], None] | None"
+    aspect: float
+    wide: bool
+    shared: str
+    overview: Overview | None
+
+
+class Figure:
+    """A figure of the catalogue.
+
+    Parameters
+    ----------
+    paint
+        Draws a frame on Axes: ``paint(frame, *, ax, ...)``. The name of its first parameter selects the frame of a
+        result: "runs", "steps" or "parties". The frames of steps and parties also have the settings of their runs.
+    features, theory
+        Features and theories that the model must declare; see `accord.models.declarations`. In runs of other models,
+        columns with the same names may have other meanings.
+    needs
+        Columns that the frame must have.
+    cases
+        A function that takes a result and returns the runs for `page`. By default, these are all finished runs.
+    record
+        A function that takes a result and the runs that the page shows, and returns the frame to draw. By default, this
+        is the frame of these runs, or their steps or parties.
+    rows, columns
+        Two columns of the frame. A page has a row of panels for each level of the first one, and a column of panels for
+        each level of the second one. If only one of them varies, its panels fill the page row by row.
+    separates
+        The settings that one panel separates, for example by its axes and colours. A function can compute the place of
+        each run in the panel instead. It takes the frame and returns a frame with one column for each coordinate. By
+        default, the panel separates the settings in `needs` and the number of parties.
+    combines
+        Settings whose levels the drawing combines on purpose, for example by showing the worst conduct. The caption
+        must say how.
+    compares
+        True if `cases` compares each run with its control run, and returns no control runs.
+    key
+        Function that adds an explanation of the marks to the page. The default function adds a legend.
+    aspect
+        Height of a panel divided by its width.
+    wide
+        True if a single panel needs the width of a page.
+    shared
+        Axes that have the same scale in all panels of a page: "x", "y", "xy", or "" for neither.
+    overview
+        The map with which the results page of a study opens, if this is the study's first figure.
+    """
+
+    def __init__(
+        self,
+        paint: Callable[..., None],
+        *,
+        needs: Sequence[str],
+        features: Collection[str] = (),
+        theory: Collection[str] = (),
+        cases: "Callable[[Result], DataFrame] | None" = None,
+        record: "Callable[[Result, DataFrame], DataFrame] | None" = None,
+        rows: str | None = None,
+        columns: str | None = None,
+        separates: "Sequence[str] | Callable[[DataFrame], DataFrame] | None" = None,
+        combines: Sequence[str] = (),
+        compares: bool = False,
+        key: "Callable[[Page, Sequence[Axes]], None] | None" = None,
+        aspect: float = 0.75,
+        wide: bool = False,
+        shared: str = "",
+        overview: Overview | None = None,
+    ) -> None:
+        update_wrapper(self, paint)
+        self._paint = paint
+        self._cases = cases
+        self._record = record
+        self._key = key
+        self.features = members(Feature, features)
+        self.theory = members(Theory, theory)
+        self.needs = tuple(needs)
+        self.rows = rows
+        self.columns = columns
+        self.separates = separates
+        self.combines = tuple(combines)
+        self._compares = compares
+        self.aspect = aspect
+        self._wide = wide
+        self._shared = shared
+        self.overview = overview
+        self.frame = next(iter(signature(paint).parameters))
+
+    @property
+    def caption(self) -> str:
+        """The description of the figure and its marks: the text of its docstring, in one line."""
+        from ..labels import caption
+
+        return caption(self.__doc__)
+
+    def __call__(
+        self,
+        frame: "DataFrame | Result | AgreementModel",
+        *,
+        ax: "Axes | None" = None,
+        width: float | None = None,
+        **options: Any,
+    ) -> "Axes | Page":
+        """Draw a frame on the given Axes, or on the Axes of a new figure. Return the Axes.
+
+        If the frame has more settings than one panel can separate, the title names the runs that are shown. For a
+        result or a model instead of a frame, return a `page`, or draw its only panel on `ax`. A new figure with a
+        `width` in inches has exactly this width, and its legend is below the panels.
+
+        Raises
+        ------
+        InputError
+            If the frame has no rows, or lacks a column that the figure reads. Also if `ax` is given for a result that
+            needs several panels.
+        """
+        from ..runs.single import result_of
+        from ..styles.fitting import check_place
+        from ..styles.pages import panels_of, split
+
+        check_place(ax, width)
+        result = result_of(frame)
+        if result is None:
+            return self._of_frame(cast("DataFrame", frame), ax, width, options)
+        if ax is None:
+            return self.page(result, width=width, **options)
+        chosen, choice = self._chosen(result.without_absolute_paths())
+        panels = panels_of(chosen, self.rows, self.columns)
+        if len(panels) > 1:
+            name = next(each for each in (self.rows, self.columns) if each and len(split(chosen, each)) > 1)
+            part = f"the rows of figures[{self._name!r}].cases(result) that have one level of {name}"
+            if name in result.factors:
+                part = f"one level, as in result.select({name}={result.runs[name].tolist()[0]!r})"
+            raise InputError(
+                f"ax is one panel, but figure {self._name} needs {len(panels)}, because {name} varies; leave out "
+                f"ax, or draw {part}"
+            )
+        self._panel(chosen, ax, choice, options)
+        return ax
+
+    def _of_frame(
+        self, frame: "DataFrame", ax: "Axes | None", width: float | None, options: Mapping[str, Any]
+    ) -> "Axes":
+        from ..runs.frames import require
+        from ..runs.scenarios import complete, legible, merged
+        from ..runs.separation import described_choice, unmixed
+        from ..styles.fitting import fit
+        from ..styles.style import COLUMN, PAGE, axes, style
+
+        require(frame, self.needs, f"figure {self._name}")
+        if ax is None:
+            ax = axes(width or (PAGE if self._wide else COLUMN), self.aspect)
+        # `cases` returns settings as categories, which have no smallest value
+        plain = {
+            name: each.cat.categories.dtype
+            for name, each in frame.select_dtypes("category").items()
+            if not each.cat.ordered and each.notna().all()
+        }
+        frame = frame.reset_index(drop=True).astype(plain)
+        with style(), complete(frame, f"figure {self._name}"):
+            runs = legible(merged(frame))
+            runs, thinned = unmixed(runs, self._places(runs), self.combines)
+            self._panel(
+                runs, ax, described_choice(frame, frame.loc[runs.index], self.combines, thinned), options
+            )
+            if width is not None:
+                fit(cast("Page", ax.figure), [ax], self.aspect)
+        return ax
+
+    def _panel(self, frame: "DataFrame", ax: "Axes", choice: str, options: Mapping[str, Any]) -> None:
+        """Draw a single panel with its key. `choice` names the runs that are shown."""
+        from ..styles.lettering import formulas_in, keep_as_text
+        from ..styles.pages import SMALL, add_legend, wrapped
+        from ..styles.style import COLUMN, font_size, recolour, style
+
+        page = cast("Page", ax.figure)
+        earlier, formulas = page.findobj(), formulas_in(page)
+        with style():
+            formulas |= self._painted(frame, ax, options)
+            if choice:
+                ax.set_title(wrapped(choice, 0.7 * COLUMN), loc="left", fontsize=font_size(SMALL))
+            (self._key or add_legend)(page, [ax])
+            recolour(page, but=earlier)
+            keep_as_text(page, but=formulas)
+
+    def _painted(self, frame: "DataFrame", ax: "Axes", options: Mapping[str, Any]) -> set[str]:
+        """Call the function that draws a panel. Return the formulas that it has written, if it is the user's."""
+        from ..styles.lettering import formulas_in, keep_in_legend
+
+        self._paint(frame, ax=ax, **options)
+        if self._paint.__module__.startswith(__name__):
+            keep_in_legend(ax)
+            return set()
+        texts = frame.select_dtypes(exclude="number")
+        data = {
+            str(each).casefold()
+            for name in texts
+            for each in texts[name].astype(str).unique()
+            if "$" in str(each)
+        }
+        labels = {str(each) for each in ax.get_legend_handles_labels()[1]}
+        return {
+            text
+            for text in formulas_in(ax.figure) | labels
+            if not any(each in text.casefold() for each in data)
+        }
+
+    def cases(self, result: "Result") -> "DataFrame":
+        """Return the frame that a page shows for a result.
+
+        Raises
+        ------
+        InputError
+            If the result has no finished runs that the figure applies to, or lacks a column.
+        """
+        return self._chosen(result)[0]
+
+    def _chosen(self, result: "Result") -> "tuple[DataFrame, str]":
+        """Return the frame that a page shows, and sentences that name the runs that are shown."""
+        from pandas import DataFrame
+
+        from ..runs.frames import finished, require, require_model
+        from ..runs.scenarios import beside_runs, complete, described, legible
+        from ..runs.separation import described_choice, unmixed
+        from ..statistics.endings import counts_in_words, is_cut
+
+        name = f"figure {self._name}"
+        require_model(result, self.features, self.theory, name)
+        every = finished(result.runs)
+        require(every, (), name)
+        with complete(result.runs, name):
+            runs = self._cases(result) if self._cases else described(every)
+            require(runs, (), name)
+            runs = legible(runs.reset_index(drop=True))
+            panels = [each for each in (self.rows, self.columns) if each in runs.columns]
+            places = runs[panels].join(self._places(runs).drop(columns=panels, errors="ignore"))
+            runs, thinned = unmixed(runs, places, self.combines)
+            for each in panels:
+                if runs[each].nunique() > _PANELS:
+                    runs = runs[runs[each].isin(runs[each].unique()[:_PANELS])]
+            frame = runs
+            if self._record is not None:
+                frame = self._record(result, runs)
+            elif self.frame != "runs":
+                frame = beside_runs(result, self.frame, runs)
+        require(frame, self.needs, name)
+        numbers = [*runs["run"], *(runs["control"] if self._compares and "control" in runs.columns else ())]
+        shown = every[every["run"].isin(numbers)]
+        counts = {
+            "runs": len(shown),
+            "failed": len(result.runs) - len(every),
+            "cut": is_cut(every)[shown.index].sum(),
+        }
+        sentences = (
+            described_choice(every, shown, self.combines, thinned),
+            counts_in_words(DataFrame([counts])),
+        )
+        return frame, " ".join(filter(None, sentences))
+
+    def _places(self, frame: "DataFrame") -> "DataFrame":
+        """Return the place of each row in a panel, with a column for each coordinate."""
+        from ..runs.scenarios import recorded_model, settings
+
+        if callable(self.separates):
+            return self.separates(frame)
+        names = self.separates
+        if names is None:
+            names = [*settings(recorded_model(frame), self.needs), "nodes"]
+        return frame[[each for each in names if each in frame.columns]]
+
+    def page(self, result: "Result", *, width: float | None = None, **options: Any) -> "Page":
+        """Draw a result, with a panel for each combination of the levels of `rows` and `columns`.
+
+        If the result has more settings than the page can separate, the text above the panels names the runs that are
+        shown. To show others, select them first, as in ``figure.page(result.select(weights="uniform"))``.
+
+        With a `width` in inches, the page has exactly this width, and its legend is below the panels.
+
+        Raises
+        ------
+        InputError
+            If the result has no finished runs that the figure applies to, or lacks a column.
+        """
+        from ..styles.fitting import check_place
+        from ..styles.pages import add_legend, draw_page, panels_of
+
+        check_place(None, width)
+        frame, choice = self._chosen(result.without_absolute_paths())
+        return draw_page(
+            panels_of(frame, self.rows, self.columns, width),
+            lambda part, ax: self._painted(part, ax, options),
+            self._key or add_legend,
+            choice=choice,
+            width=width,
+            aspect=self.aspect,
+            wide=self._wide,
+            shared=self._shared,
+        )
+
+    @property
+    def _name(self) -> str:
+        return self._paint.__name__.replace("_", "-")
+
+    def __repr__(self) -> str:
+        return f"<figure {self._name}>"
+
+
+def figure(**options: Unpack[FigureOptions]) -> Callable[[Callable[..., None]], Figure]:
+    """Turn the decorated function into a figure. The options are the parameters of `Figure`."""
+    return lambda paint: Figure(paint, **options)

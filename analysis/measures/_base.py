@@ -1,0 +1,189 @@
+"""The class of all measures, and the decorator that turns a function into one."""
+
+from collections.abc import Callable, Collection, Sequence
+from functools import partial, update_wrapper
+from inspect import signature
+from typing import TYPE_CHECKING
+
+from ...models.declarations import Feature, Theory, members
+
+if TYPE_CHECKING:
+    from pandas import DataFrame, Series
+
+    from ...experiments.result import Result
+
+__all__ = ["Measure", "measure"]
+
+
+class Measure:
+    """A function that computes a table from a sweep, with the columns that it reads and its texts for the report.
+
+    Parameters
+    ----------
+    take
+        The function that computes the table. It is called as ``take(runs)``, ``take(runs, steps)``,
+        ``take(runs, parties)`` or ``take(runs, offers)``.
+    features, theory
+        Features and theories that the model must declare; see `accord.models.declarations`. Other models are refused,
+        because their columns may have the same names but other meanings.
+    needs, needs_steps, needs_parties
+        Columns that the frames `runs`, `steps` and `parties` must have.
+    cases
+        A function that takes the frame of runs and returns those that the measure uses, which are all runs by default.
+        The steps or parties of other runs are not read from the folder, which saves memory and time.
+    answer
+        Function that describes the table in words for the report. accord's own measures have none, because a measure
+        can serve several questions. The author of a study writes its `Answer`.
+    digest
+        Function that returns the main table, which reports show. By default, this is the whole table.
+    counted
+        Function that returns rows of the table in which each run counts once. By default, these are all rows.
+    check
+        For a measure that tests the runs against theory, a function that marks the rows which contradict the theory.
+        Reports show such measures last, unless a row fails.
+    is_printed
+        Whether the main table is so small that a terminal shows it below the answer of a study.
+    """
+
+    def __init__(
+        self,
+        take: "Callable[..., DataFrame]",
+        *,
+        features: Collection[str],
+        theory: Collection[str],
+        needs: Sequence[str],
+        needs_steps: Sequence[str],
+        needs_parties: Sequence[str],
+        cases: "Callable[[DataFrame], DataFrame] | None",
+        answer: "Callable[[DataFrame], str] | None",
+        digest: "Callable[[DataFrame], DataFrame] | None",
+        counted: "Callable[[DataFrame], DataFrame] | None" = None,
+        check: "Callable[[DataFrame], Series[bool]] | None" = None,
+        is_printed: bool = False,
+    ) -> None:
+        update_wrapper(self, take)
+        self._take = take
+        self.features, self.theory = members(Feature, features), members(Theory, theory)
+        self.needs, self.needs_steps, self.needs_parties = map(tuple, (needs, needs_steps, needs_parties))
+        self._cases = cases or (lambda runs: runs)
+        self._answer, self.has_words = answer, answer is not None
+        self.check = check
+        self.is_printed = is_printed
+        self.digest = digest or (lambda table: table)
+        self._counted = counted or (lambda table: table)
+        # name of the second frame that the measure reads; empty if it reads only `runs`
+        self.beside = "".join([*signature(take).parameters][1:])
+
+    @property
+    def caption(self) -> str:
+        """The text that explains the table: the measure's docstring up to its first section, in one line."""
+        from ..labels import caption
+
+        return caption(self.__doc__)
+
+    @property
+    def title(self) -> str:
+        """The line that says what the table compares: the first sentence of `caption`."""
+        return "".join(self.caption.partition(". ")[:2]).strip()
+
+    def of(self, result: "Result", runs: "DataFrame | None" = None) -> "DataFrame":
+        """Return the measure's table for a result, or for some of its runs.
+
+        Settings that the measure reads need not be factors of the sweep.
+
+        Raises
+        ------
+        InputError
+            If the model of the result does not declare a feature or theory that the measure needs, or if a frame lacks
+            a column or has no rows to which the measure applies.
+        """
+        from ..runs.frames import require_model
+        from ..runs.scenarios import with_settings
+
+        require_model(result, self.features, self.theory, f"measure {self._name}")
+        constant = [each for each in self.needs if each not in result.factors]
+        runs = self._used(with_settings(result.runs if runs is None else runs, constant))
+        return self._table(runs, getattr(result.only(runs["run"]), self.beside) if self.beside else None)
+
+    def __call__(self, runs: "DataFrame", beside: "DataFrame | None" = None) -> "DataFrame":
+        """Return the measure's table for the given runs, or for a result or a model.
+
+        `beside` is the frame of steps or parties, if the measure needs it and gets a frame.
+
+        Raises
+        ------
+        InputError
+            If a frame is missing, lacks a column, or has no rows to which the measure applies.
+        """
+        from ..runs.single import result_of
+
+        result = result_of(runs)
+        return self._table(self._used(runs), beside) if result is None else self.of(result)
+
+    def _table(self, runs: "DataFrame", beside: "DataFrame | None") -> "DataFrame":
+        from ...core.errors import InputError
+        from ..runs.frames import require
+        from ..runs.scenarios import complete
+
+        others = []
+        if self.beside:
+            if beside is None:
+                raise InputError(
+                    f"the measure {self._name} also needs the {self.beside}; "
+                    f'use measures["{self._name}"].of(result)'
+                )
+            needs = {"steps": self.needs_steps, "parties": self.needs_parties}.get(self.beside, ())
+            require(beside, needs, f"measure {self._name} (frame of {self.beside})")
+            others = [beside]
+        with complete(runs, f"measure {self._name}"):
+            return self._take(runs, *others)
+
+    def _used(self, runs: "DataFrame") -> "DataFrame":
+        """Return the runs that the measure uses."""
+        from ..runs.frames import require
+        from ..runs.scenarios import complete
+
+        require(runs, self.needs, f"measure {self._name}")
+        with complete(runs, f"measure {self._name}"):
+            return self._cases(runs)
+
+    def answer(self, table: "DataFrame") -> str:
+        """Return the main table as text, under the line `title`.
+
+        If the measure has its own words, return these instead; they are empty if no run has finished. Their last
+        sentence says how many runs failed or were cut, if there are any.
+        """
+        from ..statistics.cells import plain
+        from ..statistics.endings import counts_in_words
+
+        if self._answer is None:
+            return f"{self.title}\n{plain(self.digest(table))}"
+        if "runs" not in table.columns:
+            return self._answer(table)
+        text = self._answer(table) if table["runs"].any() else ""
+        return text and f"{text} {counts_in_words(self._counted(table))}".strip()
+
+    @property
+    def _name(self) -> str:
+        return self._take.__name__.replace("_", "-")
+
+    def __repr__(self) -> str:
+        return f"<measure {self._name}>"
+
+
+def measure(
+    *,
+    needs: Sequence[str],
+    features: Collection[str] = (),
+    theory: Collection[str] = (),
+    needs_steps: Sequence[str] = (),
+    needs_parties: Sequence[str] = (),
+    cases: "Callable[[DataFrame], DataFrame] | None" = None,
+    answer: "Callable[[DataFrame], str] | None" = None,
+    digest: "Callable[[DataFrame], DataFrame] | None" = None,
+    counted: "Callable[[DataFrame], DataFrame] | None" = None,
+    check: "Callable[[DataFrame], Series[bool]] | None" = None,
+    is_printed: bool = False,
+) -> "Callable[[Callable[..., DataFrame]], Measure]":
+    """Turn the decorated function into a measure. The parameters are those of `Measure`."""
+    return partial(Measure, **locals())

@@ -1,0 +1,86 @@
+"""`accord.plot`: one call draws any run or result with matplotlib.
+
+>>> import accord
+>>> accord.plot(accord.models.Averaging(network="petersen", rng=1).run())
+<Page size ...>
+
+`run_plots` draws a model, and `sweep_plots` draws the result of a sweep.
+"""
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Any
+
+import mesa
+import pandas as pd
+
+from ..core.errors import InputError, quoted
+from ..experiments.result import Result
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+__all__ = ["plot"]
+
+
+def plot(
+    drawn: Any,
+    *columns: str | Sequence[str],
+    ax: "Axes | None" = None,
+    width: float | None = None,
+    **options: Any,
+) -> Any:
+    """Draw a run or the result of a sweep. Fonts, sizes and colours that you have set in matplotlib are used.
+
+    Parameters
+    ----------
+    drawn
+        A model of accord or of Mesa, before, during or after its run. Or the result of a sweep.
+    *columns
+        For a result: the column to draw, such as "steps" or the name of a reporter, or a list of columns. By
+        default, this is the first headline result of the model.
+    ax
+        Your own Axes, for a picture with one panel.
+    width
+        Exact width of the figure in inches, such as 3.4.
+    **options
+        For a result: the options of `Result.plot`, such as ``x="traitors"``, ``by="rule"`` or
+        ``figure="tolerance-map"``. For a model: ``panel=0`` or ``panel=1``.
+
+    Returns
+    -------
+    matplotlib.figure.Figure, seaborn.FacetGrid or matplotlib.axes.Axes
+        A figure for a run, and for a figure of the catalogue. For a column of a result, seaborn's grid. With `ax`,
+        these Axes.
+
+    Raises
+    ------
+    InputError
+        If the object cannot be drawn, or if a column does not exist. The message names a call that works.
+    """
+    if isinstance(drawn, Result):
+        from .sweep_plots.picture import draw
+
+        if len(columns) > 1:
+            raise InputError(
+                'plot takes one column, or one list; name factors as in plot("steps", x="traitors", by="rule")'
+            )
+        return draw(drawn, *columns, ax=ax, width=width, **options)
+    if isinstance(drawn, mesa.Model):
+        panel = options.pop("panel", None)
+        if columns or options:
+            given = ", ".join([*map(quoted, columns), *options])
+            raise InputError(f"{given}: a single run has no columns to choose; call plot() without arguments")
+        from .run_plots.picture import picture, picture_on
+        from .styles.fitting import check_place
+
+        check_place(ax, width)
+        return picture(drawn, width=width, panel=panel) if ax is None else picture_on(ax, drawn, panel)
+    if isinstance(drawn, type) and issubclass(drawn, mesa.Model):
+        raise InputError(
+            f"{drawn.__name__} is a class; plot a model of it, as in accord.plot({drawn.__name__}())"
+        )
+    given = "a DataFrame" if isinstance(drawn, pd.DataFrame) else quoted(drawn)
+    raise InputError(
+        f"{given} cannot be drawn; plot a model, such as accord.models.Averaging(rng=1), or the result of "
+        "accord.sweep(...)"
+    )

@@ -1,0 +1,133 @@
+"""The class of all diagrams, and the decorator that turns a function into one."""
+
+from collections.abc import Callable, Collection
+from functools import update_wrapper
+from typing import TYPE_CHECKING, Any, Required, TypedDict, Unpack
+
+from ....core.parameters import name_of
+from ....models.declarations import Feature, members
+from ....models.declarations import features as features_of
+
+if TYPE_CHECKING:
+    from .plots import Plot
+
+__all__ = ["HEIGHT", "Declaration", "Diagram", "Options", "diagram", "is_model"]
+
+
+HEIGHT = 420
+"""The default height of a chart in pixels. It is fixed, so that the page does not move during a run."""
+Main = bool | Callable[[Any], bool]
+
+
+class Options(TypedDict, total=False):
+    """The options of a declaration, for type checkers. `Declaration` has their meanings and their defaults."""
+
+    features: Collection[str]
+    model: str
+    fits: Callable[[Any], bool]
+    place: Required[int]
+    height: int
+    over_time: bool
+    heading: Callable[[Any], str] | None
+
+
+def is_model(model: Any, name: str) -> bool:
+    """Return whether a run belongs to the model with this name, or to a subclass of it."""
+    return name in map(name_of, type(model).__mro__)
+
+
+class Declaration:
+    """A function that describes a picture, with the models that it can show and its place in the browser.
+
+    Parameters
+    ----------
+    draw
+        The function. The first paragraph of its docstring is the caption.
+    title
+        The title above the chart.
+    features
+        The features that a model must have.
+    model
+        The name of the only model that the picture can show; empty if it can show all models with these features.
+    fits
+        A further condition on the model, for example a size that can be drawn. It is checked once, when the page opens.
+    place
+        The position on the page. Views are sorted by it.
+    height
+        The height of the chart in pixels.
+    over_time
+        Whether the horizontal axis is time. The page can then add the lines of an earlier run.
+    heading
+        A function that returns the title for a model. By default, all models have the same title.
+    """
+
+    def __init__(
+        self,
+        draw: Callable[[Any], Any],
+        title: str,
+        *,
+        features: Collection[str] = (),
+        model: str = "",
+        fits: Callable[[Any], bool] = lambda model: True,
+        place: int,
+        height: int = HEIGHT,
+        over_time: bool = False,
+        heading: Callable[[Any], str] | None = None,
+    ) -> None:
+        update_wrapper(self, draw)
+        self.features = members(Feature, features)
+        self.model = model
+        self.over_time = over_time
+        self._heading = heading
+        self._draw = draw
+        self.title = title
+        self._fits = fits
+        self.place = place
+        self.height = height
+
+    def __call__(self, model: Any) -> Any:
+        """Return the picture of the present step."""
+        return self._draw(model)
+
+    def fits(self, model: Any) -> bool:
+        """Return whether the picture can show a model."""
+        if self.model and not is_model(model, self.model):
+            return False
+        return self.features <= features_of(model) and self._fits(model)
+
+    def heading(self, model: Any) -> str:
+        """Return the title above the chart of a model."""
+        return self.title if self._heading is None else self._heading(model)
+
+    @property
+    def caption(self) -> str:
+        """The text above the chart: the first paragraph of the function's docstring."""
+        return " ".join((self.__doc__ or "").partition("\n\n")[0].split())
+
+
+class Diagram(Declaration):
+    """A function that takes a model, and returns a plot, a list of two plots or a sketch.
+
+    If `main` is True, `model.plot()` draws the diagram for all runs that it fits. If it is a function, this function
+    chooses the runs. `with_history` adds a panel with the values over time to that figure.
+    """
+
+    def __init__(self, draw: Any, title: str, main: Main, with_history: bool, options: Options) -> None:
+        super().__init__(draw, title, **options)
+        self.is_main = main if callable(main) else lambda model: main and self.fits(model)
+        self.with_history = with_history
+        self.options = options
+
+    def plots(self, model: Any) -> "list[Plot]":
+        """Return the panels of a run at its present step."""
+        from .sketch import Sketch  # a list of the names must not import the models
+
+        drawn = self(model)
+        return drawn if isinstance(drawn, list) else [drawn.plot() if isinstance(drawn, Sketch) else drawn]
+
+
+def diagram(
+    title: str, *, main: Main = False, with_history: bool = False, **options: Unpack[Options]
+) -> Callable[[Callable[[Any], Any]], Diagram]:
+    """Turn a function into a diagram. `Diagram` and `Declaration` explain the options."""
+    return lambda draw: Diagram(draw, title, main, with_history, options)

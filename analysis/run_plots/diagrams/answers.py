@@ -1,0 +1,53 @@
+"""Answers: the latest reads and writes of each client of a store, with the wrong answers in red."""
+
+from typing import Any
+
+from ....agents.stores.registers.base import Consistency
+from ....models.stores.histories import Access, Operation
+from ....models.stores.registers.consistency import wrong_reads
+from ...labels import shortened
+from ...styles.style import BLUE, GREEN, GREY, VERMILION
+from . import diagram
+from .sketch import Sketch
+
+__all__ = ["answers"]
+
+_COMMANDS, _CLIENTS, _LETTERS = 12, 4, 12
+_WRITE, _READ, _WRONG, _OPEN = "write", "read", "wrong answer", "no answer"
+
+
+def _fits(model: Any) -> bool:
+    # the clients of a disk check proofs, which have their own view
+    return not hasattr(model, "audits") and len(model.party_setup.clients) <= _CLIENTS
+
+
+@diagram("Answers", features=("store",), fits=_fits, place=1)
+def answers(model: Any) -> Sketch:
+    """Columns are the latest commands of the clients. A red read returned an old value, or one that no client wrote."""
+    history: list[Operation] = model.history
+    # a safe register may return anything while a write is in progress
+    is_safe = getattr(model.scenario.protocol, "promise", None) is Consistency.SAFE
+    wrong = set(wrong_reads(history, initial=0, overlapping=not is_safe))
+    clients = [each for each in model.party_setup.clients if each not in model.party_setup.liars]
+    commands = [[each for each in history if each.client == client] for client in clients]
+    most = max(map(len, commands), default=0)
+    first = max(most - _COMMANDS, 0)
+    has_keys = len({each.key for each in history}) > 1
+    columns = {
+        model.label(client): [_cell(each, is_wrong=each in wrong, has_keys=has_keys) for each in own[first:]]
+        for client, own in zip(clients, commands, strict=True)
+    }
+    sketch, colours = Sketch(), {_WRITE: GREEN, _READ: BLUE, _WRONG: VERMILION, _OPEN: GREY}
+    sketch.grid([f"command {place + 1}" for place in range(first, most)], columns, colours)
+    return sketch
+
+
+def _cell(command: Operation, *, is_wrong: bool, has_keys: bool) -> tuple[str, str]:
+    key = f"key {command.key}: " if has_keys else ""
+    is_open = command.returned is None
+    if command.access is not Access.READ:
+        return (_OPEN if is_open else _WRITE, f"{key}writes {command.value}")
+    if is_open:
+        return (_OPEN, f"{key}reads ?")
+    result = "nothing" if command.result is None else shortened(str(command.result), _LETTERS)
+    return (_WRONG if is_wrong else _READ, f"{key}reads {result}{' (wrong)' * is_wrong}")

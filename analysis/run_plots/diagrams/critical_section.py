@@ -1,0 +1,28 @@
+"""Critical section: the threads that were in it in the latest steps."""
+
+from typing import Any
+
+from ...styles.style import BLUE, VERMILION
+from . import diagram
+from .sketch import Sketch
+
+__all__ = ["critical_section"]
+
+_CELLS, _THREADS = 480, 40
+_COLOURS = {"outside": "#c8c8c8", "inside": BLUE, "inside together": VERMILION}
+
+
+@diagram("Critical section", model="locks", fits=lambda run: len(run.states) <= _THREADS, place=0, main=True)
+def critical_section(model: Any) -> Sketch:
+    """Columns are steps. Red cells show threads that were in the critical section at the same time."""
+    threads, columns, sketch, outcome = range(len(model.states)), {}, Sketch(), model.outcome()
+    latest = list(model.insiders)[-(_CELLS // len(threads)) :]
+    for step, inside in enumerate(latest, start=model.clock + 1 - len(latest)):
+        meaning = "inside together" if len(inside) > 1 else "inside"
+        columns[f"{step}"] = [(meaning if thread in inside else "outside", "") for thread in threads]
+    sketch.grid([f"thread {thread}" for thread in threads], columns, _COLOURS)
+    sketch.title = ["Who was in the critical section at each step"]
+    if outcome["turns"]:
+        longest, transfers = outcome["longest_wait"], outcome["transfers"] / outcome["turns"]
+        sketch.title.append(f"Longest wait: {longest} turns. Memory updates per turn: {transfers:.0f}")
+    return sketch

@@ -1,0 +1,206 @@
+"""Offers: how the offers in one session approach each other, with the limits, the zone of agreement and the deal.
+
+With one issue, offers and limits are values of this issue. With several issues, a limit is no value of an issue. The
+first panel then shows what the first party gains from the offers, and the second one shows their terms.
+"""
+
+from collections.abc import Iterator
+from itertools import cycle
+from textwrap import fill
+from typing import Any
+
+import numpy as np
+
+from ....agents.bargaining.profile import Profile
+from ....models.bargaining.domains.pie import Pie
+from ....models.bargaining.session import Table
+from ....models.deals.deal import Ending
+from ...labels import number, shortened
+from ...styles.style import BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
+from . import diagram
+from .dealings import has_sessions_on_links
+from .plots import Axis, Mark, Plot, name_in_role, names_of, some
+
+__all__ = ["offers"]
+
+MEDIATOR = -1
+"""The seat that marks a mediator's offers."""
+YELLOW = "#F0E442"
+"""The colour of a deal."""
+_OFFERS, _ISSUES, _LIMITS = 120, 8, 4  # most offers of a party, issues, and parties with limits
+_ENDINGS = {
+    Ending.DEADLINE: "time is up",
+    Ending.LEFT: "a party has left",
+    Ending.BROKEN_OFF: "the talks broke off",
+    Ending.STUCK: "the talks are stuck",
+}
+
+
+def colours_of(model: Any, table: Table) -> dict[int, str]:
+    """Return the colour of each seat. Only traitors are vermilion."""
+    honest = cycle((BLUE, ORANGE, PURPLE, "#56B4E9"))
+    own = {
+        seat: VERMILION if node in model.traitors else next(honest) for seat, node in enumerate(table.nodes)
+    }
+    liars = [seat for seat in own if own[seat] == VERMILION]
+    own |= {seat: next(honest) for seat in liars[1:]}  # two traitors must differ, and their names mark them
+    return {**own, MEDIATOR: GREY}
+
+
+@diagram(
+    "Offers and limits",
+    model="negotiation",
+    fits=lambda run: not has_sessions_on_links(run),
+    place=0,
+    main=True,
+)
+def offers(model: Any) -> list[Plot]:
+    """Lines are offers. A party prefers no deal to anything beyond its limit, so a deal must be in the green zone."""
+    table: Table = model.tables[0]
+    names = dict(enumerate(names_of(model, table.nodes))) | {MEDIATOR: "the mediator"}
+    for seat, (node, profile) in enumerate(zip(table.nodes, table.profiles, strict=True)):
+        if profile.name in ("buyer", "seller") and model.label(node) == f"{node}":
+            names[seat] = names[seat].replace(name_in_role(model, node), profile.name)
+    colours, issue = colours_of(model, table), table.space.issues[0]
+    moves = np.array([*table.offers], dtype=np.intp).reshape(-1, 3)
+    made = {seat: moves[moves[:, 1] == seat][:, ::2] for seat in names}
+    is_plain = len(table.space.issues) == 1 and not isinstance(issue.value(0), str | bool)
+    if is_plain:
+        scale, name = issue.quantities, issue.name.capitalize()
+        if isinstance(model.scenario.domain, Pie):
+            name = f"Share of {names[0]}"
+    else:
+        terms = _terms(table, made, names, colours)
+        profile = table.bargain.profiles[0]
+        scale, name = profile.utilities - profile.reservation, f"Gain of {names[0]}"
+        if profile.discount < 1:
+            name += " before discounting"
+    last = max(model.clock, 4)
+    last = table.deadline if table.deadline and table.deadline <= max(4 * last, 100) else last
+    ends = (0, 1.04 * last + 0.5)
+    marks = [*_limits(table, scale, ends, names, colours, is_plain=is_plain)]
+    for seat, own in made.items():
+        shown = own[some(len(own), _OFFERS)]
+        points = np.column_stack([shown[:, 0] + 1, scale[shown[:, 1]]])
+        marks.append(Mark("line", f"Offers of {names[seat]}", colours[seat], points))
+        marks.append(Mark("dot", "", colours[seat], points if len(own) <= 20 else points[-1:], size=0.7))
+    agreed = ""
+    if table.deal and table.deal.outcome is not None:
+        value = float(scale[table.deal.outcome])
+        marks.append(_deal(table, [(table.deal.round + 1, value)]))
+        agreed = f" at {number(value, short=True)}" * is_plain
+    elif not _acceptable(table.bargain.profiles).any():
+        agreed = ". No offer could suit all"
+    first = Plot(
+        _story(model, table, agreed), Axis("Step", *ends, counts=True), Axis.around(name, scale), marks
+    )
+    return [first] if is_plain else [first, terms]
+
+
+def _story(model: Any, table: Table, detail: str) -> str:
+    deal = table.deal
+    if deal is None:
+        return f"Step {model.clock}: no deal yet{detail}"
+    if deal.outcome is None:
+        return (
+            f"Step {deal.round + 1}: no deal, {_ENDINGS.get(deal.ending, 'a party gave no answer')}{detail}"
+        )
+    broken = ", but a traitor breaks it" * (deal.ending is Ending.BREACHED)
+    return f"Step {deal.round + 1}: a deal{detail}{broken}"
+
+
+def _deal(table: Table, points: Any) -> Mark:
+    if table.deal and table.deal.ending is Ending.BREACHED:
+        return Mark("cross", "Broken deal", VERMILION, points, size=1.3)
+    return Mark("star", "Deal", YELLOW, points)
+
+
+def _acceptable(profiles: Any) -> Any:
+    """Return whether each outcome is at least as good as no deal for all these parties."""
+    return np.all([each.utilities >= each.reservation - 1e-9 for each in profiles], axis=0)
+
+
+def _limits(
+    table: Table, scale: Any, ends: tuple[float, float], names: Any, colours: Any, *, is_plain: bool
+) -> Iterator[Mark]:
+    """Yield the zone of agreement, the true limit of each party, and the limit that a liar claims."""
+    now = [table.in_round(profile, table.latest) for profile in table.bargain.profiles]
+    zone, name = _acceptable(now), "Zone of agreement"
+    if [profile.reservation for profile in now] != table.bargain.disagreement.tolist():
+        name += f" at step {table.latest + 1}"
+    if zone.any():
+        parts = [scale[zone]]
+        if is_plain:  # the zone can have gaps
+            order = np.argsort(scale)
+            inside = np.flatnonzero(zone[order])
+            parts = np.split(scale[order][inside], np.flatnonzero(np.diff(inside) > 1) + 1)
+        for part in parts:
+            yield Mark("band", name, GREEN, [(ends[0], part.min()), (ends[1], part.max())])
+    steps = np.linspace(1, ends[1], 40) if table.discounting == "deals" else np.array(ends)
+    for seat in table.seats if len(table.seats) <= _LIMITS else ():
+        profiles = table.bargain.profiles[seat], table.profiles[seat]
+        true, claimed = (_limit(table, profile, scale, steps) for profile in profiles)
+        lies = not np.array_equal(true, claimed, equal_nan=True)
+        if np.isfinite(true).any():
+            name = f"{'True limit' if lies else 'Limit'} of {names[seat]}"
+            yield Mark("dashed", name, colours[seat], np.column_stack([steps, true]), size=0.7)
+        if lies and np.isfinite(claimed[0]):
+            yield Mark("dotted", "Limit that it claims", colours[seat], np.column_stack([steps, claimed]))
+            text = f"claims {number(claimed[0], short=True)}"
+            if np.isfinite(true[0]):
+                text += f", truly {number(true[0], short=True)}"
+            yield Mark("text", "", "", [(0.3 * ends[1], claimed[0])], [text], side="inside")
+
+
+def _limit(table: Table, profile: Profile, scale: Any, steps: Any) -> Any:
+    """Return the place on the scale at which a deal is as good as no deal, at each step. NaN means that none exists.
+
+    A limit is a place on the scale only if the party's utility rises or falls with the scale.
+    """
+    places, utilities = scale[profile.order][::-1], profile.ranked[::-1]
+    moves, rises = np.sign(np.diff(places).round(9)), np.diff(utilities).round(9) > 0
+    if not ((moves == rises).all() or (-moves == rises).all()):
+        return np.full(len(steps), np.nan)
+    needed = [table.in_round(profile, step - 1).reservation for step in steps]
+    return np.interp(needed, utilities, places, np.nan, np.nan).round(9)
+
+
+def _terms(table: Table, made: Any, names: Any, colours: Any) -> Plot:
+    """Return a row for each issue, from its first to its last value, with the latest offers and the deal."""
+    issues, shape = table.space.issues[:_ISSUES], table.space.shape
+
+    def placed(outcome: int) -> tuple[list[tuple[float, int]], list[str]]:
+        levels = table.space.levels(outcome)[:_ISSUES]
+        points = [(level / max(shape[row] - 1, 1), row) for row, level in enumerate(levels)]
+        return points, [
+            shortened(number(each.value(at), short=True), 14) for each, at in zip(issues, levels, strict=True)
+        ]
+
+    tracks = [point for row in range(len(issues)) for point in ((0, row), (1, row), (np.nan, np.nan))]
+    marks, title = [Mark("line", "", "#c8c8c8", tracks)], "The latest offers"
+    outcome = table.deal.outcome if table.deal else None
+    for seat, own in made.items():
+        if len(own):  # after a deal, the first offers show how far each party has moved
+            points, texts = placed(int(own[-1 if outcome is None else 0, 1]))
+            texts = texts if seat in (0, 1, MEDIATOR) else []
+            if outcome is not None and seat == 0:  # the terms of the deal are also above the row
+                apart = np.abs(np.subtract(points, placed(outcome)[0]))[:, 0]
+                texts = np.where(apart > 0.25, texts, "").tolist()
+            side: Any = "top" if seat == 0 else "bottom"
+            marks.append(Mark("dot", "", colours[seat], points, texts, 1.4 if seat == 0 else 1, side))
+    if outcome is not None:
+        points, texts = placed(outcome)
+        marks.append(_deal(table, points)._replace(texts=texts))
+        title = "The first offers and the terms of the deal"
+    if len(issues) < len(shape):
+        title += f" ({len(issues)} of {len(shape)} issues)"
+    for seat, own in made.items():  # the key
+        marks.append(
+            Mark("line", f"Offers of {names[seat]}", colours[seat], [(np.nan, np.nan)] * bool(len(own)))
+        )
+    return Plot(
+        title,
+        Axis("", -0.15, 1.15),
+        Axis("", names=[fill(shortened(each.name, 32), 12) for each in issues]),
+        marks,
+    )

@@ -1,0 +1,174 @@
+"""Plots: panels of a picture as plain data. Matplotlib and the browser draw the same plots."""
+
+from collections.abc import Mapping, Sequence
+from itertools import pairwise
+from typing import Any, Literal, NamedTuple
+
+import numpy as np
+
+from ...labels import number, party_name, shortened
+from ...styles.label_places import Label
+from ...subjects.opinions import traitors_of
+
+__all__ = ["NAMED", "Axis", "Mark", "Plot", "name_in_role", "names_of", "rows", "some", "ways"]
+
+NAMED = 30
+"""The largest number of parties whose names fit a panel."""
+_ROWS = 120  # largest number of bars
+
+Line = Literal["line", "dashed", "dotted"]
+Symbol = Literal["dot", "ring", "square", "triangle", "diamond", "star", "cross"]
+Kind = Literal[Line, Symbol, "band", "box", "bar", "text", "label"]
+
+
+class Mark(NamedTuple):
+    """Some points that have the same meaning.
+
+    `points` has the shape (k, 2). NaN interrupts a line. Each two points are opposite corners of a pale band or of an
+    opaque box. A bar leads from the vertical axis to its point. A text keeps a distance from its point. A label begins
+    at its point, and has the colour and the size of the mark.
+
+    The key has only the marks with a `name`. `texts` is empty, or has a text for each point, which is drawn on the
+    given `side`. `size` is a factor for the usual width of lines or size of symbols. On a network, one routine
+    finds free places for the texts `around` nodes and `on` links. Only the browser shows a `tooltip`.
+    """
+
+    kind: Kind
+    name: str
+    colour: str
+    points: Any
+    texts: Sequence[str] = ()
+    size: float = 1.0
+    side: Literal["top", "bottom", "left", "right", "inside", "around", "on", "tooltip"] = "top"
+    edge: str = ""
+    """The colour of a thick outline of the symbols."""
+    arrows_to: float | None = None
+    """If it is given, the `ways` of a line are arrows. Their tips touch dots of this size, which can be 0."""
+    steps: Sequence[int] = ()
+    """The step to which a click on each symbol leads."""
+    velocities: Any = None
+    """The velocity of each dot as a share of the greatest speed, (k, 2)."""
+    is_raised: bool = False
+    """Whether the symbols stand at the upper edge of their bars, so that they cover no numbers."""
+
+    @property
+    def xy(self) -> Any:
+        """The points as an array, (k, 2)."""
+        return np.asarray(self.points, dtype=float).reshape(-1, 2)
+
+
+class Axis(NamedTuple):
+    """An axis that contains `low` and `high`. With `names`, it has a column or a row for each name.
+
+    An axis with neither a name nor names is hidden. If it `counts`, its ticks are whole numbers. If `low` is greater
+    than `high`, the axis is reversed.
+    """
+
+    name: str
+    low: float = 0.0
+    high: float = 1.0
+    names: Sequence[str] = ()
+    counts: bool = False
+
+    @classmethod
+    def around(cls, name: str, values: Any, below: float = 0.06, above: float = 0.1) -> "Axis":
+        """Return an axis for some values, with room at both ends as shares of their range. NaN is ignored."""
+        known = np.asarray(values, dtype=float)
+        known = known[np.isfinite(known)]
+        low, high = (float(known.min()), float(known.max())) if len(known) else (0.0, 1.0)
+        room = high - low or abs(high) or 1.0
+        return cls(name, low - below * room, high + above * room)
+
+
+class Plot(NamedTuple):
+    """A panel. Its title says what has happened. It can have a line break."""
+
+    title: str
+    x: Axis
+    y: Axis
+    marks: list[Mark]
+    scale: tuple[float, float] | None = None
+    """Factors for the usual width and height of a figure. By default, they depend on the number of names."""
+    is_map: bool = False
+    """Whether a figure gives both axes the same scale."""
+
+    def labels(self, radius: float) -> tuple[list[Label], Any]:
+        """Return the labels of a network whose nodes of size 1 have this radius, and its links, (k, 2, 2)."""
+        labels = [
+            Label(point, text, radius * mark.size if mark.side == "around" else 0)
+            for mark in self.marks
+            if mark.side in ("around", "on")
+            for point, text in zip(mark.xy.tolist(), mark.texts, strict=False)
+        ]
+        lines = [mark.xy for mark in self.marks if labels and mark.kind in ("line", "dashed", "dotted")]
+        links = np.reshape([ends for line in lines for ends in pairwise(line.tolist())], (-1, 2, 2))
+        return labels, links[np.isfinite(links).all(axis=(1, 2))]
+
+
+def some(count: int, most: int) -> Any:
+    """Return at most `most` evenly spaced indices of `count` items, with the first and the last one."""
+    return np.linspace(0, count - 1, min(count, most)).round().astype(int)
+
+
+def ways(starts: Any, ends: Any) -> Any:
+    """Return the points of a line that consists of separate straight ways, given their starts and ends, (k, 2)."""
+    return np.stack([starts, ends, np.full(np.shape(ends), np.nan)], axis=1)
+
+
+def name_in_role(model: Any, node: int, role: str = "party") -> str:
+    """Return the name of a party. A number follows the party's own role, such as "employer", or else the given one."""
+    roles = getattr(model, "node_roles", ())
+    return party_name(model.label(node), roles[node] if node < len(roles) else role)
+
+
+def names_of(model: Any, nodes: Sequence[int], role: str = "party") -> list[str]:
+    """Return the names of some parties. The name of a traitor says that it is one."""
+    traitors = set(traitors_of(model).tolist())
+    names = {node: shortened(name_in_role(model, node, role), 20) for node in nodes}
+    return [f"{names[node]} (traitor)" if node in traitors else names[node] for node in nodes]
+
+
+def rows(
+    title: str,
+    quantity: str,
+    model: Any,
+    values: Any,
+    kinds: Mapping[str, tuple[str, Any]],
+    marks: Sequence[tuple[Kind, str, str, Any]] = (),
+    *,
+    role: str = "party",
+    notes: Mapping[int, str] | None = None,
+) -> Plot:
+    """Return a panel with a bar for each party. Many parties are sorted by their values, and have no names.
+
+    `values` has the lengths of the bars, (n,). For each meaning, `kinds` has a colour and whether each party has it,
+    (n,). `marks` are for comparison: the kind, the name, the colour and a value for each party, (n,). `notes` follow
+    the values of some parties.
+    """
+    n, is_named = len(values), len(values) <= NAMED
+    shown = np.arange(n)
+    if not is_named:
+        order = np.argsort(-values, kind="stable")
+        traitors = np.flatnonzero(np.isin(order, traitors_of(model)))
+        # the traitors keep their share of the bars, but at least one
+        few = traitors[some(len(traitors), 1 + _ROWS * len(traitors) // n)]
+        shown = order[np.union1d(some(n, _ROWS), few)]
+    places, drawn = np.arange(len(shown)), []
+    for name, (colour, has) in kinds.items():
+        drawn.append(Mark("bar", name, colour, np.column_stack([values[shown], places])[has[shown]]))
+    for kind, name, colour, others in marks:
+        points = np.column_stack([others[shown], places])[np.isfinite(others[shown])]
+        drawn.append(Mark(kind, name, colour, points, size=0.7 if is_named else 0.35, is_raised=is_named))
+    every = np.array([np.zeros(len(shown)), values[shown], *(each[3][shown] for each in marks)])
+    x = Axis.around(quantity, every, 0.05 * (np.nanmin(every) < 0), 0.5 if notes else 0.25)
+    if is_named:
+        numbers = [number(round(value, 9), short=True) for value in values.tolist()]
+        texts = np.array([text + (notes or {}).get(node, "") for node, text in enumerate(numbers)])
+        ends, is_left = np.column_stack([values, places]), values < 0
+        drawn.append(Mark("text", "", "", ends[~is_left], texts[~is_left].tolist(), side="right"))
+        drawn.append(Mark("text", "", "", ends[is_left], texts[is_left].tolist(), side="left"))
+        room = (x.high - x.low) * (0.04 + 0.025 * np.char.str_len(texts))
+        x = x._replace(low=float(np.min((values - room)[is_left], initial=x.low)))
+        return Plot(title, x, Axis("", names=names_of(model, range(n), role)), drawn)
+    part = f"{len(shown)} of " * (len(shown) < n)
+    return Plot(title, x, Axis(f"{part}{n:,} parties, sorted", names=[""] * len(shown)), drawn)

@@ -1,0 +1,128 @@
+"""Price spread: which servers have recorded the true price and which a false one, and their shares over time."""
+
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ....models.networks.topologies.circulant import Circulant
+from ....models.networks.topologies.ring import Ring
+from ....models.networks.topologies.torus import Torus
+from ....models.networks.topologies.watts_strogatz import WattsStrogatz
+from ...labels import shortened
+from ...styles.node_link import layout
+from ...styles.style import BLUE, GREY, ORANGE, VERMILION
+from . import diagram
+from .plots import NAMED, Axis, Kind, Mark, Plot, ways
+from .shares import by_step
+
+__all__ = ["price_spread"]
+
+_NODES, _LINKS = 2_000, 5_000  # largest numbers that are drawn
+_NEAR = 0.1  # while servers average, false prices with at most this relative error have smaller marks
+_STUB = 0.45  # length of each end of a link that wraps around a torus, in rows
+_PALE = "#b4b4b4"
+_TRUE, _FALSE, _CLOSE, _NONE = "True price", "False price", "False by at most 10 %", "No price yet"
+_TRAITOR = "Traitor"
+_LOOKS: dict[str, tuple[Kind, str, float]] = {  # the shapes differ too, for a page that is printed in grey
+    _TRUE: ("dot", BLUE, 1.0),
+    _FALSE: ("triangle", ORANGE, 1.2),
+    _CLOSE: ("triangle", ORANGE, 0.7),
+    _NONE: ("dot", _PALE, 0.6),
+    _TRAITOR: ("cross", VERMILION, 0.75),
+}
+_SHARES: dict[str, tuple[Kind, str]] = {
+    "true": ("line", BLUE),
+    "false": ("dashed", ORANGE),
+    "missing": ("dotted", GREY),
+}
+
+
+@diagram("Spreading prices", model="price-ledger", place=0, main=True)
+def price_spread(model: Any) -> list[Plot]:
+    """Each mark shows a server's worst entry. The shares count only honest servers that are not witnesses."""
+    return [_network(model), _shares(model)] if model.network.n <= _NODES else [_shares(model)]
+
+
+def _network(model: Any) -> Plot:
+    network, states = model.network, _states(model)
+    where, links = _drawing(model)
+    size = float(np.clip(9 / np.sqrt(network.n), 0.25, 1.5))
+    has_names = network.n <= NAMED and not all(str(label).isdigit() for label in network.node_labels)
+    marks = [Mark("line", "", _PALE, links, size=0.35 * min(size, 1.2))]
+    for state, (shape, colour, factor) in _LOOKS.items():
+        nodes = np.flatnonzero(states == state).tolist()
+        mark = Mark(shape, state, colour, where[nodes], size=factor * size, side="tooltip")
+        if not nodes and state in (_TRUE, _FALSE, _NONE):  # the key keeps them, so that it stands still
+            marks.append(mark._replace(points=(np.nan, np.nan)))
+        elif has_names:
+            marks.append(
+                mark._replace(texts=[shortened(model.label(node), 16) for node in nodes], side="around")
+            )
+        else:
+            marks.append(
+                mark._replace(texts=[f"{model.label(node)}: {model.holding(node)}" for node in nodes])
+            )
+    marks.append(
+        Mark("ring", "Witness", GREY, where[sorted(model.witness_nodes)], (), 1.05 * size, "tooltip")
+    )
+    title = f"Step {model.clock}: the ledgers of {network.n:,} servers"
+    if not model.prices:
+        title = f"Step {model.clock}: {'no negotiation ended with a deal' if model.clock else 'no deal yet'}"
+    if network.m > _LINKS:
+        title += f"\n{network.m:,} links, too many to draw"
+    room = 0.16 if has_names else 0.1
+    x, y = (Axis.around("", coordinate, room, room) for coordinate in where.T)
+    return Plot(title, x, y, marks, scale=(1.0, 1.3))
+
+
+def _states(model: Any) -> NDArray[np.object_]:
+    """Return the state of each server, (n,). One false entry makes a ledger false, and a true ledger is complete."""
+    states, audit = np.full(model.network.n, _NONE, dtype=object), model.audit
+    if model.prices:
+        learners, is_false = np.array(audit.learners, dtype=int), audit.is_false.any(axis=1)
+        states[list(model.witness_nodes)] = _TRUE
+        states[learners[audit.is_true.all(axis=1)]] = _TRUE
+        states[learners[is_false]] = _FALSE
+        if model.scenario.mechanism.converges:
+            states[learners[is_false & (audit.errors <= _NEAR * audit.prices).all(axis=1)]] = _CLOSE
+    states[model.traitors] = _TRAITOR
+    return states
+
+
+def _drawing(model: Any) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
+    """Return the positions of the servers, (n, 2), and the points of a line with all links.
+
+    A torus is a grid, whose links between opposite borders are two short ends. A ring lattice is a circle.
+    """
+    network, topology = model.network, model.scenario.topology
+    nodes = np.arange(network.n)
+    if isinstance(topology, Torus):
+        where = np.column_stack([nodes % topology.columns, -(nodes // topology.columns)]).astype(float)
+    elif isinstance(topology, Ring | Circulant | WattsStrogatz):
+        # on a single circle, the links to the second neighbours would hide behind the first neighbours
+        radii = 1 - 0.2 * (nodes % 2) if network.m > network.n else 1
+        angles = 2 * np.pi * nodes / network.n
+        where = np.column_stack([radii * np.sin(angles), radii * np.cos(angles)])
+    else:
+        where = layout(network)
+    sources, targets = network.edge_list[:2] if network.m <= _LINKS else (nodes[:0], nodes[:0])
+    starts, ends = where[sources], where[targets]
+    if not isinstance(topology, Torus):
+        return where, ways(starts, ends)
+    wraps = np.abs(ends - starts).max(axis=1) > 1
+    outwards = _STUB * np.sign(ends - starts)[wraps]
+    stubs = ways(starts[wraps], starts[wraps] - outwards), ways(ends[wraps], ends[wraps] + outwards)
+    return where, np.concatenate([ways(starts[~wraps], ends[~wraps]), *stubs])
+
+
+def _shares(model: Any) -> Plot:
+    columns = model.step_columns()
+    percents = {kind: 100 * columns[f"{kind}_share"] for kind in _SHARES}
+    marks = [
+        Mark(line, f"{kind.capitalize()} entries", colour, by_step(percents[kind]))
+        for kind, (line, colour) in _SHARES.items()
+    ]
+    now = [f"{share[-1]:.0f} % {kind}" for kind, share in percents.items() if np.isfinite(share[-1])]
+    steps = Axis("Step", 0, 1.03 * max(model.clock, 10), counts=True)
+    return Plot(", ".join(now) or "No entries to learn", steps, Axis("Share of entries (%)", -3, 105), marks)

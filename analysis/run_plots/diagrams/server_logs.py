@@ -1,0 +1,248 @@
+"""Servers, registers and disks: the log of each server, the answers to clients, and who led, failed or was cut off."""
+
+from collections import defaultdict, deque
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from itertools import islice
+from math import inf
+from numbers import Real
+from typing import Any
+from weakref import WeakKeyDictionary
+
+from ....agents.messages.machine import Restart, Stop
+from ....agents.stores.command import Command
+from ....agents.stores.registers.base import Consistency
+from ....models.messages.borders import Border
+from ....models.messages.channels import Row
+from ....models.messages.simulation import Choice
+from ....models.stores.histories import Access
+from ....models.stores.registers.consistency import wrong_reads
+from ...labels import number, party_name, plural, shortened
+from ...styles.style import BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
+from . import diagram
+from .sketch import Box, Sketch, Stroke, Text
+from .traced_run import first_of, traced
+
+__all__ = ["server_logs"]
+
+_SERVERS, _CLIENTS, _COLUMNS = 7, 3, 10  # largest numbers that are drawn
+_RECENT = 60  # number of a server's latest entries that are read
+_LEFT = 0.2
+_WRITE, _READ, _WRONG, _EMPTY = "W: write", "R: read", "wrong or in conflict", "empty or waiting"
+_SAID, _LEADS, _CUT, _DOWN = "traitor's answer", "leader", "cut off", "down"
+_COLOURS = {
+    **{_WRITE: GREEN, _READ: BLUE, _WRONG: VERMILION, _EMPTY: "#c8c8c8", _SAID: "#f2c6a6"},
+    **{_LEADS: PURPLE, _CUT: ORANGE, _DOWN: "#555555"},
+}
+
+Cell = tuple[str, str]
+"""The meaning and the text of a box."""
+
+
+@dataclass
+class _Incidents:
+    """The outages of each party (begin, end, whether it lost its disk), and the latest values that it told clients."""
+
+    events: int = 0
+    choices: int = 0
+    outages: defaultdict[int, list[tuple[float, float, bool]]] = field(
+        default_factory=lambda: defaultdict(list)
+    )
+    said: defaultdict[int, deque[Any]] = field(
+        default_factory=lambda: defaultdict(lambda: deque(maxlen=_COLUMNS))
+    )
+
+    def read(self, run: Any) -> "_Incidents":
+        """Add the events since the last call, so that late steps of a run cost no more than early ones."""
+        trace, n = run.simulation.trace, run.network.n
+        new = [each for each in trace[self.choices :] if isinstance(each, Choice)]
+        for event, did in zip(new, run.simulation.deeds[self.events :], strict=True):
+            if 0 <= event.sender < n <= event.node and isinstance(
+                value := getattr(event.what, "about", None), Real
+            ):
+                self.said[event.sender].append(value)
+            for effect in did:
+                if isinstance(effect, Stop):
+                    self.outages[event.node].append((event.time, inf, effect.loses == "disk"))
+                elif isinstance(effect, Restart) and (own := self.outages[event.node]):
+                    own[-1] = (own[-1][0], event.time, own[-1][2])
+        self.choices, self.events = len(trace), self.events + len(new)
+        return self
+
+
+_INCIDENTS: WeakKeyDictionary[Any, _Incidents] = WeakKeyDictionary()
+
+
+@diagram("Logs", features=("store",), place=0, main=True)
+def server_logs(model: Any) -> Sketch:
+    """Each server has a row of log entries, and each client a row of commands. W3 writes 3, and R3 reads 3.
+
+    The row of a lying server shows the latest values that it told clients, if it told any.
+    """
+    run = traced(model)
+    incidents = _INCIDENTS.setdefault(run, _Incidents()).read(run)
+    n, traitors, led = run.network.n, set(run.traitors.tolist()), run.simulation.led
+    leader = [server for _, server, _ in led[-1:]]
+    servers = first_of(
+        _SERVERS, leader, sorted(each for each in traitors if each < n)[:3], run.honest_servers, range(n)
+    )
+    clients = [*run.party_setup.clients][:_CLIENTS]
+    answers, summary = _answers(run, clients)
+    logs = _logs(run, servers, incidents)
+    for server in set(servers).difference(run.truthful_servers):
+        logs[server] = [(_SAID, _short(each)) for each in incidents.said[server]] or logs[server]
+    spans = list(_spans(run, servers, incidents))
+
+    sketch = Sketch(summary, scale=(1.2, 1.45))
+    bottom = 0.89 - 0.034 * len(servers) if spans else 1.0
+    height = min((bottom - 0.1) / (len(servers) + len(clients)), 0.12)
+    width, y = (1 - _LEFT) / _COLUMNS, 0.0
+    some = f" of {len(servers)} of the {n:,} servers" if len(servers) < n else ""
+    for heading, rows in (
+        (f"Latest log entries{some}", logs),
+        ("Latest commands, with the answers to reads", answers),
+    ):
+        sketch.texts.append(Text((_LEFT, y + 0.025), heading, "left"))
+        y += 0.05
+        for node, cells in rows.items():
+            middle, y = y + height / 2, y + height
+            sketch.name(
+                (_LEFT - 0.02, middle),
+                "★ " * (node in leader) + _name(run, node),
+                is_traitor=node in traitors,
+            )
+            if not any(cells):
+                is_behind = node < n and len(run.simulation.ledgers[node])
+                sketch.texts.append(
+                    Text((_LEFT, middle), "none of these" if is_behind else "none", "left", GREY)
+                )
+            for column, cell in enumerate(cells):
+                if cell:
+                    at = (_LEFT + (column + 0.5) * width, middle)
+                    sketch.box(at, (0.94 * width, 0.86 * height), _COLOURS[cell[0]], cell[1], cell[0])
+    if spans:
+        _time_line(sketch, run, servers, spans, bottom)
+    return sketch
+
+
+def _name(run: Any, node: int) -> str:
+    return shortened(party_name(run.label(node), "server"), 12)
+
+
+def _short(value: Any) -> str:
+    """Return a value as a text that fits a box."""
+    return shortened(number(value), 4)
+
+
+def _logs(run: Any, servers: Sequence[int], incidents: _Incidents) -> dict[int, Sequence[Cell | None]]:
+    """Return the cells of each server. Entries for the same place of the log are in the same column."""
+    is_disk, truthful = hasattr(run, "audits"), set(run.truthful_servers)
+    held: dict[int, dict[Any, Any]] = {server: {} for server in servers}
+    ever: defaultdict[Any, set[Any]] = defaultdict(set)
+    for server in servers:
+        lost = max((begin for begin, _, disk in incidents.outages[server] if disk), default=-inf)
+        for time, place, entry in islice(reversed(run.simulation.ledgers[server]), _RECENT):
+            # registers order their values by stamps, and each client has its own disk
+            column = (
+                (entry.number, entry.client)
+                if is_disk
+                else (entry.stamp, entry.key)
+                if hasattr(entry, "stamp")
+                else place
+            )
+            if server in truthful:
+                ever[column].add(entry)
+            if time > lost:
+                held[server].setdefault(column, entry)
+
+    def cell(column: Any, entry: Any) -> Cell:
+        is_invented = isinstance(entry, Command) and entry not in run.simulation.invoked
+        kind, text = (
+            (_EMPTY, "–")
+            if entry is None
+            else (_READ, "R")
+            if entry.value is None
+            else (_WRITE, f"W{_short(entry.value)}")
+        )
+        return _WRONG if is_invented or len(ever[column]) > 1 else kind, text
+
+    columns = sorted({column for own in held.values() for column in own})[-_COLUMNS:]
+    return {
+        server: [cell(each, own[each]) if each in own else None for each in columns]
+        for server, own in held.items()
+    }
+
+
+def _answers(run: Any, clients: Sequence[int]) -> tuple[dict[int, Sequence[Cell | None]], list[str]]:
+    """Return the cells of each client, and sentences about all answers."""
+    history = run.history
+    summary = [
+        f"Step {run.clock}: {len(run.returned):,} of {plural(run.scenario.asked, 'command')} answered."
+    ]
+    is_safe = getattr(run.scenario.protocol, "promise", None) is Consistency.SAFE
+    # each client has its own disk, but all clients share the keys of the other stores
+    is_disk = hasattr(run, "audits")
+    stores = (
+        [[each for each in history if each.client == client] for client in clients] if is_disk else [history]
+    )
+    wrong = {each for store in stores for each in wrong_reads(store, initial=0, overlapping=not is_safe)}
+    if is_disk and (lies := [each.claim.believed for each in run.told() if each.is_lie]):
+        summary.append(f"Servers told {plural(len(lies), 'lie')}, and clients believed {sum(lies):,}.")
+    elif wrong:
+        summary.append(f"{plural(len(wrong), 'read')} got a wrong answer.")
+    rows: dict[int, Sequence[Cell | None]] = {}
+    for client in clients:
+        cells = []
+        for each in [each for each in history if each.client == client][-_COLUMNS:]:
+            kind, text = (
+                (_READ, f"R{_short(each.result) or '?'}")
+                if each.access is Access.READ
+                else (_WRITE, f"W{_short(each.value)}")
+            )
+            cells.append((_EMPTY if each.returned is None else _WRONG if each in wrong else kind, text))
+        rows[client] = cells
+    return rows, summary
+
+
+def _spans(
+    run: Any, servers: Sequence[int], incidents: _Incidents
+) -> Iterator[tuple[str, int, float, float]]:
+    """Yield the latest times in which servers were the newest leader, were down, or were cut off from a majority."""
+    led, n = run.simulation.led[-_RECENT:], run.network.n
+    for (begin, server, _), end in zip(led, [*(each[0] for each in led[1:]), inf], strict=False):
+        falls = [start for start, _, _ in incidents.outages[server] if start >= begin]
+        if server in servers:
+            yield _LEADS, server, begin, min([end, *falls])
+    for stage in Row.of(run.scenario.channel.among(n, run.party_setup.parties)).stages:
+        if isinstance(stage, Border):
+            for server in servers:
+                beyond = sum(
+                    stage.crosses(server, other) or stage.crosses(other, server) for other in range(n)
+                )
+                if 2 * beyond >= n:
+                    yield from ((_CUT, server, *span) for span in deque(stage.spans(run.clock), _RECENT))
+    for server in servers:
+        yield from ((_DOWN, server, begin, end) for begin, end, _ in incidents.outages[server][-_RECENT:])
+
+
+def _time_line(sketch: Sketch, run: Any, servers: Sequence[int], spans: Sequence[Any], top: float) -> None:
+    """Add a thin row for each server, with time from left to right."""
+    now = max(run.clock, 1)
+    rows = {server: top + 0.075 + 0.034 * place for place, server in enumerate(servers)}
+    sketch.texts += [
+        Text((_LEFT, top + 0.03), "Leaders and faults over time", "left"),
+        Text((_LEFT, 0.97), "step 0", "left", size=10),
+        Text((1, 0.97), f"step {now}", "right", size=10),
+    ]
+    for server, y in rows.items():
+        sketch.texts.append(Text((_LEFT - 0.04, y), _name(run, server), "right", size=10))
+        sketch.strokes.append(Stroke((_LEFT, y + 0.015), (1, y + 0.015), GREY, 0.5))
+    for kind, server, *times in spans:
+        left, right = (_LEFT + (1 - _LEFT) * min(time / now, 1) for time in times)
+        upper = rows[server] - (
+            0 if kind == _CUT else 0.013
+        )  # a leader can be cut off, so both must be visible
+        sketch.boxes.append(
+            Box((min(left, right - 0.004), upper), (right, rows[server] + 0.013), _COLOURS[kind])
+        )
+        sketch.key["★ leader" if kind == _LEADS else kind] = _COLOURS[kind]

@@ -1,0 +1,30 @@
+"""What the diagrams with a bar for each party share: the sides of the parties, and a panel over time."""
+
+from typing import Any
+
+import numpy as np
+
+from ...styles.style import BLUE, VERMILION
+from .plots import Axis, Mark, Plot, some
+
+__all__ = ["POINTS", "by_step", "course", "sides"]
+
+POINTS = 200  # largest number of points in a line
+
+
+def sides(model: Any) -> dict[str, Any]:
+    """Return the colour of the honest parties and of the traitors, and whether each party is one."""
+    lies = np.isin(np.arange(model.network.n), model.traitors)
+    return {"Honest party": (BLUE, ~lies), "Traitor": (VERMILION, lies)}
+
+
+def course(title: str, name: str, marks: list[Mark], steps: int, *also: float, counts: bool = False) -> Plot:
+    """Return a panel over time, whose vertical axis `also` contains some values."""
+    values = np.concatenate([also, *(each.xy[:, 1] for each in marks)])
+    along = Axis("Step", 0, 1.03 * max(steps, 4), counts=True)
+    return Plot(title, along, Axis.around(name, values)._replace(counts=counts), marks)
+
+
+def by_step(values: Any) -> Any:
+    """Return the points of a line with a value for each step."""
+    return [(at, values[at]) for at in some(len(values), POINTS).tolist()]

@@ -1,0 +1,78 @@
+"""Votes: who gains from a treaty, who votes for it, and who has ratified it."""
+
+from collections.abc import Sequence
+from typing import Any
+
+import numpy as np
+
+from ...labels import plural
+from ...styles.style import BLUE, GREEN, GREY, VERMILION
+from . import diagram
+from .plots import NAMED, Axis, Mark, Plot, names_of, some
+from .traced_run import traced
+
+__all__ = ["votes"]
+
+_ROWS = 100
+
+
+@diagram("Votes", model="treaty", place=0, main=True)
+def votes(model: Any) -> Plot:
+    """Rows are countries: what they gain from the draft, how they vote, and what they have ratified."""
+    model = traced(model)
+    setup, honest, n = model.party_setup, set(model.honest), model.network.n
+    names = dict(enumerate(map(str, setup.drafts)))  # draft 0 is the proposer's first choice
+    yes, other, no = f"For deal {names[0]}", "For another deal", "Against, or nothing yet"
+    colours = {yes: BLUE, other: GREEN, no: GREY, "Traitor": VERMILION}
+    cells: dict[str, list[tuple[tuple[int, int], str]]] = {kind: [] for kind in colours}
+    shown, sent = some(n, _ROWS).tolist(), _sent(model)
+
+    def cell(drafts: Sequence[Any]) -> tuple[str, str]:
+        text = ", ".join(dict.fromkeys(names.get(each, "invented") for each in drafts))
+        return no if not drafts else yes if 0 in drafts else other, text or "none"
+
+    for row, node in enumerate(shown):
+        gain = float(setup.surplus[0][node])
+        columns = [
+            (yes if gain >= 0 else no, f"{gain:+.2f}"),
+            cell(model.drafts_of(node) if node in honest else sent.get(node, [])),
+            cell([each.value for each in model.simulation.decisions[node][:1]]),
+        ]
+        for column, (kind, text) in enumerate(columns):  # a traitor's gain is true, whatever it says
+            cells[kind if node in honest or not column else "Traitor"].append(((column, row), text))
+    is_named = n <= NAMED
+    marks = [
+        Mark(
+            "dot",
+            kind,
+            colours[kind],
+            [at for at, _ in own],
+            [text for _, text in own] * is_named,
+            side="right",
+            size=float(np.clip(20 / n, 0.6, 1.4)),
+        )
+        for kind, own in cells.items()
+    ]
+    heads = Axis("", -0.15, 2.7, [f"Gain from\ndeal {names[0]}", "Votes\nfor deal", "Has\nratified"])
+    rows = Axis("", names=names_of(model, shown, "country"))
+    if not is_named:
+        rows = Axis(f"{len(shown)} of " * (len(shown) < n) + f"{n} countries", names=[""] * len(shown))
+    deals = model.deals
+    result = f"{sum(len(each.parties) for each in deals)} of {len(honest)} honest countries ratify"
+    if len(deals) > 1:
+        result = f"{len(deals)} different treaties are ratified"
+    title = (
+        f"Step {model.clock}: {result}; {setup.approving(0)} approve, {plural(setup.needed, 'vote')} needed"
+    )
+    return Plot(title, heads, rows, marks)
+
+
+def _sent(model: Any) -> dict[int, list[Any]]:
+    """Return the drafts in the votes of each traitor that have arrived. Its state does not show what it has sent."""
+    drafts: dict[int, list[Any]] = {node: [] for node in model.traitors.tolist()}
+    for event in (model.simulation.trace or ()) if drafts else ():
+        if getattr(event, "sender", None) in drafts:
+            message = getattr(event.what, "message", event.what)  # traitors wrap their messages to each other
+            if getattr(message, "is_vote", False):
+                drafts[event.sender].append(message.about)
+    return drafts

@@ -1,0 +1,177 @@
+"""Panels for runs without a diagram of their own: the network or the space, and values over time."""
+
+from enum import Enum
+from numbers import Real
+from typing import Any
+
+import numpy as np
+from matplotlib.axes import Axes
+from matplotlib.colors import ListedColormap
+from matplotlib.ticker import MaxNLocator
+
+from ...models.networks.network import Network
+from ..labels import axis_label, heading
+from ..styles.lettering import keep_in_legend
+from ..styles.node_link import draw_links, name_nodes, node_size
+from ..styles.style import BLUE, GREY, ORANGE, VERMILION, colour_map, colour_of
+from ..subjects.held_values import Trail, held, quantity
+from ..subjects.mesa_model import agents_in, scaled, space_of, traits
+from ..subjects.opinions import traitors_of
+
+__all__ = ["draw_columns", "draw_network", "draw_reporters", "draw_space", "draw_values", "held_so_far"]
+
+_KINDS = 7  # number of different colours
+_ROWS = 40  # largest number of parties that have a row each
+
+
+# Places ---------------------------------------------------------------------------------------------
+
+
+def draw_network(trail: Trail | None, ax: Axes, model: Any) -> None:
+    """Draw the network of a run, with its parties at the present step."""
+    where, values = draw_links(model.network, ax), held(model)
+    size = node_size(model.network)
+    known = np.zeros(len(where), dtype=bool)
+    if values is not None and trail is not None:
+        known = np.isfinite(values[: len(where)])
+        x, y = where[known].T
+        drawn = ax.scatter(x, y, s=size, c=values[: len(where)][known], cmap=colour_map(), zorder=2)
+        drawn.set_clim(trail.hull)  # of the whole run, so that equal opinions have equal colours
+        if known.any():
+            ax.figure.colorbar(drawn, ax=ax, shrink=0.6)
+    ax.scatter(where[~known][:, 0], where[~known][:, 1], s=size, color=GREY, zorder=2)
+    rings = where[[node for node in traitors_of(model).tolist() if node < len(where)]]
+    ax.scatter(rings[:, 0], rings[:, 1], s=size, color="none", edgecolors=VERMILION, linewidths=1.8, zorder=3)
+    name_nodes(model.network, where, ax)
+    what = f"{quantity(model)[0].capitalize()} on the network" if known.any() else "Network"
+    ax.set_title(f"{what} at step {model.clock}" + "\nRings mark traitors" * bool(len(rings)))
+
+
+def draw_space(ax: Axes, model: Any) -> None:
+    """Draw the space of a Mesa model, with its agents."""
+    placed, where = agents_in(model), space_of(model)
+    graph = getattr(where, "G", None)
+    if graph is not None:
+        order = {node: place for place, node in enumerate(graph)}
+        spots = draw_links(Network.from_networkx(graph), ax)[[order[at] for _, at in placed]]
+    else:
+        spots = scaled(where, np.array([at for _, at in placed], dtype=float).reshape(-1, 2))
+        ax.set_aspect("equal")
+    values = traits(model, [agent for agent, _ in placed])
+    size = float(np.clip(2400 / len(placed), 4, 70))
+    are_numbers = all(isinstance(each, Real) and not isinstance(each, bool | Enum) for each in values)
+    if are_numbers and not {*values} <= {0, 1}:
+        x, y = spots.T
+        drawn = ax.scatter(x, y, s=size, c=np.array(values, dtype=float), cmap=colour_map(), zorder=2)
+        ax.figure.colorbar(drawn, ax=ax, shrink=0.6)
+    else:
+        texts = [getattr(each, "name", str(each)) for each in values]
+        kinds, everywhere = sorted(set(texts)), len(np.unique(spots, axis=0))
+        for place, kind in enumerate(kinds):
+            own = spots[[text == kind for text in texts]]
+            # agents in every cell, such as patches of grass, must not hide the others
+            is_ground = len(kinds) > 1 and len(np.unique(own, axis=0)) == everywhere
+            area, colour, layer = (size, "0.85", 1.5) if is_ground else (max(size, 12), colour_of(place), 2)
+            ax.scatter(own[:, 0], own[:, 1], label=kind, s=area, color=colour, zorder=layer)
+        ax.legend(loc="upper center", bbox_to_anchor=(0.5, 0), ncols=3)
+    ax.set_axis_off()
+
+
+# Time -------------------------------------------------------------------------------------------------
+
+
+def held_so_far(model: Any) -> Trail | None:
+    """Repeat a run up to its present step, and return what its parties held. Return None if they held no numbers."""
+    if held(model) is None or not quantity(model)[0]:
+        return None
+    trail, again = Trail(), type(model)(model.scenario, rng=model.seed, record=())
+    trail.note(again)
+    while again.running and again.clock < model.clock:
+        again.step()
+        trail.note(again)
+    return trail
+
+
+def draw_values(trail: Trail, ax: Axes, model: Any) -> None:
+    """Draw what each party held at each step, or for many parties how many held each value."""
+    noun, unit = quantity(model)
+    title = axis_label(noun[:1].upper() + noun[1:], unit)
+    ax.xaxis.set_major_locator(MaxNLocator("auto", integer=True, steps=[1, 2, 5, 10], min_n_ticks=1))
+    if trail.values and len(trail.values[0]) <= _ROWS and _is_yes_or_no(np.array(trail.values)):
+        _rows(trail, ax, model)
+        ax.set_title(f"{title}\nBlue is 1, and white is 0")
+        return
+    if trail.values:
+        traitors = set(traitors_of(model).tolist())
+        for party, line in enumerate(np.array(trail.values).T):
+            colour, dashes, alpha = (VERMILION, "--", None) if party in traitors else (BLUE, "-", 0.5)
+            ax.plot(trail.steps, line, linewidth=0.9, color=colour, linestyle=dashes, alpha=alpha)
+        ax.set_title("One line for each party")
+        if traitors:
+            ax.plot([], [], color=BLUE, label="Honest party")
+            ax.plot([], [], color=VERMILION, linestyle="--", label="Traitor")
+            keep_in_legend(ax)
+            ax.legend()
+    elif trail.hull and len(filled := np.flatnonzero(np.sum(trail.counts, axis=0))) == 2:  # as in a vote
+        both = np.array(trail.counts)[:, filled]
+        shares = both / np.maximum(both.sum(axis=1, keepdims=True), 1)
+        _curves(
+            ax, trail.steps, {f"{value:g}": share for value, share in zip(trail.hull, shares.T, strict=True)}
+        )
+        ax.lines[-1].set_color(ORANGE)  # red would mean a traitor
+        ax.legend(title=title)
+        title = "Share of parties"
+    else:
+        ends = (trail.steps[0] - 0.5, trail.steps[-1] + 0.5, trail.low, trail.low + trail.width * trail.BINS)
+        counts = np.log1p(np.array(trail.counts).T)
+        ax.imshow(counts, origin="lower", aspect="auto", extent=ends, cmap="Blues", interpolation="nearest")
+        ax.set_title("Darker colours mean more parties")
+    ax.set(xlabel="Step", ylabel=title)
+
+
+def _is_yes_or_no(values: Any) -> bool:
+    return {*np.unique(values).tolist()} == {0, 1}
+
+
+def _rows(trail: Trail, ax: Axes, model: Any) -> None:
+    """Draw a row for each party, which is filled at the steps at which its value is 1."""
+    values, colours = np.array(trail.values).T, ListedColormap(["#f7f7f7", BLUE])
+    ax.pcolormesh(trail.steps, range(len(values)), values, shading="nearest", cmap=colours, rasterized=True)
+    traitors, rows = {*traitors_of(model).tolist()}, range(0, len(values), 1 + len(values) // 20)
+    ax.set_yticks(rows, [f"traitor {each}" if each in traitors else f"{each}" for each in rows])
+    ax.set(xlabel="Step" if trail.every == 1 else f"Step (one in {trail.every} is shown)", ylabel="Party")
+
+
+def draw_columns(ax: Axes, model: Any) -> None:
+    """Draw the columns that a model records in each step."""
+    recorded = dict(model.step_columns())
+    steps = recorded.pop("step")
+    _curves(ax, steps, {heading(name): values for name, values in recorded.items()})
+    units = {model.step_outcomes[name].unit for name in recorded if name in model.step_outcomes}
+    ax.set_ylabel(axis_label("Value", units.pop() if len(units) == 1 else "1"))
+
+
+def draw_reporters(ax: Axes, model: Any) -> None:
+    """Draw the model reporters of a Mesa model."""
+    recorded = getattr(getattr(model, "datacollector", None), "model_vars", {})
+    # lists have no curve, and those of different lengths form no array
+    single = {name: values for name, values in recorded.items() if all(map(_is_number, values))}
+    _curves(ax, None, {name: np.array(values) for name, values in single.items()})
+
+
+def _is_number(value: Any) -> bool:
+    return isinstance(value, Real | np.bool_) or (isinstance(value, np.ndarray) and value.ndim == 0)
+
+
+def _curves(ax: Axes, steps: Any, recorded: dict[str, Any]) -> None:
+    numbers = {name: each for name, each in recorded.items() if each.dtype.kind in "biuf" and len(each)}
+    for place, (name, values) in enumerate(numbers.items()):
+        along = np.arange(len(values)) if steps is None else steps
+        dashes = ("-", "--", ":")[place // _KINDS % 3]
+        marker = "o" if len(values) == 1 else ""  # a line through one point is invisible
+        ax.plot(along, values, color=colour_of(place), linestyle=dashes, label=name, marker=marker)
+    ax.xaxis.set_major_locator(MaxNLocator("auto", integer=True, steps=[1, 2, 5, 10], min_n_ticks=1))
+    ax.set_xlabel("Step")
+    if numbers:
+        keep_in_legend(ax)
+        ax.legend(ncols=1 + len(numbers) // _KINDS)

@@ -1,0 +1,169 @@
+"""One run: a picture with the one or two panels that tell most about its model."""
+
+from collections.abc import Callable
+from functools import partial
+from typing import Any
+
+from matplotlib.axes import Axes
+
+from ...core.errors import InputError, quoted
+from ...models.agreement import AgreementModel
+from ...models.declarations import Feature, features
+from ...models.networks.network import Network
+from ..labels import plural
+from ..styles.fitting import fit, keep_width
+from ..styles.lettering import formulas_in, keep_as_text
+from ..styles.style import PAGE, Page, recolour, style
+from ..subjects.held_values import Trail
+from ..subjects.mesa_model import agents_in, space_of
+from .diagrams import main_diagrams
+from .diagrams.plots import Plot
+from .panels import draw_columns, draw_network, draw_reporters, draw_space, draw_values, held_so_far
+from .rendering import draw_plot
+from .sequences.chart import SequenceChart
+from .sequences.sheet import Sheet
+
+__all__ = ["picture", "picture_on"]
+
+
+Paint = Callable[[Axes, Any], None]
+"""A function that draws one panel of a run at its present step."""
+
+_FEW = 10  # largest number of parties that fit a panel of the usual size
+_NODES = 500  # largest network that is drawn
+_SIDE_BY_SIDE = 5  # smallest width in inches at which two panels stand side by side
+
+
+def picture(model: Any, *, width: float | None = None, panel: int | None = None) -> Page:
+    """Return a picture of a run at its present step. `accord.models.AgreementModel.plot` explains the parameters.
+
+    Many models have a main picture. Other runs with messages have a sequence chart. The rest have up to
+    two panels: where the parties are, and what they held over time. The model itself is not changed; for values over
+    time, the run is repeated.
+    """
+    run, (panels, plots) = getattr(model, "mesa_model", model), _chosen(model, panel)
+    with style():
+        if _has_chart(model):
+            page = SequenceChart.of(model).cut().figure(width)
+            recolour(page)
+            if width is not None:
+                keep_width(page)
+            return page
+        inches = width or (PAGE if len(panels) > 1 else 0.65 * PAGE)
+        height = 0.42 * PAGE
+        if width is None and plots:
+            wider, higher = _scale(model, plots)
+            inches, height = wider * inches, higher * height
+        page = Page(figsize=(inches, height), layout="constrained")
+        across = len(panels) if inches >= _SIDE_BY_SIDE else 1
+        grid = []
+        for place, paint in enumerate(panels, start=1):
+            grid.append(page.add_subplot(len(panels) // across, across, place))
+            paint(grid[-1], run)
+        recolour(page)
+        keep_as_text(page)
+        if width is not None:
+            fit(page, grid, 0.75)
+    return page
+
+
+def picture_on(ax: Axes, model: Any, panel: int | None = None) -> Axes:
+    """Draw the only panel of a run's picture, or the one with the number `panel`, on the given Axes.
+
+    Raises InputError if the picture has two panels and none is chosen, or if the Axes are too low for a sequence chart.
+    """
+    panels, _ = _chosen(model, panel)
+    if len(panels) > 1:
+        raise InputError(
+            "ax is one panel, but the picture of this run has two; add panel=0 for the parties, or panel=1 for the "
+            "values over time"
+        )
+    earlier, formulas = ax.figure.findobj(), formulas_in(ax.figure)
+    with style():
+        panels[0](ax, model if _has_chart(model) else getattr(model, "mesa_model", model))
+        recolour(ax.figure, but=earlier)
+        keep_as_text(ax.figure, but=formulas)
+    return ax
+
+
+def _paint(plot: Plot, ax: Axes, model: Any) -> None:
+    draw_plot(ax, plot)
+
+
+def _scale(model: Any, plots: list[Plot]) -> tuple[float, float]:
+    """Return factors for the usual size of a figure. Networks and rows with many names need more room."""
+    first = plots[0]
+    if first.scale:
+        return first.scale
+    if not (first.x.name or first.y.names) and model.network.n > _FEW:
+        return 1.5, 1.8
+    return 1.0 if len(plots) > 1 else 1.15, 1.2 + 0.035 * max(sum(map(bool, first.y.names)) - _FEW, 0)
+
+
+def _has_chart(model: Any) -> bool:
+    has_messages = isinstance(model, AgreementModel) and Feature.MESSAGES in features(model)
+    return has_messages and model.clock > 0 and not main_diagrams(model)
+
+
+def _chosen(model: Any, panel: int | None) -> tuple[list[Paint], list[Plot]]:
+    """Return all panels of a run's picture, or the one with the given number. Also return the picture's plots."""
+    run = getattr(model, "mesa_model", model)
+    diagrams = main_diagrams(model) if isinstance(model, AgreementModel) else []
+    plots = [plot for diagram in diagrams for plot in diagram.plots(model)]
+    del plots[1:-1]  # two panels fit
+    if _has_chart(model):
+        panels: list[Paint] = [_chart]
+    elif plots:
+        panels = [partial(_paint, plot) for plot in plots]
+        if len(plots) == 1 and diagrams[0].with_history:
+            panels.append(_history(held_so_far(model)))
+    else:
+        panels = _panels(run) if isinstance(run, AgreementModel) else _mesa_panels(run)
+    if panel is None:
+        return panels, plots
+    if not isinstance(panel, int) or not -len(panels) <= panel < len(panels):
+        raise InputError(
+            f"panel={quoted(panel)}: the picture of this run has {plural(len(panels), 'panel')}; use "
+            f"{' or '.join(f'panel={each}' for each in range(len(panels)))}"
+        )
+    return [panels[panel]], plots
+
+
+def _chart(ax: Axes, model: Any) -> None:
+    """Draw the sequence chart of a run. Its texts need a fixed height."""
+    box = ax.get_window_extent()
+    width, height = box.width / ax.figure.dpi, box.height / ax.figure.dpi
+    sheet = Sheet(SequenceChart.of(model).cut(), width)
+    if height < 0.9 * sheet.height:
+        raise InputError(
+            f"ax is {height:.1f} inches high, but the sequence chart of this run needs {sheet.height:.1f}; make it "
+            "higher, or give width in place of ax"
+        )
+    ax.set(xlim=(0, sheet.width), ylim=(-max(sheet.height, height), 0))
+    ax.set_axis_off()
+    sheet.paint(ax)
+
+
+def _panels(model: AgreementModel) -> list[Paint]:
+    """Return the panels for a model of accord."""
+    trail, network = held_so_far(model), getattr(model, "network", None)
+    if isinstance(network, Network) and network.n <= _NODES and not _is_complete(network):
+        return [partial(draw_network, trail), _history(trail)]
+    return [_history(trail)]
+
+
+def _history(trail: Trail | None) -> Paint:
+    return draw_columns if trail is None else partial(draw_values, trail)
+
+
+def _is_complete(network: Network) -> bool:
+    """Return whether all parties are linked. A picture of such a network tells nothing."""
+    graph = network.to_networkx()
+    return all(len({*graph[node]} - {node}) == network.n - 1 for node in graph)
+
+
+def _mesa_panels(model: Any) -> list[Paint]:
+    """Return the panels for a model that was written for Mesa."""
+    has_data = bool(getattr(getattr(model, "datacollector", None), "model_vars", {}))
+    panels: list[Paint] = [draw_space] if space_of(model) is not None and len(agents_in(model)) else []
+    return [*panels, *([draw_reporters] if has_data or not panels else [])]

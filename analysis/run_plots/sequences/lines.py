@@ -1,0 +1,232 @@
+"""Lines of sequence charts: the events of a run, in chronological order.
+
+A timer has a line only if it makes the party send a message, decide, add an entry to its ledger or, as a client, accept
+an answer. Crashes, restarts, new leaders and partitions are *incidents*: they explain what follows.
+"""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from heapq import merge
+from itertools import chain, islice
+from operator import attrgetter
+from typing import Any, NamedTuple
+
+from ....agents.messages.machine import Commit, Decide, Effect, Lead, Restart, Return, Send, Stop
+from ....core.parameters import name_of
+from ....models.messages.borders import Border
+from ....models.messages.channels import Row
+from ....models.messages.channels.partition import Partition
+from ....models.messages.simulation import START, TIMER, Choice
+from ...labels import number
+
+__all__ = ["CAME", "FALLS", "INCIDENTS", "Line", "latest_lines", "lines_of"]
+
+CAME = "decision", "entry", "answer"
+"""Kinds of lines that show a result of a party's protocol."""
+
+FALLS = "crash", "lost disk"
+"""Kinds of lines after which a party is down."""
+
+INCIDENTS = *FALLS, "restart", "leader", "partition"
+"""Kinds of lines that show a fault, the end of a fault, or a new leader."""
+
+_TAIL = 1_000  # number of events at the end of the trace from which the latest lines are taken
+_LISTED = 4  # the greatest number of parties on the largest side of a partition that are listed
+_NAMED = 50  # the greatest number of parties for which a line names the sides of a partition
+
+
+class Line(NamedTuple):
+    """One line of a chart.
+
+    Parameters
+    ----------
+    time
+        Time in rounds.
+    kind
+        "start", "timer", "message", "lost" (a message that never arrives), "decision", "entry" (in a ledger),
+        "answer" (accepted by a client), "crash", "lost disk" (a crash in which the party loses all data), "restart",
+        "leader" (the party leads from now on), "partition" (its beginning or its end) or "gap" (lines that are left
+        out).
+    parties
+        The parties at which the event happens. For a message, these are the recipients.
+    text
+        The message, the name of the timer, the decision, the entry or the answer, or a description of the incident.
+    sender
+        Sender of the message. None if the line is not a message.
+    down
+        The parties that are down after this event.
+    """
+
+    time: float
+    kind: str
+    parties: tuple[int, ...]
+    text: str = ""
+    sender: int | None = None
+    down: tuple[int, ...] = ()
+
+    @property
+    def brief(self) -> str:
+        """The text without the words that repeat the meaning of the line's marker, such as "decides"."""
+        if self.kind in (*FALLS, "restart"):
+            return ""
+        for word in ("timer ", "decides ", "enters ", "leads "):
+            if self.text.startswith(word):
+                return self.text.removeprefix(word)
+        return self.text
+
+
+def lines_of(run: Any, lost: bool) -> tuple[Line, ...]:
+    """Return the lines of a run that records its messages.
+
+    The run needs the attribute `simulation`. `lost` includes messages that never arrived. The run must then follow a
+    schedule.
+    """
+    missing = _lost(run) if lost else {}
+    choices = (each for each in run.simulation.trace if isinstance(each, Choice))
+    events = enumerate(zip(choices, run.simulation.deeds, strict=True), 1)
+    lines = (line for count, event in events for line in (*_event_lines(*event), *missing.get(count, ())))
+    return tuple(_with_outages(_merged(_with_partitions(tuple(lines), run))))
+
+
+def latest_lines(run: Any, most: int) -> tuple[Line, ...]:
+    """Return at most `most` latest lines. The function reads only the end of the trace, so it is fast for long runs."""
+    choices = (each for each in reversed(run.simulation.trace) if isinstance(each, Choice))
+    events = islice(zip(choices, reversed(run.simulation.deeds), strict=False), _TAIL)
+    backwards = chain.from_iterable(reversed(_event_lines(*event)) for event in events)
+    lines = tuple(islice(_merged(backwards), most))[::-1]
+    return tuple(_with_partitions(lines, run))[-most:]
+
+
+# Events of parties ------------------------------------------------------------------------------------------
+
+
+def _event_lines(event: Choice, did: Sequence[Effect]) -> list[Line]:
+    """Return the lines of an event and of its results."""
+    results = [line for effect in did if (line := _result(event, effect))]
+    if event.sender == event.node:
+        return results
+    if event.sender == TIMER:
+        # the timers of crashes and restarts belong to the fault, not to the party
+        own = any(isinstance(effect, Stop | Restart) for effect in did)
+        if own or not (results or any(isinstance(effect, Send) for effect in did)):
+            return results
+    return [_cause(event), *results]
+
+
+def _cause(event: Choice) -> Line:
+    if event.sender == START:
+        return Line(event.time, "start", (event.node,), "start")
+    if event.sender == TIMER:
+        return Line(event.time, "timer", (event.node,), f"timer {event.what}")
+    return Line(event.time, "message", (event.node,), str(event.what), event.sender)
+
+
+def _result(event: Choice, effect: Effect) -> Line | None:
+    """Return the line for a result of an event; None for other effects."""
+    if isinstance(effect, Decide):
+        kind, text = "decision", f"decides {number(effect.value)}"
+    elif isinstance(effect, Commit) and effect.command is not None:
+        kind, text = "entry", f"enters {effect.command}"
+    elif isinstance(effect, Return):
+        kind, text = "answer", f"{effect.command} is {number(effect.result)}"
+    elif isinstance(effect, Lead):
+        kind, text = "leader", f"leads term {effect.reign}"
+    elif isinstance(effect, Stop):
+        kind, text = ("lost disk", "loses its disk") if effect.loses == "disk" else ("crash", "crashes")
+    elif isinstance(effect, Restart):
+        kind, text = "restart", "restarts"
+    else:
+        return None
+    return Line(event.time, kind, (event.node,), text)
+
+
+def _lost(run: Any) -> dict[int, list[Line]]:
+    """Return the messages that never arrived. Each key is the number of events before these messages were sent."""
+    arrived = {event.place for event in run.script.happened}
+    lost: dict[int, list[Line]] = {}
+    for place, (before, (time, _, node, sender, what)) in enumerate(run.script.sent):
+        if place not in arrived and sender >= 0 and sender != node:
+            lost.setdefault(before, []).append(Line(time, "lost", (node,), str(what), sender))
+    return lost
+
+
+def _merged(lines: Iterable[Line]) -> Iterator[Line]:
+    """Yield the lines, and merge consecutive lines that differ only in their parties."""
+    last: Line | None = None
+    parties: set[int] = set()
+    for line in lines:
+        if (
+            last is not None
+            and line._replace(parties=last.parties) == last
+            and parties.isdisjoint(line.parties)
+        ):
+            parties.update(line.parties)
+            continue
+        if last is not None:
+            yield last._replace(parties=tuple(sorted(parties)))
+        last, parties = line, set(line.parties)
+    if last is not None:
+        yield last._replace(parties=tuple(sorted(parties)))
+
+
+def _with_outages(lines: Iterable[Line]) -> Iterator[Line]:
+    """Yield the lines with the parties that are down."""
+    down: set[int] = set()
+    for line in lines:
+        if line.kind in FALLS:
+            down.update(line.parties)
+        elif line.kind == "restart":
+            down.difference_update(line.parties)
+        yield line._replace(down=tuple(sorted(down)))
+
+
+# Partitions -------------------------------------------------------------------------------------------------
+
+
+def _with_partitions(lines: Sequence[Line], run: Any) -> Iterable[Line]:
+    """Return the lines, and the partitions that began or ended since the first line.
+
+    A partition comes before all other lines with the same time, because it stops the messages that are sent then.
+    """
+    since, now = lines[0].time if lines else 0.0, run.simulation.now
+    parties = sorted({party for line in lines for party in (*line.parties, line.sender) if party is not None})
+    channel = run.scenario.channel
+    changes: list[Line] = []
+    stages = Row.of(channel.among(run.network.n, run.party_setup.parties)).stages
+    for named, stage in zip(Row.of(channel).stages, stages, strict=True):
+        if isinstance(stage, Border):
+            name = name_of(type(named))
+            # other borders can move during the run
+            is_fixed = isinstance(stage, Partition) and len(parties) <= _NAMED
+            sides = _sides(stage, parties, run.label) if is_fixed else ""
+            for begin, end in stage.spans(now):
+                changes += [
+                    Line(begin, "partition", (), f"{name}: {sides}" if sides else f"{name} begins"),
+                    Line(end, "partition", (), f"{name} ends"),
+                ]
+    shown = sorted((line for line in changes if since <= line.time <= now), key=attrgetter("time"))
+    return merge(shown, lines, key=attrgetter("time"))
+
+
+def _sides(border: Border, parties: Sequence[int], label: Callable[[int], str]) -> str:
+    """Return the sides of a border, such as "0, 1 | 2, 3"; empty if the border does not have such sides."""
+    stopped = {(one, other) for one in parties for other in parties if border.crosses(one, other)}
+    groups: dict[frozenset[int], list[int]] = {}
+    for party in parties:
+        beyond = frozenset(each for each in parties if {(party, each), (each, party)} & stopped)
+        if beyond:
+            groups.setdefault(beyond, []).append(party)
+    sides = list(groups.values())
+    if not sides or any(set(chain(*sides)) - set(side) != beyond for beyond, side in groups.items()):
+        return ""
+    most = max(sides, key=len) if sum(map(len, sides)) == len(parties) else []
+    names = [
+        "all others" if side is most and len(side) > _LISTED else ", ".join(map(label, side))
+        for side in sides
+    ]
+    if len(stopped) == sum(len(beyond) * len(side) for beyond, side in groups.items()):
+        return " | ".join(names)
+    senders, recipients = ({pair[place] for pair in stopped} for place in (0, 1))
+    if len(sides) > 2 or senders & recipients:
+        return ""
+    first, second = names if sides[0][0] in senders else reversed(names)
+    return f"{first} cannot send to {second}"

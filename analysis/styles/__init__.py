@@ -1,0 +1,1 @@
+"""Styles, fonts and layouts that all plots and figures share."""

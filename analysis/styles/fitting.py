@@ -1,0 +1,330 @@
+"""Fitting: a finished figure gets an exact width, legends that cover no data, and labels that do not overprint.
+
+The width never changes. Long texts get more lines, legends get fewer columns, and the figure grows in height. All
+decisions use the measured sizes of the texts, so they hold for every font.
+"""
+
+import math
+import re
+from collections.abc import Sequence
+from functools import partial
+from itertools import pairwise
+from numbers import Real
+from typing import Any
+
+import matplotlib as mpl
+import numpy as np
+from matplotlib.axes import Axes
+from matplotlib.backends.backend_agg import FigureCanvasAgg
+from matplotlib.figure import Figure
+from matplotlib.legend import Legend
+from matplotlib.offsetbox import VPacker
+from matplotlib.text import Text
+from matplotlib.ticker import FixedLocator, MaxNLocator
+from matplotlib.transforms import ScaledTranslation
+
+from ...core.errors import InputError, quoted
+
+__all__ = [
+    "NARROWEST",
+    "check_place",
+    "fit",
+    "fit_axes",
+    "keep_width",
+    "panels_across",
+    "spread_apart",
+    "wrap_rows",
+]
+
+NARROWEST = 1.2
+"""Smallest width of a panel with its share of the labels, in inches."""
+
+_COMFORTABLE = 1.6  # width in inches that panels get if they can move to the next row
+_MARGIN = 0.6  # inches that the label and the numbers of a vertical axis need
+_BREAKS = re.compile(r"(?<=\w)(?=\()|(?<=[a-z]{2}[-_/])(?=[a-z]{2})")
+
+
+def check_place(ax: Any, width: Any) -> None:
+    """Check the arguments `ax` and `width` of a call that draws.
+
+    Raises InputError if one of them is invalid, or if both are given.
+    """
+    if ax is not None and not isinstance(ax, Axes):
+        raise InputError(f"ax is a {type(ax).__name__}, but it must be one Axes, such as plt.subplots()[1]")
+    if width is None:
+        return
+    if isinstance(width, bool) or not isinstance(width, Real) or not 1.5 <= float(width) <= 50:
+        raise InputError(f"width={quoted(width)} must be a number of inches from 1.5 to 50, such as 3.4")
+    if ax is not None:
+        raise InputError(
+            f"width={width} cannot change the figure of ax; leave it out, and use plt.subplots(figsize=({width}, 2.5))"
+        )
+
+
+def panels_across(count: int, width: float, needed: float = 0) -> int:
+    """Return how many of some panels stand side by side, so that the rows are about equally full.
+
+    `width` is that of the figure, and `needed` that of one panel, both in inches.
+
+    >>> panels_across(3, 3.4), panels_across(3, 7.2), panels_across(5, 7.2)
+    (2, 3, 3)
+    """
+    return math.ceil(count / math.ceil(count / max(int(width / max(needed, _COMFORTABLE)), 1)))
+
+
+def fit(page: Figure, panels: Sequence[Axes], aspect: float) -> None:
+    """Arrange the texts and legends of a figure with constrained layout, and choose its height. Call it in `style()`.
+
+    Parameters
+    ----------
+    page
+        The figure, which has its final width.
+    panels
+        Its panels, which are cells of one grid.
+    aspect
+        Height of a panel divided by its width.
+    """
+    if not hasattr(page.canvas, "get_renderer"):
+        FigureCanvasAgg(page)  # otherwise, each measurement makes a new renderer
+    cell: Any = panels[0].get_subplotspec()
+    down, across = cell.get_gridspec().get_geometry()
+    engine: Any = page.get_layout_engine()
+    whole = page.bbox.width - 0.12 * page.dpi
+    texts = {text: text.get_text() for ax in panels for text in _titles(ax)}
+    for text in page.texts:
+        _wrap(text, text.get_text().replace("\n", " "), whole)
+    for legend in page.legends:
+        _reflow(legend, whole)
+    legends = [(ax, own) for ax in panels if (own := ax.get_legend()) is not None]
+    for _, legend in legends:
+        legend.set_in_layout(False)
+    for ax in panels:
+        wrap_rows(ax, whole / 3)
+        for text in _titles(ax):
+            _wrap(text, texts[text], (whole - _MARGIN * page.dpi) / across)
+    extra = sum(each.get_window_extent().height for each in (*page.texts, *page.legends)) / page.dpi
+    page.set_figheight(down * (aspect * page.get_figwidth() / across + 2.5) + extra)  # enough for all labels
+
+    # Labels that still overprint would take room from the panels, so the first measurements leave them out.
+    hidden = [ax.xaxis for ax in panels if ax.xaxis.get_visible()]
+    for axis in hidden:
+        axis.set_visible(False)
+    margins = [text for ax in panels for text in ax.texts if text.get_rotation() == 270]
+    upright = {text: text.get_text() for text in (*(ax.yaxis.label for ax in page.axes), *margins)}
+    bars = [ax.yaxis.label for ax in page.axes if ax not in panels]  # a colour bar stands beside all rows
+    for _ in range(2):  # further lines of these labels make the panels smaller
+        engine.execute(page)
+        height = max(aspect * _box(panels[0]).width, page.dpi)
+        for text, words in upright.items():
+            _wrap(
+                text, words, (height + (0.25 * page.dpi if down == 1 else 0)) * (down if text in bars else 1)
+            )
+    for axis in hidden:
+        axis.set_visible(True)
+    for ax in panels:
+        _separate_ticks(ax)
+    engine.execute(page)  # the outer labels can narrow a panel
+    for ax in panels:
+        _separate_ticks(ax)
+    room = _box(panels[0]).width
+    for text, words in texts.items():
+        _wrap(text, words, room)
+    # panels with equal legends need only the last one
+    last = {tuple(each.get_text() for each in legend.get_texts()): legend for _, legend in legends}
+    for ax, legend in legends:
+        if legend in last.values():
+            _move_below(ax, legend, room)
+        else:
+            legend.remove()
+    for _ in range(2):  # the gaps between panels depend on the height
+        engine.execute(page)
+        page.set_figheight(page.get_figheight() + down * (height - _box(panels[0]).height) / page.dpi)
+    keep_width(page)
+
+
+def fit_axes(ax: Axes) -> None:
+    """Arrange the texts of the user's Axes. The legend gets free space above the data; the figure stays as it is."""
+    box = ax.get_window_extent()
+    for text in _titles(ax):
+        _wrap(text, text.get_text(), box.width)
+    _wrap(ax.yaxis.label, ax.get_ylabel(), box.height)
+    _separate_ticks(ax)
+    legend = ax.get_legend()
+    if legend is None:
+        return
+    _reflow(legend, 0.9 * box.width)
+    # the user's layout can still make the Axes smaller
+    share = 1.3 * legend.get_window_extent().height / box.height + 0.04
+    if share > 0.55:
+        _move_below(ax, legend, box.width)
+        return
+    legend.set_loc("upper center")
+    top = ax.transData.inverted().transform(ax.transAxes.transform((0, 1 / (1 - share))))[1]
+    ax.set_ylim(top=top)
+
+
+def keep_width(page: Figure) -> None:
+    """Make saved files as large as the figure, also if the user's style crops them by default."""
+    if mpl.rcParams["savefig.bbox"] == "tight":
+        page.savefig = partial(page.savefig, bbox_inches=page.bbox_inches)  # type: ignore[method-assign]
+
+
+def spread_apart(heights: Sequence[float], gap: float) -> list[float]:
+    """Return places for labels that are at least `gap` apart, and as close as possible to some ascending heights.
+
+    >>> spread_apart([0.0, 5.0, 5.0], 2)
+    [0.0, 4.0, 6.0]
+    """
+    from scipy.optimize import isotonic_regression
+
+    steps = gap * np.arange(len(heights))
+    places: list[float] = (isotonic_regression(np.subtract(heights, steps)).x + steps).tolist()
+    return places
+
+
+def _box(ax: Axes) -> Any:
+    """Return the space of a panel in pixels. A panel with equal scales may fill only a part of it."""
+    return ax.get_position(original=True).transformed(ax.figure.transSubfigure)
+
+
+def _titles(ax: Axes) -> list[Text]:
+    """Return the horizontal texts around a panel: its three titles, and the label of the horizontal axis."""
+    titles = {ax.get_title(loc=place) for place in ("left", "center", "right")}
+    found = [each for each in ax.get_children() if isinstance(each, Text) and each not in ax.texts]
+    return [each for each in (*found, ax.xaxis.label) if each.get_text() in {*titles, ax.get_xlabel()} - {""}]
+
+
+def _length(text: Text, words: str) -> float:
+    """Return the length in pixels that some words have in the font of a text."""
+    probe = Text(text=words, fontproperties=text.get_fontproperties(), parse_math=text.get_parse_math())
+    probe.set_figure(text.figure)
+    return float(probe.get_window_extent().width)
+
+
+def _wrapped(text: Text, words: str, room: float) -> str:
+    """Break words into lines of at most `room` pixels. A longer word is broken before a bracket or after a hyphen."""
+    if not words or _length(text, words) <= room:
+        return words
+    lines = []
+    for given in words.split("\n"):
+        lines.append("")
+        for word in re.split("(?<= )", given):
+            for piece in [word] if _length(text, word.rstrip()) <= room else _BREAKS.split(word):
+                if lines[-1] and _length(text, (lines[-1] + piece).rstrip()) > room:
+                    lines.append("")
+                lines[-1] += piece
+    return "\n".join(line.rstrip() for line in lines)
+
+
+def _wrap(text: Text, words: str, room: float) -> None:
+    text.set_text(_wrapped(text, words, room))
+
+
+def wrap_rows(ax: Axes, room: float) -> None:
+    """Break the names of rows into lines of at most `room` pixels, so that they leave space for the panel."""
+    if isinstance(ax.yaxis.get_major_locator(), FixedLocator):
+        labels = ax.get_yticklabels()
+        wrapped = [_wrapped(each, each.get_text(), room) for each in labels]
+        if wrapped != [each.get_text() for each in labels]:
+            ax.set_yticks(ax.get_yticks(), wrapped)
+
+
+def _shown_ticks(ax: Axes, *, minor: bool = False) -> list[Text]:
+    low, high = sorted(ax.get_xlim())
+    labels = ax.get_xticklabels(minor=minor) if ax.axison else []
+    return [each for each in labels if each.get_text() and low <= each.get_position()[0] <= high]
+
+
+def _overprint(labels: Sequence[Text]) -> bool:
+    boxes = sorted((each.get_window_extent() for each in labels), key=lambda box: box.x0)
+    return any(right.x0 - left.x1 < labels[0].figure.dpi / 25 for left, right in pairwise(boxes))
+
+
+def _apart(fixed: Sequence[Text], labels: Sequence[Text]) -> list[Text]:
+    """Return the labels that overprint neither a fixed label nor an earlier one."""
+    kept: list[Text] = []
+    for label in labels:
+        if not any(_overprint([other, label]) for other in (*fixed, *kept[-1:])):
+            kept.append(label)
+    return kept
+
+
+def _separate_ticks(ax: Axes) -> None:
+    """Make room between the labels of the horizontal axis. Numbers are thinned out, and names are broken or turned."""
+    labels, minor = _shown_ticks(ax), _shown_ticks(ax, minor=True)
+    if minor and _overprint([*labels, *minor]):  # a short logarithmic axis also names its minor ticks
+        names = {each.get_position()[0]: each.get_text() for each in _apart(labels, minor)}
+        ax.xaxis.set_minor_formatter(lambda place, _: names.get(place, ""))
+    locator = ax.xaxis.get_major_locator()
+    # a name that reaches far beyond its panel would make the panel narrower
+    reach = max((each.get_window_extent().x1 - ax.bbox.x1 for each in labels), default=0) / ax.figure.dpi
+    if not _overprint(labels) and not (reach > 0.15 and isinstance(locator, FixedLocator)):
+        return
+    places, words = [each.get_position()[0] for each in labels], [each.get_text() for each in labels]
+    if isinstance(locator, MaxNLocator):
+        for bins in range(len(labels) - 2, 0, -1):
+            locator.set_params(nbins=bins)
+            if not _overprint(_shown_ticks(ax)):
+                break
+        return
+    if not isinstance(locator, FixedLocator) or all(
+        re.fullmatch(r"[-\u2212+.,e\d %]+", each) for each in words
+    ):
+        kept = _apart([], labels)
+        ax.set_xticks([each.get_position()[0] for each in kept], [each.get_text() for each in kept])
+        return
+    gap = min(
+        right - left
+        for left, right in pairwise(sorted(ax.transData.transform([(x, 1) for x in places])[:, 0]))
+    )
+    broken = [_wrapped(labels[0], each, 0.85 * gap) for each in words]
+    ax.set_xticks(places, broken, rotation=0, ha="center")
+    if not _overprint(_shown_ticks(ax)) and max(each.count("\n") for each in broken) < 4:
+        return
+    line = 1.25 * float(labels[0].get_fontsize()) * ax.figure.dpi / 72
+    broken = [_wrapped(labels[0], each, 1.1 * ax.figure.dpi) for each in words]
+    fits = line * max(1 + each.count("\n") for each in broken) < gap
+    every = math.ceil(0.85 * line / gap)  # with very many levels, even upright names have no room
+    upright: dict[str, Any] = {
+        "rotation": 90,
+        "ha": "center",
+        "va": "top",
+        "ma": "right",
+        "rotation_mode": "default",
+    }
+    ax.set_xticks(places[::every], (broken if fits else words)[::every], **upright)
+
+
+def _reflow(legend: Legend, room: float) -> None:
+    """Give a legend as few rows as its room allows."""
+    size = legend.prop.get_size_in_points()
+    symbol = (legend.handlelength + legend.handletextpad + 2) * size * legend.figure.dpi / 72
+    for text in (*legend.get_texts(), legend.get_title()):
+        _wrap(text, text.get_text(), room - symbol)
+    # A new legend would lose marks with several parts, such as error bars. The entries therefore move between columns.
+    box: Any = legend.get_children()[0].get_children()[1]
+    columns = box.get_children()
+    entries = [entry for column in columns for entry in column.get_children()]
+    for rows in range(1, len(entries) + 1):
+        columns[:] = [
+            VPacker(
+                pad=0,
+                sep=legend.labelspacing * size,
+                align="baseline",
+                children=entries[first : first + rows],
+            )
+            for first in range(0, len(entries), rows)
+        ]
+        box.set_figure(legend.figure)
+        if legend.get_window_extent().width <= room:
+            break
+
+
+def _move_below(ax: Axes, legend: Legend, room: float) -> None:
+    """Move the legend of a panel below the labels of its horizontal axis."""
+    legend.set_loc("upper center")
+    _reflow(legend, room)
+    labels = ax.xaxis.get_tightbbox() if ax.axison else None
+    drop = 0 if labels is None else max(ax.get_window_extent().y0 - labels.y0, 0) / ax.figure.dpi
+    legend.set_bbox_to_anchor((0.5, 0), ax.transAxes + ScaledTranslation(0, -drop, ax.figure.dpi_scale_trans))
+    legend.set_in_layout(True)

@@ -1,0 +1,1 @@
+"""Plots of a sweep, which ``result.plot()`` draws: any result against the factors. Begin with `picture`."""

@@ -1,0 +1,164 @@
+"""Estimates: the numbers in the picture of a sweep. They come from `summarise`, so tables and pictures agree."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+import numpy as np
+import pandas as pd
+
+from ...core.errors import InputError
+from ...experiments.frames.outcomes import has_lists, is_stopped, judges_termination
+from ...experiments.result import Result
+from ..labels import heading
+from ..runs.frames import group_numbers
+from ..runs.reporters import reporter_means, reporters
+from ..statistics.endings import (
+    CONVERGED,
+    Outcome,
+    at_steps,
+    counts_in_words,
+    has_converged,
+    is_cut,
+    outcome_of,
+    title_of,
+)
+from ..statistics.of_result import Pairs
+from ..statistics.summary import summarise
+from ..statistics.tallies import gap
+
+__all__ = ["STEP", "Estimates", "by_setting", "over_time"]
+
+STEP = "step"
+
+_STEPS = 1000  # largest number of steps in a curve
+_VALUES = 5_000_000  # many runs have fewer steps, so that this number of values is not exceeded
+_ENDS = {"mean": "", "low": "_low", "high": "_high"}
+_GROUP, _NAME = "(group)", "(shown)"  # factors and columns of users can have any usual name
+
+
+class Estimates(NamedTuple):
+    """The points of a picture.
+
+    Parameters
+    ----------
+    levels
+        One row for each point, with the levels of its factors. Points of a curve also have the column `step`.
+    numbers
+        For each point: `mean`, `low` and `high`, which are NaN if there is none, and `is_bound` for a lower bound.
+        With inconclusive runs, the mean is a range that ends at `mean_upper`. Shares also have `among`, a text with the
+        number of runs that tested them, if these are not all.
+    values
+        The value of each run. For curves, there is a column for each step.
+    label
+        The label of the vertical axis.
+    note
+        Sentences about the runs that did not end normally; empty if all did.
+    is_share
+        Whether the means are shares of runs.
+    span
+        Values that the vertical axis must include, so that small differences do not look large.
+    """
+
+    levels: pd.DataFrame
+    numbers: pd.DataFrame
+    values: pd.DataFrame
+    label: str
+    note: str
+    is_share: bool = False
+    span: tuple[float, ...] = ()
+
+
+def by_setting(
+    runs: pd.DataFrame, name: str, factors: Sequence[str], outcome: Outcome | None = None
+) -> Estimates:
+    """Return the mean or share of a result for each combination of the levels of some factors.
+
+    An `outcome`, such as paired differences, replaces the values of the runs. Raises InputError if the runs have no
+    such result, if it has texts, or if no run has a value.
+    """
+    outcome = outcome or outcome_of(runs, name)
+    reasons = [marks.any() for kind, marks in outcome.gaps.items() if kind != "missing"]
+    if outcome.values.isna().all() and not any(reasons):
+        raise InputError(f"no run has a value of {name}; draw another result")
+    groups = group_numbers(runs, factors)
+    table = summarise(runs.assign(**{_GROUP: groups}), [_GROUP], outcomes={_NAME: outcome})
+    numbers = pd.DataFrame({end: table[f"{_NAME}{suffix}"] for end, suffix in _ENDS.items()})
+    numbers["mean_upper"] = table.get(f"{_NAME}_upper", numbers["mean"])
+    if not outcome.is_share:  # equal values have a bar without length
+        numbers = numbers.fillna({"low": numbers["mean"], "high": numbers["mean_upper"]})
+    numbers["is_bound"] = table.get(f"{_NAME}_unfinished", 0) > 0
+    if outcome.is_share:
+        counts = zip(table["runs"] - gap(table, _NAME, "untested"), table["runs"], strict=True)
+        numbers["among"] = [f"{some} of {every} runs" if some < every else "" for some, every in counts]
+    label = title_of(name, list(runs.columns))
+    if outcome.is_share and not label.startswith("Share"):
+        label = f"Share of runs: {label[:1].lower()}{label[1:]}"
+    levels = runs.loc[~groups.duplicated(), list(factors)].reset_index(drop=True)
+    note = counts_in_words(table, _NAME)
+    span: tuple[float, ...] = ()
+    if has_converged(runs, outcome):
+        span, note = (
+            (0, CONVERGED),
+            f"All values are 0, apart from errors below {CONVERGED:g}. {note}".strip(),
+        )
+    elif outcome.bounds == (0, 1):
+        span = (0,) if (outcome.values > 0).any() and not outcome.is_share else (0, 1)
+    return Estimates(levels, numbers, outcome.ends()[0].to_frame(), label, note, outcome.is_share, span)
+
+
+def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | None = None) -> Estimates:
+    """Return the mean of a column of the frame of steps, for each combination of levels and for up to 1,000 steps.
+
+    With `pairs`, the values are the differences between the runs and their partners. Raises InputError if the steps
+    were not recorded, if the column has texts, or if no run has a value.
+    """
+    runs = result.runs
+    steps = reporter_means(result) if name in reporters(result) else result.steps_with([name])
+    if not pd.api.types.is_numeric_dtype(steps[name]):
+        kind = "lists" if has_lists(steps[name]) else "texts"
+        raise InputError(f"{name} contains {kind}, which have no mean; draw a column with numbers")
+    if steps[name].isna().all():
+        raise InputError(f"no run has a value of {name}; draw another result")
+    every = np.sort(steps[STEP].unique())
+    wanted = every[_spaced(len(every), int(np.clip(_VALUES // len(runs), 20, _STEPS)))]
+    values = at_steps(steps, runs, name, wanted)
+    if pairs is not None:
+        runs = runs.iloc[pairs.treated]
+        values = values.iloc[pairs.treated] - values.to_numpy()[pairs.partners]
+    groups = group_numbers(runs, factors)
+    outcomes = {str(place): Outcome(values.iloc[:, place]) for place in range(len(wanted))}
+    table = summarise(runs.assign(**{_GROUP: groups}), [_GROUP], outcomes=outcomes)
+
+    # After the limit of a setting, only its fastest runs have values. Their mean would say nothing about the setting.
+    last = runs["run"].map(steps.groupby("run")[STEP].max())
+    stopped = is_stopped(runs) if judges_termination(runs) else last.notna()
+    ends = last.where(stopped).groupby(groups).max().fillna(np.inf).to_numpy(dtype=float)
+    is_shown = (wanted[np.newaxis] <= ends[:, np.newaxis]).ravel()
+    numbers = pd.DataFrame(
+        {end: table[[each + suffix for each in outcomes]].to_numpy().ravel() for end, suffix in _ENDS.items()}
+    ).assign(is_bound=False)
+    levels = runs.loc[~groups.duplicated(), list(factors)]
+    levels = levels.iloc[np.repeat(np.arange(len(levels)), len(wanted))]
+    levels = levels.assign(**{STEP: np.tile(wanted, len(table))})
+
+    sentences = [counts_in_words(table)]
+    if (last[~is_cut(runs)] < ends[groups[~is_cut(runs)]].clip(max=every[-1])).any():
+        sentences.append("A run that has ended keeps its last value.")
+    if (last[is_cut(runs)] < every[-1]).any():
+        sentences.append("A run that was cut has no later values.")
+    if len(wanted) < len(every):
+        sentences.append(f"The curves have {len(wanted):,} of {len(every):,} steps.")
+    levels, numbers = (each[is_shown].reset_index(drop=True) for each in (levels, numbers))
+    return Estimates(levels, numbers, values, heading(name), " ".join(filter(None, sentences)))
+
+
+def _spaced(count: int, most: int) -> list[int]:
+    """Return up to `most` of `count` places. Many are at the start, where most curves change fast.
+
+    >>> _spaced(3, 20), _spaced(1001, 8)
+    ([0, 1, 2], [0, 1, 10, 100, 333, 667, 1000])
+    """
+    if count <= most:
+        return list(range(count))
+    places = (*np.linspace(0, count - 1, most // 2), *np.geomspace(1, count - 1, most // 2))
+    return sorted({round(each) for each in places})

@@ -1,0 +1,86 @@
+"""The labels of a factor's levels. They show what differs between the levels, in the same form for all of them."""
+
+from collections.abc import Hashable, Mapping, Sequence
+from typing import Any
+
+import pandas as pd
+
+from ...core.errors import InputError, UnknownNameError
+from ...core.fields import entries
+from ...core.parameters import Parameters, changed, name_of, spelled
+from ...experiments.designs.factors import part_of
+from ...experiments.frames.columns import factor_dtype
+from ...experiments.result import Result
+from ...experiments.user_code.loading import known_model
+from ..labels import number
+
+__all__ = ["factor_labels", "run_labels", "setting_name"]
+
+
+def factor_labels(result: Result, factor: str) -> dict[Any, str]:
+    """Return a label for each level of a factor. The keys are the levels as the frame of runs has them.
+
+    The text of a level omits parameters that have their default. Its label has each parameter that the text of any
+    level has. Different levels have different labels. An unknown factor raises InputError.
+
+    >>> from accord import sweep
+    >>> result = sweep("averaging", {"network": ["complete(n=10)", "ring(n=10)", "petersen"]})
+    >>> factor_labels(result, "network")
+    {'complete': 'complete(n=10)', 'ring(n=10)': 'ring(n=10)', 'petersen': 'petersen'}
+    """
+    if factor not in result.factors:
+        raise UnknownNameError("factor", factor, list(result.factors))
+    levels = [each if isinstance(each, Hashable) else str(each) for each in result.factors[factor]]
+    objects = _objects(result, factor)
+    parts = [part for each in objects.values() for part in each.joined]
+    shown = {name for part in parts for name in changed(part) if f"{factor}.{name}" not in result.factors}
+    also = {name_of(type(part)): shown for part in parts}
+    texts = {level: spelled(objects[level], also) if level in objects else level for level in levels}
+    short = {level: "none" if text is None else number(text) for level, text in texts.items()}
+    short |= {level: _visible(short[level]) for level in levels if isinstance(level, str)}
+    is_distinct = len({*short.values()}) == len(short)
+    labels = short if is_distinct else {level: _visible(str(level)) for level in levels}
+    # the frame has only texts if the levels have different types
+    return {str(level): label for level, label in labels.items()} if factor_dtype(levels) == "str" else labels
+
+
+def run_labels(result: Result, factors: Sequence[str], places: Sequence[int]) -> pd.DataFrame:
+    """Return the labels of some factors for the runs at some places. These places are the index."""
+    labels = pd.DataFrame(index=list(places))
+    for factor in factors:
+        known, levels = factor_labels(result, factor), result.runs[factor].iloc[list(places)]
+        labels[factor] = ["none" if pd.isna(level) else known.get(level) or number(level) for level in levels]
+    return labels
+
+
+def setting_name(levels: Mapping[Any, str]) -> str:
+    """Return a text with some factors and the labels of their levels.
+
+    >>> setting_name({"rule": "linear", "traitors": "2"})
+    'rule = linear, traitors = 2'
+    """
+    return ", ".join(f"{factor} = {label}" for factor, label in levels.items())
+
+
+def _visible(text: str) -> str:
+    """Return a text in quotes if it is empty, or if readers would miss its blanks or line breaks."""
+    return text if text and text == " ".join(text.split()) else repr(text)
+
+
+def _objects(result: Result, factor: str) -> dict[Any, Parameters]:
+    """Return the objects that the levels describe. Levels with files or code of the user remain texts."""
+    kind = known_model(result.model)
+    info = None if kind is None else kind.Scenario.model_fields.get(factor)
+    if info is None or not entries(info):
+        return {}
+    objects = {}
+    for level in result.factors[factor]:
+        if not isinstance(level, str) or ":" in level or "path=" in level:
+            continue
+        try:
+            part = part_of(info, level)
+        except InputError:  # a later version can have other parameters
+            continue
+        if isinstance(part, Parameters):
+            objects[level] = part
+    return objects

@@ -1,0 +1,140 @@
+"""Marks: how one panel shows the estimates of one group of runs."""
+
+from collections.abc import Iterable
+from itertools import combinations
+from typing import Any, NamedTuple
+
+import numpy as np
+import pandas as pd
+from matplotlib.axes import Axes
+from matplotlib.lines import Line2D
+from matplotlib.transforms import ScaledTranslation
+
+from ..styles.style import GREY, font_size, marker_of
+from ..styles.undecided import mark_range
+
+__all__ = ["Group", "curve", "dots", "drop_crowded_remarks", "points", "single_runs"]
+
+_DASHES = ("-", "--", "-.", ":")
+_REMARK = "runs that tested a share"  # the label by which remarks are found
+_RUNS = 500  # largest number of single runs that are drawn
+
+
+class Group(NamedTuple):
+    """The runs that have one colour, and their place among the `places` of all groups."""
+
+    colour: Any
+    place: int = 0
+    places: int = 1
+
+
+def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined: bool) -> Line2D:
+    """Draw means with their intervals as bars. Groups stand side by side, so that equal means stay visible.
+
+    A lower bound has an open mark, and no upper end. A share that only some runs tested has their number next to it.
+    Inconclusive runs give a broad bar up to the upper end. A setting without a mean has a cross on the horizontal axis.
+    """
+    side = group.place - (group.places - 1) / 2
+    # the distance on an axis with numbers is in points, so that the line keeps the true levels
+    apart = side * min(2.5, 12 / group.places) / 72 if joined else 0
+    x = np.asarray(x, dtype=float) + (0 if joined else side * min(0.2, 0.7 / group.places))
+    shift = ScaledTranslation(apart, 0, ax.figure.dpi_scale_trans)
+    look: dict[str, Any] = {
+        "color": group.colour,
+        "transform": ax.transData + shift if apart else ax.transData,
+    }
+    mark: dict[str, Any] = {"marker": marker_of(group.place), "markersize": 4 if len(x) <= 15 else 2.5}
+    mean, low, high = (numbers[each].fillna(numbers["mean"]).to_numpy() for each in ("mean", "low", "high"))
+    (line,) = ax.plot(x, mean, linestyle="-" if joined else "none", **look, **mark)
+    if apart:
+        ax.set_xmargin(0.09)
+    known, is_bound = ~np.isnan(mean), numbers["is_bound"].to_numpy()
+    if numbers["low"].notna().any():
+        high = np.where(is_bound, mean, high)
+        bars = ax.vlines(x[known], low[known], high[known], color=group.colour, linewidth=0.8)
+        bars.set_transform(look["transform"])
+    mark_range(ax, x, numbers, "mean", group.colour, transform=look["transform"])
+    if (is_bound & known).any():
+        ax.plot(
+            x[is_bound], mean[is_bound], linestyle="none", markerfacecolor=ax.get_facecolor(), **look, **mark
+        )
+    if "among" in numbers and len(x) <= 15:
+        for at, height, text in zip(x[known], mean[known], numbers["among"][known], strict=True):
+            if text:
+                _remark(ax, text, at, height, group, is_last=at == x.max() > x.min())
+    if not known.all():
+        look["transform"] = ax.get_xaxis_transform() + shift
+        ax.plot(x[~known], np.zeros((~known).sum()), "x", markersize=4, clip_on=False, zorder=3, **look)
+    ax.update_datalim(np.column_stack([x, mean])[known])
+    ax.update_datalim(np.column_stack([x, np.ones(len(x))]), updatey=False)
+    return line
+
+
+def _remark(ax: Axes, text: str, x: float, share: float, group: Group, *, is_last: bool) -> None:
+    """Write a text next to a mark, on the side where the panel has room. Each group has its own line."""
+    offset = (-4 if is_last else 4, (1 if share < 0.5 else -1) * 7 * (1 + group.place))
+    ax.annotate(
+        text,
+        (x, share),
+        offset,
+        textcoords="offset points",
+        ha="right" if is_last else "left",
+        va="center",
+        color=group.colour,
+        fontsize=font_size(6),
+        label=_REMARK,
+    )
+
+
+def drop_crowded_remarks(panels: Iterable[Axes]) -> None:
+    """Remove all remarks next to the marks of a finished figure, if two of them overlap."""
+    remarks = [[each for each in ax.texts if each.get_label() == _REMARK] for ax in panels]
+    several = [each for each in remarks if len(each) > 1]
+    if not several:
+        return
+    figure: Any = several[0][0].get_figure()
+    figure.figure.draw_without_rendering()  # the layout determines their places
+    boxes = ([each.get_window_extent().shrunk(1, 0.8) for each in some] for some in several)
+    if any(one.overlaps(other) for some in boxes for one, other in combinations(some, 2)):
+        for some in remarks:
+            for each in some:
+                each.remove()
+
+
+def curve(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group) -> Line2D:
+    """Draw means with their intervals as a band. Equal curves stay visible, because their marks alternate."""
+    look: dict[str, Any] = {
+        "linestyle": _DASHES[group.place % len(_DASHES)],
+        "marker": "o" if len(x) == 1 else "",
+    }
+    if group.places > 1 and numbers["mean"].count() > 1:
+        look |= {"marker": marker_of(group.place), "markevery": (0.25 * group.place / group.places, 0.25)}
+    (line,) = ax.plot(x, numbers["mean"], color=group.colour, markersize=3, **look)
+    if numbers["low"].notna().any():
+        low, high = (numbers[end].fillna(numbers["mean"]) for end in ("low", "high"))
+        ax.fill_between(x, low, high, color=group.colour, alpha=0.2, linewidth=0)
+    mark_range(ax, x, numbers, "mean", group.colour)
+    return line
+
+
+def dots(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group) -> Any:
+    """Draw the mean at each point of a sample. Ranges, lower bounds and missing means are marked as in `points`."""
+    x, mean = np.asarray(x, dtype=float), numbers["mean"].to_numpy()
+    is_bound, lacks = numbers["is_bound"].to_numpy(), np.isnan(mean)
+    look: dict[str, Any] = {"s": 10, "marker": marker_of(group.place), "linewidths": 0.6, "alpha": 0.75}
+    drawn = ax.scatter(x[~is_bound], mean[~is_bound], color=group.colour, **look)
+    mark_range(ax, x, numbers, "mean", group.colour, linewidth=2)
+    if is_bound.any():
+        ax.scatter(x[is_bound], mean[is_bound], facecolors="none", edgecolors=group.colour, **look)
+    if lacks.any():
+        look = {"transform": ax.get_xaxis_transform(), "clip_on": False, "markersize": 4}
+        ax.plot(x[lacks], np.zeros(lacks.sum()), "x", color=group.colour, **look)
+        ax.update_datalim(np.column_stack([x, np.ones(len(x))]), updatey=False)
+    return drawn
+
+
+def single_runs(ax: Axes, values: "pd.Series[float]") -> None:
+    """Draw the values of single runs in ascending order, around the place 0. Of many runs, quantiles are drawn."""
+    known = values.dropna().to_numpy()
+    shown = np.quantile(known, np.linspace(0, 1, min(len(known), _RUNS)), method="nearest")
+    ax.scatter(np.linspace(-0.3, 0.3, len(shown)), shown, s=6, color=GREY, linewidths=0, zorder=1)

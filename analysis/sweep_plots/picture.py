@@ -1,0 +1,398 @@
+"""Many runs: any result of a sweep against its factors, as seaborn's FacetGrid or on the user's Axes."""
+
+from collections.abc import Mapping, Sequence
+from contextlib import nullcontext, suppress
+from copy import copy
+from dataclasses import replace
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+import numpy as np
+import pandas as pd
+
+from ...core.errors import InputError, UnknownNameError, quoted
+from ...experiments.result import Result
+from ...models.records import free_names
+from ..figures import figures
+from ..labels import heading
+from ..runs.frames import finished, group_numbers, require
+from ..runs.headlines import headlines
+from ..runs.outcomes import numbers, properties
+from ..runs.quantities import quantities
+from ..runs.reporters import reporters, with_reporter_advice, with_reporters
+from ..statistics.by_factor import is_sample
+from ..statistics.endings import outcome_of, title_of
+from ..statistics.of_result import Pairs, column_names, pairs_against, varied
+from ..styles.fitting import check_place, fit_axes
+from ..styles.lettering import formulas_in, keep_as_text
+from ..styles.style import GREY, font_size, style
+from . import marks
+from .estimates import STEP, Estimates, by_setting, over_time
+from .factor_labels import run_labels, setting_name
+from .panels import GRID_OPTIONS, RESULT, Factor, Panels, colours
+from .seaborn_marks import KINDS, observations, seaborn_marks
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+    from matplotlib.figure import Figure
+    from seaborn import FacetGrid
+
+__all__ = ["draw", "without_pooling"]
+
+_COLOURS = 7  # largest number of levels that different colours can show
+_LEVELS = 24  # largest number of levels that have a panel each, or an entry in the legend
+_BARS = 30  # largest number of levels whose intervals are bars
+
+
+class _Roles(NamedTuple):
+    """The factors on the horizontal axis, in colours and in panels, and those whose levels are combined."""
+
+    x: str
+    by: str
+    panels: list[str]
+    combined: list[str]
+    is_sample: bool
+
+
+def draw(
+    result: Result,
+    y: str | Sequence[str] = "",
+    *,
+    x: str = "",
+    by: str = "",
+    against: Mapping[str, Any] | None = None,
+    figure: str = "",
+    ax: "Axes | None" = None,
+    width: float | None = None,
+    **options: Any,
+) -> "FacetGrid | Figure | Axes":
+    """Draw a result of a sweep against its factors. `accord.Result.plot` explains the parameters."""
+    check_place(ax, width)
+    y, *more = column_names([] if y is None else [y]) or [""]
+    if more and ax is not None:
+        raise InputError("ax is one panel, but each result needs its own; leave out ax, or name one result")
+    stored = {*result.runs.columns, *_recorded(result), *reporters(result)}
+    is_result = y in quantities or y in stored - {*result.design.levels}
+    if y and not (more or figure or x or is_result):  # the name of a figure, or of a factor
+        is_factor = y in varied(result)
+        if figures.get(y) and not (by or against or options):
+            with suppress(InputError) if is_factor else nullcontext():
+                return figures[y](result, ax=ax, width=width)
+        x, y = (y, "") if is_factor else (x, y)
+    if figure:
+        if y or x or by or against or options:
+            raise InputError(
+                f"figure {figure} chooses its own columns; give either figure or the other arguments"
+            )
+        return figures[figure](result, ax=ax, width=width)
+    for name in sorted({"hue", "col", "row"} & {*options}):
+        raise InputError(
+            f'{name} cannot be given; by="FACTOR" chooses the colours, and further factors have panels'
+        )
+    pairs = None if against is None else pairs_against(result, against).complete()
+    result = with_reporters(result.without_absolute_paths(), filter(None, (y, *more)))
+    baseline = "" if pairs is None else _name(result, pairs.factors, int(pairs.partners[0]))
+    if STEP in varied(result):  # this name belongs to the steps of the runs
+        name = free_names([STEP], {*result.runs.columns}, "_level")[STEP]
+        result, by = _renamed(result, STEP, name), name if by == STEP else by
+    if by and by in (x, STEP):
+        raise InputError(f"{by} belongs on the horizontal axis; choose another factor for by")
+    for factor in filter(None, (x, by)):
+        if factor not in (*varied(result), STEP):
+            raise UnknownNameError("factor with several levels", factor, [*varied(result), STEP])
+    require(finished(result.runs), (), "plot")
+    runs = result.runs if pairs is None else result.runs.iloc[pairs.treated]
+    # a selection of runs can have fewer levels than its sweep
+    factors = [name for name in varied(result) if name in (x, by) or runs[name].nunique(dropna=False) > 1]
+    if pairs is not None and not {*factors} - {by}:  # the only other level is on the axis
+        factors += [name for name in varied(result) if name not in (by, *pairs.shared)][:1]
+    y, remark = (y, "") if y else _default(result, x)
+    for name in (y, *more) * 2:  # if one result needs the steps, all others need them too
+        x = STEP if _is_over_time(result, name, x, by, factors) else x
+    shown = copy(result)
+    vars(shown).update(runs=runs)
+    roles = _roles(shown, x, by, factors, has_one_panel=ax is not None)
+    if ax is not None and roles.panels:
+        name = roles.panels[0]
+        level = runs[name].tolist()[0]
+        chosen = f"{name}={level!r}" if name.isidentifier() else f"**{ ({name: level})!r}"
+        raise InputError(
+            f"ax is one panel, but each level of {name} needs its own; leave out ax, or choose one level first, as in "
+            f"result.select({chosen})"
+        )
+    places = [each for each in (roles.x, roles.by, *roles.panels) if each not in ("", STEP)]
+    places = factors if roles.is_sample else places or ["model"]
+    estimates = {name: _estimates(result, name, places, pairs, is_over_time=x == STEP) for name in (y, *more)}
+    remark = f"{remark} Paired differences to {baseline}.".strip() if baseline else remark
+    with style():
+        return _drawn(
+            shown, roles, estimates, remark, ax=ax, width=width, options=options, has_zero=bool(baseline)
+        )
+
+
+def without_pooling(result: Result, x: str = "") -> tuple[Result, str]:
+    """Return the runs with the first level of each factor that a picture would combine, and these levels."""
+    runs = result.runs
+    factors = [name for name in varied(result) if runs[name].nunique(dropna=False) > 1]
+    roles = _roles(result, x, "", factors, has_one_panel=False)
+    separate = group_numbers(runs, [name for name in factors if name not in roles.combined])
+    if is_sample(result) or separate.equals(group_numbers(runs, factors)):
+        return result, ""
+    first = runs["run"][group_numbers(runs, roles.combined) == 0]
+    return result.only(first), _name(result, roles.combined, 0)
+
+
+def _name(result: Result, factors: Sequence[str], place: int) -> str:
+    """Return the levels of some factors in the run at a place, as text."""
+    return setting_name(run_labels(result, factors, [place]).iloc[0].to_dict())
+
+
+def _estimates(
+    result: Result, name: str, places: Sequence[str], pairs: Pairs | None, *, is_over_time: bool
+) -> Estimates:
+    """Return the means of a result, or of its differences in some pairs."""
+    if pairs is None:
+        return over_time(result, name, places) if is_over_time else by_setting(result.runs, name, places)
+    if is_over_time:
+        estimates = over_time(result, name, places, pairs)
+    else:
+        change = pairs.difference(outcome_of(result.runs, name))
+        estimates = by_setting(result.runs.iloc[pairs.treated], name, places, change)
+    title = title_of(name, [*result.runs.columns])
+    # a difference of lower bounds is no lower bound
+    note = estimates.note.replace("Means with unfinished", "Differences of unfinished")
+    note = note.replace("are lower bounds", "are uncertain in both directions")
+    label = f"Change: {title[:1].lower()}{title[1:]}"
+    return estimates._replace(
+        numbers=estimates.numbers.assign(is_bound=False), label=label, note=note, span=(0,)
+    )
+
+
+def _renamed(result: Result, factor: str, name: str) -> Result:
+    """Return a copy of a result for a picture. A factor has another name in its design and its frame of runs."""
+    renamed = copy(result)
+    levels = {name if each == factor else each: given for each, given in result.design.levels.items()}
+    vars(renamed).update(
+        runs=result.runs.rename(columns={factor: name}), _design=replace(result.design, levels=levels)
+    )
+    return renamed
+
+
+def _default(result: Result, x: str) -> tuple[str, str]:
+    """Return the first headline result that suits the horizontal axis, and the remark about missing ones."""
+    names, remark = headlines(result)
+    if x == STEP:
+        recorded = _recorded(result)
+        names = (*(each for each in names if each in recorded), *recorded, *names)
+    return names[0], remark.replace("`", "")
+
+
+def _is_over_time(result: Result, y: str, x: str, by: str, factors: Sequence[str]) -> bool:
+    """Return whether the horizontal axis has the steps. Raise InputError if the result cannot be drawn like this."""
+    recorded, columns = _recorded(result), result.runs.columns
+    is_final = y in columns or (y in quantities and y not in recorded)
+    if not is_final and y not in recorded:
+        combined = [name for name, each in quantities.items() if set(each.needs) <= set(columns)]
+        known = [*properties(result), *numbers(result), *combined, *recorded, *reporters(result)]
+        raise with_reporter_advice(UnknownNameError("column of this result", y, known), result, y)
+    if x == STEP and y not in recorded:
+        raise InputError(
+            f"{y} is one number for each run; draw it against a factor, or a column over time "
+            f"({', '.join(recorded) or 'none'})"
+        )
+    if not is_final and x not in ("", STEP):
+        raise InputError(f'{y} is recorded only over time; use x="step" and by="{x}"')
+    if is_final and not x and list(factors) == [by]:
+        raise InputError(f'{by} is the only factor with several levels; use x="{by}"')
+    has_steps = "steps" in result.manifest["plan"]["record"]
+    return x == STEP or not is_final or (not factors and y in recorded and has_steps)
+
+
+def _recorded(result: Result) -> list[str]:
+    """Return the columns of the frame of steps, and the reporters of agents, that can be drawn over time."""
+    reported = reporters(result) if "trajectories" in result.manifest["plan"]["record"] else {}
+    return [name for name in (*result.columns.get("steps", ()), *reported) if name not in ("run", STEP)]
+
+
+def _roles(result: Result, x: str, by: str, factors: Sequence[str], *, has_one_panel: bool) -> _Roles:
+    runs, design = result.runs, result.design
+    counts = {each: runs[each].nunique(dropna=False) for each in factors}
+    numeric = [each for each in factors if runs[each].dtype.kind in "iuf"]
+    has_points = bool(factors) and is_sample(result)
+    if has_points:
+        numeric.sort(key=lambda each: counts[each] <= _COLOURS)
+    x = x or next((each for each in (*numeric, *factors) if each != by), "model")
+    others = [each for each in factors if each not in (x, by)]
+    # in a sample, a level of a group must be shared by several points
+    free = [
+        each
+        for each in others
+        if counts[each] <= (min(_COLOURS, len(design) // 2) if has_points else _LEVELS)
+    ]
+    if not by:
+        few = [each for each in free if counts[each] <= _COLOURS]
+        shades = [] if has_points else [each for each in others if each in numeric]
+        by = next(iter([*few, *shades, *(free if has_one_panel else ())]), "")
+    panels = [each for each in free if each != by][:2]
+    return _Roles(
+        x, by, panels, [each for each in others if each not in (by, *panels)], has_points and x != STEP
+    )
+
+
+def _drawn(
+    result: Result,
+    roles: _Roles,
+    results: dict[str, Estimates],
+    remark: str,
+    *,
+    ax: "Axes | None",
+    width: float | None,
+    options: Mapping[str, Any],
+    has_zero: bool,
+) -> "FacetGrid | Axes":
+    along = None if roles.x == STEP else Factor.of(result, roles.x, options.get("order"))
+    hue = Factor.of(result, roles.by, options.get("hue_order")) if roles.by else None
+    shades = colours(hue, options)
+    own = {name: value for name, value in options.items() if name not in GRID_OPTIONS}
+    if "errorbar" in own and own["errorbar"] is None and len(own) == 1:
+        own = {}
+        for y, estimates in results.items():
+            results[y] = estimates._replace(numbers=estimates.numbers.assign(low=np.nan, high=np.nan))
+    if own.get("kind", "line") not in KINDS:
+        raise InputError(f"kind={quoted(own['kind'])} is unknown; use one of {', '.join(KINDS)}")
+    frames = {
+        y: observations(result.runs, y, estimates)
+        if own
+        else estimates.levels.assign(**{y: estimates.numbers["mean"]})
+        for y, estimates in results.items()
+    }
+    grid, formulas = None, set() if ax is None else formulas_in(ax)
+    if ax is None:
+        orders = (options.get("col_order"), options.get("row_order"))
+        panels = [Factor.of(result, *each) for each in zip(roles.panels, orders, strict=False)]
+        if len(results) > 1:
+            panels.append(Factor(RESULT, [*results], [estimates.label for estimates in results.values()]))
+            frames = {y: frame.assign(**{RESULT: y}) for y, frame in frames.items()}
+        data = pd.concat(frames.values(), ignore_index=True)
+        grid = Panels(data, panels, width, options, 0 if along is None else along.needed)
+    key: dict[str, Any] = {}
+    notes = [remark]
+    for y, estimates in results.items():
+        frame = frames[y]
+        for panel, rows in [(ax, np.ones(len(frame), dtype=bool))] if grid is None else grid.parts(frame):
+            assert panel is not None
+            if len(results) > 1 and not rows.any():  # the panel of another result
+                continue
+            if own:
+                key |= seaborn_marks(panel, frame[rows], y, along, hue, shades, estimates.is_share, own)
+            else:
+                key |= _by_accord(panel, estimates, rows, along, hue, shades, is_sample=roles.is_sample)
+            if has_zero:
+                panel.axhline(0, color=GREY, linewidth=0.6, zorder=0)
+        note = " ".join(filter(None, [estimates.note, *_explained(roles, estimates, bool(own))]))
+        notes.append(f"{estimates.label}: {note}" if note and len(results) > 1 else note)
+    if hue is not None:
+        some = hue.labels[:: -(-len(hue.labels) // _LEVELS)]
+        key = {
+            each: key[each]
+            for each in (*some, *key)
+            if each in key and (each in some or each not in hue.labels)
+        }
+    key = key if options.get("legend", True) else {}
+    note = " ".join(filter(None, notes))
+    labels = heading(roles.x), estimates.label if len(results) == 1 else ""
+    if grid is not None:
+        grid.finish(*labels, note, key, roles.by)
+        marks.drop_crowded_remarks(grid.figure.axes)
+        return grid
+    assert ax is not None
+    ax.set(xlabel=labels[0], ylabel=labels[1])
+    if note:
+        ax.set_title(note, loc="left", fontsize=font_size(6.5))
+    if key:
+        ax.legend(key.values(), key.keys(), title=heading(roles.by))
+    keep_as_text(ax, but=formulas)
+    fit_axes(ax)
+    marks.drop_crowded_remarks([ax])
+    return ax
+
+
+def _explained(roles: _Roles, estimates: Estimates, by_seaborn: bool) -> list[str]:
+    """Return sentences that explain unusual marks, and name the factors that the picture does not separate."""
+    means, sentences = estimates.numbers["mean"], []
+    if (estimates.numbers.get("mean_upper", means) > means).any():
+        sentences.append(
+            "The marks show only the lower ends." if by_seaborn else "Broad bars show the ranges."
+        )
+    if not by_seaborn and roles.x != STEP:
+        if (estimates.numbers["is_bound"] & means.notna()).any():
+            sentences.append("They have open marks.")
+        if means.isna().any():
+            sentences.append("A cross on the axis marks a setting without a value.")
+        among = [each for each in estimates.numbers[means.notna()].get("among", ()) if each]
+        if len(among) > 1:  # their labels may have no room
+            sentences.append(f"One share rests on only {min(among, key=lambda text: int(text.split()[0]))}.")
+        if _shows_runs(roles.x, estimates):
+            sentences.append("Grey dots are single runs, in ascending order.")
+    if roles.combined and roles.is_sample:
+        sentences.append(
+            f"Each dot is a point of the sample. The points also differ in {', '.join(roles.combined)}."
+        )
+    elif roles.combined:
+        sentences.append(f"Means over all levels of {', '.join(roles.combined)}.")
+    return sentences
+
+
+def _shows_runs(x: str, estimates: Estimates) -> bool:
+    """Return whether the picture has only one mean, and room for the runs behind it."""
+    return x == "model" and not estimates.is_share and estimates.values.iloc[:, 0].count() > 1
+
+
+def _by_accord(
+    ax: "Axes",
+    estimates: Estimates,
+    rows: Any,
+    along: Factor | None,
+    hue: Factor | None,
+    shades: Sequence[Any],
+    *,
+    is_sample: bool,
+) -> dict[str, Any]:
+    """Draw some rows of the estimates, and return the mark of each group by its label."""
+    levels, key = estimates.levels, {}
+    if along is None or along.is_numeric:
+        x = levels[STEP if along is None else along.name].to_numpy(dtype=float)
+    else:
+        x = along.places(levels)
+        rows = rows & (x >= 0)
+    groups = np.zeros(len(levels)) if hue is None else hue.places(levels)
+    for place, colour in enumerate(shades):
+        own = np.flatnonzero(rows & (groups == place))
+        if not len(own):
+            continue
+        own = own[np.argsort(x[own], kind="stable")]
+        shown = (ax, x[own], estimates.numbers.iloc[own], marks.Group(colour, place, len(shades)))
+        if is_sample:
+            mark = marks.dots(*shown)
+        elif along is None or (along.is_numeric and len(along.levels) > _BARS and _is_plain(estimates)):
+            mark = marks.curve(*shown)
+        else:
+            mark = marks.points(*shown, joined=along.is_numeric)
+        if hue is not None:
+            key[hue.labels[place]] = mark
+    if along is None:
+        ax.locator_params(axis="x", integer=True, steps=[1, 2, 5, 10])
+    else:
+        along.label_axis(ax)
+        if _shows_runs(along.name, estimates):
+            marks.single_runs(ax, estimates.values.iloc[:, 0])
+    ax.update_datalim([(1, each) for each in estimates.span], updatex=False)
+    if estimates.is_share:
+        ax.update_datalim([(1, 0), (1, 1)], updatex=False)
+        ax.set_yticks([0, 0.25, 0.5, 0.75, 1])
+    ax.autoscale_view()
+    return key
+
+
+def _is_plain(estimates: Estimates) -> bool:
+    """Return whether no point needs a mark of its own."""
+    return bool(estimates.numbers["mean"].notna().all() and not estimates.numbers["is_bound"].any())

@@ -1,0 +1,141 @@
+"""What commands print after their runs: the summary, the first screen of a report, and the folder."""
+
+import re
+import sys
+from collections.abc import Sequence
+from html import unescape
+from pathlib import Path
+from textwrap import wrap
+from typing import TYPE_CHECKING, Any
+
+import typer
+from accord.commands.error_places import place_in
+from accord.core.shell import command
+
+if TYPE_CHECKING:
+    from accord.analysis.reports.document import Report
+    from accord.experiments import Result, Study
+
+__all__ = ["show_report", "show_result", "show_summary", "study_of", "write_report"]
+
+
+_WIDTH = 110  # characters in a line of an answer
+
+
+def study_of(result: "Result") -> "Study | None":
+    """Return the study that the manifest of a folder describes; None if the sweep belongs to no study."""
+    if not result.manifest.get("study"):
+        return None
+    from accord.analysis.reports import shown
+
+    return shown.study_of(result)
+
+
+def write_report(
+    result: "Result",
+    study: "Study",
+    folder: Path,
+    workers: int,
+    only: dict[str, Any] | None = None,
+    asked: Sequence[str] = (),
+    columns: Sequence[str] = (),
+    against: dict[str, Any] | None = None,
+) -> None:
+    """Write the report of a study, and name its file. The user has `asked` for these measures and figures."""
+    from accord.analysis.labels import heading
+    from accord.analysis.reports.report import BUG, write_report
+
+    report = write_report(result, study, folder, only, workers=workers, columns=columns, against=against)
+    text, is_complete = report.read_text(encoding="utf-8"), True
+    show_report(report)
+    for name in asked:
+        missing = re.search(
+            rf"{re.escape(heading(name))}(?:\.\*\*)?\s+\*Not available: (.+)\.\*$", text, re.MULTILINE
+        )
+        if missing:
+            typer.echo(f"accord: {name} is not available: {unescape(missing[1])}", err=True)
+            is_complete = False
+    if BUG in text:
+        typer.echo(f"accord: a bug stopped a figure or measure; {report} shows the error", err=True)
+        is_complete = False
+    if not is_complete:
+        raise typer.Exit(1)
+
+
+def show_report(report: "Report") -> None:
+    """Show the first screen of a report as plain text, and name its files."""
+    from accord.analysis.reports.first_screen import MOST_ROWS
+    from accord.analysis.reports.tables import plain
+
+    def wrapped(paragraphs: Sequence[str]) -> list[str]:
+        return [
+            line
+            for text in paragraphs
+            for line in wrap(text.replace("`", ""), _WIDTH, break_on_hyphens=False)
+        ]
+
+    first = report.first_screen
+    words = [unescape(re.sub(r"\\(.)|\*\*", r"\1", text)) for text in first.own_words]
+    has_table = not first.is_complete and len(first.table)
+    parts = {
+        "question": wrapped([first.question] if "?" in first.question else []),
+        "answer": wrapped([*first.answer, *(line for text in words for line in text.split("\n"))]),
+        "table": [*wrapped([first.heading]), *plain(first.table.head(MOST_ROWS)).split("\n")]
+        if has_table
+        else [],
+        "caveats": wrapped([" ".join([*first.caveats, *(first.signs if has_table else ())])]),
+    }
+    for label, lines in parts.items():
+        if lines:
+            _show(label, "\n".join(lines))
+    typer.echo(f"report   {report}")
+    typer.echo(f"open     {report.with_suffix('.html')}")
+
+
+def show_summary(result: "Result") -> None:
+    """Show the means of the headline results, if some runs of a whole sweep have finished."""
+    from accord.analysis.reports.short_summary import short_summary
+
+    if "ok" in result.counts and not result.manifest.get("part"):
+        texts, remarks = short_summary(result.without_absolute_paths())
+        _show(
+            "summary",
+            "\n".join([texts.to_string(index=False), *wrap(remarks, _WIDTH, break_on_hyphens=False)]),
+        )
+
+
+def _show(label: str, text: str) -> None:
+    """Show some lines after a label. Characters that the terminal cannot show are replaced."""
+    encoding = getattr(sys.stdout, "encoding", None) or "ascii"
+    text = text if "≥".encode(encoding, "ignore") else text.replace("≥ ", ">=").replace("≥", ">=")
+    for place, line in enumerate(text.encode(encoding, "replace").decode(encoding).split("\n")):
+        typer.echo(
+            f"{'' if place else label:<8} {''.join(each if each.isprintable() else '?' for each in line)}"
+        )
+
+
+def show_result(result: "Result") -> None:
+    """Show the folder and the number of runs. The exit code is 1 if some runs were not successful."""
+    typer.echo(f"results  {result.folder}")
+    typer.echo("runs     " + ", ".join(f"{number} {status}" for status, number in result.counts.items()))
+    if "until" in result.manifest:
+        from accord.analysis.reports.tables import write_csv
+        from accord.experiments import estimates
+
+        table = result.folder / "estimates.csv"
+        write_csv(estimates(result.without_absolute_paths()), table)
+        typer.echo(f"means    {table}")
+    if result.manifest.get("part"):
+        typer.echo(f"next     {command('accord', 'merge', result.folder.parent)}")
+    elif not result.manifest.get("study"):
+        from accord.experiments.folders.old_report import old_report
+
+        if old := old_report(result.folder, sum(result.counts.values())):
+            typer.echo(f"note     {old}")
+        typer.echo(f"next     {command('accord', 'plot', result.folder)}")
+    if set(result.counts) - {"ok", "missing"}:
+        first = result.failed.iloc[0]
+        error = f"{first['error']}{place_in(first['traceback'])}"
+        typer.echo(f"accord: the first unsuccessful run is run {first['run']}: {error}", err=True)
+    if set(result.counts) - {"ok"}:
+        raise typer.Exit(1)

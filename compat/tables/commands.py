@@ -1,0 +1,7 @@
+"""The released names of the layer `commands`."""
+
+from ..entries import Alias, Entry
+
+NAMES: dict[str, dict[str, Entry]] = {
+    "commands.reports": {name: Alias(f"commands.printing:{name}") for name in ("show_result", "study_of")},
+}

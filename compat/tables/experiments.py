@@ -1,0 +1,59 @@
+"""The released names of the layer `experiments`."""
+
+from collections.abc import Mapping
+
+from ..entries import Alias, Arguments, Entry, Keywords, Wrapper
+
+NAMES: dict[str, dict[str, Entry]] = {
+    "experiments.designs.plan": {
+        "field_of": Alias("experiments.designs.factors:field_of"),
+        "part_of": Alias("experiments.designs.factors:part_of"),
+    },
+    "experiments.designs.precision": {"estimates": Alias("experiments.frames.estimates:estimates")},
+    "experiments.executors.packet": {
+        "Unpacked": Arguments(
+            "rows",
+            "executors:init_unpacked",
+            "Unpacked(runs, outcomes, series)",
+            old_value=(1, lambda rows: isinstance(rows, list)),
+        ),
+        "Unpacked.rows": Wrapper("executors:rows", "Unpacked.row"),
+    },
+    "experiments.executors.parcel": {
+        "Unpacker": Wrapper("executors:Unpacker", "pickle.loads(parcel.values)")
+    },
+    "experiments.folders.layout": {"Layout.told": Alias("settings_of")},
+    "experiments.folders.manifest": {"difference": Keywords({"there": "recorded", "here": "current"})},
+    "experiments.folders.shards": {
+        "forget_runs": Wrapper("folders:forget_runs", "accord.experiments.maintenance.rewriting.forget_runs"),
+        "read_shard": Wrapper("folders:read_shard", "read_runs"),
+        "shard_number": Alias("experiments.folders.file_names:shard_number"),
+    },
+    "experiments.frames.column_page": {"page": Wrapper("reports:page", "pages")},
+    "experiments.maintenance.corrections": {
+        "check_mixture": Alias("experiments.maintenance.mixtures:check_mixture")
+    },
+    "experiments.maintenance.rewriting": {"recover": Alias("experiments.folders.manifest:recover")},
+    "experiments.maintenance.verifying": {
+        "faults": Arguments(
+            "record",
+            "folders:faults",
+            "accord.experiments.verify(folder)",
+            old_value=(1, lambda record: not isinstance(record, Mapping)),
+        ),
+        "remove": Wrapper(
+            "folders:remove", "accord.experiments.resume, which repeats the runs of faulty shards"
+        ),
+    },
+    "experiments.user_code.level_contents": {"checksum": Keywords({"level": "thing"})},
+    "experiments.user_code.provenance": {
+        **{
+            name: Alias(f"experiments.user_code.origins:{name}")
+            for name in ("DECISIVE", "model_sources", "told_apart")
+        },
+        **{
+            name: Alias(f"experiments.user_code.fingerprints:{name}")
+            for name in ("OWN_PACKAGE", "imported_names", "is_users_file", "loaded_source", "user_code")
+        },
+    },
+}

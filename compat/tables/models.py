@@ -1,0 +1,193 @@
+"""The released names of the layer `models`."""
+
+from numbers import Integral
+
+from ..entries import Alias, Arguments, Entry, Keywords, Removed, Wrapper
+from . import networks
+
+_FLOOR = Keywords({"floor": "session"})
+
+NAMES: dict[str, dict[str, Entry]] = {
+    **networks.NAMES,
+    "models.agreement": {
+        "AgreementModel.compose_many": Wrapper("records:compose_many", "AgreementModel.compose for each run"),
+    },
+    "models.bargaining.saving": {
+        "save": Arguments(
+            "bargain",
+            "bargaining:save",
+            "Bargain.save",
+            old_value=(0, lambda first: hasattr(first, "profiles")),
+        ),
+    },
+    "models.bargaining.setup": {
+        "tactics_of": Wrapper("bargaining:tactics_of", "Negotiation.seating.tactics"),
+        "named": Alias("models.bargaining.seating:named"),
+        "seated": Alias("models.bargaining.seating:seated"),
+    },
+    "models.catalogue.averaging": {
+        "Averaging.disagreement_vector": Wrapper(
+            "opinions:disagreement_vector", "Averaging.opinions minus the mean of the honest ones"
+        ),
+    },
+    "models.catalogue.disks": {"Told": Alias("models.stores.disks.judge:CheckedClaim")},
+    "models.catalogue.dispatch": {
+        "Dispatch.delivery": Wrapper("dispatch:delivery", "Dispatch.prices, powers, delivered and verdict"),
+    },
+    "models.catalogue.registers": {
+        "Registers.promise": Wrapper("stores:promise", "scenario.protocol.promise"),
+    },
+    "models.dispatch.economic_dispatch": {
+        "feedback_limit": Alias("models.dispatch.convergence:feedback_limit"),
+    },
+    "models.dispatch.judge": {
+        "Delivery": Wrapper("dispatch:Delivery", "accord.models.dispatch.judge.Account"),
+        "judge": Keywords({"delivery": "account"}),
+        "judged": Alias("judge"),
+    },
+    "models.dispatch.scenario": {
+        "DispatchScenario.gentle": Arguments("units weights", "dispatch:gentle", "gentle(course)"),
+    },
+    "models.exchange.audit": {
+        "Audit.judged": Wrapper("exchange:judged", "accord.models.exchange.judge.judge(audit.account())"),
+        "PROPERTIES": Alias("models.exchange.judge:PROPERTIES"),
+    },
+    "models.exchange.batch": {
+        "group_size": Arguments(
+            "model",
+            "exchange:group_size",
+            "group_size(model.units)",
+            old_value=(0, lambda first: hasattr(first, "scenario")),
+        ),
+    },
+    "models.exchange.encounters": {
+        "Encounters": Arguments(
+            "hull",
+            "exchange:encounters",
+            "Encounters(first, second, honest_rates)",
+            old_value=(3, lambda rates: len(rates) == 2),
+        ),
+        "Encounters.hull": Wrapper("exchange:step_hull", "Encounters.honest_rates[:2]"),
+        "Encounters.whims": Alias("draws"),
+        "Met": Alias("Outcome"),
+        "Terms": Keywords({"meetings": "pairs"}),
+        "Terms.hull": Wrapper("exchange:hull", "Terms.honest_rates(units)[:2]"),
+        "Terms.meetings": Alias("pairs"),
+    },
+    "models.exchange.pairs": {"Meetings": Wrapper("exchange:Meetings", "accord.models.exchange.pairs.Pairs")},
+    "models.market.institutions": {"Auction.trade": _FLOOR, "Institution.trade": _FLOOR},
+    "models.market.institutions.call_auction": {"CallAuction.trade": _FLOOR},
+    "models.market.institutions.continuous_double_auction": {"ContinuousDoubleAuction.trade": _FLOOR},
+    "models.market.institutions.posted_prices": {"PostedPrices.trade": _FLOOR},
+    "models.market.judge": {
+        "MarketAccount": Wrapper("market:MarketAccount", "accord.models.market.judge.Account"),
+        "judged": Alias("judge"),
+    },
+    "models.market.order_book": {"Meeting": Alias("Match")},
+    "models.market.results": {
+        "Benchmark.mean_price": Wrapper("market:mean_price", "Results.outcomes()['equilibrium_price']"),
+        "Results": Arguments(
+            "due price surplus",
+            "market:results",
+            "Results with a Benchmark",
+            old_value=(4, lambda benchmark: hasattr(benchmark, "shape")),
+        ),
+        **{
+            f"Results.{name}": Wrapper(f"market:{name}", f"Results.benchmark.{name}")
+            for name in ("due", "price", "surplus")
+        },
+    },
+    # `floor.Floor` is another class: the base of `Session`
+    "models.market.session": {"Floor": Alias("Session")},
+    "models.matching.balanced": {"offers": Keywords({"told": "claimed"})},
+    "models.mesa_model.collected": {
+        "Collected": Arguments(
+            "column", "records:collected", "Collected(model, simulator, taken)", old_value=(3, callable)
+        ),
+    },
+    "models.messages.base": {
+        "MessageModel.convened": Alias("draw_setup"),
+        "MessageModel.council": Alias("party_setup"),
+        "MessageScenario.borne": Wrapper("messages:borne", "MessageScenario.tolerated(nodes)"),
+    },
+    "models.messages.batch": {
+        "BatchResult": Arguments(
+            "",
+            "messages:minutes",
+            "BatchResult with accusations as a keyword",
+            old_value=(7, lambda claims: isinstance(claims, tuple)),
+        ),
+        "Minutes": Alias("BatchResult"),
+        "batch_results": Keywords({"councils": "setups"}),
+        "played": Alias("batch_results"),
+    },
+    "models.messages.guarantees": {"reckoned": Alias("effective_traitors"), "unowed": Alias("unguaranteed")},
+    "models.messages.judge": {
+        "Account": Keywords({"not_owed": "unguaranteed", "truthful": "bound"}),
+        "Account.not_owed": Alias("unguaranteed"),
+        "Account.truthful": Alias("bound"),
+        "judged": Wrapper("messages:judged", "accord.models.messages.judge.judge"),
+    },
+    "models.messages.setup": {
+        "Council": Alias("MessageSetup"),
+        "MessageSetup.personas": Alias("honest_copies"),
+        "MessageSetup.put_in": Alias("draw_inputs"),
+        "MessageSetup.voices": Alias("honest_copies"),
+    },
+    "models.messages.trace": {"Script.owed": Alias("guaranteed")},
+    "models.opinions": {
+        "Opinions": Alias("models.opinions.engine:Opinions"),
+        "Setting": Alias("models.opinions.setup:Setting"),
+        "from_each_node": Alias("models.opinions.reductions:from_each_node"),
+        "over_nodes": Alias("models.opinions.reductions:over_nodes"),
+    },
+    "models.opinions.batch": {
+        "Batch.judgements": Wrapper(
+            "opinions:judgements", "accord.models.opinions.judge.judge(batch.account(run))"
+        ),
+        "Batch.violations": Wrapper(
+            "opinions:violations", "accord.models.opinions.judge.judge(batch.account(run))"
+        ),
+        "Course": Alias("Batch"),
+    },
+    "models.opinions.engine": {
+        "Opinions.hull": Wrapper("opinions:hull", "Opinions.low and Opinions.high before the first step"),
+        "Opinions.move": Wrapper("opinions:move", "Opinions.moves"),
+    },
+    "models.opinions.judge": {
+        "Account": Arguments(
+            "mean_error",
+            "opinions:account",
+            "Account with shifted=(step, distance)",
+            old_value=(12, lambda shifted: isinstance(shifted, Integral)),
+        ),
+    },
+    "models.opinions.layout": {"Layout.joined": Keywords({"matrices": "weights"})},
+    "models.settlement.price_search": {
+        "PriceSearch": Arguments(
+            "endowments matrix quotes precision", None, "PriceSearch(buys, ends, rule, forwarding, opening)"
+        ),
+        "PriceSearch.excess": Removed("PriceSearch.collect and PriceSearch.run"),
+        "spectral_gap": Wrapper(
+            "opinions:spectral_gap", "1 - accord.models.networks.convergence.spectral_rate(weights)"
+        ),
+    },
+    "models.stores.audit": {"Audit.reckoned": Alias("computed")},
+    "models.stores.base": {
+        "StoreModel.foisted": Alias("faulty_writes"),
+        "StoreModel.in_rounds": Wrapper("stores:in_rounds", "accord.models.stores.judge.in_rounds"),
+        "StoreModel.termination": Wrapper(
+            "stores:termination", "accord.models.stores.judge.judge(model.answers())"
+        ),
+        "TERMINATION": Wrapper("stores:TERMINATION", "accord.models.stores.judge.PROPERTIES"),
+    },
+    "models.stores.registers.consistency": {
+        "preserved": Wrapper("stores:preserved", "the property durability of the model Servers"),
+        "same_order": Alias("models.stores.judge:same_order"),
+    },
+    "models.stores.setup": {"Cluster": Alias("StoreSetup")},
+    "models.treaties.setup": {"Assembly": Alias("TreatySetup")},
+    "models.optimisation.data_sets": {
+        "require_finite": Alias("models.optimisation.data_sets._base:require_finite")
+    },
+}

@@ -1,0 +1,313 @@
+"""Advice: what to write in place of the settings that new users try first, such as ``liars=2`` or ``n=10``.
+
+Models and sweeps ask for advice only after they have refused their settings, so it never changes a run. Each mistake
+has several possible fixes. The advice names the first one that the scenario accepts together with the other settings.
+"""
+
+import json
+import re
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import suppress
+from difflib import get_close_matches
+from typing import Any, NamedTuple
+
+from pydantic import BeforeValidator
+
+from .errors import InputError, quoted
+from .fields import entries
+from .parameters import has_own_code, name_of, owner_of, spelled
+from .text_form import written
+
+__all__ = ["COUNTS", "advice"]
+
+COUNTS = ("voters", "robots", "nodes", "threads", "processes", "countries")
+"""The parameters with which some models count their parties."""
+
+_PARTIES = re.compile(
+    "|".join(COUNTS) + "|n|size|agents|parties|players|traders|members|servers|generals|miners|network"
+)
+_TRAITORS = re.compile("traitors|liars|faulty|faults|byzantine|adversaries|attackers|malicious|cheaters")
+_SYNONYMS = {
+    "topology graph g net": ("network",),
+    "rounds steps periods deadline iterations ticks time duration": (
+        "periods",
+        "deadline",
+        "rounds",
+        "max_steps",
+    ),
+    "strategy algorithm tactic rule protocol": (
+        "tactic",
+        "trader",
+        "rule",
+        "protocol",
+        "behaviour",
+        "conduct",
+    ),
+    "attack adversary lie behaviour behavior": ("conduct", "behaviour", "lie", "attack"),
+    "mechanism auction": ("institution", "procedure"),
+    "opinions initial_opinions initial_values opening inputs": ("initial",),
+}
+"""Words, and the parameters that they can mean, the most likely one first."""
+_ARGUMENTS = {
+    "seed": "seed seeds rng random_seed random_state",
+    "replicates": "replicates replicate replications repetitions repeats reps runs trials",
+    "workers": "workers worker jobs cores",
+    "out": "out output folder",
+}
+"""The arguments of sweeps, and the words for them."""
+_USUAL = ("ring", "complete", "uniform", "private-values")  # the entries that most users mean
+_LISTED = 20  # a message repeats only shorter lists
+_AFFIX = re.compile(r"\A(?:n|num|number_of|max)_(?=.)|_(?:count|share|fraction)\Z")
+
+
+class _Fix(NamedTuple):
+    """Settings in place of a mistake. The setting `target` has the user's value; it is empty if none has."""
+
+    target: str
+    settings: dict[str, Any]
+    reason: str = ""
+
+
+def advice(kind: Any, given: Mapping[str, Any], several: Collection[str] = (), noun: str = "") -> str:
+    """Return a message that says what to write in place of some settings; empty if there is no advice.
+
+    >>> from accord.models import Market
+    >>> print(advice(Market.Scenario, {"buyers": 8, "sellers": 5}))
+    unknown market parameter 'buyers'; write valuation="uniform(buyers=8, sellers=5)" in place of buyers=8, sellers=5
+
+    Parameters
+    ----------
+    kind
+        The class of the scenario.
+    given
+        The settings. In a sweep, these are the first levels of the factors.
+    several
+        The factors that have several levels. The advice has dots in place of their values.
+    noun
+        What an unknown name should be; by default, a parameter of the model.
+    """
+    if kind.model_config.get("extra") != "forbid":
+        return ""
+    given = {
+        name: each.item() if getattr(each, "shape", None) == () else each for name, each in given.items()
+    }
+    # the network comes before its size, and the size before a share of it
+    wrong = sorted(
+        (name for name, value in given.items() if _is_mistake(kind, name, value)),
+        key=lambda name: (bool(_TRAITORS.fullmatch(_word(name))), not _synonyms(kind, name)),
+    )
+    settings = {name: value for name, value in given.items() if name not in wrong}
+    fixes: dict[str, _Fix] = {}
+    unknown = f"unknown {noun or f'{owner_of(kind)} parameter'} "
+    for name in wrong:
+        possible = [*_fixes(kind, name, given[name], settings)]
+        # another setting can be invalid too, and then the scenario accepts no fix together with it
+        tried = (fix for others in (settings, {}) for fix in possible if _made(kind, others | fix.settings))
+        # after these fixes, the scenario itself says what is wrong with the value
+        certain = (fix for fix in possible if fix.reason or fix.target in kind.model_fields)
+        if fix := next(tried, None) or next(certain, None):
+            if refusal := _refusal(kind, fix.target, given[name]):
+                return f"{unknown}{quoted(name)}; {fix.target} refuses this class too ({refusal})"
+            fixes[name] = fix
+            settings |= fix.settings
+    for name in wrong:
+        if name not in fixes and (text := _as_argument(name, given[name], name in several)):
+            return f"{unknown}{quoted(name)}; {text}"
+    if not fixes:
+        return ""
+    first = next((name for name in fixes if name not in kind.model_fields), None)
+    start = f"{owner_of(kind)}: " if first is None else f"{unknown}{quoted(first)}; "
+    reasons = "".join(f"{fix.reason}; " for fix in fixes.values() if fix.reason)
+    return f"{start}{reasons}{_replacement(kind, given, fixes, several)}"
+
+
+def _is_mistake(kind: Any, name: str, value: Any) -> bool:
+    """Return whether a name is unknown, or a value is a number for a part, a percentage, or no count."""
+    if name.partition(".")[0] not in kind.model_fields:
+        return True
+    field = kind.model_fields.get(name)
+    if field is None:
+        return False
+    if name == "traitors" and isinstance(value, list | tuple):
+        return True
+    if field.annotation in (int, float):
+        return _share(value) is not None and (isinstance(value, str) or field.annotation is int)
+    return type(value) is int and (name in ("parties", "traders") or bool(entries(field)))
+
+
+def _word(name: str) -> str:
+    return _AFFIX.sub("", name.lower())
+
+
+def _share(value: Any) -> float | None:
+    """Return the share for which 0.2 or "20%" stands; None for other values."""
+    if isinstance(value, str) and (found := re.fullmatch(r"(\d{1,3}(?:\.\d+)?) ?%", value)):
+        return round(float(found[1]) / 100, 12)
+    return float(value) if isinstance(value, float) and 0 < value < 1 else None
+
+
+def _synonyms(kind: Any, name: str) -> list[str]:
+    meant = [each for words, names in _SYNONYMS.items() if _word(name) in words.split() for each in names]
+    return [each for each in (_word(name), *meant) if each in kind.model_fields and each != name]
+
+
+def _made(kind: Any, settings: Mapping[str, Any]) -> Any:
+    """Return the scenario with some settings; None if they are invalid."""
+    with suppress(InputError):
+        return kind(**settings)
+    return None
+
+
+def _refusal(kind: Any, field: str, value: Any) -> str:
+    """Return why a parameter refuses a user's class or its object; empty if it does not, and for other values."""
+    try:
+        if field in kind.model_fields and (isinstance(value, type) or has_own_code(value)):
+            kind(**{field: value})
+    except InputError as error:
+        return str(error)
+    return ""
+
+
+def _part(kind: Any, field: str, settings: Mapping[str, Any]) -> Any:
+    """Return the part, such as the network, that some settings or the default choose; None if there is none."""
+    info = kind.model_fields[field]
+    own = {name: value for name, value in settings.items() if name.partition(".")[0] == field}
+    for each in info.metadata if entries(info) else ():
+        if isinstance(each, BeforeValidator):
+            choose: Any = each.func
+            with suppress(InputError):
+                return choose(kind.undotted(own).get(field, info.default))
+    return None
+
+
+def _fixes(kind: Any, name: str, value: Any, settings: Mapping[str, Any]) -> Iterator[_Fix]:
+    """Yield the possible fixes of a mistake, the most likely one first."""
+    fields, word = kind.model_fields, _word(name)
+    if _TRAITORS.fullmatch(word):
+        # in a chain, a share of the computing power belongs to a traitor only together with an attack
+        attack = {"attack": "selfish"} if {"share", "attack"} <= fields.keys() - settings.keys() else {}
+        yield from (
+            fix._replace(settings=fix.settings | attack) for fix in _for_traitors(kind, value, settings)
+        )
+    elif name in fields and fields[name].annotation is float:
+        yield _Fix("", {name: _share(value)}, f"{name} is a number")
+    elif _PARTIES.fullmatch(word) and type(value) is int:
+        yield from _for_parties(kind, value, settings, is_one_deal=word == "parties")
+    elif not _as_argument(name, value, is_varied=False):
+        for field in fields:
+            if word in getattr(type(_part(kind, field, settings)), "model_fields", ()):
+                yield _Fix(f"{field}.{word}", {f"{field}.{word}": value})
+        yield from (_Fix(field, {field: value}) for field in _synonyms(kind, name) if field not in settings)
+        if name in fields or not get_close_matches(name, fields, cutoff=0.8):
+            yield from _in_other_entries(kind, word, value)
+
+
+def _for_traitors(kind: Any, value: Any, settings: Mapping[str, Any]) -> Iterator[_Fix]:
+    """Yield the number or the share of traitors, whichever the model needs."""
+    field = next(
+        (each for each in ("traitors", "liars", "share", "biased") if each in kind.model_fields), None
+    )
+    if field is None:
+        return
+    share, wants_share = _share(value), kind.model_fields[field].annotation is not int
+    scenario = _made(kind, settings) or _made(kind, {})
+    parties = scenario.count_parties() if scenario else 0
+    if isinstance(value, list | tuple):
+        reason = (
+            f"{field} is one number; accord.sweep compares several numbers, and placement chooses the parties"
+        )
+        if "placement" in kind.model_fields and len(value) < _LISTED:
+            yield _Fix("", {field: len(value), "placement": f"given(nodes={written(value)})"}, reason)
+    elif share is not None and not wants_share:
+        reason = f"{field} is a number of parties, and {100 * share:g}% of {parties} is {share * parties:g}"
+        yield from [_Fix("", {field: max(1, int(share * parties + 0.5))}, reason)] if parties else []
+    elif wants_share and type(value) is int and value and parties:
+        yield _Fix(
+            "", {field: round(value / parties, 4)}, f"the model needs a share of its {parties} parties"
+        )
+    elif isinstance(value, str) and share is not None:
+        yield _Fix("", {field: share})
+    else:
+        yield _Fix(field, {field: value})
+
+
+def _for_parties(kind: Any, number: int, settings: Mapping[str, Any], is_one_deal: bool) -> Iterator[_Fix]:
+    """Yield the settings that give a model a number of parties. With `is_one_deal`, they rather share one domain."""
+    fields = kind.model_fields
+    yield from (_Fix(field, {field: number}) for field in COUNTS if field in fields)
+    if "valuation" in fields:
+        sides = {"valuation.buyers": number - number // 2, "valuation.sellers": number // 2}
+        yield from (_Fix("", entry | sides) for entry in ({}, {"valuation": "uniform"}))
+    elif "network" in fields:
+        networks = [_Fix("network.n", {"network.n": number})]
+        chosen = _part(kind, "network", settings)
+        if sized := hasattr(chosen, "sized") and chosen.sized(number):
+            networks.append(_Fix("", {"network": _text(sized)}))
+        networks += [_Fix("network.n", {"network": each, "network.n": number}) for each in _USUAL[:2]]
+        for fix in networks:
+            shared = _Fix("", fix.settings | {"domain.parties": number})
+            yield from (shared, fix) if is_one_deal else (fix, shared)
+
+
+def _in_other_entries(kind: Any, word: str, value: Any) -> Iterator[_Fix]:
+    """Yield the entries with a name, or with such a parameter. The catalogue with most of them comes first."""
+    found: list[list[_Fix]] = []
+    for field in kind.model_fields:
+        names, target = kind.choices(field), f"{field}.{word}"
+        if word in names and (part := _part(kind, field, {field: f"{word}({written(value)})"})):
+            yield _Fix("", {field: _text(part)})
+        ordered = dict.fromkeys([*(each for each in _USUAL if each in names), *names])
+        possible = (_Fix(target, {field: entry, target: value}) for entry in ordered)
+        parts = ((fix, _part(kind, field, fix.settings)) for fix in possible)
+        found.append([fix for fix, part in parts if word in getattr(type(part), "model_fields", ())])
+    for fixes in sorted(found, key=len, reverse=True):
+        yield from fixes
+
+
+def _as_argument(name: str, value: Any, is_varied: bool) -> str:
+    """Return how to give a setting that is an argument of sweeps; empty for other names."""
+    argument = next((each for each, words in _ARGUMENTS.items() if _word(name) in words.split()), None)
+    if argument is None:
+        return ""
+    if argument == "seed" and (is_varied or name == "seeds"):
+        argument = "replicates"  # each replicate has other random numbers
+    number = "FOLDER" if argument == "out" else value if type(value) is int and not is_varied else "N"
+    return (
+        f"give {argument}={number} as an argument of {'the model or of ' * (argument == 'seed')}accord.sweep, or "
+        f"above [factors] in a study file; on the command line, write --{argument} {number}"
+    )
+
+
+def _text(part: Any) -> str:
+    """Return the text form of a part, with the parameters that were given even if they equal their defaults."""
+    return spelled(part, {name_of(type(part)): part.model_fields_set})
+
+
+def _replacement(
+    kind: Any, given: Mapping[str, Any], fixes: Mapping[str, _Fix], several: Collection[str]
+) -> str:
+    """Return "write ... in place of ...". Python, study files and shells all read the settings in this form."""
+    new = {name: value for fix in fixes.values() for name, value in fix.settings.items()}
+    kept = {name: fix.target for name, fix in fixes.items() if name in several and fix.target}
+    varied = {*several, *kept.values()} - (new.keys() - kept.values())
+    # a parameter joins the text of its part, because a name with a dot cannot be an argument in Python
+    inner = [name for name in new if "." in name and not varied & {name, name.partition(".")[0]}]
+    owners = dict.fromkeys(name.partition(".")[0] for name in inner)
+    replaced = [*fixes, *(name for name in given if name.partition(".")[0] in {*owners, *new} - {*fixes})]
+    replaced = [name for name in replaced if name in fixes or name not in varied]
+    fixed = {name: value for name, value in given.items() if name not in fixes and name not in varied} | new
+    fixed = {name: value for name, value in fixed.items() if name not in varied}
+    texts = {owner: _text(_part(kind, owner, fixed)) for owner in owners}
+    new = {name: value for name, value in (new | texts).items() if name not in inner}
+    return (
+        f"write {', '.join(_setting(name, value, name in varied) for name, value in new.items())} in place of "
+        f"{', '.join(_setting(name, given[name], name in kept) for name in replaced)}"
+        + ", and likewise for the other levels"
+        * any(name in several and name not in kept for name in replaced)
+    )
+
+
+def _setting(name: str, value: Any, is_varied: bool) -> str:
+    """Return a setting as text. Dots stand for several levels, and for a value that has no short text."""
+    is_plain = type(value) in (int, float) or (isinstance(value, str) and len(value) < 200)
+    return f"{name}={json.dumps(value, ensure_ascii=False) if is_plain and not is_varied else '...'}"

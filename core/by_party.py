@@ -1,0 +1,260 @@
+"""Parameters that differ between parties.
+
+With `ByParty`, users name single parties and their parts, such as tactics. A `PerParty` has a value for every party. At
+first, it says only where the values come from, as in ``attribute(name=bound)``. A scenario knows the parties, and
+replaces the parameter by a copy that also has their values. The copy has the same text form.
+"""
+
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from math import isfinite
+from typing import Any, ClassVar, Self
+
+import numpy as np
+from numpy.typing import NDArray
+from pydantic import (
+    BeforeValidator,
+    ConfigDict,
+    PlainSerializer,
+    PrivateAttr,
+    WithJsonSchema,
+    model_validator,
+)
+
+from .errors import InputError, UnknownNameError, quoted
+from .fields import index_names
+from .parameters import Parameters
+from .text_form import parse, read, written
+
+__all__ = [
+    "AttributeNumbers",
+    "ByParty",
+    "FromAttribute",
+    "GivenNumbers",
+    "PerParty",
+    "name_in",
+    "numbers_in",
+    "parts_of",
+    "serialised",
+]
+
+
+class ByParty(Parameters):
+    """Base of the parts of single parties. The names of the parties are the names of the parameters.
+
+    A derived class annotates `__pydantic_extra__` with the catalogue of its parts.
+
+    Attributes
+    ----------
+    _parameter
+        The parameter of the scenario that has these parts, such as "tactics".
+    _pairs, _example
+        Words for messages: what users name, and the name of one part.
+    """
+
+    model_config = ConfigDict(extra="allow")
+    _parameter: ClassVar[str]
+    _pairs: ClassVar[str]
+    _example: ClassVar[str]
+
+    @classmethod
+    def annotations(cls) -> tuple[Any, ...]:
+        """Return the annotations of a scenario's field with these parts."""
+        return (
+            BeforeValidator(cls.given),
+            PlainSerializer(cls.canonical),
+            WithJsonSchema({"type": "string", "title": f"{cls._parameter} by party"}),
+        )
+
+    @classmethod
+    def given(cls, choice: Any) -> Any:
+        """Return the parts that a mapping, its text form, or the result of `canonical` describes."""
+        choice = read(choice) if isinstance(choice, str) else choice
+        if isinstance(choice, cls):
+            return choice
+        if not isinstance(choice, Mapping):
+            raise InputError(f"{quoted(choice)} must name {cls._pairs}; write {{NAME: {cls._example}}}")
+        if isinstance(choice.get("parties"), list):
+            choice = dict(choice["parties"])
+        return cls(**{str(name): part for name, part in choice.items()})
+
+    @property
+    def by_name(self) -> dict[str, Any]:
+        """The part of each party."""
+        return self.model_extra or {}
+
+    @property
+    def joined(self) -> tuple[Parameters, ...]:
+        """The parts."""
+        return tuple(self.by_name.values())
+
+    def but(self, **changes: Any) -> Any:
+        """Return a copy in which some parties have other parts."""
+        return type(self)(**{**self.by_name, **changes})
+
+    def check(self, known: Collection[str]) -> None:
+        """Raise InputError if there is no party with one of the names."""
+        names = set(known)
+        for name in self.by_name:
+            if name not in names:
+                raise UnknownNameError(f"party in {self._parameter}", name, known)
+
+    def canonical(self) -> dict[str, Any]:
+        """Return the parts as plain JSON values.
+
+        The parties are in a list, because accord ignores parameters that only one of two recorded scenarios has.
+        """
+        return {
+            "name": self._parameter,
+            "parties": [[name, part.canonical()] for name, part in self.by_name.items()],
+        }
+
+    def __str__(self) -> str:
+        """Return the text form."""
+        named = (
+            f"{name if name.isdecimal() else written(name)}: {part}" for name, part in self.by_name.items()
+        )
+        return f"{{{', '.join(named)}}}"
+
+
+class FromAttribute(Parameters):
+    """Base of the entries ``attribute`` in the catalogues. A subclass declares the field `attribute`.
+
+    Users can also write `name` for this field, as in ``attribute(name=opinion)``.
+    """
+
+    attribute: Any
+
+    @model_validator(mode="before")
+    @classmethod
+    def _named(cls, given: Any) -> Any:
+        if isinstance(given, Mapping) and "name" in given:
+            return {"attribute": given["name"], **{key: each for key, each in given.items() if key != "name"}}
+        return given
+
+    def canonical(self) -> dict[str, Any]:
+        return {**super().canonical(), "name": "attribute"}
+
+    def __str__(self) -> str:
+        """Return the text form."""
+        return f"attribute(name={written(self.attribute)})"
+
+
+class PerParty(Parameters):
+    """Base of parameters with one value for each party."""
+
+    _names: tuple[str, ...] = PrivateAttr(())
+    _values: tuple[Any, ...] = PrivateAttr(())
+    _array: NDArray[np.float64] | None = PrivateAttr(None)
+
+    @property
+    def by_node(self) -> tuple[Any, ...]:
+        """The values in the order of the nodes; empty outside a scenario."""
+        return self._values
+
+    @property
+    def array(self) -> NDArray[np.float64]:
+        """The values as an array, if they are numbers."""
+        if self._array is None:
+            self._array = np.array(self._values, dtype=np.float64)
+        return self._array
+
+    @property
+    def by_name(self) -> dict[str, Any]:
+        """The value of each party; empty outside a scenario."""
+        return dict(zip(self._names, self._values, strict=True))
+
+    def value(self, entry: Any) -> Any:
+        """Return the value that the entry of a party stands for: by default a number. An empty entry is None."""
+        try:
+            number = float(entry)
+        except (TypeError, ValueError):
+            number = float("nan")
+        if not isfinite(number):
+            shown = "an empty entry" if entry is None else quoted(entry)
+            raise InputError(f"{shown} is not a number; give a number, such as 0.5")
+        return number
+
+    def among(self, names: Sequence[str], entries: Sequence[Any]) -> Self:
+        """Return a copy with the values of some parties, which have these names and entries.
+
+        Raises
+        ------
+        InputError
+            If an entry is invalid. The message names the party.
+        """
+        values = []
+        for name, entry in zip(names, entries, strict=True):
+            try:
+                values.append(self.value(entry))
+            except InputError as error:
+                raise InputError(f"{self!s:.60} of the party {quoted(name)}: {error}") from None
+        copy = self.model_copy()
+        copy._names, copy._values, copy._array = tuple(names), tuple(values), None
+        return copy
+
+
+class AttributeNumbers(FromAttribute, PerParty):
+    """The numbers in an attribute of the nodes."""
+
+    attribute: str
+
+
+class GivenNumbers(PerParty):
+    """Numbers for the parties with these names. Without names, they are in the order of the nodes."""
+
+    numbers: tuple[float, ...]
+    names: tuple[str, ...] | None = None
+
+    def __str__(self) -> str:
+        """Return the text form."""
+        return written(dict(zip(self.names, self.numbers, strict=True)) if self.names else self.numbers)
+
+
+def name_in(choice: Any) -> Any:
+    """Return the name of an attribute that a user wrote as ``role`` or as ``attribute(name=role)``."""
+    if isinstance(choice, str) and choice.startswith("attribute("):
+        _, given, named = parse(choice)
+        if len(given) + len(named) != 1:
+            raise InputError(f"{quoted(choice)} must name one attribute; write attribute(name=NAME)")
+        return [*given, *named.values()][0]
+    return choice
+
+
+def numbers_in(given: Any) -> PerParty | None:
+    """Return the numbers for each party that a user has described; None for any other value, such as one number.
+
+    >>> numbers_in("attribute(name=bound)"), numbers_in({"ann": 0.1}), numbers_in([0.1, 0.2]), numbers_in(0.1)
+    (<attribute(name=bound)>, <{'ann': 0.1}>, <[0.1, 0.2]>, None)
+    """
+    if isinstance(given, PerParty):
+        return given
+    if isinstance(given, str):
+        if (name := name_in(given)) != given:
+            return AttributeNumbers(attribute=str(name))
+        given = read(given)
+    if isinstance(given, Mapping):
+        if isinstance(given.get("name"), str):  # the result of `canonical`
+            kind = AttributeNumbers if given["name"] == "attribute" else GivenNumbers
+            return kind(**{key: each for key, each in given.items() if key != "name"})
+        return GivenNumbers(numbers=tuple(given.values()), names=tuple(map(str, given)))
+    if isinstance(given, list | tuple) or getattr(given, "ndim", 0) == 1:
+        return GivenNumbers(numbers=tuple(given), names=index_names(given))
+    return None
+
+
+def serialised(value: Any, usual: Callable[[Any], Any]) -> Any:
+    """Return a field that can have numbers for each party as plain JSON values."""
+    return value.canonical() if isinstance(value, PerParty) else usual(value)
+
+
+def parts_of(owner: Parameters) -> Iterator[tuple[str, Parameters]]:
+    """Yield all objects in the parameters of an object, and in their parameters, with names such as "rule.epsilon"."""
+    fields = type(owner).__pydantic_fields__
+    for field, value in (*owner.__dict__.items(), *(owner.__pydantic_extra__ or {}).items()):
+        # this test is much faster than `isinstance` for abstract classes, and every scenario needs it
+        first = value[0] if type(value) is tuple and value else value
+        if Parameters in type(first).__mro__ and (field in fields or field not in owner.__dict__):
+            for part in value if type(value) is tuple else (value,):
+                yield field, part
+                for name, inner in parts_of(part):
+                    yield f"{field}.{name}", inner

@@ -1,0 +1,365 @@
+"""Catalogues: each file in a folder defines one public object, and the folder is the registry.
+
+To add a rule, a topology or a study, add a file. Users type the file's name with hyphens: ``w_msr.py`` is ``w-msr``.
+The file's ``__all__`` names the public object, and nothing else. A catalogue imports a file only when its entry is
+used, so it lists and completes names quickly. If `accord.compat.moved` has an earlier name of the file, this name is a
+synonym: it works everywhere, but the catalogue does not list it.
+"""
+
+import os
+import re
+from collections.abc import Callable, Container, Iterator, Mapping
+from functools import cached_property
+from importlib import import_module
+from pathlib import Path, PurePath
+from types import ModuleType
+from typing import Any, Generic, TypeVar
+
+from pydantic import BeforeValidator, Field, PlainSerializer, WithJsonSchema
+
+from ..compat.moved import MOVED, current_name
+from .errors import InputError, UnknownNameError, quoted, shortened
+from .name_search import also_known_as
+from .parameters import Parameters, check_again, is_complete
+from .permissions import has_file
+from .text_form import parse, split
+
+__all__ = ["GUESTS", "OWN", "Catalogue", "FileCatalogue", "is_changed"]
+
+
+T = TypeVar("T")
+_MADE = re.compile(r"(given)\((.*#[0-9a-f]{8})(?:, (.*))?\)", re.DOTALL)
+"""The text form of an object made in Python. It contains the name of the object, which can have any characters."""
+OWN: dict[str, Any] = {}
+"""Classes from the user's own files, by names such as "mine.py:MyRule".
+
+`accord.experiments.user_code.own_parts` adds them.
+
+A catalogue never imports such a file itself, because the name may come from a results folder of unknown origin.
+"""
+GUESTS: dict[str, Callable[[], Any]] = {}
+"""The negotiators of NegMAS that the user has allowed, by name. A worker gets the class by calling the function."""
+_CATALOGUES: list["Catalogue[Any]"] = []  # those that are imported
+_OWN_CLASSES = {
+    "rule": "Rule, or in the model averaging from accord.agents.Negotiator",
+    "protocol": "Protocol, or in the model generals from accord.agents.Server",
+    "conduct": "Conduct, or in averaging, generals, market and negotiation from accord.agents.Traitor",
+    "mechanism": "Mechanism",
+    "tactic": "Tactic, or in the model negotiation from accord.Negotiator, with a method answer_offer",
+    "trader": "Trader, or in the model market from accord.Buyer or Seller, with a method name_price",
+}
+_JOINED = 100  # largest number of parts that are joined with +
+_SHARED = 1_000  # limit of the cache, because a web server may receive any number of different choices
+
+
+def is_changed(canonical: Mapping[str, Any], parameter: str) -> bool:
+    """Return whether a parameter differs from its default, given the canonical form of an entry.
+
+    The result is False if no imported catalogue has such an entry.
+
+    >>> from accord.agents.opinions.rules import rules
+    >>> [is_changed(rules.choose(each).canonical(), "f") for each in ("w-msr", "w-msr(f=2)")]
+    [False, True]
+    """
+    name, value = canonical.get("name"), canonical[parameter]
+    kinds = [each.get(name) for each in _CATALOGUES] if isinstance(name, str) else []
+    defaults = [
+        kind.model_fields[parameter].default
+        for kind in kinds
+        if parameter in getattr(kind, "model_fields", ())
+    ]
+    # the default of a part is its name
+    return bool(defaults) and (value.get("name") if isinstance(value, Mapping) else value) not in defaults
+
+
+class Catalogue(Mapping[str, T], Generic[T]):
+    """The public objects of the files in a folder, by name.
+
+    Parameters
+    ----------
+    package
+        The folder's import name, usually ``__name__`` of its ``__init__.py``.
+    noun
+        The word for one entry ("rule").
+    *others
+        Import names of further folders. Their files are also entries of the catalogue.
+    given
+        The catalogue's entry ``given`` takes objects made in Python. This argument is the name of the entry's parameter
+        for the object. By default, the catalogue refuses objects made in Python.
+    made
+        Type of the objects made in Python. By default, they can have any type except text, mapping and `Parameters`.
+    unlisted
+        Files that only refer to other entries. Users can choose them, but the catalogue does not list them.
+
+    Examples
+    --------
+    >>> from accord.agents.opinions.rules import rules
+    >>> "w-msr" in rules, rules.choose("w-msr(f=2)")
+    (True, <w-msr(f=2)>)
+    """
+
+    _own_object = "given"
+
+    def __init__(
+        self,
+        package: str,
+        noun: str,
+        *others: str,
+        given: str | None = None,
+        made: type = object,
+        unlisted: tuple[str, ...] = (),
+    ) -> None:
+        self._unlisted = unlisted
+        self._packages = (package, *others)
+        self.noun = noun
+        self._given, self._type = given, made
+        self._chosen: dict[str, Any] = {}
+        _CATALOGUES.append(self)
+
+    @cached_property
+    def modules(self) -> dict[str, str]:
+        """The import name of each entry's file, by the entry's name. The folders are read once."""
+        found = {
+            file.stem.replace("_", "-"): f"{package}.{file.stem}"
+            for package in self._packages
+            for folder in import_module(package).__path__
+            for file in Path(folder).glob("[a-z]*.py")
+            if file.stem not in self._unlisted
+        }
+        return dict(sorted(found.items()))
+
+    @cached_property
+    def synonyms(self) -> dict[str, str]:
+        """The current name of each renamed entry, by its earlier name."""
+        names = {module: name for name, module in self.modules.items()}
+        moved = (f"accord.{old}".rpartition(".") for old in MOVED)
+        return {
+            stem.replace("_", "-"): names[module]
+            for package, _, stem in moved
+            if package in self._packages and (module := current_name(f"{package}.{stem}")) in names
+        }
+
+    def listed_name(self, name: str) -> str:
+        """Return the name under which the catalogue lists an entry.
+
+        >>> from accord.analysis.figures import figures
+        >>> figures.listed_name("efficiency"), figures.listed_name("lorenz")
+        ('negotiation-welfare', 'lorenz')
+        """
+        return self.synonyms.get(name, name)
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self.modules)
+
+    def __len__(self) -> int:
+        return len(self.modules)
+
+    def __contains__(self, name: object) -> bool:
+        return name in self.modules or name in self.synonyms
+
+    def get(self, name: str, default: Any = None) -> Any:
+        """Return an entry, or `default` for an unknown name. Unlike `[]`, this searches no files for a suggestion."""
+        return self[name] if name in self or name in self._unlisted else default
+
+    def __getitem__(self, name: str) -> T:
+        """Import the entry's file and return its public object.
+
+        Raises
+        ------
+        UnknownNameError
+            If no entry has this name. The message lists the known names, and suggests a similar name if there is one.
+        """
+        module = self.file(name)
+        (public,) = module.__all__
+        entry: T = getattr(module, public)
+        return entry
+
+    def file(self, name: str) -> ModuleType:
+        """Import an entry's file and return it.
+
+        Raises
+        ------
+        UnknownNameError
+            If no entry has this name. The message lists the known names, and suggests a similar name if there is one,
+            or the entry that has this name in the literature.
+        """
+        if name in self._unlisted:
+            return import_module(f"{self._packages[0]}.{name}")
+        if name not in self:
+            raise UnknownNameError(
+                self.noun, name, self, meant=next(also_known_as(self.modules, str(name)[:100]), None)
+            )
+        return import_module(self.modules[self.listed_name(name)])
+
+    def choose(self, choice: Any) -> Any:
+        """Return the object that a choice stands for.
+
+        Parameters
+        ----------
+        choice
+            An object, which is returned unchanged; its class, for the default parameters; a text (``"ring"``,
+            ``"ring(n=20)"``); or a mapping with the key ``name`` and the parameters. Some kinds of entries can be
+            joined: ``"exponential(mean=2) + loss(p=0.1)"``.
+            Some catalogues also accept objects made in Python. Parts that define behaviour can also be classes of
+            agents, or mappings from parties to such classes.
+        """
+        chosen = self._choose(choice)
+        if getattr(type(chosen), "stands_for", self.noun) != self.noun:
+            chosen = chosen.for_deals()
+        if (place := getattr(type(chosen), "stands_for", self.noun)) != self.noun:
+            raise InputError(
+                f"{chosen} is a class of agents, which can be a {place} but no {self.noun}; {self._instead}; "
+                f"this class works only as {place} of the model {chosen.runs_in}"
+            )
+        return chosen
+
+    @property
+    def _instead(self) -> str:
+        """The advice for a class that cannot stand for an entry."""
+        base = _OWN_CLASSES.get(self.noun)
+        return f"derive a class from accord.agents.{base}" if base else f"choose another {self.noun}"
+
+    def _choose(self, choice: Any) -> Any:
+        if isinstance(choice, Parameters):
+            return choice
+        if isinstance(choice, type) and issubclass(choice, Parameters):
+            return choice()
+        for kind in choice.values() if isinstance(choice, Mapping) else (choice,):
+            if isinstance(kind, type) and hasattr(kind, "as_part"):
+                return kind.as_part(choice)
+            if isinstance(kind, type) and hasattr(kind, "create_agents"):
+                raise InputError(f"{kind.__name__} is a plain agent of Mesa; {self._instead}")
+        made = _MADE.fullmatch(choice) if isinstance(choice, str) and self._given else None
+        if made:
+            _, _, named = parse(f"{made[1]}({made[3] or ''})")
+            return self._made(made[1], **{str(self._given): made[2]}, **named)
+        # a class of the user can change, and an incomplete file was not checked, so neither is shared
+        if isinstance(choice, str) and (".py:" in choice or (not is_complete() and "file(" in choice)):
+            return self._joined([self._read(part) for part in split(choice, "+")])
+        if isinstance(choice, str):
+            if choice not in self._chosen:  # the object is frozen, so it can be shared
+                if len(self._chosen) >= _SHARED:
+                    self._chosen.clear()
+                self._chosen[choice] = self._joined([self._read(part) for part in split(choice, "+")])
+            check_again(self._chosen[choice])
+            return self._chosen[choice]
+        if isinstance(choice, Mapping) and isinstance(choice.get("name"), str):
+            named = {str(key): value for key, value in choice.items() if key != "name"}
+            return self._made(choice["name"], **named)
+        if self._given is not None and isinstance(choice, self._type) and not isinstance(choice, Mapping):
+            return self._made(self._own_object, **{self._given: choice})
+        raise InputError(
+            f"{quoted(choice)} is no {self.noun}: give its name, name(key=value, ...), "
+            f"a mapping with 'name', or the {self.noun} itself"
+        )
+
+    def _read(self, text: str) -> Any:
+        name, values, named = parse(text)
+        return self._made(name, *values, **named)
+
+    def _joined(self, parts: list[Any]) -> Any:
+        if len(parts) > _JOINED:
+            raise InputError(f"a {self.noun} can have at most {_JOINED} parts, not {len(parts)}; join fewer")
+        whole, *others = parts
+        for part in others:
+            if not hasattr(whole, "__add__"):
+                raise InputError(
+                    f"{quoted(f'{whole} + {part}')}: a {self.noun} cannot be joined to another; choose one"
+                )
+            whole += part
+        return whole
+
+    def _made(self, name: str, /, *values: Any, **named: Any) -> Any:
+        if ".py:" in name and name not in OWN:
+            raise InputError(
+                f"{shortened(name)} is code that accord has not imported; import the class, and give the {self.noun} "
+                "itself"
+            )
+        if name in GUESTS:
+            raise InputError(f"{name} is a negotiator of NegMAS; write negmas(agent={name})")
+        entry: Any = OWN[name] if name in OWN else self[name]
+        return entry(*values, **named)
+
+    def option(self, default: str, description: str) -> Any:
+        """Return a field whose value is an entry of this catalogue.
+
+        `default` is the text form of the default entry.
+        """
+        return Field(default, description=description)
+
+    @property
+    def choice(self) -> tuple[BeforeValidator, PlainSerializer, WithJsonSchema]:
+        """Annotations of a field whose value is an entry of this catalogue.
+
+        For example, write ``rule: Annotated[Rule, *rules.choice] = rules.option("linear", ...)``.
+        """
+        return (
+            BeforeValidator(self.choose),
+            PlainSerializer(lambda chosen: chosen.canonical()),
+            WithJsonSchema({"type": "string", "title": self.noun, "examples": list(self)}),
+        )
+
+    @property
+    def choice_or_none(self) -> tuple[BeforeValidator, PlainSerializer, WithJsonSchema]:
+        """Annotations of a field whose value is an entry of this catalogue or None.
+
+        Users type None as ``none``.
+        """
+        return (
+            BeforeValidator(lambda choice: None if _is_none(choice) else self.choose(choice)),
+            PlainSerializer(lambda chosen: None if chosen is None else chosen.canonical()),
+            WithJsonSchema({"type": "string", "title": self.noun, "examples": ["none", *self]}),
+        )
+
+
+class FileCatalogue(Catalogue[T]):
+    """A catalogue that also accepts paths to users' files.
+
+    Parameters
+    ----------
+    package, noun, given, made
+        As for `Catalogue`.
+    suffixes
+        File suffixes in lower case. A text is a path if it ends in one of them, contains a path separator or is the
+        path of an existing file, unless it is the text form of an entry, such as ``file(path=...)``.
+    own
+        Name of the entry that takes both paths and objects made in Python. By default, the entry ``file`` takes paths,
+        and the entry ``given`` takes objects.
+    frames
+        Whether the unlisted entry ``frame`` takes data frames.
+    """
+
+    def __init__(
+        self,
+        package: str,
+        noun: str,
+        suffixes: Container[str],
+        given: str | None = None,
+        made: type = object,
+        *,
+        own: str | None = None,
+        frames: bool = False,
+    ) -> None:
+        super().__init__(package, noun, given=given, made=made, unlisted=("frame",) if frames else ())
+        self._suffixes = suffixes
+        self._own_file, self._own_object = own or "file", own or "given"
+
+    def choose(self, choice: Any) -> Any:
+        """Return the object that a choice stands for. For a path, this is the entry for files."""
+        if isinstance(choice, os.PathLike) or (isinstance(choice, str) and self._is_path(choice)):
+            return super().choose({"name": self._own_file, "path": os.fspath(choice)})
+        if "frame" in self._unlisted and hasattr(choice, "columns"):  # without importing pandas
+            return super().choose({"name": "frame", "frame": choice})
+        return super().choose(choice)
+
+    def _is_path(self, text: str) -> bool:
+        name, bracket, _ = text.partition("(")
+        is_entry = name.strip() in self or (bracket and name.strip() in self._unlisted)
+        if is_entry and (not bracket or text.rstrip()[-1] == ")"):
+            return False  # the name of an entry, or its text form, but not "karate (1).csv"
+        looks_so = PurePath(text).suffix.lower() in self._suffixes or any(each in text for each in "/\\")
+        return looks_so or has_file(text)
+
+
+def _is_none(choice: Any) -> bool:
+    return choice is None or (isinstance(choice, str) and choice.lower() == "none")

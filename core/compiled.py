@@ -1,0 +1,199 @@
+"""Compile loops over small arrays with numba, if the extra `fast` is installed.
+
+numpy needs about a microsecond for each call, which is most of the time of a model with 20 to 1,000 parties. A compiled
+loop has no such cost. It computes the same numbers, to the last bit, as the form with numpy that it replaces, and
+contract tests compare the two. Modules with compiled loops are imported only if `is_fast` returns true, because the
+import of numba takes about a second.
+
+Set the environment variable ``ACCORD_COMPILE=0`` to use the forms with numpy although numba is installed. accord also
+uses them if the import of numba fails. This happens after an update of numpy, because numba needs certain versions.
+"""
+
+import os
+import sys
+import warnings
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from functools import cache
+from importlib import import_module
+from importlib.util import find_spec
+from pathlib import Path
+from typing import Any, TypeVar, cast
+
+import numpy as np
+
+__all__ = [
+    "BROKEN",
+    "QUIET",
+    "callable_in_loops",
+    "choose",
+    "compiled",
+    "compiled_argument",
+    "is_fast",
+    "is_worthwhile",
+]
+
+BROKEN = "numba is installed but its import fails"
+"""The beginning of the warning that compiled loops are not available."""
+QUIET = "ACCORD_QUIET_WORKER"
+"""The environment variable of a worker that says nothing about compiled loops, because the first worker does."""
+
+Function = TypeVar("Function", bound=Callable[..., Any])
+
+# as in numpy, a division by zero is no error, and other threads can run
+_OPTIONS = {"error_model": "numpy", "nogil": True}
+_IMPORT = 1_000_000  # microseconds that the import of numba takes
+_spent = 0.0
+_files = {Path(__file__)}  # the files of functions that compiled loops can call
+
+
+@cache
+def is_fast() -> bool:
+    """Return whether compiled loops are available and not switched off. The first call imports numba.
+
+    Warns
+    -----
+    RuntimeWarning
+        If numba is installed, but cannot be imported.
+    """
+    if os.environ.get("ACCORD_COMPILE", "1") == "0" or find_spec("numba") is None:
+        return False
+    try:
+        import_module("numba")
+    except Exception as error:  # whatever a package raises that does not fit the others
+        if QUIET not in os.environ:
+            warnings.warn(
+                f"{BROKEN} ({type(error).__name__}: {error}); accord uses numpy instead, which is slower; repair "
+                "numba with: pip install --upgrade numba",
+                RuntimeWarning,
+                stacklevel=2,
+            )
+        return False
+    return True
+
+
+def is_worthwhile(microseconds: float) -> bool:
+    """Return whether to use compiled loops for a task that takes this long with numpy.
+
+    This is the case if numba is imported, or if all tasks of the process together take longer than the import of numba.
+    """
+    global _spent
+    _spent += microseconds
+    return (_spent > _IMPORT or "numba" in sys.modules) and is_fast()
+
+
+def compiled(function: Function) -> Function:
+    """Compile a function at its first call, and store the result for later processes."""
+    if not is_fast():
+        return function  # as plain Python, for tests without numba
+    from numba import njit
+
+    _announce()
+    try:
+        _forget_outdated(function)
+        return cast(Function, njit(cache=True, **_OPTIONS)(function))
+    except RuntimeError:  # no folder can be written, neither next to the module nor in the user's cache
+        return cast(Function, njit(**_OPTIONS)(function))
+
+
+def compiled_argument(signature: str, function: Callable[..., Any]) -> Any:
+    """Compile a function that is an argument of compiled loops.
+
+    A loop then works for many functions, but is compiled only once. The signature names numba's types, as in
+    "float64(float64, intp)".
+    """
+    from numba import cfunc
+
+    _announce()
+    with _stored_apart(function):
+        try:
+            _forget_outdated(function)
+            return cfunc(signature, cache=True, **_OPTIONS)(function)
+        except RuntimeError:
+            return cfunc(signature, **_OPTIONS)(function)
+
+
+def choose(condition: Any, one: Any, other: Any) -> Any:
+    """Return `numpy.where` of three arrays. Compiled loops can also call this function with single numbers.
+
+    A rule that uses this function and arithmetic needs only one definition for arrays and for compiled loops.
+    """
+    return np.where(condition, one, other)
+
+
+def callable_in_loops(*functions: Callable[..., Any]) -> None:
+    """Let functions that are compiled later call these functions, and `choose`."""
+    _choose_one()
+    for function in functions:
+        _register(function)
+
+
+@contextmanager
+def _stored_apart(function: Callable[..., Any]) -> Iterator[None]:
+    """Let numba store a function of the user in the user's configuration folder, and not next to its file.
+
+    The folder with this file may be of unknown origin, and numba would run any code that is stored there.
+    """
+    from numba.core import config
+    from typer import get_app_dir
+
+    before = config.CACHE_DIR
+    if not before and not function.__module__.startswith("accord."):
+        config.CACHE_DIR = str(Path(get_app_dir("accord")) / "compiled")
+    try:
+        yield
+    finally:
+        config.CACHE_DIR = before
+
+
+def _forget_outdated(function: Callable[..., Any]) -> None:
+    """Delete stored functions of the same file if a function that they can call has changed since then.
+
+    numba only notices changes in the file itself.
+    """
+    from numba import njit
+
+    changed = max(file.stat().st_mtime for file in _files)
+    folder = Path(njit(cache=True)(function).stats.cache_path)
+    for stored in folder.glob(f"{Path(function.__code__.co_filename).stem}.*.nbi"):
+        with suppress(FileNotFoundError):  # another process has deleted it in the meantime
+            if stored.stat().st_mtime < changed:
+                stored.unlink()
+
+
+@cache
+def _register(function: Callable[..., Any]) -> None:
+    from numba.extending import register_jitable
+
+    _files.add(Path(function.__code__.co_filename))
+    register_jitable(**_OPTIONS)(function)
+
+
+@cache
+def _choose_one() -> None:
+    """Define `choose` for single numbers in compiled loops."""
+    from numba.extending import overload
+
+    # numba requires that both functions have the same signature, so neither has annotations
+    @overload(choose)
+    def choose_one(condition, one, other):  # type: ignore[no-untyped-def]
+        return lambda condition, one, other: one if condition else other
+
+
+@cache
+def _announce() -> None:
+    """Tell the user when the first function is compiled, because this takes seconds."""
+    from numba.core import event
+
+    class Announcement(event.Listener):  # type: ignore[misc]
+        is_made = False
+
+        def on_start(self, event: Any) -> None:
+            if not self.is_made and QUIET not in os.environ:
+                sys.stderr.write("Compiling loops for this kind of run. The first time takes some seconds.\n")
+            self.is_made = True
+
+        def on_end(self, event: Any) -> None:
+            pass
+
+    event.register("numba:compile", Announcement())

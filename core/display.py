@@ -1,0 +1,220 @@
+"""Display: how models and results are drawn, and what they show in notebooks.
+
+The layers `models` and `experiments` cannot import `analysis`, which draws. The classes here are the only exception:
+their methods import `accord.analysis` when they are called. A class that users see can therefore inherit from them.
+"""
+
+import sys
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from importlib import import_module
+from io import TextIOWrapper
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+    import pandas as pd
+    from matplotlib.axes import Axes
+
+__all__ = ["Displayed", "Summarised", "escape_unknown_letters"]
+
+
+def escape_unknown_letters() -> None:
+    r"""Let the standard output write letters that its encoding lacks as escapes, such as ``\u0141``, and not fail.
+
+    On Windows, redirected output has a code page such as cp1252, but names in results can have any letter. The standard
+    error already works in this way. Output in UTF-8 does not change, and neither does a lenient choice of the user.
+    """
+    stream = sys.stdout
+    if not isinstance(stream, TextIOWrapper) or stream.encoding.lower().startswith("utf"):
+        return
+    if stream.errors in ("strict", "surrogateescape"):
+        with suppress(OSError, ValueError):  # the stream is closed
+            stream.reconfigure(errors="backslashreplace")
+
+
+def _analysis(module: str) -> Any:
+    return import_module(f"accord.analysis.{module}")
+
+
+class Displayed:
+    """Gives a class the method `plot`, and a display in notebooks."""
+
+    def plot(
+        self,
+        *columns: Any,
+        ax: "Axes | None" = None,
+        width: float | None = None,
+        panel: int | None = None,
+        **options: Any,
+    ) -> Any:
+        """Draw this run at its present step. Fonts, sizes and colours that you have set in matplotlib are used.
+
+        Many models have a main picture. Other runs have up to two panels: the parties, and values over time.
+
+        Parameters
+        ----------
+        ax
+            Your own Axes. If the picture has two panels, choose one with `panel`.
+        width
+            Exact width of the figure in inches, such as 3.4. Legends are then below the panels.
+        panel
+            The number of the only panel to draw: 0 for the first one, 1 or -1 for the second one.
+        *columns, **options
+            Only the result of a sweep has columns and further options. A run refuses them.
+
+        Returns
+        -------
+        matplotlib.figure.Figure or matplotlib.axes.Axes
+            A new figure, or `ax` if it is given.
+
+        Raises
+        ------
+        InputError
+            If the picture does not fit on `ax`. The message says what to do.
+        """
+        return _analysis("plotting").plot(self, *columns, ax=ax, width=width, panel=panel, **options)
+
+    def _repr_html_(self) -> str:
+        """Return the display in a notebook."""
+        html: str = _analysis("notebook").html(self)
+        return html
+
+
+class Summarised(Displayed):
+    """Gives the result of a sweep its tables and its report."""
+
+    if not TYPE_CHECKING:  # type checkers still report unknown attributes
+
+        def __getattr__(self, name: str) -> Any:
+            """Name the frame `runs` if a user treats the result as a data frame."""
+            if not name.startswith("_") and not hasattr(type(self), name):
+                from pandas import DataFrame
+
+                if hasattr(DataFrame, name):
+                    raise AttributeError(f"a result is no data frame, but it has one; use result.runs.{name}")
+            return object.__getattribute__(self, name)
+
+    def plot(
+        self,
+        y: str | Sequence[str] = "",
+        *more: str,
+        x: str = "",
+        by: str = "",
+        against: Mapping[str, Any] | None = None,
+        figure: str = "",
+        ax: "Axes | None" = None,
+        width: float | None = None,
+        **options: Any,
+    ) -> Any:
+        """Draw the means of a result with their 95 % intervals against the factors. The numbers are those of `summary`.
+
+        A note above the panels counts the runs that did not end normally. Fonts, sizes and colours that you have set in
+        matplotlib or seaborn are used.
+
+        Parameters
+        ----------
+        y
+            A column of the frame `runs` or `steps`, a property such as "agreement", or a quantity such as "tolerated".
+            The default is the first headline result of the model. A list gives each result its own panels, and
+            `more` is refused. The name of a figure means the same as `figure`, and that of a factor the same as `x`.
+        x
+            The factor on the horizontal axis, or "step" for values over time. The default is the first factor whose
+            levels are numbers, or else the first one that varies.
+        by
+            The factor that colours show. Up to two further factors have panels. If even more factors vary, their levels
+            are combined, and the note names them.
+        against
+            The level of a factor, such as ``{"traitors": 0}``. The picture then has the paired differences to this
+            level, as in `summary`.
+        figure
+            The name of a figure in the catalogue, such as "tolerance-map", which then draws the result.
+        ax
+            Your own Axes, for a picture with one panel.
+        width
+            Exact width of the figure in inches, such as 3.4.
+        **options
+            Options of `seaborn.relplot` or `seaborn.catplot`, such as `aspect`, `palette`, `order` or `col_wrap`. With
+            options that change the marks, such as ``kind="box"``, seaborn draws the values of the replicates.
+
+        Returns
+        -------
+        seaborn.FacetGrid, matplotlib.figure.Figure or matplotlib.axes.Axes
+            The grid with all panels; a figure if `figure` is given; and `ax` if it is given.
+
+        Raises
+        ------
+        InputError
+            If there is no such column, factor or figure, if no run has a value, or if `ax` is given for a picture with
+            several panels.
+        """
+        columns = (y, *more) if more else (y,)
+        return _analysis("plotting").plot(
+            self, *columns, x=x, by=by, against=against, figure=figure, ax=ax, width=width, **options
+        )
+
+    def summary(
+        self, *columns: str | Sequence[str], against: Mapping[str, Any] | None = None
+    ) -> "pd.DataFrame":
+        """Return the means of some results with their 95 % intervals, in one row for each setting.
+
+        Parameters
+        ----------
+        *columns
+            Columns with numbers, properties such as "agreement", or quantities such as "tolerated", or a list of
+            them. By default, these are the headline results of the model.
+        against
+            The level of a factor, such as ``{"traitors": 0}``. The table then has the paired differences to this level:
+            each run minus the run with this level, the same other settings and the same random numbers. With
+            levels of several factors, all runs are compared with this one combination.
+
+        Returns
+        -------
+        DataFrame
+            The factors that vary, the numbers of finished `runs` and of `failed` runs, and `name`, `name_low` and
+            `name_high` for each result. With inconclusive runs, `name` and `name_upper` are the ends of a range.
+            Further columns count runs that did not end normally, if there are any: `cut` by a limit,
+            `name_inconclusive`, and `name_untested` and `name_missing`, which the mean leaves out. `name_unfinished`
+            counts durations that had not ended. Their mean is a lower bound. The frame has the levels of `runs`, and
+            prints them with the labels of figures.
+
+        Raises
+        ------
+        InputError
+            If a result, a factor or a level is unknown, or if no run has a partner.
+
+        Examples
+        --------
+        >>> from accord import sweep
+        >>> result = sweep("market", {"conduct": "breach", "traitors": [0, 8]}, replicates=20)
+        >>> result.summary("efficiency", against={"traitors": 0}).round(2)
+           traitors  runs  failed  efficiency  efficiency_low  efficiency_high
+        0         8    20       0       -0.55           -0.63            -0.48
+        """
+        table: pd.DataFrame = _analysis("reports.short_summary").printable_summary(self, columns, against)
+        return table
+
+    def latex(self, *columns: str | Sequence[str], against: Mapping[str, Any] | None = None) -> str:
+        """Return the table of `summary` in LaTeX, with one column for each result. It needs the package booktabs."""
+        text: str = _analysis("reports.short_summary").latex_of(self, columns, against)
+        return text
+
+    def report(
+        self, folder: "Path | str | None" = None, *, against: Mapping[str, Any] | None = None
+    ) -> "Path":
+        """Write the report with its tables and figures, as `accord plot` does, and return the path of `report.md`.
+
+        A notebook shows the report if this call is the last line of a cell.
+
+        Parameters
+        ----------
+        folder
+            The folder for the report. By default, this is the folder of the results. If that folder is temporary, it is
+            a new folder in `results`.
+        against
+            The baseline of the answer, such as ``{"traitors": 0}``. By default, this is the control, or else the first
+            level of the first factor.
+        """
+        path: Path = _analysis("reports.shown").report_of(self, folder, against)
+        return path

@@ -1,0 +1,270 @@
+"""Errors: how accord reports bad input by its user.
+
+Bad input raises an `InputError` before anything runs. Its message is one line. It names the field, its value and the
+rule that the value breaks, and suggests a fix. If a party misbehaves, no exception is raised. The misbehaviour is
+recorded in the results.
+
+A message can quote the input, but at most 80 characters of each value, because the input can be a whole file or a large
+array. `quoted` and `shortened` limit a quotation.
+"""
+
+import re
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
+from difflib import get_close_matches
+from importlib.util import find_spec
+from typing import Any
+
+from pydantic import ValidationError
+
+from .fields import BOUNDS
+from .shell import command
+
+__all__ = [
+    "EXTRAS",
+    "InputError",
+    "MissingPackageError",
+    "NoEffectWarning",
+    "SettingWarning",
+    "UnknownNameError",
+    "optional",
+    "quoted",
+    "shortened",
+]
+
+EXTRAS = {
+    "browser": ("solara>=1.50", "ipyvuetify<3", "ipyvue<3", "solara-assets", "altair>=5"),
+    "cluster": ("dask>=2025.1", "distributed>=2025.1"),
+    "grid": ("pypower>=5.1",),
+    "learning": ("pettingzoo>=1.25",),
+    "league": ("negmas>=0.16",),
+    "search": ("optuna>=4",),
+    "sensitivity": ("salib>=1.5",),
+}
+"""The packages of the extras in pyproject.toml. Advice names them, because accord is not on PyPI."""
+
+_FORM = re.compile(r"int|float|str|bool|none|constrained-\w+|[\w-]+\[.*\]")
+"""The names of types that pydantic adds to its errors if a field accepts several types."""
+_PREFIX = re.compile(r"([\w.-]+): ")
+"""The name of a part or a parameter at the start of a message."""
+_REPORTED = 5  # largest number of errors that a message lists
+_QUOTED = 80  # largest number of characters of a value that a message quotes
+_END = 24  # number of characters from the end of a longer value
+_COMPARED = 1_000  # largest number of names among which a message finds a similar one
+_LENGTHS = {"min_length": "at least", "max_length": "at most"}
+
+
+def quoted(value: object) -> str:
+    """Return the repr of a value for a message. The middle of a long text is left out.
+
+    >>> quoted("two words"), quoted([0.25] * 1000)
+    ("'two words'", '[0.25, 0.25, 0.25, 0.25, 0.25, 0.25, 0.25, 0.25, 0....25, 0.25, 0.25, 0.25]')
+    """
+    return _cut(repr, value)
+
+
+def shortened(value: object) -> str:
+    """Return a value as text for a message, without quotes. The middle of a long text is left out."""
+    return _cut(str, value)
+
+
+def _cut(written: Callable[[object], str], value: object) -> str:
+    try:
+        text = re.sub(r"\s*\n\s*", " ", written(value))  # arrays and tables have several lines
+    except ValueError:  # Python writes whole numbers of at most 4300 digits
+        return f"<{type(value).__name__}>"
+    return text if len(text) <= _QUOTED else f"{text[: _QUOTED - _END - 3]}...{text[-_END:]}"
+
+
+class InputError(ValueError):
+    r"""Bad input by the user. The message is one line and suggests a fix.
+
+    A message can quote the input. Line breaks and other characters that control a terminal have no effects.
+
+    >>> print(InputError("no party \x1b[1mAnn\nand Bob"))
+    no party \x1b[1mAnn and Bob
+    """
+
+    def __init__(self, message: str = "") -> None:
+        text = re.sub(r"\s", " ", message)
+        if not text.isprintable():
+            text = "".join(each if each.isprintable() else ascii(each)[1:-1] for each in text)
+        super().__init__(text)
+
+    @classmethod
+    def from_validation(cls, error: ValidationError, owner: str, known: Iterable[str] = ()) -> "InputError":
+        """Return an error whose message is pydantic's report on one line.
+
+        `owner` is the name of the object that pydantic has checked, and `known` are the names of its fields.
+        """
+        known = sorted(known)
+        reports = _likeliest([dict(each) for each in error.errors()])
+        # a value that can have several types has a report for each of them
+        places = list({tuple(map(str, each["loc"])): each for each in reports}.values())
+        more = [f"and {len(places) - _REPORTED} more errors"] if len(places) > _REPORTED else []
+        return cls("; ".join([_sentence(owner, known, each) for each in places[:_REPORTED]] + more))
+
+
+class SettingWarning(UserWarning):
+    """A model accepts a setting, but its results may not mean what the user expects. The message names a fix."""
+
+
+class NoEffectWarning(SettingWarning):
+    """A model accepts a setting, but the setting cannot change its runs. The message says what to use instead."""
+
+
+class MissingPackageError(InputError):
+    """The user needs an optional package that is not installed.
+
+    >>> print(MissingPackageError("sweeps on a cluster need Dask", "cluster"))
+    sweeps on a cluster need Dask; install it with: pip install 'dask>=2025.1' 'distributed>=2025.1'
+
+    Parameters
+    ----------
+    need
+        What needs which package.
+    extra
+        The extra of accord that installs the package.
+    """
+
+    def __init__(self, need: str, extra: str) -> None:
+        super().__init__(f"{need}; install it with: {command('pip', 'install', *EXTRAS[extra])}")
+
+    def __reduce__(self) -> tuple[object, ...]:
+        """Pickle as an `InputError` with the same message, so that a worker process can return it."""
+        return (InputError, self.args)
+
+
+class UnknownNameError(InputError, KeyError):
+    """The user gave a name that does not exist in a catalogue, a study or a scenario.
+
+    Parameters
+    ----------
+    noun
+        The kind of thing that the name should denote, in the singular ("rule").
+    name
+        The unknown name.
+    known
+        The names that exist.
+    most
+        Largest number of characters with which the message lists the names. None: it lists all names. Names from users'
+        files can be long and many.
+    meant
+        The name that the user probably meant, if no similar name exists.
+    """
+
+    def __init__(
+        self,
+        noun: str,
+        name: object,
+        known: Iterable[str],
+        most: int | None = None,
+        meant: str | None = None,
+    ) -> None:
+        known = sorted(known)
+        near = get_close_matches(str(name)[:_QUOTED], known[:_COMPARED], n=1) or ([meant] if meant else [])
+        hint = f"did you mean {quoted(near[0])}? Known" if near else "known"
+        # a name from the literature can stand for certain values of the entry's parameters
+        if near == [meant]:
+            hint = f"did you mean {quoted(meant)}? Check its settings with {command('accord', 'show', meant)}. Known"
+        listed = ", ".join(known)[:most] or "none"
+        super().__init__(f"unknown {noun} {quoted(str(name))}; {hint}: {listed}")
+
+    def __str__(self) -> str:  # KeyError would show the message in quotes
+        return str(self.args[0])
+
+    def __reduce__(self) -> tuple[object, ...]:
+        """Pickle as an `InputError` with the same message, so that a worker process can return it."""
+        return (InputError, self.args)
+
+
+@contextmanager
+def optional(package: str, need: str, extra: str) -> Iterator[None]:
+    """Import an optional package inside the ``with`` block. If this fails, say why, and what to do.
+
+    An installed package can fail too, because an update of another package has changed what it needs.
+
+    >>> with optional("distributed", "sweeps on a cluster need Dask", "cluster"):
+    ...     raise AttributeError("module 'dask' has no attribute 'base'")
+    Traceback (most recent call last):
+    accord.core.errors.InputError: sweeps on a cluster need Dask, whose import fails (AttributeError: module 'dask'
+    has no attribute 'base'); repair it with: pip install --upgrade distributed
+
+    Parameters
+    ----------
+    package
+        The name with which pip installs the package.
+    need, extra
+        See `MissingPackageError`.
+
+    Raises
+    ------
+    MissingPackageError
+        If the package is not installed, or another one that it needs.
+    InputError
+        If the package is installed, but cannot be imported.
+    """
+    try:
+        yield
+    except ModuleNotFoundError as error:
+        if find_spec(str(error.name).partition(".")[0]) is None:
+            raise MissingPackageError(need, extra) from None
+        raise _broken(package, need, error) from None
+    except Exception as error:  # whatever a package raises that does not fit the others
+        raise _broken(package, need, error) from None
+
+
+def _broken(package: str, need: str, error: Exception) -> InputError:
+    return InputError(
+        f"{need}, whose import fails ({type(error).__name__}: {error}); repair it with: pip install --upgrade {package}"
+    )
+
+
+def _likeliest(errors: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Return only the errors for the type that the user probably meant.
+
+    If a field accepts several types, pydantic reports errors for each type. The user probably meant the type with the
+    fewest errors. If two types have equally many errors, the user probably meant the type whose error is nested more
+    deeply. For the value ``[0.1, "x"]`` of a field for a number or a list of numbers, pydantic says that the value is
+    no number, and that its second entry is none. Only the second error is returned.
+    """
+    forms: dict[tuple[Any, Any], list[int]] = {}
+    for each in errors:
+        if len(each["loc"]) > 1 and _FORM.fullmatch(str(each["loc"][1])):
+            forms.setdefault(each["loc"][:2], []).append(len(each["loc"]))
+    meant: dict[Any, Any] = {}
+    for field, form in sorted(forms, key=lambda each: (len(forms[each]), -max(forms[each]))):
+        meant.setdefault(field, form)
+    return [
+        {**each, "loc": [part for part in each["loc"] if not _FORM.fullmatch(str(part))]}
+        for each in errors
+        if each["loc"][:2] not in forms or meant[each["loc"][0]] == each["loc"][1]
+    ]
+
+
+def _sentence(owner: str, known: list[str], report: dict[str, Any]) -> str:
+    field = shortened(".".join(str(part) for part in report["loc"]))  # it can have names from the input
+    rule, given = report.get("ctx") or {}, report.get("input")
+    if report["type"] == "extra_forbidden":
+        return str(UnknownNameError(f"{owner} parameter", field, known))
+    if report["type"] == "missing":
+        return f"{owner}: {field} is missing; give {field}=..."
+    if isinstance(rule.get("error"), Exception):
+        return _prefixed([owner, field] if field else [owner], str(rule["error"]))
+    for bound, words in BOUNDS.items():
+        if bound in rule:
+            return f"{owner}: {field}={quoted(given)} must be {words} {rule[bound]}"
+    for bound, words in _LENGTHS.items():
+        if bound in rule:
+            return f"{owner}: {field} has {rule.get('actual_length')} entries and must have {words} {rule[bound]}"
+    message = report["msg"]
+    return f"{owner}: {field}={quoted(given)}: {message[:1].lower()}{message[1:]}"
+
+
+def _prefixed(prefixes: list[str], message: str) -> str:
+    """Put prefixes before a message. If the message starts with prefixes itself, each prefix is written only once."""
+    names = dict.fromkeys(prefixes)
+    while found := _PREFIX.match(message):
+        names[found[1]] = None
+        message = message[found.end() :]
+    return ": ".join([*names, message])

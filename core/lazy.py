@@ -1,0 +1,101 @@
+"""Lazy names: a package imports a module or class when you first use it.
+
+The public names of a package are its modules, and the names that its ``__init__.py`` imports under
+``if TYPE_CHECKING:``. Type checkers, editors and `attach` read these imports. To add a public name, import it in this
+block. A package can add more names with the parameter `more` of `attach`.
+"""
+
+import ast
+import sys
+from collections.abc import Callable, Mapping, Sequence
+from difflib import get_close_matches
+from functools import cache
+from importlib import import_module
+from pathlib import Path
+from pkgutil import iter_modules
+from typing import Any
+
+from ..compat.moved import current_name
+
+__all__ = ["attach", "public_names"]
+
+
+def attach(
+    package: str,
+    more: Callable[[], Mapping[str, str]] = dict,
+    *,
+    exported: Callable[[], list[str]] | None = None,
+    layers: Sequence[str] = (),
+    advice: Mapping[str, str] | None = None,
+) -> tuple[Callable[[str], Any], Callable[[], list[str]]]:
+    """Return the functions ``__getattr__`` and ``__dir__`` of a package (PEP 562).
+
+    Parameters
+    ----------
+    package
+        The package's ``__name__``.
+    more
+        A function that returns additional public names and their modules. It is called when the names are needed.
+    exported
+        A function that returns ``__all__``, if the package cannot know these names when it is imported.
+    layers
+        Subpackages whose public names also work in this package, although it does not list them.
+    advice
+        What to use in place of names that users may guess.
+
+    Examples
+    --------
+    >>> import accord
+    >>> accord.agents.Rule, "Averaging" in dir(accord.models)
+    (<class 'accord.agents.opinions.rules.Rule'>, True)
+    """
+    module = sys.modules[package]
+
+    @cache
+    def modules() -> frozenset[str]:
+        return frozenset(each.name for each in iter_modules(module.__path__) if each.name[0] != "_")
+
+    @cache
+    def homes() -> Mapping[str, str]:
+        return public_names(Path(str(module.__file__)))
+
+    def names() -> list[str]:
+        special = {name for name in vars(module) if name.startswith("__")}
+        return sorted(special | modules() | homes().keys() | more().keys())
+
+    def get(name: str) -> Any:
+        if name == "__all__" and exported:
+            return exported()
+        if name in modules():
+            return import_module(f"{package}.{name}")
+        home = homes().get(name) or more().get(name)
+        if home is not None:
+            return getattr(import_module(home, package), name)
+        if current_name(old := f"{package}.{name}") != old:
+            return import_module(old)
+        below: dict[str, Any] = {}
+        if name[:1] != "_":  # Python and its tools try such names, which must not load the layers
+            below = {each: layer for layer in map(get, reversed(layers)) for each in dir(layer)}
+        if name in below:
+            return getattr(below[name], name)
+        near = get_close_matches(name, [*names(), *below], n=1)
+        hint = f"; did you mean {near[0]!r}?" if near else ""
+        if advice and name in advice:
+            hint = f"; use {advice[name]}"
+        # without `name`, Python would set `name` and `obj`, and would add a second suggestion
+        raise AttributeError(f"module {package!r} has no attribute {name!r}{hint}", name=name)
+
+    return get, names
+
+
+def public_names(file: Path) -> dict[str, str]:
+    """Map each name to the module from which an ``__init__.py`` imports it under ``if TYPE_CHECKING:``."""
+    return {
+        each.name: "." * node.level + node.module
+        for block in ast.parse(file.read_text(encoding="utf-8")).body
+        if isinstance(block, ast.If) and ast.unparse(block.test) == "TYPE_CHECKING"
+        for node in block.body
+        if isinstance(node, ast.ImportFrom) and node.module
+        for each in node.names
+        if each.name != "*"
+    }

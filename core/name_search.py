@@ -1,0 +1,99 @@
+"""Search the entries of a catalogue by their own names, and by those that the literature uses.
+
+An entry lists the names that the literature uses in the docstring of its file, in the section **Names.** The functions
+that search these names read the docstrings without importing the files, so they are fast even for all catalogues. They
+take `Catalogue.modules`, the module of each entry by name.
+"""
+
+import ast
+import re
+import unicodedata
+from collections.abc import Iterator, Mapping
+from functools import cache
+from importlib.util import find_spec
+from pathlib import Path
+
+__all__ = ["also_known_as", "listed_words", "named_like", "summary"]
+
+_NAMES = re.compile(r"\*\*Names\.\*\*(.*?)(?=\*\*|\n\s*\n|\Z)", re.DOTALL)
+_WORD = re.compile(r"[a-z0-9]+")
+_ENDING = re.compile(r"(?<=\w{4})(?:ions?|ors?|ers?|ed|ing|es?|s)$")
+_FILLER = re.compile("a|an|and|as|at|by|for|from|in|is|it|no|not|noth|of|on|one|or|so|that|the|to|with")
+"""Stems of common words. A text that contains only these words matches no entry."""
+
+
+def summary(modules: Mapping[str, str], name: str) -> str:
+    """Return the first paragraph of the docstring of an entry's file, on one line.
+
+    >>> from accord.agents.opinions.rules import rules
+    >>> summary(rules.modules, "median")[:8]
+    'Move to '
+    """
+    return " ".join(_docstring(modules[name]).partition("\n\n")[0].split())
+
+
+def named_like(modules: Mapping[str, str], text: str) -> Iterator[str]:
+    """Yield the entries whose name in the catalogue equals the text.
+
+    Capital letters, hyphens, underscores and the endings of words may differ.
+
+    >>> from accord.agents.opinions.rules import rules
+    >>> list(named_like(rules.modules, "W_MSR")), list(named_like(rules.modules, "medians"))
+    (['w-msr'], ['median'])
+    """
+    asked = _stems(text)
+    return (name for name in modules if asked and _stems(name) == asked)
+
+
+def also_known_as(modules: Mapping[str, str], text: str) -> Iterator[str]:
+    """Yield the entries that list the text among the names that the literature uses.
+
+    The list must contain the words of the text in the same order, without other words between them. The endings of the
+    words may differ.
+
+    >>> from accord.agents.opinions.rules import rules
+    >>> list(also_known_as(rules.modules, "degroot"))
+    ['linear']
+    """
+    words = _stems(text)
+    if all(map(_FILLER.fullmatch, words)):
+        return
+    asked = f" {' '.join(words)} "
+    for name in modules:
+        listed = _NAMES.search(_docstring(modules[name]))
+        if listed and asked in f" {' '.join(_stems(listed[1]))} ":
+            yield name
+
+
+def listed_words(modules: Mapping[str, str]) -> set[str]:
+    """Return the words of all names that the entries list, to suggest corrections of a misspelt name.
+
+    Short and common words are left out.
+
+    >>> from accord.agents.opinions.rules import rules
+    >>> "degroot" in listed_words(rules.modules)
+    True
+    """
+    lists = filter(None, (_NAMES.search(_docstring(modules[name])) for name in modules))
+    words = {word for listed in lists for word in _words(listed[1])}
+    return {word for word in words if len(word) > 3 and not _FILLER.fullmatch(_ENDING.sub("", word))}
+
+
+def _stems(text: str) -> list[str]:
+    """Return the words of a text without their endings, so that "mediator" and "mediated" are equal."""
+    return [_ENDING.sub("", word) for word in _words(text)]
+
+
+def _words(text: str) -> list[str]:
+    """Return the words of a text in lower case and without accents."""
+    plain = "".join(each for each in unicodedata.normalize("NFKD", text) if not unicodedata.combining(each))
+    return _WORD.findall(plain.casefold())
+
+
+@cache
+def _docstring(module: str) -> str:
+    """Return a module's docstring without importing the module."""
+    spec = find_spec(module)
+    if spec is None or spec.origin is None:
+        return ""
+    return ast.get_docstring(ast.parse(Path(spec.origin).read_text(encoding="utf-8"))) or ""

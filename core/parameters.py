@@ -1,0 +1,320 @@
+"""Parameters: the settings of a rule, a conduct, a topology or a whole scenario.
+
+An object with parameters is validated and frozen. The same object defines an option of the command line, a control in
+the browser, an entry in the documentation, a level of a sweep and the settings that are saved with a run. Its text form
+can be typed in a shell and stored in a column of a data frame: ``w-msr(f=2)``, ``watts-strogatz(n=100, k=4, p=0.1)``.
+"""
+
+import re
+import sys
+from collections.abc import Callable, Collection, Iterator, Mapping
+from contextlib import contextmanager
+from contextvars import ContextVar
+from functools import lru_cache
+from typing import TYPE_CHECKING, Any
+
+from pydantic import BaseModel, ConfigDict, ValidationError
+
+from .errors import InputError, UnknownNameError, quoted
+from .text_form import written
+
+__all__ = [
+    "OWN_NAME",
+    "Derived",
+    "Parameters",
+    "also_checked",
+    "changed",
+    "check_again",
+    "has_own_code",
+    "incomplete",
+    "is_complete",
+    "is_of_accord",
+    "name_of",
+    "owner_of",
+    "spelled",
+]
+
+
+OWN_NAME = "__accord_name__"
+"""The attribute with the name of a class from the user's own file, such as "mine.py:MyRule"."""
+
+_MOST_JOINED = 100
+_users_wrote: list[type] = []
+"""The first class with parameters that a user wrote."""
+
+_checks: list[Callable[["Parameters"], None]] = []
+
+
+@contextmanager
+def also_checked(check: Callable[["Parameters"], None]) -> Iterator[None]:
+    """Apply one more check to every object that is made inside the ``with`` block.
+
+    `check` raises an InputError if it refuses an object. A scenario's parts are checked before the scenario itself is
+    validated. The check applies in all threads.
+    """
+    _checks.append(check)
+    try:
+        yield
+    finally:
+        _checks.remove(check)
+
+
+_is_complete: ContextVar[bool] = ContextVar("is_complete", default=True)
+
+
+@contextmanager
+def incomplete() -> Iterator[None]:
+    """Make objects that can still get parameters, such as ``valuation.sheet``, inside the ``with`` block.
+
+    Such an object does not read its table yet. The scenario does this.
+    """
+    token = _is_complete.set(False)
+    try:
+        yield
+    finally:
+        _is_complete.reset(token)
+
+
+def is_complete() -> bool:
+    """Return whether an object that is made now has all its parameters. This is false inside `incomplete`."""
+    return _is_complete.get()
+
+
+def check_again(made: "Parameters") -> None:
+    """Apply the checks of `also_checked` to an object that may have been made before the ``with`` block."""
+    for check in _checks:
+        check(made)
+
+
+class Parameters(BaseModel):
+    """Base class of all objects with parameters.
+
+    The objects are frozen and hashable, and refuse unknown parameters. Positional values fill the fields in order, so
+    ``Ring(20)`` is ``Ring(n=20)``.
+
+    Raises
+    ------
+    InputError
+        If a parameter is unknown, missing or invalid. The message names the parameter and says what is wrong.
+    """
+
+    model_config = ConfigDict(
+        frozen=True, extra="forbid", validate_default=True, arbitrary_types_allowed=True, allow_inf_nan=False
+    )
+
+    def __init_subclass__(cls, **keywords: Any) -> None:
+        super().__init_subclass__(**keywords)
+        if not _users_wrote and not is_of_accord(cls):
+            _users_wrote.append(cls)
+
+    if not TYPE_CHECKING:  # type checkers see the signature that pydantic derives from the fields
+
+        def __init__(self, /, *values: Any, **parameters: Any) -> None:
+            kind = type(self)
+            fields = tuple(kind.__pydantic_fields__)
+            if extra := len(values[len(fields) :]):
+                raise InputError(
+                    f"{owner_of(kind)} takes at most {len(fields)} parameter{'s' * (len(fields) != 1)} "
+                    f"({', '.join(fields) or 'none'}), {len(values)} given; remove the last "
+                    f"{extra if extra > 1 else 'one'}"
+                )
+            for field, value in zip(fields, values, strict=False):
+                if field in parameters:
+                    raise InputError(f"{owner_of(kind)}: {field} is given twice; give it once")
+                parameters[field] = value
+            try:
+                super().__init__(**parameters)
+            except ValidationError as error:
+                raise InputError.from_validation(error, owner_of(kind), fields) from None
+            check_again(self)
+
+        def __setattr__(self, name: str, value: Any) -> None:
+            if not name.startswith("_") and name not in type(self).model_fields:
+                kind = type(value).__name__
+                raise InputError(
+                    f"{owner_of(type(self))}: {name} is not a parameter; declare it in the class, such as "
+                    f"{name}: {kind} = {quoted(value)}, or use _{name} for a state"
+                )
+            if not name.startswith("_"):
+                raise InputError(
+                    f"{owner_of(type(self))}: {name}={quoted(value)}: parameters cannot change; use but({name}=...) "
+                    f"for a changed copy, or _{name} for a state"
+                )
+            super().__setattr__(name, value)
+
+    def __eq__(self, other: object) -> bool:
+        """Return whether both objects have the same type and parameters. A state, such as `_memory`, does not count."""
+        if self is other:
+            return True
+        if type(self) is not type(other):
+            return False
+        fields = type(self).model_fields
+        mine, theirs = ({each: part.__dict__[each] for each in fields} for part in (self, other))
+        return mine == theirs and self.model_extra == other.model_extra
+
+    def __str__(self) -> str:
+        """Return the text form, without the parameters that equal their defaults."""
+        return spelled(self)
+
+    @property
+    def joined(self) -> tuple["Parameters", ...]:
+        """The parts of an object that was joined with ``+``.
+
+        Any other object has itself as its only part.
+        """
+        return (self,)
+
+    def __repr__(self) -> str:
+        return f"<{self}>"
+
+    def but(self, **changes: Any) -> Any:
+        """Return a copy with some parameters changed. The copy is validated.
+
+        Parameters that were not given get their defaults again, because a default can depend on other parameters.
+        """
+        fields = type(self).model_fields
+        unknown = next((field for field in changes if field not in fields), None)
+        if unknown is not None:
+            raise UnknownNameError(f"{owner_of(type(self))} parameter", unknown, fields)
+        return type(self)(**{**self.as_given(), **changes})
+
+    def as_given(self) -> dict[str, Any]:
+        """Return the parameters that were given, without those that have their defaults."""
+        return {
+            field: vars(self)[field] for field in type(self).model_fields if field in self.model_fields_set
+        }
+
+    def default_of(self, field: str) -> Any:
+        """Return the default of a parameter. In a subclass, it can depend on other parameters."""
+        return type(self).model_fields[field].get_default(call_default_factory=True)
+
+    def canonical(self) -> dict[str, Any]:
+        """Return the name and all parameters as plain JSON values, which define the object completely."""
+        return {"name": name_of(type(self)), **self.model_dump(mode="json")}
+
+
+class Derived:
+    """The attribute for a parameter whose default None stands for a value that the object derives.
+
+    Programs read the value that applies. `vars`, copies and text forms have the given value, which can be None.
+    """
+
+    def __init__(self, value_of: Callable[[Any], Any]) -> None:
+        self._value_of = value_of
+
+    def __get__(self, part: Parameters | None, kind: type | None = None) -> Any:
+        if part is None:  # pydantic would take this object for the default in a subclass
+            raise AttributeError
+        return self._value_of(part)
+
+    def __set__(self, part: Parameters, value: Any) -> None:
+        raise AttributeError  # without this method, the given value would hide the derived one
+
+
+def name_of(kind: type) -> str:
+    """Return the name that users type for a class: its file's name, or the class name in kebab case.
+
+    For the public object of a catalogue file, this is the file's name. For any other class, such as one in a notebook,
+    it is the class name. For a class that the user named as "mine.py:MyRule", it is this text.
+
+    >>> class MyRule: ...
+    >>> name_of(MyRule)
+    'my-rule'
+    """
+    named = vars(kind).get(OWN_NAME)
+    if named is not None:
+        return str(named)
+    module = sys.modules.get(kind.__module__)
+    file = kind.__module__.rpartition(".")[2]
+    if file != "_base" and getattr(module, "__all__", None) == [kind.__name__]:
+        return file.replace("_", "-")
+    return _in_kebab_case(kind.__name__)
+
+
+@lru_cache(maxsize=1_000)
+def _in_kebab_case(name: str) -> str:
+    return re.sub(r"(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])", "-", name).lower()
+
+
+def is_of_accord(kind: Any) -> bool:
+    """Return whether a class or a function is part of accord, and not code of the user."""
+    return str(kind.__module__).partition(".")[0] == __name__.partition(".")[0]
+
+
+def has_own_code(part: object) -> bool:
+    """Return whether a user wrote the class of an object, or of one of its parts. The object can also be a choice.
+
+    Most programs define no such class, and then the answer takes no time.
+
+    >>> from accord.agents.opinions.rules import Rule
+    >>> class Mine(Rule):
+    ...     __module__ = "mine"
+    ...     def __call__(self, own, heard, weights):
+    ...         return own
+    >>> from accord.models import Averaging
+    >>> [has_own_code(Averaging.Scenario(rule=rule)) for rule in ("median", Mine())]
+    [False, True]
+    >>> has_own_code("mine.py:Mine")
+    True
+    """
+    if not _users_wrote:
+        return False
+    if isinstance(part, Parameters):
+        # the dict also has cached properties, which can lead back to the same object
+        fields = [*(part.__dict__[name] for name in type(part).model_fields), part.__pydantic_extra__]
+        return not is_of_accord(type(part)) or any(map(has_own_code, fields))
+    if isinstance(part, str):
+        return ".py:" in part
+    if isinstance(part, dict):
+        return any(map(has_own_code, part.values()))
+    # no part is joined from so many others, and tuples of numbers can be very long
+    return isinstance(part, tuple) and len(part) < _MOST_JOINED and any(map(has_own_code, part))
+
+
+def owner_of(kind: type[Parameters]) -> str:
+    """Return the name of a class in error messages.
+
+    For a scenario, this is the name of its model.
+
+    >>> from accord.models import Averaging, Settlement
+    >>> owner_of(Averaging.Scenario), owner_of(Settlement.Scenario)
+    ('averaging', 'settlement')
+    """
+    model = kind.__name__.removesuffix("Scenario")
+    return _in_kebab_case(model) if model not in ("", kind.__name__) else name_of(kind)
+
+
+def changed(part: Parameters) -> set[str]:
+    """Return the names of the parameters that differ from their defaults or have no default."""
+    differing = {
+        field
+        for field, info in type(part).model_fields.items()
+        # compared as text, because the default may be a text ("linear") that stands for an object
+        if info.is_required() or str(vars(part)[field]) != str(part.default_of(field))
+    }
+    return differing | set(part.model_extra or ())  # a class can accept parameters that it does not declare
+
+
+def spelled(part: Parameters, also: Mapping[str, Collection[str]] | None = None) -> str:
+    """Return the text form of an object.
+
+    Parameters
+    ----------
+    part
+        The object.
+    also
+        For each object's name ("ring"), the parameters to write even if they equal their defaults. A default of None is
+        never written.
+    """
+    calls = []
+    for each in part.joined:
+        if type(each).__str__ is not Parameters.__str__:  # an object made in Python has its own text form
+            calls.append(str(each))
+            continue
+        name, given = name_of(type(each)), changed(each)
+        given |= {field for field in (also or {}).get(name, ()) if vars(each).get(field) is not None}
+        settings = [
+            f"{field}={written(vars(each)[field])}" for field in type(each).model_fields if field in given
+        ]
+        calls.append(f"{name}({', '.join(settings)})" if settings else name)
+    return " + ".join(calls)

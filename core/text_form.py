@@ -1,0 +1,250 @@
+r"""Text forms: read and write texts such as ``w-msr(f=2)``, which stand for objects with parameters.
+
+accord writes a text in quotes as Python does. Users also type apostrophes in words, as in ``file(path=Ann's.csv)``, and
+paths of Windows, as in ``file(path='data\new.csv')``. Python would read both in another way.
+"""
+
+import ast
+import json
+import re
+from collections.abc import Mapping
+from itertools import takewhile
+from typing import Any
+
+from .errors import InputError, quoted, shortened
+from .permissions import has_file
+
+__all__ = [
+    "LONGEST_ADVICE",
+    "names_files",
+    "outermost",
+    "parse",
+    "read",
+    "split",
+    "texts_in_quotes",
+    "written",
+]
+
+
+_BARE = re.compile(r"[A-Za-z_][\w./-]*\Z")
+_WORDS = {"true": True, "false": False, "none": None}
+_CALL = re.compile(r"\s*((?:[\w.-]+\.py:)?[A-Za-z0-9_][\w.-]*)\s*(?:\((.*)\))?\s*\Z", re.DOTALL)
+_QUOTED = re.compile(
+    r"""(?<!\\)"(?:[^"\\]|\\.)*"
+      | (?:(?<![\w\\])|(?<![^\s,=(\[{:])[rR])'(?:[^'\\]|\\.|(?<=\w)'(?=\w))*'
+      # two apostrophes in a sentence keep its comma, as in: Don't give in, don't lie
+      | (?<=\w)'\w*\ [^'",=:.()\[\]{}]*,\ [^'"=:()\[\]{}]*\w'
+    """,
+    re.VERBOSE | re.DOTALL,
+)
+_OPEN = re.compile(r"""(?:\A|[,=(\[{])\s*['"]""")
+_INNER = re.compile(r"""\\.|(?<=\w)'(?=\w)""", re.DOTALL)
+_SPECIAL = re.compile(r"""(\\[\n\\'"abfnrtv0-7xNuU])|[\\'"\n\r]""")
+_DOUBLED = re.compile(r"""\\[\\'"]""")
+_CONTROL = re.compile(r"[\x00-\x1f]")
+
+LONGEST_ADVICE = 200
+"""Length of the longest text that a message repeats with the right quotes."""
+
+
+def parse(text: str) -> tuple[str, list[Any], dict[str, Any]]:
+    """Return the name, the positional and the named parameters of a text form.
+
+    Words need no quotes. A value that is itself a text form (``ring(n=12)``) stays text, and is parsed when the object
+    is made.
+
+    >>> parse("watts-strogatz(100, k=4, p=0.1)")
+    ('watts-strogatz', [100], {'k': 4, 'p': 0.1})
+    >>> parse("worst(of=highest-degree, draws=[1, 2])")
+    ('worst', [], {'of': 'highest-degree', 'draws': [1, 2]})
+
+    Raises
+    ------
+    InputError
+        If the text is not ``name`` or ``name(value, key=value, ...)``.
+    """
+    match = _CALL.match(text)
+    if match is None:
+        raise InputError(f"cannot read {quoted(text)}: write name or name(key=value, ...)")
+    name, inside = match.groups()
+    values: list[Any] = []
+    named: dict[str, Any] = {}
+    parts = split(inside, ",", text) if inside else []
+    for place, part in enumerate(parts):
+        key, equals, value = part.partition("=")
+        if equals and key.strip().isidentifier():
+            if key.strip() in named:
+                raise InputError(
+                    f"cannot read {quoted(text)}: {shortened(key.strip())} is given twice; give it once"
+                )
+            named[key.strip()] = read(value.strip(), is_path=names_files(key.strip()))
+        elif named:
+            raise InputError(
+                f"cannot read {quoted(text)}: value {quoted(part.strip())} follows a named value; write it as key=value"
+                + _with_quotes(parts[place - 1], parts[place:])
+            )
+        else:
+            values.append(read(part.strip(), is_path=name == "file" and not values))
+    return name, values, named
+
+
+def _with_quotes(setting: str, later: list[str]) -> str:
+    """Return advice for the case that the parts after a setting continue its text; empty if it has no bare text."""
+    key, _, value = (each.strip() for each in setting.partition("="))
+    whole = ",".join([value, *takewhile(lambda part: "=" not in part, later)]).rstrip()
+    if read(value) != value or len(whole) > LONGEST_ADVICE:
+        return ""
+    return f", or put a text with a comma in quotes: {key}={json.dumps(whole, ensure_ascii=False)}"
+
+
+def names_files(parameter: str) -> bool:
+    """Return whether the values of a parameter or a factor, such as "network.path", are paths."""
+    return parameter.rpartition(".")[2] in ("path", "profiles", "prompts")
+
+
+def outermost(text: str, whole: str | None = None) -> str:
+    """Return a text of the same length in which underscores replace everything in brackets or quotes.
+
+    >>> outermost("ring(n=9, k=2), 'a, b'")
+    'ring__________, ______'
+
+    Raises
+    ------
+    InputError
+        If a bracket or a quote is missing. The message shows `whole`, of which the text is a part.
+    """
+    whole = text if whole is None else whole
+    depth, kept = 0, []
+    for char in _masked(text):
+        depth += char in "([{"
+        kept.append("_" if depth else char)
+        depth -= char in ")]}"
+        if depth < 0:
+            raise InputError(
+                f"cannot read {quoted(whole)}: {char!r} closes no bracket; remove it, or add the opening bracket"
+            )
+    if depth or _has_open_quote(text):
+        raise InputError(f"cannot read {quoted(whole)}: a bracket or quote is missing")
+    return "".join(kept)
+
+
+def split(inside: str, separator: str, whole: str | None = None) -> list[str]:
+    """Return the parts between separators. Separators inside brackets or quotes do not count.
+
+    >>> split("exponential(mean=2) + loss(p=1e-1)", "+")
+    ['exponential(mean=2) ', ' loss(p=1e-1)']
+
+    Raises
+    ------
+    InputError
+        If a bracket or a quote is missing, or a part is empty.
+    """
+    whole = inside if whole is None else whole
+    start, parts = 0, []
+    for piece in outermost(inside, whole).split(separator):
+        parts.append(inside[start : start + len(piece)])
+        start += len(piece) + 1
+    if separator == "," and not parts[-1].strip():  # a trailing comma is allowed
+        parts.pop()
+    if separator in inside and not all(each.strip() for each in parts):
+        between = "before or after a comma" if separator == "," else f"on one side of {separator!r}"
+        raise InputError(f"cannot read {quoted(whole)}: a part is missing {between}")
+    return parts
+
+
+def read(text: str, *, is_path: bool = False) -> Any:
+    """Return the value that a text form stands for. A text that is not a literal is returned unchanged.
+
+    With `is_path`, texts in quotes keep their backslashes.
+
+    >>> read("2"), read("none"), read("[ring, 0.5]"), read("ring(n=12)"), read("{name: ring, n: 12}")
+    (2, None, ['ring', 0.5], 'ring(n=12)', {'name': 'ring', 'n': 12})
+
+    Raises
+    ------
+    InputError
+        If the text is a list in which a bracket, a quote or a part is missing.
+    """
+    if text.lower() in _WORDS:
+        return _WORDS[text.lower()]
+    if text[:1] == "[" and text[-1:] == "]":
+        return [read(part.strip(), is_path=is_path) for part in split(text[1:-1], ",", text)]
+    if (inside := _unquoted(text, is_path=is_path)) is not None:
+        return inside
+    try:
+        if text[:1] == "{" and text[-1:] == "}":
+            pairs = [split(part, ":") for part in split(text[1:-1], ",")]
+            if all(len(pair) == 2 for pair in pairs):
+                return {
+                    read(key.strip()): read(value.strip(), is_path=names_files(key.strip(" '\"")))
+                    for key, value in pairs
+                }
+        return text if "#" in _masked(text) else ast.literal_eval(text)  # Python would ignore a comment
+    # a TypeError if a list is a key; Python's parser raises the last two if brackets or signs are nested too deeply
+    except (ValueError, SyntaxError, TypeError, MemoryError, RecursionError):
+        return text
+
+
+def written(value: Any) -> str:
+    """Return a value's text form.
+
+    `read` turns this text back into the value. A tuple then becomes a list, and an object with parameters stays text.
+
+    >>> written(None), written([1, "two words"])
+    ('None', "[1, 'two words']")
+    """
+    if isinstance(value, str):
+        return value if _BARE.match(value) and value.lower() not in _WORDS else repr(value)
+    if isinstance(value, tuple | list):
+        return "[" + ", ".join(written(each) for each in value) + "]"
+    if isinstance(value, Mapping):
+        return "{" + ", ".join(f"{key!r}: {written(each)}" for key, each in value.items()) + "}"
+    return str(value)
+
+
+def _masked(text: str) -> str:
+    """Return a text of the same length in which underscores replace all texts in quotes.
+
+    >>> _masked("role='a, b', path=Ann's.csv")
+    "role=______, path=Ann's.csv"
+    """
+    return _QUOTED.sub(lambda found: "_" * len(found[0]), text)
+
+
+def texts_in_quotes(text: str) -> list[str]:
+    """Return all texts in quotes that a text form contains, without their quotes."""
+    return [each for found in _QUOTED.findall(text) if (each := _unquoted(found)) is not None]
+
+
+def _has_open_quote(text: str) -> bool:
+    """Return whether a value begins with a quote that nothing closes."""
+    return _OPEN.search(_masked(text)) is not None
+
+
+def _unquoted(text: str, *, is_path: bool = False) -> str | None:
+    r"""Return the text between two quotes; None if the argument is not one text in quotes.
+
+    A backslash begins an escape, as in Python. It stays a backslash in a path, unless the path is in the form that
+    accord writes, with doubled backslashes. If only one of the two readings names a file, this reading applies.
+
+    >>> _unquoted(r"'a\nb'"), _unquoted(r"'data\new.csv'", is_path=True), _unquoted(r"'data\\new.csv'", is_path=True)
+    ('a\nb', 'data\\new.csv', 'data\\new.csv')
+    """
+    quote, typed = text[:1], text[1:-1]
+    if len(text) < 2 or quote not in "'\"" or text[-1] != quote or typed.startswith(quote * 2):
+        return None
+    if quote in _INNER.sub("", typed) and not is_path:
+        return None
+    if "\\" not in typed:
+        return typed
+    literal = _SPECIAL.sub(lambda found: found[1] or f"\\x{ord(found[0]):02x}", typed)
+    try:
+        escaped: str = ast.literal_eval(f"'{literal}'")
+    except (SyntaxError, ValueError):  # \U in C:\Users is no escape
+        return typed
+    if has_file(escaped):
+        return escaped
+    is_written = "\\" not in _DOUBLED.sub("", typed) or (
+        repr(escaped) == text and not _CONTROL.search(escaped)
+    )
+    return typed if has_file(typed) or (is_path and not is_written) else escaped

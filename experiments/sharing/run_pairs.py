@@ -1,0 +1,146 @@
+"""Pairs of runs: find the runs of two results that have the same settings and the same replicate."""
+
+from collections.abc import Hashable, Mapping, Sequence
+from itertools import product
+from typing import TYPE_CHECKING, Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...core.parameters import Parameters
+from ..designs.factors import part_of
+from ..designs.levels import label
+from ..folders.manifest import common, files_of, with_former_defaults
+from ..result import Result
+from ..user_code.loading import known_model
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+__all__ = [
+    "Places",
+    "compared_settings",
+    "distinct_levels",
+    "level_numbers",
+    "matching_places",
+    "with_defaults",
+    "without_paths",
+]
+
+
+Places = NDArray[np.integer[Any]]
+
+
+def compared_settings(results: Sequence[Result]) -> list[str]:
+    """Return the parameters that are factors, or whose recorded defaults differ."""
+    fields = [_recorded_fields(each) for each in results]
+    changed = [
+        name
+        for name in fields[0]
+        if name in fields[1] and fields[0][name].get("default") != fields[1][name].get("default")
+    ]
+    return list(
+        dict.fromkeys([*(each.partition(".")[0] for result in results for each in result.factors), *changed])
+    )
+
+
+def _recorded_fields(result: Result) -> Mapping[str, Any]:
+    """Return the JSON schema of each parameter. Some scenarios of users have none."""
+    fields: Mapping[str, Any] = result.manifest["plan"].get("scenario", {}).get("properties", {})
+    return fields
+
+
+def distinct_levels(result: Result, field: str) -> tuple[list[Any], Places]:
+    """Return the distinct levels of a parameter, and the place of each run's level in this list."""
+    names = [each for each in result.factors if each.partition(".")[0] == field]
+    factors = {name: result.manifest["identity"]["factors"][name] for name in names}
+    recorded = files_of(result.folder, result.manifest).with_unix_checksums(factors)
+    if not names:
+        return [_default(result, field)], np.zeros(len(result.runs), dtype=np.intp)
+    # `result.design` has each level once, but paired levels are recorded with their repetitions
+    places = result._layout.design.places(result.runs["run"].to_numpy() // result.replicates)
+    combinations, place = np.unique([places[each] for each in names], axis=1, return_inverse=True)
+    levels: dict[Hashable, tuple[int, Any]] = {}
+    numbers = []
+    for combination in combinations.T:
+        given = {name: recorded[name][each] for name, each in zip(names, combination, strict=True)}
+        level = given.pop(field) if field in given else _default(result, field)
+        if given:  # "network.n" is a part of the network
+            level = dict(level) if isinstance(level, Mapping) else {"name": level}
+            level |= {name.partition(".")[2]: each for name, each in given.items()}
+        numbers.append(levels.setdefault(_key(level), (len(levels), level))[0])
+    return [level for _, level in levels.values()], np.array(numbers, dtype=np.intp)[place.ravel()]
+
+
+def _default(result: Result, field: str) -> Any:
+    """Return the recorded default of a parameter in the form that an identity has."""
+    default = _recorded_fields(result).get(field, {}).get("default")
+    kind = known_model(result.model)
+    if kind is not None and field in kind.Scenario.model_fields:
+        default = part_of(kind.Scenario.model_fields[field], default)
+    return default.canonical() if isinstance(default, Parameters) else default
+
+
+def with_defaults(result: Result, factors: Sequence[str]) -> "pd.DataFrame":
+    """Return the levels of the runs. Parameters that are not factors of this result have their defaults."""
+    runs = result.runs
+    missing = [each for each in factors if each not in runs]
+    defaults = {each: None if "." in each else label(_default(result, each)) for each in missing}
+    return runs.assign(**defaults)[[*factors]]
+
+
+def level_numbers(one: tuple[list[Any], Places], other: tuple[list[Any], Places]) -> tuple[Places, Places]:
+    """Return a number for each run's level in two results. Equal levels have equal numbers."""
+    known, levels = ([without_paths(each) for each in given] for given, _ in (one, other))
+    numbers = list(range(len(known), len(known) + len(levels)))
+    # `common` omits the same parameters in all levels of one form, so a dict can find the equal ones
+    for ours, theirs in product(_by_form(known), _by_form(levels)):
+        first = {_key(common(known[place], levels[theirs[0]])): place for place in reversed(ours)}
+        for place in theirs:
+            same = first.get(_key(common(levels[place], known[ours[0]])), numbers[place])
+            numbers[place] = min(numbers[place], same)
+    exact = {_key(level): place for place, level in reversed([*enumerate(known)])}
+    for place, level in enumerate(levels):  # `common` also matches a derived value with its former default
+        if _key(level) in exact and with_former_defaults(known[numbers[place]]) == with_former_defaults(
+            level
+        ):
+            numbers[place] = exact[_key(level)]
+    return one[1], np.array(numbers)[other[1]]
+
+
+def _by_form(levels: Sequence[Any]) -> list[list[int]]:
+    """Return the places of levels, in groups that have the same parameters and lists of the same lengths."""
+    groups: dict[Hashable, list[int]] = {}
+    for place, level in enumerate(levels):
+        groups.setdefault(_key(level, values=False), []).append(place)
+    return list(groups.values())
+
+
+def _key(level: Any, *, values: bool = True) -> Hashable:
+    """Return a level as a key of a dict. Without `values`, the key has only the form of the level."""
+    if isinstance(level, Mapping):
+        return frozenset((name, _key(each, values=values)) for name, each in level.items())
+    if isinstance(level, list):
+        return tuple(_key(each, values=values) for each in level)
+    return level if values else None
+
+
+def without_paths(level: Any) -> Any:
+    """Return a level without the paths of files whose checksum it has."""
+    if isinstance(level, Mapping):
+        paths = ("path", "profiles", "prompts") if level.get("sha256") else ()
+        return {name: without_paths(each) for name, each in level.items() if name not in paths}
+    return [without_paths(each) for each in level] if isinstance(level, list) else level
+
+
+def matching_places(runs: Sequence["pd.DataFrame"], points: Sequence[Places]) -> list[Places]:
+    """Return the places of the runs that match, for each frame."""
+    import pandas as pd
+
+    keys = []
+    for frame, point in zip(runs, points, strict=True):
+        key = pd.DataFrame({"point": point, "replicate": frame["replicate"].to_numpy()})
+        again = key.groupby(["point", "replicate"]).cumcount()  # a design can have the same point twice
+        keys.append(key.assign(again=again, place=np.arange(len(key))))
+    matching = keys[0].merge(keys[1], on=["point", "replicate", "again"])
+    return [matching["place_x"].to_numpy(), matching["place_y"].to_numpy()]

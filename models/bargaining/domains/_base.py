@@ -1,0 +1,85 @@
+"""The base class of domains, and the definitions that they share."""
+
+from abc import ABC, abstractmethod
+from typing import Annotated
+
+import numpy as np
+from pydantic import Field
+
+from ....core.errors import InputError
+from ....core.parameters import Parameters
+from ...networks.built import build
+from ...seeds import UNUSED
+from ..bargain import Bargain
+
+__all__ = ["Discount", "Domain", "Reservation", "one_each"]
+
+
+Reservation = Annotated[
+    float | tuple[float, ...],
+    Field(description="utility of no deal: one number for all parties, or one for each party"),
+]
+Discount = Annotated[
+    float | tuple[float, ...],
+    Field(
+        description="discount factor for each round, in (0, 1]: one number for all parties, or one for each party"
+    ),
+]
+
+
+class Domain(Parameters, ABC):
+    """Base of all domains."""
+
+    @property
+    def is_random(self) -> bool:
+        """True if `build` uses its random generator. Each replicate then has a different bargain."""
+        return False
+
+    @property
+    def party_names(self) -> tuple[str, ...]:
+        """Names of the parties, as in the user's input; empty if it has none. Roles, such as buyer, are not names."""
+        return ()
+
+    @property
+    def role_names(self) -> tuple[str, ...]:
+        """The roles that nodes play if they have these names, in the order of the parties; by default `party_names`."""
+        return self.party_names
+
+    @property
+    def number_of_utilities(self) -> int:
+        """Number of outcomes times the number of parties, if parameters determine them; 0 for the user's problem."""
+        return 0
+
+    def price_ranges(self) -> list[str]:
+        """Return the range and the step of the price in words; by default, those of the first numerical issues."""
+        return [] if self.is_random else [*build(self, UNUSED).ranges.values()][:3]
+
+    def cautions(self) -> list[str]:
+        """Return a sentence with a fix if the range or the step of the price decides the results unnoticed."""
+        if self.is_random or not (prices := build(self, UNUSED).blocking_range):
+            return []
+        return [
+            f"both parties could gain, but domain={self} permits no deal, because it has only {prices}; use a domain "
+            "with a wider range or smaller steps"
+        ]
+
+    @abstractmethod
+    def build(self, rng: np.random.Generator | None = None) -> Bargain:
+        """Return the bargain. A random domain draws it with `rng`, or with a new generator if `rng` is None."""
+
+
+def one_each(field: str, value: float | tuple[float, ...], parties: int) -> tuple[float, ...]:
+    """Return the value of a parameter for each party. A single number applies to all parties.
+
+    Raises
+    ------
+    InputError
+        If the number of entries differs from the number of parties.
+    """
+    if not isinstance(value, tuple):
+        return (value,) * parties
+    if len(value) != parties:
+        raise InputError(
+            f"{field} has {len(value)} entries for {parties} parties; give one number for all parties, or one for each"
+        )
+    return value

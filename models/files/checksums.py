@@ -1,0 +1,88 @@
+"""Checksums of files, also with the line ends of another system."""
+
+import hashlib
+from functools import lru_cache
+from pathlib import Path
+from time import time
+
+from ...core.errors import InputError
+from ...core.permissions import permitted
+
+__all__ = ["as_recorded", "digest", "has_checksum", "line_end_digests", "line_end_forms"]
+
+_SETTLED = 2.0  # seconds between two times of change on the coarsest file system, which is FAT
+
+
+def digest(file: Path) -> str:
+    """Return the SHA-256 of a file's bytes, in hexadecimal digits."""
+    return _digest(file, _version(file))
+
+
+def _version(file: Path) -> object:
+    """Return a key of a cache that changes with the content of a file.
+
+    Size and time of modification are not enough, because copies and archives preserve this time. A file that has just
+    changed can also change again before the clock of the file system advances. It gets a new key at every call.
+    """
+    state = file.stat()
+    if any(abs(time() - moment) < _SETTLED for moment in (state.st_mtime, state.st_ctime)):
+        return object()
+    return file.absolute(), state.st_ino, state.st_mtime_ns, state.st_ctime_ns, state.st_size
+
+
+def has_checksum(path: str, sha256: str) -> bool:
+    """Return whether a file has this SHA-256 checksum. False if it is missing, unreadable or not permitted.
+
+    A text may have other line ends, because git converts them, and because no reader depends on them.
+    """
+    try:
+        file = permitted(path)
+        return file.is_file() and (digest(file) == sha256 or sha256 in line_end_digests(file))
+    except (InputError, OSError):
+        return False
+
+
+def line_end_forms(content: bytes) -> tuple[bytes, bytes]:
+    r"""Return a text with the line ends of Unix, and with those of Windows. Binary content stays unchanged.
+
+    >>> line_end_forms(b"a,b\r\n1,2\n")
+    (b'a,b\n1,2\n', b'a,b\r\n1,2\r\n')
+    """
+    if b"\0" in content:  # git also recognises binary files by this byte
+        return content, content
+    unix = content.replace(b"\r\n", b"\n")
+    return unix, unix.replace(b"\n", b"\r\n")
+
+
+def line_end_digests(file: Path) -> tuple[str, str]:
+    """Return the SHA-256 checksums of the two `line_end_forms` of a file."""
+    return _line_end_digests(file, _version(file))
+
+
+def as_recorded(content: bytes, sha256: str | None) -> bytes | None:
+    """Return content with the line ends with which it has a SHA-256 checksum; None if it differs in more than these."""
+    if hashlib.sha256(content).hexdigest() == sha256:
+        return content
+    return next(
+        (each for each in line_end_forms(content) if hashlib.sha256(each).hexdigest() == sha256), None
+    )
+
+
+@lru_cache(maxsize=64)
+def _line_end_digests(file: Path, _key: object) -> tuple[str, str]:
+    unix, windows = hashlib.sha256(), hashlib.sha256()
+    with file.open("rb") as stream:
+        while part := stream.read(2**20):
+            if part.endswith(b"\r"):  # a part must not end inside a line end
+                part += stream.read(1)
+            if b"\0" in part:
+                return digest(file), digest(file)
+            for checksum, form in zip((unix, windows), line_end_forms(part), strict=True):
+                checksum.update(form)
+    return unix.hexdigest(), windows.hexdigest()
+
+
+@lru_cache(maxsize=64)
+def _digest(file: Path, _key: object) -> str:
+    with file.open("rb") as stream:
+        return hashlib.file_digest(stream, "sha256").hexdigest()

@@ -1,0 +1,70 @@
+"""Read TOML and JSON files, with errors that name the place."""
+
+import json
+import re
+import tomllib
+from collections import Counter
+from pathlib import Path
+from typing import Any
+
+from ...core.errors import InputError, quoted
+from .texts import text
+
+__all__ = ["json_values", "toml"]
+
+_LEVELS = 50  # maximum for the levels of a key in a TOML file
+
+
+def toml(file: Path) -> dict[str, Any]:
+    """Return the content of a TOML file, or raise an InputError that names the file and the mistake."""
+    content = text(file)
+    for part in re.finditer(r"[^=,{}\[\]\n]+", content):  # Python needs much time for keys with many parts
+        if part[0].count(".") >= _LEVELS and len(re.findall(r"[^\s.]\s*\.", part[0])) >= _LEVELS:
+            line = content.count("\n", 0, part.start()) + 1
+            raise InputError(
+                f"{file}, line {line}: a key has more than {_LEVELS} parts between dots; use fewer levels"
+            )
+    try:
+        return tomllib.loads(content)
+    except tomllib.TOMLDecodeError as error:
+        raise InputError(f"{file}: not valid TOML: {error}") from None
+    except ValueError:  # Python reads whole numbers of at most 4300 digits
+        raise InputError(f"{file}: a whole number has too many digits; use a smaller number") from None
+    except RecursionError:
+        raise InputError(f"{file}: brackets are nested too deeply; use fewer levels of brackets") from None
+
+
+def json_values(file: Path, content: str) -> list[Any]:
+    """Return the values in the text of a JSON file: usually one, or several, such as one in each line.
+
+    An InputError names the file and the mistake if the text is not valid JSON, or an object has a key twice.
+    """
+    found: list[Any] = []
+    end = 0
+    try:
+        while value := _VALUE.search(content, end):
+            each, end = _DECODER.raw_decode(content, value.start())
+            found.append(each)
+    except json.JSONDecodeError as error:
+        raise InputError(
+            f"{file}, line {error.lineno}: not valid JSON ({error.msg}); correct the text at column {error.colno}"
+        ) from None
+    except InputError as error:
+        raise InputError(f"{file}: {error}") from None
+    except ValueError:  # Python reads whole numbers of at most 4300 digits
+        raise InputError(f"{file}: a whole number has too many digits; use a smaller number") from None
+    except RecursionError:
+        raise InputError(f"{file}: brackets are nested too deeply; use fewer levels of brackets") from None
+    return found
+
+
+def _without_repeats(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+    made = dict(pairs)
+    if len(made) < len(pairs):
+        ((twice, _),) = Counter(key for key, _ in pairs).most_common(1)
+        raise InputError(f"an object has the key {quoted(twice)} twice; remove one of them")
+    return made
+
+
+_VALUE = re.compile(r"\S")  # the beginning of a value
+_DECODER = json.JSONDecoder(object_pairs_hook=_without_repeats)

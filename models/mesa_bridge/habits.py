@@ -1,0 +1,149 @@
+"""Habits of Mesa's users that have no effect in accord's models, such as a `step` of an agent that nobody calls.
+
+The model notices these habits, and names the way that works. `docs/mesa.md` lists them.
+"""
+
+from functools import cached_property, partial
+from inspect import isfunction
+from types import CodeType
+from typing import Any
+from warnings import warn
+
+import mesa
+from mesa.agent import Agent
+
+from ...agents.party.base import Party
+from ...agents.traitor import Traitor
+from ...core.errors import InputError, NoEffectWarning
+from ...core.parameters import Parameters, is_of_accord
+
+__all__ = ["HabitChecks", "is_own", "unwatch"]
+
+_OF_MESA = Agent.__module__, mesa.Model.__module__
+_BEHAVIOURS = "tactic trader exchange matching controller algorithm behaviour lock recovery rule protocol"
+"""The parameters that define what honest parties do. If a model has several of them, the first one matters most."""
+
+
+class HabitChecks(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 has no types
+    """The part of `MesaBridge` that warns of code of the user that a run does not use."""
+
+    _has_additions = False
+    """Whether the user has added a data collector, or agents with their own `step` or `advance`."""
+
+    @cached_property
+    def _uncalled(self) -> dict[tuple[type, str], int | None]:
+        """The step since which each `step` or `advance` of the user's agents waits for a call; None if it does not."""
+        return {}
+
+    def _watch_methods(self, agent: Any) -> None:
+        """Put a stand-in in front of the agent's own `step` and `advance`, until their first call."""
+        for name in ("step", "advance"):
+            if is_own(getattr(type(agent), name)):
+                since = None if getattr(agent, "_acts", False) else self.clock
+                if self._uncalled.setdefault((type(agent), name), since) is not None:
+                    vars(agent)[name] = partial(_first_call, agent, name)
+                    self._has_additions = True
+
+    def _stop_watching(self, kind: type, name: str) -> None:
+        self._uncalled[kind, name] = None
+        for agent in self._agents_by_type.get(kind, ()):
+            unwatch(agent, name)
+
+    def _check_habits(self) -> None:
+        """After a step, warn of code of the user that the run has not used."""
+        model = type(self).__name__
+        if self.steps == 1 and self.clock == 0:
+            _tell(
+                f"{model}.step does not call super().step(), so the clock stands still; name the method advance"
+            )
+        if not self._looked_at and not is_of_accord(type(self).parties):
+            self._look()
+        for (kind, name), since in list(self._uncalled.items()):
+            if since is not None and self._agents_by_type.get(kind) and not self._may_call(kind, name, since):
+                self._stop_watching(kind, name)
+                _tell(f"{model} does not call {kind.__name__}.{name}; {self._advice_on(kind, name)}")
+        if not self.running and _is_unused(self.__dict__.get("datacollector")):
+            _tell(
+                "the run has ended, but your DataCollector has no data; call datacollector.collect(model) after each "
+                "step(), or in the method advance of a subclass"
+            )
+
+    def _may_call(self, kind: type, name: str, since: int) -> bool:
+        """Return whether the model's code may call a method, although the stand-in has seen no call so far."""
+        uses = [names for names, constants in self._own_words if name in names or name in constants]
+        # `agents.do(Walker.step)` passes the stand-in
+        is_direct = any(kind.__name__ in names and name in names for names in uses)
+        return is_direct or (bool(uses) and (self.running or since == self.clock))
+
+    @cached_property
+    def _own_words(self) -> list[tuple[tuple[str, ...], list[str]]]:
+        """The names and the texts in each method that the user has given the model, and in each function inside."""
+        owners = self, *type(self).__mro__
+        codes = [each.__code__ for owner in owners for each in vars(owner).values() if is_own(each)]
+        for code in codes:
+            codes += [each for each in code.co_consts if isinstance(each, CodeType)]
+        return [(code.co_names, [each for each in code.co_consts if isinstance(each, str)]) for code in codes]
+
+    def check_idle_call(self, name: str) -> None:
+        """Check a call of `step` or `advance` of a party that has no such method of its own.
+
+        Raises
+        ------
+        InputError
+            If the call comes from outside the model, and no agent has this method. The call then does nothing at all.
+        """
+        if any(name == own for _, own in self._uncalled):
+            return
+        told = (
+            f"the parties of {type(self).__name__} have no {name} of their own, because the model moves them"
+        )
+        if self._is_fixed:
+            raise InputError(f"{told}; call model.step()")
+        if self._has_engine():
+            _tell(f"{told}; call only super().advance()")
+
+    def _advice_on(self, kind: type, name: str) -> str:
+        """Return how the user can give parties of this model a behaviour, in place of a method that nobody calls."""
+        if {"rule", "protocol"} & {*self.scenario.acting} and name == "step" and issubclass(kind, Party):
+            parameter = "conduct" if issubclass(kind, Traitor) else self.scenario.acting[0]
+            return f"pass the class to the model as {parameter}={kind.__name__}"
+        call = f"call self.agents.shuffle_do({name!r}) in the method advance of your own model"
+        for parameter in _BEHAVIOURS.split() if self._has_engine() else ():
+            kinds = type(getattr(self.scenario, parameter, None)).__mro__
+            if Parameters in kinds:
+                base = kinds[kinds.index(Parameters) - 1]
+                return (
+                    f"derive a class from {base.__module__.removesuffix('._base')}.{base.__name__} and pass it as "
+                    f"{parameter}=Class(), or {call}"
+                )
+        return call
+
+
+def is_own(method: Any) -> bool:
+    """Return whether an attribute of a class is a method that the user wrote."""
+    return isfunction(method) and not is_of_accord(method) and method.__module__ not in _OF_MESA
+
+
+def _first_call(agent: Any, name: str, *arguments: Any, **keywords: Any) -> Any:
+    """Stand in for a method of an agent: tell the model of the call, and call the method."""
+    agent.model._stop_watching(type(agent), name)
+    return getattr(type(agent), name)(agent, *arguments, **keywords)
+
+
+def unwatch(agent: Any, name: str) -> None:
+    """Remove the stand-in for a method of an agent."""
+    if getattr(vars(agent).get(name), "func", None) is _first_call:
+        del vars(agent)[name]
+
+
+def _is_unused(collector: Any) -> bool:
+    """Return whether an object is a `DataCollector` with reporters that has never collected data."""
+    if not isinstance(collector, mesa.DataCollector):
+        return False
+    has_reporters = collector.model_reporters or collector.agent_reporters or collector.agenttype_reporters
+    has_data = any(collector.model_vars.values()) or collector._agent_records or collector._agenttype_records
+    return bool(has_reporters and not has_data)
+
+
+def _tell(sentence: str) -> None:
+    warn(sentence, NoEffectWarning, stacklevel=4)

@@ -1,0 +1,377 @@
+"""The steps, generators and agents that make a model of accord a Mesa model."""
+
+from abc import abstractmethod
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from contextlib import contextmanager
+from functools import cached_property
+from math import floor
+from random import Random
+from typing import Any
+from warnings import warn
+
+import mesa
+import numpy as np
+from mesa.agent import Agent, AgentSet
+from numpy.typing import NDArray
+
+from ...agents.negotiator import Negotiator
+from ...agents.party.base import Party
+from ...agents.traitor import Traitor
+from ...core.errors import InputError, NoEffectWarning, quoted
+from ...core.parameters import is_of_accord
+from ..seeds import Purpose, Seed
+from .habits import HabitChecks, is_own, unwatch
+from .recorded_data import RecordedData
+
+__all__ = ["MesaBridge"]
+
+_GENERATORS = "random", "rng", "_seed", "_rng"
+"""The attributes of `mesa.Model` for random numbers."""
+_HAS_EVENTS = hasattr(mesa.Model, "run_until")
+"""Whether this version of Mesa runs models by events, which can happen at any time."""
+_DISCARDED = np.random.default_rng(0)
+"""A generator for Mesa's constructor. accord replaces everything that the constructor makes with it."""
+
+
+class MesaBridge(HabitChecks):
+    """The part of `AgreementModel` that makes it a Mesa model: steps, generators, agents and the data collector."""
+
+    seed: Seed
+    clock: int
+    running: bool
+    scenario: Any
+    _created_agents: dict[Any, None]
+    """The agents that `parties` created, as an ordered set."""
+    has_own_code = False
+    """Whether the model or a part of the scenario is code of the user."""
+    _is_fixed = False
+    """Whether parameters are protected from changes: always, except while the model itself works."""
+    _is_building = True
+    """Whether `setup` or `parties` is running."""
+    _has_default_agents = False
+    """Whether a model of the user got one agent for each node, because it created none."""
+    _last_agent_id = 0
+    """The largest id of an agent so far."""
+    _looked_at = False
+    """Whether the parties have been created."""
+    _agents_by_node: dict[int, Any] | None = None
+    """The agent of each node; None after a change of the agents."""
+
+    def __init__(self) -> None:
+        super().__init__(rng=_DISCARDED)
+        for name in _GENERATORS:
+            self.__dict__.pop(name, None)  # see the properties with these names
+        self.__dict__["_created_agents"] = {}
+
+    @abstractmethod
+    def step_columns(self) -> dict[str, NDArray[Any]]:
+        """Return the columns of the frame `steps`."""
+
+    @abstractmethod
+    def party_columns(self) -> dict[str, NDArray[Any]]:
+        """Return the columns of the frame `parties`."""
+
+    # Steps ----------------------------------------------------------------------------------------
+
+    @classmethod
+    def has_original_steps(cls) -> bool:
+        """Return whether the steps and the parties of this class are accord's. Every fast path must check this."""
+        methods = cls.step, cls.advance, cls.parties
+        # a wrapper takes the name of the module from the method that it wraps
+        return all(is_of_accord(each) and not hasattr(each, "__wrapped__") for each in methods)
+
+    @property
+    def can_skip_steps(self) -> bool:
+        """Whether the class has its original steps, and the user has added nothing that needs each step of this run."""
+        own = self.__dict__
+        is_changed = self._has_additions or "advance" in own or own.get("step") != self._wrapped_step
+        has_events = _HAS_EVENTS and len(self._event_list) > 1  # the next step is an event, too
+        return self.has_original_steps() and not is_changed and not has_events
+
+    def _end_at(self, clock: int) -> None:
+        """End a run whose steps a fast path has skipped."""
+        self.__dict__.update(clock=clock, steps=clock, running=False)
+        if _HAS_EVENTS:
+            self.time = float(clock)
+
+    def _wrapped_step(self) -> None:
+        """Make one step. Mesa calls this method for `step`, to count the steps before it makes them."""
+        self._check_running()
+        super()._wrapped_step()
+        if self.has_own_code or self._has_additions:
+            self._check_habits()
+
+    def _check_running(self) -> None:
+        if not self.running:
+            raise InputError(f"the run ended at step {self.clock} and cannot continue; create a new model")
+
+    def run_for(self, duration: float) -> None:
+        """Run the model for some time, or until the run is over.
+
+        Parameters
+        ----------
+        duration
+            The time. Each step takes one unit of time. Before version 3.5, Mesa makes only whole steps.
+
+        Raises
+        ------
+        InputError
+            If this version of Mesa cannot make a part of a step.
+        """
+        self.run_until((self.time if _HAS_EVENTS else self.clock) + duration)
+
+    def run_until(self, end_time: float) -> None:
+        """Run the model until a time, or until the run is over. The run starts at time 0.
+
+        Raises
+        ------
+        InputError
+            If this version of Mesa cannot make a part of a step.
+        """
+        if _HAS_EVENTS:
+            while self.running:
+                # Mesa itself would go on after the end of the run
+                super().run_until(min(floor(self.time) + 1.0, end_time))
+                self._check_habits()
+                if self.time >= end_time:
+                    break
+            return
+        if not float(end_time).is_integer():
+            raise InputError(
+                f"this version of Mesa makes only whole steps, and cannot stop at time {end_time}; use a whole number"
+            )
+        while self.running and self.clock < end_time:
+            self.step()
+
+    # Generators -----------------------------------------------------------------------------------
+
+    # Few models use Mesa's generators, and to create them takes a large part of a short run. These properties therefore
+    # create them at their first use. Assignments, also by Mesa, replace a property.
+
+    @cached_property
+    def _model_seed(self) -> int:
+        """The seed of Mesa's own generators, which differs between replicates."""
+        return int(self.seed.stream(Purpose.MODEL).integers(2**31))
+
+    @cached_property
+    def random(self) -> Random:
+        """Mesa's generator of the type `random.Random`."""
+        return Random(self._model_seed)  # noqa: S311
+
+    @cached_property
+    def rng(self) -> np.random.Generator:
+        """Mesa's generator of the type `numpy.random.Generator`."""
+        return np.random.default_rng(self._model_seed)
+
+    @cached_property
+    def _seed(self) -> int:
+        """The seed to which `reset_randomizer` returns."""
+        return self._model_seed
+
+    @cached_property
+    def _rng(self) -> Mapping[str, Any]:
+        """The state to which `reset_rng` returns."""
+        return np.random.default_rng(self._model_seed).bit_generator.state
+
+    # Agents ---------------------------------------------------------------------------------------
+
+    def parties(self) -> None:
+        """Create the parties as `mesa.Agent`s. The model calls this when its agents are first used.
+
+        By default, each node of `network` gets a `Negotiator` or a `Traitor`. If a model of the user does not derive
+        from a model of the catalogue and creates agents itself, it gets no others.
+        """
+        has_engine = self._has_engine()
+        if has_engine or not self._last_agent_id:
+            traitors = getattr(self, "traitors", ())
+            if isinstance(traitors, np.ndarray):
+                traitors = set(traitors.flat)  # a search in an array is slow
+            for node in range(getattr(getattr(self, "network", None), "n", 0)):
+                (Traitor if isinstance(traitors, Collection) and node in traitors else Negotiator)(self, node)
+            self._has_default_agents = not has_engine and bool(self._last_agent_id)
+
+    @property
+    def agents(self) -> AgentSet:
+        """The parties, in the order of their nodes. They are created when this property is first read."""
+        self._look()
+        return self._all_agents
+
+    @property
+    def agents_by_type(self) -> dict[type[Agent], AgentSet]:
+        """The parties, grouped by class."""
+        self._look()
+        return super().agents_by_type  # type: ignore[no-any-return]
+
+    @property
+    def agent_types(self) -> list[type[Agent]]:
+        """The classes of the parties."""
+        self._look()
+        return super().agent_types  # type: ignore[no-any-return]
+
+    def party(self, node: int) -> Any:
+        """Return the agent of a node, whatever the order of `agents` is.
+
+        Raises
+        ------
+        InputError
+            If the node has no agent.
+        """
+        found = self._agent_of_node.get(node)
+        if found is None:
+            raise InputError(
+                f"node={quoted(node)} has no party; use the id of a node, as in model.agents.get('node')"
+            )
+        return found
+
+    def parties_at(self, nodes: Iterable[int]) -> list[Any]:
+        """Return the agents of some nodes, without those that a model of the user has removed."""
+        parties = self._agent_of_node
+        return [parties[node] for node in nodes if node in parties]
+
+    @property
+    def _agent_of_node(self) -> dict[int, Any]:
+        """The agent of each node."""
+        self._look()
+        if self._agents_by_node is None:
+            agents = [agent for agent in self._all_agents if hasattr(agent, "node")]
+            self._agents_by_node = {
+                agent.node: agent for agent in reversed(agents)
+            }  # the first of a node wins
+        return self._agents_by_node
+
+    def _look(self) -> None:
+        if self._looked_at:
+            return
+        self._looked_at = True
+        self._all_agents.random = self.random
+        earlier = dict.fromkeys(self._all_agents)
+        with self._building_agents():
+            self.parties()
+        self._created_agents = {agent: None for agent in self._all_agents if agent not in earlier}
+        taken = {agent.unique_id for agent in self._created_agents}
+        for agent in earlier:
+            if agent.unique_id in taken:
+                self._give_id(agent)
+        _ = self._agent_of_node  # before the user can change the set of agents
+        self._looked_at = (
+            bool(self._last_agent_id) or not self._is_building
+        )  # `setup` may build its network later
+
+    @contextmanager
+    def _building_agents(self) -> Iterator[None]:
+        before, self._is_building = self._is_building, True
+        try:
+            yield
+        finally:
+            self._is_building = before
+
+    def forget_parties(self) -> None:
+        """Remove the parties, because some of them have changed their class. The next use creates new agents.
+
+        Agents that act have their own state, so they stay. So do the agents that `parties` did not create.
+        """
+        if self._looked_at and not any(getattr(agent, "_acts", False) for agent in self._all_agents):
+            with self._building_agents():
+                for agent in list(self._created_agents):
+                    agent.remove()
+            self._last_agent_id = self._last_agent_id if self._all_agents else 0
+            self._looked_at = self._has_default_agents = False
+
+    @classmethod
+    def _has_engine(cls) -> bool:
+        """Return whether the class is, or derives from, a model of accord that moves its parties itself."""
+        steps = (vars(kind).get("advance") for kind in cls.__mro__ if is_of_accord(kind))
+        return any(each and not hasattr(each, "__isabstractmethod__") for each in steps)
+
+    @property
+    def _has_fixed_parties(self) -> bool:
+        """Whether the model would ignore a party that is added or removed now."""
+        return not self._is_building and (self._has_engine() or (self._is_fixed and self._has_default_agents))
+
+    def register_agent(self, agent: Any) -> None:
+        """Add an agent. Mesa calls this method when an agent is created.
+
+        Raises
+        ------
+        InputError
+            If the agent is a party that the model cannot have.
+        """
+        # Mesa 3.3 stores every model in a dict of the class Agent, which would keep the model in memory
+        getattr(Agent, "_ids", {}).pop(self, None)
+        if self._has_fixed_parties:
+            self._look()
+            if isinstance(agent, Party):
+                self._check_newcomer(agent)
+        elif self._has_default_agents:  # the model creates agents itself after all
+            self._has_default_agents = False
+            if self._is_building and getattr(agent, "node", None) == len(self._all_agents):
+                agent.node = (
+                    0  # its node is the number of agents so far, to which the default agents do not count
+                )
+            for default in list(self._all_agents):
+                default.remove()
+            self._last_agent_id = 0
+        super().register_agent(agent)
+        self._give_id(agent)
+        self.__dict__["_agents_by_node"] = None
+        if not is_of_accord(type(agent)):
+            self._watch_methods(agent)
+
+    def _give_id(self, agent: Any) -> None:
+        """Give an agent its id. The id of a party follows from its node."""
+        node = getattr(agent, "node", None) if isinstance(agent, Party) else None
+        agent.unique_id = 1 + (self._last_agent_id if node is None else node)
+        self.__dict__["_last_agent_id"] = max(self._last_agent_id, agent.unique_id)
+
+    def _check_newcomer(self, party: Party) -> None:
+        node = getattr(party, "node", None)
+        told = (
+            f"a new {type(party).__name__} cannot join the run, because the parties of {type(self).__name__} are "
+            "fixed; choose their number with the parameters of the model"
+        )
+        if is_own(type(party).step):
+            told += f". For its step, {self._advice_on(type(party), 'step')}"
+        if node not in self._agent_of_node:
+            raise InputError(told)
+        warn(f"{told}. The new agent only shows the state of node {node}", NoEffectWarning, stacklevel=5)
+
+    def deregister_agent(self, agent: Any) -> None:
+        """Remove an agent. Mesa calls this method for `agent.remove()`.
+
+        Raises
+        ------
+        InputError
+            If the agent is a party that would go on in the run.
+        """
+        if (
+            self.running
+            and self._has_fixed_parties
+            and agent in self._created_agents
+            and isinstance(agent, Party)
+        ):
+            fails = ", or let it fail with traitors and conduct" if hasattr(self.scenario, "conduct") else ""
+            raise InputError(
+                f"party {agent.label} cannot leave the run, because the parties of {type(self).__name__} are fixed; "
+                f"create a model without it{fails}"
+            )
+        super().deregister_agent(agent)
+        self._agents_by_node = None
+        self._created_agents.pop(agent, None)
+        for name in ("step", "advance"):
+            unwatch(agent, name)
+
+    def remove_all_agents(self) -> None:
+        """Remove all agents, like `remove` of each of them."""
+        self._look()
+        super().remove_all_agents()
+
+    # Data -----------------------------------------------------------------------------------------
+
+    @property
+    def datacollector(self) -> mesa.DataCollector:
+        """The recorded steps in the form that `mesa.batch_run` reads, unless you assign your own `DataCollector`."""
+        return self.__dict__.get("datacollector") or RecordedData(self)
+
+    @datacollector.setter
+    def datacollector(self, collector: mesa.DataCollector) -> None:
+        self.__dict__.update(datacollector=collector, _has_additions=True)

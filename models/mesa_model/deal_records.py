@@ -1,0 +1,33 @@
+"""The record of the deals that the agents of a Mesa model have made with `bargain` and `clear`."""
+
+from typing import Any
+
+import mesa
+import pandas as pd
+
+from ...core.errors import InputError
+from ..agreement import AgreementModel
+from ..records import Column, by_column
+
+__all__ = ["DEAL_COLUMNS", "RECORD", "TOTALS", "deals"]
+
+
+TOTALS = ("contracts", "price", "lies")  # the results of a model that deals
+RECORD = "_deals_of_accord"  # the attribute of a Mesa model with its rows of `DEAL_COLUMNS`
+DEAL_COLUMNS = {
+    "step": Column("int64", "steps", "step of the model in which it called `bargain` or `clear`"),
+    **{side: Column("int64", "1", f"`unique_id` of the {side}") for side in ("buyer", "seller")},
+    "value": Column("float64", "money", "true value of the buyer"),
+    "cost": Column("float64", "money", "true cost of the seller"),
+    "price": Column("float64", "money", "agreed price; missing without an agreement"),
+    "ending": Column("str", "1", "agreed, breached, deadline or left"),
+    "liars": Column("str", "1", "who lied or broke the deal: buyer, seller, both or none"),
+}
+
+
+def deals(model: Any) -> pd.DataFrame:
+    """Return a row for each call of `bargain` in a Mesa model, and for each unit that `clear` has matched."""
+    model = getattr(model, "mesa_model", model)
+    if not isinstance(model, mesa.Model) or (isinstance(model, AgreementModel) and RECORD not in vars(model)):
+        raise InputError(f"{type(model).__name__} is no plain Mesa model; read its attribute deals instead")
+    return pd.DataFrame(by_column(vars(model).get(RECORD, ()), DEAL_COLUMNS))

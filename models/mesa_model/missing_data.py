@@ -1,0 +1,48 @@
+"""Find out from the code of a Mesa model which of its data the results will lack."""
+
+import ast
+import inspect
+from functools import cache
+from itertools import takewhile
+from typing import Any
+
+import mesa
+
+from .constructor import nodes
+
+__all__ = ["NO_TABLES", "missing_data"]
+
+
+_NO_DATA = "{} has no DataCollector, so the results have only the steps, the status and any deals of each run"
+NO_TABLES = (
+    "the results do not contain the tables of the DataCollector; to store them, record steps and tables"
+)
+
+
+@cache
+def missing_data(kind: Any) -> str:
+    """Return a sentence about data that the results will not contain; empty if the code of the model shows none."""
+    owners = takewhile(lambda each: each is not mesa.Model, kind.__mro__)
+    waiting = [each for owner in owners for each in vars(owner).values()]
+    seen, collects = set(), False
+    while waiting:
+        function = inspect.unwrap(waiting.pop())
+        if not inspect.isfunction(function) or function in seen:
+            continue
+        seen.add(function)
+        names = function.__code__.co_names
+        collects |= "datacollector" in names or "DataCollector" in names
+        if "DataCollector" in names and _makes_tables(function):
+            return NO_TABLES
+        waiting += [function.__globals__.get(name) for name in names]
+    return "" if collects else _NO_DATA.format(kind.__name__)
+
+
+def _makes_tables(function: Any) -> bool:
+    """Return whether a function creates a DataCollector with tables."""
+    return any(
+        isinstance(node, ast.Call)
+        and ast.unparse(node.func).endswith("DataCollector")
+        and any(each.arg == "tables" for each in node.keywords)
+        for node in nodes(function)
+    )

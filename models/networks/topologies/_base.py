@@ -1,0 +1,236 @@
+"""The base class of topologies, and the definitions that they share."""
+
+from abc import ABC, abstractmethod
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import replace
+from math import isqrt
+from typing import TYPE_CHECKING, Annotated, Any, Literal, Self
+
+import numpy as np
+from pydantic import Field, model_validator
+
+from ....core.errors import InputError
+from ....core.parameters import Parameters
+from ..built import build
+from ..network import Network
+from ..room import require_room
+
+__all__ = [
+    "Connected",
+    "Directed",
+    "Held",
+    "RandomTopology",
+    "Reverse",
+    "Seed",
+    "Topology",
+    "Undirected",
+    "held_connected",
+    "rectangles",
+]
+
+
+REDRAWS = 100
+"""Maximum number of draws in the search for a connected network."""
+
+_MOST_NODES = 10**9  # no memory holds a larger network
+_HOPELESS = 20  # if a draw has more components than this, a connected draw is very unlikely
+
+Seed = Annotated[
+    int | None,
+    Field(
+        ge=0,
+        description="seed of the random network, which is then the same in all replicates; none: each replicate has "
+        "a new network",
+    ),
+]
+Connected = Annotated[
+    Literal["redraw", "giant", "any", "strong", "giant-strong"],
+    Field(
+        description=f"what to do if the random network is not connected: draw up to {REDRAWS} networks until one is "
+        "connected (redraw), use the largest component (giant), or accept the network (any); directions are ignored, "
+        "except with strong (draw until a network is strongly connected) and giant-strong (use the largest strong "
+        "component)"
+    ),
+]
+Directed = Annotated[
+    bool, Field(description="whether links have directions; the arc u→v means that v hears u")
+]
+Held = Annotated[
+    Literal["required", "giant", "any", "strong", "giant-strong"],
+    Field(
+        description="what to do if the network is not connected: raise an error (required), use the largest "
+        "component (giant), or accept the network (any); directions are ignored, except with strong (raise an error "
+        "unless the network is strongly connected) and giant-strong (use the largest strong component)"
+    ),
+]
+Reverse = Annotated[
+    bool,
+    Field(
+        description="whether to turn all arcs around; use this for lists of followers, in which the source of an arc "
+        "hears its target"
+    ),
+]
+Undirected = Annotated[
+    Literal["either", "both"] | None,
+    Field(
+        description="whether to drop directions: two nodes get an edge if one of them hears the other (either), or "
+        "only if they hear each other (both); none: keep directions"
+    ),
+]
+
+
+class Topology(Parameters, ABC):
+    """Base of all topologies."""
+
+    @property
+    def is_random(self) -> bool:
+        """True if `build` uses the generator `rng`. Each replicate then has a different network."""
+        return False
+
+    @property
+    def size(self) -> tuple[float, float] | None:
+        """Numbers of nodes and edges, approximate for some topologies; None if they are unknown before `build`."""
+        return None
+
+    @property
+    def room(self) -> tuple[float, float] | None:
+        """Numbers of nodes and edges that `build` stores, by default all of them."""
+        return self.size
+
+    def reading_notes(self) -> list[str]:
+        """Return a line for each file, table or graph of the user that has notes, also in other topologies."""
+        fields = self.__dict__
+        if not self.is_random and ("path" in fields or "network" in fields):
+            built: Network = build(self, np.random.default_rng(0), changing=True)
+            return [f"notes on {built.summary}"] if built.notes else []
+        parts = (part for value in fields.values() for part in (value if type(value) is tuple else [value]))
+        return [note for part in parts if Topology in type(part).__mro__ for note in part.reading_notes()]
+
+    def sized(self, nodes: int) -> "Topology | None":
+        """Return this topology with a number of nodes; None if this would change a parameter that the user gave.
+
+        A random topology that shrinks keeps the mean number of neighbours of its default, so that it stays connected.
+
+        >>> [topologies.choose(each).sized(12) for each in ("grid", "grid(rows=2)", "ring(n=20)", "karate")]
+        [<grid(rows=3, columns=4)>, <grid(rows=2, columns=6)>, None, None]
+        """
+        if not 2 <= nodes <= _MOST_NODES:
+            return None
+        if isinstance(inner := self.__dict__.get("of"), Topology):
+            sized = inner.sized(nodes)
+            return self if sized is inner else sized and self.but(of=sized)
+        if self.size is None or str(self.__dict__.get("connected")).startswith("giant"):
+            return None  # the number of nodes is known only after a draw
+        if self.size[0] == nodes:
+            return self
+        for way in self.ways_to(nodes):
+            with suppress(InputError):
+                made: Topology = self.but(**{name: way[name] for name in way.keys() - self.model_fields_set})
+                if made.size is not None and made.size[0] == nodes:
+                    return made
+        return None
+
+    def ways_to(self, nodes: int) -> Iterator[dict[str, Any]]:
+        """Yield parameters that may lead to a number of nodes, the most natural ones first. `sized` tries them."""
+        yield {"n": nodes}
+
+    @abstractmethod
+    def build(self, rng: np.random.Generator | None = None) -> Network:
+        """Return the network. If `is_random` is true, `rng` is used to draw it; None means a new generator."""
+
+    @model_validator(mode="after")
+    def _has_room(self) -> Self:
+        try:
+            if self.room is not None:
+                require_room(self, *self.room)
+        except OverflowError:
+            raise InputError(f"{self!s:.40}...: the network is too large; use a smaller one") from None
+        return self
+
+
+class RandomTopology(Topology):
+    """A topology with random networks. Without a `seed`, each replicate has a new network.
+
+    The same state of the generator gives the same network. Subclasses have the field `seed`. They also have the field
+    `connected` if a draw can be disconnected.
+    """
+
+    if TYPE_CHECKING:  # subclasses declare this field after their own parameters
+        seed: Seed = None
+
+    @property
+    def is_random(self) -> bool:
+        """True if the topology has no `seed`."""
+        return self.seed is None
+
+    @property
+    def way_out(self) -> str:
+        """The fix that the error message suggests if no draw was connected."""
+        return "choose a denser network"
+
+    def denser(self, probability: float, nodes: int) -> float:
+        """Return the probability of links with which fewer nodes have as many neighbours as now."""
+        assert self.size is not None
+        return min(1.0, max(probability, round(probability * self.size[0] / nodes, 2)))
+
+    @abstractmethod
+    def draw(self, rng: np.random.Generator) -> Network:
+        """Return one random network, connected or not."""
+
+    def build(self, rng: np.random.Generator | None = None) -> Network:
+        """Return a random network that satisfies the parameter `connected`.
+
+        Raises
+        ------
+        InputError
+            If none of 100 draws was connected, or a draw had so many components that further draws are hopeless.
+        """
+        rng = np.random.default_rng(self.seed) if self.seed is not None else np.random.default_rng(rng)
+        connected = getattr(self, "connected", "any")
+        network = self.draw(rng)
+        strong = connected in ("strong", "giant-strong")
+        if connected in ("giant", "giant-strong"):
+            return network.giant_component(strong=strong)
+        tries = 1
+        while connected != "any" and not (network.is_strongly_connected if strong else network.is_connected):
+            components = np.bincount(network.strong_components if strong else network.components)
+            if tries == REDRAWS or len(components) > _HOPELESS:
+                kind, giant = ("strongly ", "giant-strong") if strong else ("", "giant")
+                raise InputError(
+                    f"{self}: no {kind}connected network in {tries} draw{'s'[: tries > 1]} (the last one has "
+                    f"{len(components)} components, and the largest component has {components.max()} nodes); "
+                    f"{self.way_out}, or use connected='{giant}' or connected='any'"
+                )
+            network = self.draw(rng)
+            tries += 1
+        return network
+
+
+def rectangles(nodes: int) -> Iterator[dict[str, Any]]:
+    """Yield the rows and columns of all rectangles with a number of nodes, the most even one first."""
+    for rows in range(isqrt(nodes), 0, -1):
+        if nodes % rows == 0:
+            yield {"rows": rows, "columns": nodes // rows}
+            yield {"rows": nodes // rows, "columns": rows}
+
+
+def held_connected(
+    network: Network, connected: Held, *, reverse: bool = False, undirected: Undirected = None
+) -> Network:
+    """Return a user's network with the directions and the component that the user chose.
+
+    Raises InputError if `connected` is "required" and the network is not connected, or if it is "strong" and the
+    network is not strongly connected.
+    """
+    if reverse:
+        network = network.reversed
+    if undirected is not None:
+        network = network.undirected(undirected)
+    if connected in ("required", "strong"):
+        return network.require_connected(strong=connected == "strong")
+    strong = connected == "giant-strong"
+    if connected != "any" and not (network.is_strongly_connected if strong else network.is_connected):
+        # The labels show the user which nodes remain.
+        return replace(network, labels=tuple(network.node_labels)).giant_component(strong=strong)
+    return network

@@ -1,0 +1,55 @@
+"""The diagram of a price ledger marks each server by what it has recorded."""
+
+import numpy as np
+from accord.analysis.run_plots.diagrams import diagrams
+from accord.models import PriceLedger
+
+plots = diagrams["price-spread"].plots
+ENDS = {"witnesses": [0], "traitors": 1, "placement": "last", "rng": 1}
+
+
+def marked(model):
+    servers = [mark for mark in plots(model)[0].marks if mark.texts]
+    return {mark.name: [text.partition(":")[0] for text in mark.texts] for mark in servers}
+
+
+def test_the_lie_and_the_truth_move_along_a_path():
+    model = PriceLedger(network="path(n=6)", mechanism="quorum(size=1)", **ENDS)
+    assert marked(model)["No price yet"] == ["0", "1", "2", "3", "4"]
+    model.run_for(3)
+    assert marked(model) == {
+        "True price": ["0", "1"],
+        "No price yet": ["2"],
+        "False price": ["3", "4"],
+        "Traitor": ["5"],
+    }
+    shares = plots(model)[1]
+    assert [mark.xy[-1].tolist() for mark in shares.marks] == [[3, 25], [3, 50], [3, 25]]
+    assert shares.title == "25 % true, 50 % false, 25 % missing"
+
+
+def test_averages_near_the_true_price_have_their_own_mark():
+    # the opinions rise evenly from the witness to the traitor, by 50 % / 8 for each link
+    states = marked(PriceLedger(network="path(n=9)", mechanism="averaging", **ENDS).run())
+    assert states["False by at most 10 %"] == ["1"]
+    assert states["False price"] == ["2", "3", "4", "5", "6", "7"]
+
+
+def test_a_torus_is_a_grid_without_long_links():
+    links, *_, witnesses = plots(PriceLedger(network="torus(rows=3, columns=4)", witnesses=[6], rng=1))[
+        0
+    ].marks
+    assert (witnesses.name, witnesses.xy.tolist()) == ("Witness", [[2, -1]])
+    starts, ends, _ = links.xy.reshape(-1, 3, 2).transpose(1, 0, 2)
+    lengths = np.linalg.norm(ends - starts, axis=1).round(2).tolist()
+    assert sorted(lengths) == [0.45] * 2 * (3 + 4) + [1] * (24 - 3 - 4)
+
+
+def test_a_small_network_shows_the_names_of_its_servers():
+    network, _ = plots(PriceLedger(network="florentine-families", rng=1))
+    assert "Medici" in [label.text for label in network.labels(7)[0]]
+
+
+def test_a_very_large_network_has_only_the_shares():
+    [shares] = plots(PriceLedger(network="ring(n=2001)", rng=1))
+    assert shares.x.name == "Step"
