@@ -24,7 +24,6 @@ is loaded when you first use it. The page docs/api.md lists all public names.
 from typing import TYPE_CHECKING
 
 from . import compat as compat
-from .core.display import escape_unknown_letters as _escape_unknown_letters
 from .core.lazy import attach
 
 if TYPE_CHECKING:
@@ -106,4 +105,3 @@ __getattr__, __dir__ = attach(
     layers=("models", "agents", "experiments", "analysis"),
     advice=dict.fromkeys(("load", "open", "read"), "accord.Result.open(folder) for stored results"),
 )
-_escape_unknown_letters()  # for commands, for workers, and for `print` of results in scripts

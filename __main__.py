@@ -29,6 +29,7 @@ from accord.commands.sweeps import resume, run, sweep
 from accord.commands.threshold import threshold
 from accord.commands.watching import watch
 from accord.core.errors import InputError, SettingWarning
+from accord.core.printing import escape_unknown_letters
 from typer.core import TyperGroup
 
 __all__ = ["main"]
@@ -139,6 +140,7 @@ def _short_warnings() -> Iterator[None]:
 
 def main(arguments: list[str] | None = None) -> None:
     """Run the command line, and exit with one of `EXIT_CODES`."""
+    escape_unknown_letters()
     arguments = sys.argv[1:] if arguments is None else arguments
     debug = "--debug" in arguments
     # the option --debug is accepted at any position

@@ -19,7 +19,7 @@ from accord.commands.options import (
     levels_of,
     with_own_parts,
 )
-from accord.commands.printing import show_report
+from accord.commands.outcome_lines import show_report
 from accord.core.errors import InputError, quoted
 from accord.models.files.safe_names import file_name
 

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 from accord.commands.options import check_writable
-from accord.commands.printing import show_result
+from accord.commands.outcome_lines import show_result
 from accord.core.errors import shortened
 from accord.core.shell import command
 

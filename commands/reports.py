@@ -19,7 +19,7 @@ from accord.commands.options import (
 )
 from accord.core.errors import InputError, UnknownNameError
 
-from .printing import write_report
+from .outcome_lines import write_report
 
 if TYPE_CHECKING:
     from accord.experiments import Result

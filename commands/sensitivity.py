@@ -15,7 +15,7 @@ from accord.commands.options import (
     Workers,
     levels_of,
 )
-from accord.commands.printing import show_report
+from accord.commands.outcome_lines import show_report
 
 __all__ = ["sensitivity"]
 

@@ -39,7 +39,7 @@ from accord.commands.options import (
     nested_levels_of,
     widths_of,
 )
-from accord.commands.printing import show_result, show_summary, study_of, write_report
+from accord.commands.outcome_lines import show_result, show_summary, study_of, write_report
 from accord.core.errors import InputError
 from accord.core.shell import command
 from accord.models.files.safe_names import file_name

@@ -18,7 +18,7 @@ from accord.commands.options import (
     condition_of,
     levels_of,
 )
-from accord.commands.printing import show_report
+from accord.commands.outcome_lines import show_report
 from accord.core.errors import NoEffectWarning, quoted
 from accord.models.files.safe_names import file_name
 

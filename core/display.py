@@ -4,11 +4,8 @@ The layers `models` and `experiments` cannot import `analysis`, which draws. The
 their methods import `accord.analysis` when they are called. A class that users see can therefore inherit from them.
 """
 
-import sys
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from importlib import import_module
-from io import TextIOWrapper
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
@@ -17,21 +14,7 @@ if TYPE_CHECKING:
     import pandas as pd
     from matplotlib.axes import Axes
 
-__all__ = ["Displayed", "Summarised", "escape_unknown_letters"]
-
-
-def escape_unknown_letters() -> None:
-    r"""Let the standard output write letters that its encoding lacks as escapes, such as ``\u0141``, and not fail.
-
-    On Windows, redirected output has a code page such as cp1252, but names in results can have any letter. The standard
-    error already works in this way. Output in UTF-8 does not change, and neither does a lenient choice of the user.
-    """
-    stream = sys.stdout
-    if not isinstance(stream, TextIOWrapper) or stream.encoding.lower().startswith("utf"):
-        return
-    if stream.errors in ("strict", "surrogateescape"):
-        with suppress(OSError, ValueError):  # the stream is closed
-            stream.reconfigure(errors="backslashreplace")
+__all__ = ["Displayed", "Summarised"]
 
 
 def _analysis(module: str) -> Any:

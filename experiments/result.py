@@ -18,6 +18,7 @@ from ..agents.language.records import recorded_in
 from ..core.catalogue import GUESTS, OWN
 from ..core.display import Summarised
 from ..core.errors import InputError
+from ..core.printing import printable
 from ..models.agreement import AgreementModel
 from ..models.declarations import Feature, Theory, members
 from ..models.records import Column, Detail
@@ -50,6 +51,7 @@ if TYPE_CHECKING:
 __all__ = ["Result"]
 
 
+@printable
 class Result(Summarised):
     """The results of a sweep.
 

@@ -17,6 +17,7 @@ from operator import itemgetter
 from typing import Any, NamedTuple
 
 from ..core.display import Displayed
+from ..core.printing import printable
 from .records import names_of
 
 __all__ = ["DealCounts", "Judgement", "Kind", "Property", "Status", "Verdict", "judged_columns"]
@@ -152,6 +153,7 @@ class DealCounts(NamedTuple):
         return text if signed == self.kept else f"{text}: {told}"
 
 
+@printable
 @dataclass(frozen=True)
 class Verdict(Displayed, Mapping[str, Judgement]):
     """The judgements on all properties of a model, by name. The status of each property is also an attribute.
@@ -248,6 +250,11 @@ class Verdict(Displayed, Mapping[str, Judgement]):
         return f"<Verdict: {', '.join(words)}>"
 
     def __str__(self) -> str:
+        return self.text
+
+    @property
+    def text(self) -> str:
+        """One line for each property, with its judgement."""
         width = max(map(len, self), default=0)
         judged = zip(self.properties, self.judgements, strict=True)
         lines = [f"{each.name:<{width}}  {self._line(each, judgement)}" for each, judgement in judged]

@@ -24,6 +24,7 @@ if TYPE_CHECKING:
     from ..trader import Seller as Seller
     from ..traitor import Traitor as Traitor
     from .base import Party as Party
+    from .parts import part_of as part_of
 
 
 __all__ = [

@@ -6,6 +6,7 @@ from warnings import warn
 
 from ...core.errors import InputError, NoEffectWarning, quoted
 from ...core.parameters import is_of_accord
+from ...core.printing import printable
 from .acting import Acting, Shown
 
 if TYPE_CHECKING:
@@ -14,6 +15,7 @@ if TYPE_CHECKING:
 __all__ = ["Host", "Party"]
 
 
+@printable
 class Party(Acting):
     """A party of a model, as a Mesa agent.
 
@@ -74,7 +76,7 @@ class Party(Acting):
     @classmethod
     def as_part(cls, choice: Any) -> Any:
         """Return the part of a scenario for a class of agents, or for a mapping from parties to classes."""
-        from .parts import part_of
+        from . import part_of  # `parts.py` needs the classes that derive from this one
 
         return part_of(choice)
 

@@ -24,6 +24,7 @@ from numpy.typing import NDArray
 
 from ...agents.conducts.honest import Honest
 from ...core.errors import InputError
+from ...core.printing import printable
 from ...experiments.designs.levels import label
 from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model
@@ -39,6 +40,7 @@ from .tally import marks_of, tally_of, undecided
 __all__ = ["Attack", "attack"]
 
 
+@printable
 @dataclass(frozen=True)
 class Attack:
     """The answer to the question how much damage the traitors can do.

@@ -14,6 +14,7 @@ import pandas as pd
 
 from ...core.errors import InputError
 from ...core.parameters import owner_of
+from ...core.printing import printable
 from ...experiments.designs.levels import label
 from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model
@@ -31,6 +32,7 @@ from .strategies import Strategies, Strategy
 __all__ = ["Incentives", "incentives"]
 
 
+@printable
 @dataclass(frozen=True)
 class Incentives:
     """The answer to the question whether a lie pays. `print` shows it, but never calls honesty an equilibrium.
@@ -51,6 +53,11 @@ class Incentives:
     is_gang: bool
 
     def __str__(self) -> str:
+        return self.answer
+
+    @property
+    def answer(self) -> str:
+        """The answer in a few sentences."""
         best, first = self.best, self.curve.iloc[0]
         who = f"the role `{best['role']}`" if best["role"] else "a party"
         lie = f"`{best['conduct']}` for {who} at `placement={best['placement']}`"

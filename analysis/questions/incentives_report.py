@@ -38,5 +38,5 @@ def write_incentives(found: Incentives, folder: Path) -> Report:
     write_csv(lies, folder / "strategies.csv")
     lines = ["## The curve", "", *table_lines(table, measure.caption, folder, "incentives")]
     lines += ["[strategies.csv](strategies.csv) lists all lies.", "", *reproduction_lines(found.check)]
-    first = FirstScreen(question, [str(answer)], drawn, best, title, caveats)
+    first = FirstScreen(question, [answer.answer], drawn, best, title, caveats)
     return write_document(first, lines, folder / "report.md")

@@ -11,6 +11,7 @@ import pandas as pd
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
+from ...core.printing import printable
 from ...experiments.result import Result
 from ...models.files.safe_names import file_name
 from ..labels import caption, heading, number, plural, share
@@ -33,6 +34,7 @@ _NAMED = 4  # an answer names at most so many parameters in a list
 _NOISY = 0.05  # a greater share of noise in the means visibly increases the indices
 
 
+@printable
 @dataclass(frozen=True)
 class Sensitivity:
     """The results of a sensitivity analysis.

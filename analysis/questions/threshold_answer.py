@@ -6,12 +6,14 @@ from pathlib import Path
 
 import pandas as pd
 
+from ...core.printing import printable
 from ..runs.quantities import quantities
 from .tally import remark_on, undecided
 
 __all__ = ["Threshold"]
 
 
+@printable
 @dataclass(frozen=True)
 class Threshold:
     """The result of a search.

@@ -17,6 +17,7 @@ from textwrap import wrap
 from typing import Any
 
 from ...core.errors import InputError, quoted
+from ...core.printing import printable
 from ...core.shell import command
 from .catalogue_entries import (
     KINDS,
@@ -34,13 +35,16 @@ from .catalogue_entries import catalogue as entries_of
 __all__ = ["Text", "catalogue", "show"]
 
 
+@printable
 class Text(str):
     """A text that consoles and notebooks show with its line breaks."""
 
     __slots__ = ()
 
-    def __repr__(self) -> str:
-        return str(self)
+    def __str__(self) -> str:
+        return super().__str__()
+
+    __repr__ = __str__
 
     def _repr_html_(self) -> str:
         return f"<pre>{escape(self)}</pre>"

@@ -6,6 +6,7 @@ from typing import Any
 
 import pandas as pd
 
+from ...core.printing import printable
 from ...experiments.frames.summary_names import ENDS, summary_names
 from ...experiments.result import Result
 from ..labels import heading, number
@@ -22,6 +23,7 @@ __all__ = ["for_readers", "latex_of", "latex_table", "printable_summary", "short
 _RESULTS = 4
 
 
+@printable
 class _Summary(pd.DataFrame):
     """A data frame that prints its labels, its remark and all its columns. pandas would hide those in the middle."""
 

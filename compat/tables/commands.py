@@ -3,5 +3,7 @@
 from ..entries import Alias, Entry
 
 NAMES: dict[str, dict[str, Entry]] = {
-    "commands.reports": {name: Alias(f"commands.printing:{name}") for name in ("show_result", "study_of")},
+    "commands.reports": {
+        name: Alias(f"commands.outcome_lines:{name}") for name in ("show_result", "study_of")
+    },
 }

@@ -7,6 +7,7 @@ from math import inf, isfinite
 import networkx as nx
 
 from ...agents.messages.machine import Value
+from ...core.printing import printable
 from ...models.catalogue.generals import Generals
 
 __all__ = ["Answer", "Exploration"]
@@ -57,6 +58,7 @@ class Answer:
         return len(self.operations) if schedule is None else len(schedule)
 
 
+@printable
 @dataclass(frozen=True)
 class Exploration(Mapping[str, Answer]):
     """The answers for all explored properties, by name.

@@ -28,6 +28,7 @@ from scipy.sparse import csr_array
 from scipy.sparse.csgraph import breadth_first_order, connected_components
 
 from ...core.errors import InputError
+from ...core.printing import printable
 from . import conversions
 from .graph_data import GraphData
 from .merging import extremes, merged_links, simple_links
@@ -45,6 +46,7 @@ SELF_WEIGHT: Final = "self_weight"
 """The attribute of nodes with the weights of their self-loops."""
 
 
+@printable
 @dataclass(frozen=True, eq=False)
 class Network:
     """A directed or undirected network without self-loops or parallel links.

@@ -17,8 +17,8 @@ import networkx as nx
 import pytest
 from accord import sweep
 from accord.agents.language.scripted import scripted_server
+from accord.analysis.reports.explaining import Text
 from accord.core.catalogue import OWN
-from accord.core.display import escape_unknown_letters
 from accord.experiments import Result, bundle, compare, merge, read_run, resume, verify, write_run
 from accord.experiments.folders.manifest import manifest_text
 from accord.experiments.maintenance.contents import besides_results
@@ -286,23 +286,37 @@ def test_output_escapes_unknown_letters(
 ) -> None:
     written = BytesIO()
     monkeypatch.setattr(sys, "stdout", TextIOWrapper(written, encoding, errors, write_through=True))
-    escape_unknown_letters()
     print(sweep("averaging", {"network": "petersen", "max_steps": 5}, out="Łódź"))  # noqa: T201
-    assert called("verify", "Łódź") == 0
     assert rb"(1 ok) in \u0141" in written.getvalue()
+    assert sys.stdout.errors == errors
+    assert called("verify", "Łódź") == 0
 
 
-def test_the_import_of_accord_makes_output_safe() -> None:
-    words = [sys.executable, "-c", "import accord; print('\\u0141ukasz')"]
+def test_results_print_in_a_code_page(monkeypatch: pytest.MonkeyPatch) -> None:
+    Path("Łódź.csv").write_text("source,target\nŁukasz,Łucja\nŁucja,Łowicz\n", encoding="utf-8")
+    model = accord.models.Averaging(network="Łódź.csv", rng=1).run()
+    result = sweep("averaging", {"network": ["Łódź.csv", "petersen"]})
+    shown = [model.network, model.party(0), result.summary(), Text("Łódź ≥ Zoë")]
+    before = [str(each) for each in shown]
+    written = BytesIO()
+    monkeypatch.setattr(sys, "stdout", TextIOWrapper(written, "cp1252", newline="", write_through=True))
+    for each in shown:
+        print(each)  # noqa: T201
+    assert written.getvalue() == "".join(f"{each}\n" for each in before).encode("cp1252", "backslashreplace")
+    assert written.getvalue().count(rb"\u0141") >= len(shown)
+
+
+def test_the_import_of_accord_leaves_the_output_alone() -> None:
+    words = [sys.executable, "-c", "import sys, accord; accord.sweep, accord.plot; print(sys.stdout.errors)"]
     done = subprocess.run(
         words, env={**os.environ, "PYTHONIOENCODING": "cp1252"}, capture_output=True, check=True
     )
-    assert done.stdout.strip() == rb"\u0141ukasz"
+    assert done.stdout.strip() == b"strict"
 
 
 def test_text_files_have_an_encoding_and_fixed_line_ends() -> None:
     root = Path(accord.__file__).parent
-    layers = ("agents", "models", "experiments", "analysis", "commands")
+    layers = ("core", "agents", "models", "experiments", "analysis", "commands")
     wrong = []
     for file in [*root.glob("*.py"), *(file for layer in layers for file in (root / layer).rglob("*.py"))]:
         source = file.read_text(encoding="utf-8")

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
+from ....core.printing import printable
 from ..ranges import Range
 from .diagnosis import UNDETERMINED
 from .likelihood import rounding_of
@@ -21,6 +22,7 @@ __all__ = ["Fit"]
 _WITH_INTERVALS = 3  # an answer with more parameters leaves their intervals to the table
 
 
+@printable
 @dataclass(frozen=True, repr=False, eq=False)
 class Fit:
     """A setting that was fitted to data.

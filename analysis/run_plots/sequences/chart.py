@@ -246,6 +246,6 @@ def _under_way(model: "Generals") -> int:
 
 def _title(model: AgreementModel) -> str:
     verdict = model.verdict
-    lines = dict(zip(verdict, str(verdict).splitlines(), strict=False))
+    lines = dict(zip(verdict, verdict.text.splitlines(), strict=False))
     violated = (f"{heading(name)} {' '.join(lines[name].split()[1:])}" for name in verdict.violated)
     return "; ".join(violated) or "No property violated"
