@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-LAYERS = ("agents", "models", "experiments", "analysis", "commands")
+LAYERS = ("core", "agents", "models", "experiments", "analysis", "commands")
 MODULES = ["accord", "accord.core.lazy", "accord.compat.moved"] + [
     module.name
     for layer in LAYERS

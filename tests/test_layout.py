@@ -171,12 +171,12 @@ def test_nothing_at_the_root_ships_by_accident() -> None:
     assert {file.name for file in ROOT.glob("*.py")} == {"__init__.py", "__main__.py"}
 
 
-def test_every_subpackage_is_listed() -> None:
-    # a missing subpackage works in an editable installation, but not in a wheel
-    folders = {file.parent for file in sources()}
-    there = {"accord", *(".".join(("accord", *folder.relative_to(ROOT).parts)) for folder in folders)}
-    assert set(PROJECT["tool"]["setuptools"]["packages"]) == there
-    assert not [folder for folder in folders if not (folder / "__init__.py").exists()]
+def test_every_file_of_the_package_is_shipped() -> None:
+    # a missing file works in an editable installation, but not in a wheel
+    patterns = PROJECT["tool"]["setuptools"]["package-data"]["accord"]
+    shipped = {file for pattern in patterns for file in ROOT.glob(pattern)}
+    assert {file for file in shipped if file.suffix == ".py"} == set(sources())
+    assert not [file for file in sources() if not file.with_name("__init__.py").exists()]
 
 
 def test_the_version_is_said_once() -> None:
@@ -228,3 +228,8 @@ def test_the_source_distribution_contains_what_the_readme_links_to() -> None:
     links = re.findall(r"\]\((?!https?:)([^)#]+)", (ROOT / "README.md").read_text())
     assert links
     assert {Path(link).parts[0] for link in links} <= {*included, "LICENSE"}
+
+
+def test_the_hooks_use_the_tested_version_of_ruff() -> None:
+    (pinned,) = re.findall(r"(?m)^ruff==\S+", (ROOT / "constraints.txt").read_text())
+    assert f"[{pinned}]" in (ROOT / ".pre-commit-config.yaml").read_text()

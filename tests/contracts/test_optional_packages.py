@@ -72,7 +72,7 @@ def test_the_advice_has_the_packages_and_bounds_of_the_project() -> None:
 
 def test_no_text_advises_the_name_accord_or_other_bounds() -> None:
     """accord is not on PyPI, so pip would fail or install the package of a stranger."""
-    folders = ("agents", "models", "experiments", "analysis", "commands", "docs", "benchmarks")
+    folders = ("core", "agents", "models", "experiments", "analysis", "commands", "docs", "benchmarks")
     files = [*ROOT.glob("*.py"), ROOT / "README.md", ROOT / "CONTRIBUTING.md"]
     files += [
         file

@@ -13,7 +13,7 @@ from accord.__main__ import app, main
 
 FOLDER = """Ann's "new" $results"""
 _ROOT = Path(accord.__file__).parent
-_LAYERS = ("agents", "models", "experiments", "analysis", "commands")
+_LAYERS = ("core", "agents", "models", "experiments", "analysis", "commands")
 _NAMES = "|".join(each.callback.__name__ for each in app.registered_commands if each.callback)
 _BEFORE_ARGUMENT = re.compile(
     rf"(?:\baccord (?:{_NAMES})(?: \.| --[\w-]+| [A-Z]+)*|--(?:model|results|out)) \Z"

@@ -28,7 +28,7 @@ def documented(node: ast.AST) -> Iterator[DOCUMENTED]:
 def docstrings() -> list[str]:
     return [
         ast.get_docstring(node) or ""
-        for layer in ("agents", "models", "experiments", "analysis")
+        for layer in ("core", "agents", "models", "experiments", "analysis")
         for file in sorted((ROOT / layer).rglob("*.py"))
         for node in documented(ast.parse(file.read_text(encoding="utf-8")))
     ]
