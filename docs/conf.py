@@ -18,7 +18,10 @@ project = "accord"
 release = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]["version"]
 extensions = ["myst_parser"]
 root_doc = "docs/README"
-include_patterns = ["README.md", "CONTRIBUTING.md", "CHANGELOG.md", "benchmarks/README.md", "docs/**.md"]
+include_patterns = ["README.md", "CONTRIBUTING.md", "CHANGELOG.md", "docs/**.md"]
+include_patterns += [
+    f"{name}/README.md" for name in ("agents", "models", "experiments", "analysis", "benchmarks")
+]
 exclude_patterns = [".*", "build", "results"]  # Sphinx would search these large folders
 myst_enable_extensions = ["html_image"]
 myst_heading_anchors = 6

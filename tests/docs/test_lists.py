@@ -17,6 +17,7 @@ from typer.main import get_command
 ROOT = Path(accord.__file__).resolve().parent
 PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", ROOT / "CHANGELOG.md", *ROOT.glob("docs/*.md")]
 PAGES += ROOT.glob("docs/studies/*.md")
+PAGES += [ROOT / layer / "README.md" for layer in ("agents", "models", "experiments", "analysis")]
 MODELS = catalogue("model")
 EXTRAS = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["optional-dependencies"]
 COMMANDS = get_command(app).commands
@@ -47,17 +48,7 @@ def folders(*layers: str) -> Callable[[], set[str]]:
     return lambda: {file.parent.name for layer in layers for file in (ROOT / layer).glob("*/__init__.py")}
 
 
-SHARED = (
-    "catalogue",
-    "conducts",
-    "deals",
-    "files",
-    "networks",
-    "openings",
-    "parties",
-    "placements",
-    "spreadsheets",
-)
+SHARED = ("deals", "files", "networks", "openings", "parties", "placements", "spreadsheets")
 
 # page, header of the table, names in its first column
 TABLES: list[tuple[str, str, Callable[[], Iterable[str]]]] = [
@@ -65,7 +56,10 @@ TABLES: list[tuple[str, str, Callable[[], Iterable[str]]]] = [
     ("biased-averaging.md", "`controller`", kind("controller")),
     ("designs.md", "Design", lambda: ["grid", "paired", *METHODS]),
     ("upgrading.md", "Correction", lambda: CORRECTIONS),
-    ("../CONTRIBUTING.md", "Subject", lambda: folders("agents", "models")() - {*SHARED}),
+    ("../agents/README.md", "Folder", folders("agents")),
+    ("../models/README.md", "Folder", lambda: folders("models")() - {*SHARED, "catalogue", "mesa_bridge"}),
+    ("../experiments/README.md", "Folder", folders("experiments")),
+    ("../analysis/README.md", "Folder", folders("analysis")),
 ]
 
 # page, pattern of the passages with the names, pattern of a name, the names
@@ -94,14 +88,8 @@ PASSAGES: list[tuple[str, str, str, Callable[[], Iterable[str]]]] = [
         NAME,
         lambda: [name for name, each in catalogue("institution").items() if each.respects_refusals],
     ),
-    ("../CONTRIBUTING.md", r"(?s)All subjects may use.*?by name", r"`\w+/(\w+)/`", lambda: SHARED),
-    (
-        "../CONTRIBUTING.md",
-        r"(?s)\| Folder \|.*?\n\n",
-        r"`(?:experiments|analysis)/(\w+)/",
-        folders("experiments", "analysis"),
-    ),
-    ("../CONTRIBUTING.md", r"in `has` \((.*?)\)", NAME, lambda: map(str, Feature)),
+    ("../models/README.md", r"(?s)All subjects may use.*?\.", NAME, lambda: SHARED),
+    ("own-model.md", r"(?s)`has` lists(.*?)\.", NAME, lambda: map(str, Feature)),
 ]
 
 # the word before a name in the text of any page, and the names that can follow it

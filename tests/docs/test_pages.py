@@ -5,7 +5,6 @@ from pathlib import Path
 
 import accord
 from accord.experiments import read_study
-from accord.models.declarations import Feature
 from accord.models.dispatch.cases import cases
 from accord.models.stores.jepsen_reader import read_history
 from accord.models.stores.linearizability import linearizable
@@ -21,6 +20,7 @@ def blocks(page: str, language: str) -> list[str]:
 
 
 PAGES = [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("benchmarks/*.md")]
+PAGES += [ROOT / layer / "README.md" for layer in ("agents", "models", "experiments", "analysis")]
 GENERATED = ("api", "catalogue", "columns", "commands", "results")
 
 
@@ -54,10 +54,8 @@ def check_methods(result: accord.Result) -> None:
         assert fact in paragraph
 
 
-def test_the_guides_name_the_current_wheel_and_all_features() -> None:
+def test_the_guide_names_the_current_wheel() -> None:
     assert f"accord-{accord.__version__}-py3-none-any.whl" in (ROOT / "docs/install.md").read_text()
-    text = (ROOT / "docs/own-model.md").read_text()
-    assert [each for each in Feature if f"`{each}`" not in text.partition("`has` lists")[2]] == []
 
 
 def test_the_study_on_a_page_can_be_read(tmp_path: Path) -> None:
@@ -103,7 +101,7 @@ def test_a_guide_begins_with_its_example():
 
 
 def test_the_written_pages_have_at_most_70_000_words():
-    """Outputs and examples count. The copies of files in CONTRIBUTING.md do not."""
+    """Outputs and examples count. The copies of files in the recipes do not."""
     written = [
         page
         for page in PAGES

@@ -1,4 +1,4 @@
-"""The recipes of CONTRIBUTING: each file in these folders is an extension, under the path that its recipe names.
+"""The recipes of docs/extending.md: each file in these folders is an extension, under its path in the package.
 
 The tests add these folders to the search paths of the catalogues. The extensions need no other registration.
 """

@@ -1,6 +1,6 @@
-"""My question: the time that gossip takes on a ring.
+"""My question: the time that averaging takes on a ring.
 
-**Question.** Opinions have to travel around a ring. Does the number of meetings grow faster than the number of parties?
+**Question.** Opinions have to travel around a ring. Does the number of steps grow faster than the number of parties?
 **Design.** Each ring has twice as many parties as the one before, so that the growth is easy to see.
 """
 
@@ -11,8 +11,8 @@ __all__ = ["my_question"]
 
 my_question = Study(
     name="my-question",
-    question="How long does gossip take on a ring?",
-    model="gossip",
+    question="How long does averaging take on a ring?",
+    model="averaging",
     factors={"network": ["ring(n=5)", "ring(n=10)", "ring(n=20)"], "max_steps": 100_000},
     replicates=20,
     seed=1,
