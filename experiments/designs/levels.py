@@ -17,7 +17,7 @@ from ...core.errors import InputError, quoted, shortened
 from ...core.parameters import Parameters, name_of
 from ...core.shell import command
 from ...core.text_form import LONGEST_ADVICE, names_files, parse, read, split
-from ..user_code.level_contents import checksum
+from ..user_code.level_contents import checksum, with_recorded_paths
 from ..user_code.value_checksums import value_checksum
 
 __all__ = [
@@ -296,10 +296,12 @@ def exactly(level: Any, checksum_of: Callable[[Any], str] = checksum) -> Any:
 def without_addresses(text: str) -> str:
     """Return a text without the places of objects in the memory, which differ between processes.
 
+    accord's classes have their recorded paths, because their files differ between versions.
+
     >>> without_addresses("functools.partial(<function grow at 0x7f3a>, 2)")
     'functools.partial(<function grow>, 2)'
     """
-    return _ADDRESS.sub(r"\1>", text)
+    return with_recorded_paths(_ADDRESS.sub(r"\1>", text))
 
 
 def _ranged(factor: str, given: Mapping[str, Any]) -> Sequence[Any]:

@@ -7,7 +7,7 @@ import pytest
 from accord.analysis.questions.sensitivity import sensitivity
 from accord.analysis.reports.odd import write_odd
 from accord.analysis.reports.report import write_report
-from accord.commands.printing import show_result
+from accord.commands.outcome_lines import show_result
 from accord.experiments import Result, Study, bundle, merge, sweep, write_run
 from accord.experiments.maintenance.contents import besides_results
 from accord.models import Generals

@@ -9,7 +9,7 @@ from pathlib import Path
 import accord
 import pytest
 from accord.analysis.reports.report import write_report
-from accord.commands.printing import show_report
+from accord.commands.outcome_lines import show_report
 from accord.experiments.designs.planning import planned
 from accord.experiments.studies import studies
 

@@ -10,13 +10,14 @@ from pathlib import Path
 from threading import Lock
 from typing import Any
 
+import accord
 import mesa
 import networkx as nx
 import numpy as np
 import pytest
 from accord.agents import InputError, Integer, Profile, Space
 from accord.experiments import Result, sweep
-from accord.experiments.designs.levels import labels, levels
+from accord.experiments.designs.levels import exactly, labels, levels
 from accord.experiments.user_code.fingerprints import code_by_name
 from accord.experiments.user_code.level_contents import checksum
 from accord.models import Bargain
@@ -212,3 +213,10 @@ def test_networks_that_differ_only_in_attributes_are_two_levels(tmp_path: Path) 
 def test_an_object_that_cannot_be_stored_is_refused() -> None:
     with pytest.raises(InputError, match=r"cannot be stored .*; create this object in the model"):
         checksum([Lock()])
+
+
+def test_classes_of_accord_have_the_checksums_and_labels_of_version_0_3() -> None:
+    """The commit 49274ff7 computed these values. Its folders with such levels therefore continue."""
+    levels = accord.Buyer, [accord.Buyer, accord.Traitor, accord.agents.Rule], accord.Votes
+    assert [checksum(each) for each in levels] == ["98815e9b7e868b19", "743ccd4a7b0269a0", "569630fec661defc"]
+    assert exactly(accord.Buyer) == "<class 'accord.agents.party.Buyer'> #98815e9b7e868b19"
