@@ -148,7 +148,7 @@ def test_agents_with_equal_conducts_do_not_share_a_state() -> None:
 
 
 def test_a_relative_path_follows_the_working_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(files, "_SETTLED", 0)  # as if the files were old
+    monkeypatch.setattr(files.checksums, "_SETTLED", 0)  # as if the files were old
     for last in "cd":
         write_at_fixed_time(tmp_path / last / "net.csv", f"a,b\nb,{last}\n")
     for last in "cd":
@@ -179,7 +179,7 @@ def test_a_coarse_clock_hides_no_change_of_a_file(tmp_path: Path, monkeypatch: p
     file.write_text("a,b\n")
     state, stat = file.stat(), Path.stat
     monkeypatch.setattr(Path, "stat", lambda path, **how: state if path == file else stat(path, **how))
-    monkeypatch.setattr(files, "time", lambda: state.st_ctime + 1)
+    monkeypatch.setattr(files.checksums, "time", lambda: state.st_ctime + 1)
     before = files.digest(file), files.line_end_digests(file)
     file.write_text("a,c\n")
     assert files.digest(file) != before[0]
