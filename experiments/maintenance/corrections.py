@@ -18,10 +18,12 @@ from ...core.parameters import is_of_accord, name_of
 from ...models.bargaining.domains.trade import Trade
 from ...models.bargaining.procedures.alternating_offers import AlternatingOffers
 from ...models.bargaining.procedures.sealed_offers import SealedOffers
+from ...models.chains.cuts import worst_cut
+from ...models.chains.votes import Votes
 from ...models.market.institutions.uniform_price import UniformPrice
 from ...models.market.price_range import spreads
 from ...models.market.valuations.shocks import Shocks
-from ...models.networks.built import build, size_of
+from ...models.networks.built import build, build_undirected, size_of
 from ...models.networks.changing import ChangingTopology
 from ...models.networks.laplacian import own_weights
 from ...models.networks.schemes.trust import Trust
@@ -141,6 +143,28 @@ def _has_another_problem(scenario: Any) -> bool:
     protocol: Any = scenario.protocol
     usual = protocol.classes[0] if isinstance(protocol, Agents) else None
     return usual is not None and (protocol.problem, protocol.tolerance) != (usual.problem, usual.tolerance)
+
+
+def _may_be_cut(scenario: Any) -> bool:
+    """Return whether the liars may divide the nodes in a way that the ledger does not survive."""
+    is_vote = scenario.ledger in ("pbft", "hotstuff")
+    if not scenario.liars or scenario.ledger == "raft" or scenario.network.is_random:
+        return bool(scenario.liars) and scenario.ledger != "raft"
+    network = build_undirected(scenario.network, np.random.default_rng(0))
+    if not network.is_connected:  # the runs have failed
+        return False
+    liars, votes = scenario.liars_among(network.n), Votes(np.empty((network.n, 0)), 0)
+    if is_vote and liars > votes.f:
+        return False
+    return worst_cut(network, liars).proven < (votes.quorum if is_vote else network.n - liars)
+
+
+def _joined_components(scenario: Any) -> bool:
+    """Return whether blocks without a delay may have reached miners in another component."""
+    topology = scenario.network
+    if scenario.delay or topology.is_random:
+        return not scenario.delay and getattr(topology, "connected", "") == "any"
+    return not build_undirected(topology, np.random.default_rng(0)).is_connected
 
 
 CORRECTIONS: Mapping[str, Correction] = {
@@ -317,6 +341,10 @@ CORRECTIONS: Mapping[str, Correction] = {
         "a table of these runs is now read in another way, such as the names of a matrix, footnotes, merged cells or "
         "quantities",
         lambda scenario: False,  # only a repeated run shows whether it concerns a table
+    ),
+    "cut-ledgers": Correction("ledgers", "liars can divide the nodes of a sparse network", _may_be_cut),
+    "separate-miners": Correction(
+        "chain", "with delay=0, blocks no longer reach other components of the network", _joined_components
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

@@ -29,10 +29,12 @@ from ...core.compiled import is_worthwhile
 from ...core.errors import InputError
 from ..agreement import AgreementModel, AnyScenario
 from ..chains import mining
+from ..chains.cuts import groups_without
 from ..chains.lags import distances
 from ..chains.mining import Attack, Blocks, Luck, Progress, Rules
 from ..declarations import Feature, Theory
 from ..networks.built import build_undirected, check_traitors
+from ..networks.routes import is_complete
 from ..networks.topologies import Topology, topologies
 from ..records import Column
 from ..scenario import Scenario
@@ -114,6 +116,19 @@ class ChainScenario(Scenario):
         if size is not None and not self.network.is_random:
             self._check(int(size[0]))
         return self
+
+    def cautions(self) -> list[str]:
+        """Add a sentence if the attacker could divide the other miners, which its attack does not use."""
+        if self.attack == "none" or self.network.is_random:
+            return super().cautions()
+        network = build_undirected(self.network, np.random.default_rng(0))
+        if is_complete(network) or groups_without(network, [0]).max() <= network.components.max() + 1:
+            return super().cautions()
+        return [
+            *super().cautions(),
+            f"in network={self.network}, miner 0 could divide the other miners, but it forwards their blocks, so the "
+            "results understate its power; use the model ledgers for this attack, or a network such as ring",
+        ]
 
     def _check(self, nodes: int) -> None:
         """Check that at least one miner besides miner 0 follows the protocol."""
@@ -245,7 +260,11 @@ class Chain(AgreementModel):
         )
         if scenario.attack == "double-spend":  # the attacker has found one block before it pays
             self._luck.gaps[0], self._luck.finders[0] = 0, -1
-        self._lags = scenario.delay * distances(self.network) if scenario.delay else np.zeros((n, n))
+        if scenario.delay:
+            self._lags = scenario.delay * distances(self.network)
+        else:  # even without a delay, no block reaches another component
+            groups = self.network.components
+            self._lags = np.where(groups[:, None] == groups, 0.0, np.inf)
         self._rules = Rules(
             int(_ATTACKS[scenario.attack]),
             share,

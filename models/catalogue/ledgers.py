@@ -20,11 +20,17 @@ how often this succeeds. For Snowball, they balance the votes. The run tests thi
 with a single block that all honest nodes prefer. For shards, the run draws one assignment of the nodes. For the others,
 the proven bounds answer the question.
 
+On a sparse network, liars also take the nodes at which they divide the honest nodes most, and forward only the messages
+that suit them. They cannot change messages, which are signed. A vote then needs a connected group with a quorum, and
+Snowball needs one that gets enough answers. Miners that are cut off build their own chain, which the liars can replace.
+
 **Emergence.** The network, the number of nodes and the protocol determine the speed of the ledger.
 **Objectives.** Honest nodes follow the protocol. Liars try to break it.
 **Sensing.** A node knows only the messages that it received.
 """
 
+from dataclasses import replace
+from functools import cached_property
 from math import ceil, nan
 from typing import Annotated, Any, ClassVar, Literal
 
@@ -34,6 +40,7 @@ from pydantic import Field, model_validator
 
 from ...core.errors import InputError
 from ..agreement import AgreementModel, AnyScenario
+from ..chains.cuts import groups_without, worst_cut
 from ..chains.double_spend import rosenfeld
 from ..chains.lags import distances
 from ..chains.votes import PROTOCOLS, Votes
@@ -95,6 +102,10 @@ class LedgersScenario(Scenario):
             self._check(int(size[0]))
         return self
 
+    def liars_among(self, nodes: int) -> int:
+        """Return the number of liars."""
+        return int(self.liars * nodes + _ROUNDING)
+
     def _check(self, nodes: int) -> None:
         """Check that there are enough nodes for a vote with a liar."""
         if nodes < 4:
@@ -112,7 +123,7 @@ class Ledgers(AgreementModel):
     network : Network
         The nodes of the ledger.
     traitors : (k,) array
-        The nodes that lie, which are the first ones.
+        The nodes that lie: those that divide the others most, or else the first ones.
 
     Examples
     --------
@@ -173,12 +184,13 @@ class Ledgers(AgreementModel):
             "float64",
             "1",
             "probability that liars replace a final transaction; for proof of work, this is exact without delays, and "
-            "otherwise it is 0 or 1, as in `safe`",
+            "1 if the liars divide the network; for other ledgers, it is 0 or 1, as in `safe`",
         ),
         "live": Column(
             "bool",
             "1",
-            "whether liars cannot stop the ledger, even if half of the nodes first prefer another block",
+            "whether liars at the worst places found cannot stop the ledger, even if half of the nodes first prefer "
+            "another block",
         ),
         "untied_live": Column(
             "bool", "1", "whether liars cannot stop the ledger if all honest nodes prefer the same block"
@@ -201,7 +213,6 @@ class Ledgers(AgreementModel):
         self.network = build_undirected(scenario.network, self.seed.stream(Purpose.NETWORK))
         n = self.network.n
         scenario._check(n)
-        self.traitors: NDArray[np.intp] = np.arange(int(scenario.liars * n + _ROUNDING))
         self._shards = max(n // scenario.shard_size, 1) if scenario.ledger == "shards" else 1
         self.places = self.seed.stream(Purpose.PLACEMENT).permutation(np.arange(n) % self._shards)
         self._steps = [(0.0, 0.0)]
@@ -209,6 +220,9 @@ class Ledgers(AgreementModel):
         self._lags = distances(self.network)
         if not np.isfinite(self._lags).all():
             raise InputError(f"network={scenario.network} is not connected; use a connected network")
+        self._cut = worst_cut(self.network, scenario.liars_among(n))
+        self.traitors: NDArray[np.intp] = np.array(self._cut.liars, dtype=np.intp)
+        self._is_cut = self._cut.largest < n - len(self.traitors)
         shards = (np.flatnonzero(self.places == shard) for shard in range(self._shards))
         lags = [self._lags] if self._shards == 1 else [self._lags[np.ix_(each, each)] for each in shards]
         self._votes = [Votes(each, scenario.service) for each in lags]
@@ -222,49 +236,91 @@ class Ledgers(AgreementModel):
                 rng=self.seed,
             )
             self._height = 0  # of the longest chain
-        self.safe, self.live = self._survives()
+        self.safe, self.live = self._undivided = self._survives()
         self.untied_live, self._tied_rounds = self.live, nan
         if scenario.ledger == "snowball":
             self.untied_live = self._sampled(len(self.traitors), split=1).verdict.termination == Status.HELD
             tied = self._sampled(0, split=0.5)
             if tied.verdict.termination == Status.HELD:
                 self._tied_rounds = self._duration(tied)
+        if self._is_cut:
+            self._divide()
 
     @property
     def attack_success(self) -> float:
         """The probability that liars replace a final transaction."""
-        if self.scenario.ledger != "proof-of-work":
+        if self.scenario.ledger != "proof-of-work" or self._is_cut:
             return float(not self.safe)
         return rosenfeld(len(self.traitors) / self.network.n, _CONFIRMATIONS) if len(self.traitors) else 0.0
 
     def _survives(self) -> tuple[bool, bool]:
-        """Return whether the ledger stays safe, and whether it stays live, although some nodes lie."""
+        """Return whether the ledger stays safe, and whether it stays live, if the liars forward all messages."""
         scenario: LedgersScenario = self.scenario
         n, liars, ledger = self.network.n, len(self.traitors), scenario.ledger
         if not liars:
             return True, True
         if ledger == "proof-of-work":
-            attack = Chain(
+            settings = Chain.Scenario(
                 network=scenario.network,
                 attack="double-spend",
                 share=liars / n,
                 confirmations=_CONFIRMATIONS,
                 delay=1 + scenario.service,
                 interval=scenario.interval,
-                rng=self.seed,
-            ).run()
-            return not attack.outcome()["double_spent"], True
+            )
+            # a model that gets its scenario does not warn of cuts, which `_divide` adds
+            return not Chain(settings, rng=self.seed).run().outcome()["double_spent"], True
         if ledger == "snowball":
             verdict = self._sampled(liars, split=0.5).verdict
             return verdict.agreement == Status.HELD, verdict.termination == Status.HELD
         if ledger == "shards":
             sizes = np.bincount(self.places)
-            safe = bool((np.bincount(self.places[:liars], minlength=len(sizes)) <= (sizes - 1) // 3).all())
+            safe = bool(
+                (np.bincount(self.places[self.traitors], minlength=len(sizes)) <= (sizes - 1) // 3).all()
+            )
             return safe, safe
         tolerated = 0 if ledger == "raft" else (n - 1) // 3
         return liars <= tolerated, liars <= tolerated
 
-    def _sampled(self, liars: int, split: float) -> Sampling:
+    def _divide(self) -> None:
+        """Add what the liars can do because they divide the honest nodes into groups."""
+        honest = np.delete(np.arange(self.network.n), self.traitors)
+        groups = groups_without(self.network, self._cut.liars)[honest]
+        if self.scenario.ledger == "proof-of-work":
+            self.safe = False
+        elif self.scenario.ledger == "snowball":
+            camps = [0, 0]  # the liars join the groups into two camps, and confirm another block to each
+            for size in sorted(np.bincount(groups).tolist(), reverse=True):
+                camps = sorted([camps[0] + size, camps[1]])
+            if camps[0] > 1:  # the smaller camp hears only itself and the liars; one decision in it is enough
+                decided = self._sampled(camps[1], split=1, lie="silent").decided
+                self.safe = self.safe and not decided[-camps[0] :].any()
+            self.live = self.live and self._decides(self._cut.largest, split=0.5)
+            self.untied_live = self.untied_live and self._decides(self._cut.largest, split=1)
+        else:
+            self.live = self.untied_live = self.live and all(
+                np.bincount(groups[self.places[honest] == shard]).max() >= votes.quorum
+                for shard, votes in enumerate(self._votes)
+            )
+
+    @cached_property
+    def _is_proven_live(self) -> bool:
+        """Whether the ledger also stays live if the liars have better places than the search has found."""
+        cut = self._cut
+        if cut.proven == cut.largest or self.scenario.ledger == "proof-of-work":
+            return True
+        if self.scenario.ledger == "snowball":
+            return self._decides(cut.proven, split=0.5)
+        members = np.bincount(np.delete(self.places, self.traitors))
+        apart = members.sum() - cut.proven
+        return all(size - apart >= votes.quorum for size, votes in zip(members, self._votes, strict=True))
+
+    def _decides(self, nodes: int, split: float) -> bool:
+        """Return whether a group of nodes decides by Snowball, although no other node answers."""
+        silent = self.network.n - nodes
+        return nodes > 1 and self._sampled(silent, split, "silent").verdict.termination == Status.HELD
+
+    def _sampled(self, liars: int, split: float, lie: str = "balance") -> Sampling:
         """Return a decision by Snowball. `split` is the share of honest nodes that first prefer one of two blocks."""
         k = min(_SAMPLE, self.network.n // 2)
         return Sampling(
@@ -273,6 +329,7 @@ class Ledgers(AgreementModel):
             alpha=ceil(_EQUAL * k),
             split=split,
             traitors=liars,
+            lie=lie,
             max_steps=_ROUNDS,
             rng=self.seed,
         ).run()
@@ -314,11 +371,19 @@ class Ledgers(AgreementModel):
         if self.safe and not calm and self.scenario.ledger == "proof-of-work":
             reason = f"one attack failed, but an attack succeeds with probability {self.attack_success:.2g}"
             agreement = Judgement(Status.INCONCLUSIVE, reason=reason)
-        return [
-            agreement,
-            Judgement(Status.HELD, vacuous=not calm),
-            Judgement(Status.HELD if self.live else Status.VIOLATED, self.clock, vacuous=calm),
-        ]
+        termination = Judgement(Status.HELD if self.live else Status.VIOLATED, self.clock, vacuous=calm)
+        if self.live and not self._is_proven_live:
+            reason = (
+                "no places were found at which the liars stop the ledger, but the search was not complete"
+            )
+            termination = Judgement(Status.INCONCLUSIVE, reason=reason)
+        if self._is_cut:
+            reason = f"the liars leave at most {self._cut.largest} honest nodes connected"
+            agreement, termination = (
+                replace(judged, reason=reason) if judged.status is Status.VIOLATED and is_due else judged
+                for judged, is_due in zip((agreement, termination), self._undivided, strict=True)
+            )
+        return [agreement, Judgement(Status.HELD, vacuous=not calm), termination]
 
     # Columns ------------------------------------------------------------------------------------
 

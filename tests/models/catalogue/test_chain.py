@@ -5,7 +5,7 @@ from typing import Any
 import numpy as np
 import pytest
 from accord.analysis.theory.mining import rosenfeld, selfish_revenue, stale_share
-from accord.core.errors import InputError
+from accord.core.errors import InputError, SettingWarning
 from accord.models import Chain
 from accord.models.networks.network import Network
 from accord.models.seeds import Seed
@@ -120,3 +120,16 @@ def test_invalid_attackers_are_refused(parameters: dict[str, Any], message: str)
 
 def test_the_word_none_of_the_command_line_means_no_attack() -> None:
     assert Chain.Scenario(attack=None) == Chain.Scenario(attack="none")
+
+
+def test_blocks_without_a_delay_stay_in_their_component() -> None:
+    apart = {"network": "erdos-renyi(n=10, p=0.1, connected=any, seed=1)", "max_steps": 100, "rng": 1}
+    at_once, soon = (Chain(delay=delay, **apart).run().outcome() for delay in (0, 1e-9))
+    assert at_once["stale"] == soon["stale"] > 0.3
+
+
+def test_an_attacker_that_could_divide_the_miners_causes_a_warning() -> None:
+    with pytest.warns(SettingWarning, match="miner 0 could divide the other miners"):
+        Chain(network="star(n=5)", attack="selfish", rng=1)
+    for network in ("ring(n=5)", "path(n=5)"):
+        Chain(network=network, attack="selfish", rng=1)

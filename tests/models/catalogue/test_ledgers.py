@@ -94,3 +94,60 @@ def test_proof_of_work_records_its_chain_without_reading_it_again(monkeypatch: p
     assert found["disagreement"][-1] > 0
     for column in ("disagreement", "time"):
         assert found[column].tolist() == expected[column].tolist()
+
+
+GRID = "grid(rows=4, columns=4)"
+
+
+@pytest.mark.parametrize(
+    ("network", "liars", "is_cut", "has_quorum"),
+    [
+        ("path(n=16)", 5, True, False),
+        ("path(n=16)", 1, True, False),
+        ("ring(n=16)", 1, False, True),
+        ("ring(n=16)", 2, True, False),
+        ("star(n=16)", 1, True, False),
+        (GRID, 1, False, True),
+        (GRID, 2, True, True),  # they cut off a corner, and 13 nodes remain for a quorum of 11
+        (GRID, 3, True, False),
+        ("complete(n=16)", 5, False, True),
+    ],
+)
+def test_liars_cut_a_sparse_network(network: str, liars: int, is_cut: bool, has_quorum: bool) -> None:
+    def run(ledger: str) -> Any:
+        return Ledgers(ledger=ledger, network=network, liars=liars / 16, max_steps=1, rng=1).run()
+
+    for model in map(run, ("pbft", "hotstuff", "shards")):
+        assert (model.safe, model.live, model.untied_live) == (True, has_quorum, has_quorum)
+        assert model.verdict.termination == ("held" if has_quorum else "violated")
+        assert is_cut or model.traitors.tolist() == [*range(liars)]
+    assert (run("raft").safe, run("raft").live) == (False, False)
+    mined = run("proof-of-work")
+    assert (mined.attack_success == 1, mined.live) == (is_cut, True)
+    if is_cut:
+        assert "honest nodes connected" in mined.verdict["agreement"].reason
+    if not has_quorum:
+        assert not run("snowball").untied_live
+
+
+def test_each_shard_needs_a_connected_quorum() -> None:
+    """Two liars cut off node 0. A shard of four stops if it has two of these three nodes."""
+    found = set()
+    for seed in range(30):
+        model = Ledgers(ledger="shards", network=GRID, liars=2 / 16, shard_size=4, rng=seed)
+        assert model.traitors.tolist() == [1, 4]
+        corner, one, other = model.places[[0, 1, 4]]
+        assert (model.safe, model.live) == (one != other, len({corner, one, other}) == 3)
+        found.add((model.safe, model.live))
+    assert len(found) == 3
+
+
+def test_two_camps_decide_differently_by_snowball() -> None:
+    settings = {"ledger": "snowball", "liars": 0.49, "max_steps": 1, "rng": 1}
+    assert Ledgers(network="complete(n=60)", **settings).safe
+    assert not Ledgers(network="ring(n=60)", **settings).safe
+
+
+def test_liveness_needs_a_proof_that_no_cut_is_worse() -> None:
+    for network, status in {"grid": "inconclusive", "random-regular(n=100, d=8)": "held"}.items():
+        assert Ledgers(network=network, liars=0.05, max_steps=1, rng=1).run().verdict.termination == status
