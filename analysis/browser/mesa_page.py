@@ -60,10 +60,8 @@ class MesaPageModel(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 ships no type
         super().__init__(rng=0)
         self.accord_model = model
         self.steps, self.running = model.clock, model.running
-        network = getattr(model, "network", None)
-        # Mesa cannot draw arrows
-        graph = None if network is None else network.to_networkx().to_undirected(as_view=True)
-        self.grid = None if graph is None else Grid(graph, random=self.random)
+        self.grid: Any = None
+        self._drawn = None  # the network that `grid` shows
         self.space: ContinuousSpace | None = None
         self._place()
 
@@ -76,6 +74,10 @@ class MesaPageModel(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 ships no type
 
     def _place(self) -> None:
         """Put the parties in the space. Some parties are new after a step, because they have turned into traitors."""
+        network = getattr(self.accord_model, "network", None)
+        if network is not None and network is not self._drawn:  # its links can change in each step
+            graph = network.to_networkx().to_undirected(as_view=True)  # Mesa cannot draw arrows
+            self.grid, self._drawn = Grid(graph, random=self.random), network
         parties = sorted(self.accord_model.agents, key=lambda party: party.unique_id)
         if self.grid is not None:
             for cell, party in zip(self.grid.all_cells, parties, strict=False):  # clients have no node

@@ -57,7 +57,7 @@ def opinion_network(parties: DataFrame, *, ax: Axes, network: Network | None = N
     """Opinions at the end of a run, on the network. Honest parties are coloured by opinion; traitors are red squares.
 
     The colours cover the range of the initial honest opinions. Purple parties have left this range. The positions of
-    the nodes depend only on the network.
+    the nodes depend only on the network. If its links change, those of the last step are drawn.
 
     Parameters
     ----------

@@ -157,7 +157,9 @@ def _history(trail: Trail | None) -> Paint:
 
 
 def _is_complete(network: Network) -> bool:
-    """Return whether all parties are linked. A picture of such a network tells nothing."""
+    """Return whether all parties are always linked. A picture of such a network tells nothing."""
+    if network.changes is not None:
+        return False
     graph = network.to_networkx()
     return all(len({*graph[node]} - {node}) == network.n - 1 for node in graph)
 

@@ -1,7 +1,9 @@
 """Node-link diagrams: functions that compute positions, draw links and write names. Figures draw the nodes."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import lru_cache
+from math import inf
 from typing import Any
 
 import networkx as nx
@@ -33,16 +35,20 @@ def ends_of_run(
     """Return the network of the first run in a frame of parties, and the run's rows at its first and last step.
 
     The frame needs the column `party`, and also `step` and `run` if it has several steps or runs. A `network` of None
-    is built again from the run's `model`, `seed`, `replicate` and settings. If the last step does not have a row for
-    each node, an InputError names the figure `asker`.
+    is built again from the run's `model`, `seed`, `replicate` and settings, with the links of the last step. If this
+    step does not have a row for each node, an InputError names the figure `asker`.
     """
-    if network is None:
-        network = rebuild(parties.iloc[0].to_dict()).network
     if "run" in parties.columns:
         parties = parties[parties["run"] == parties["run"].iloc[0]]
     first = last = parties.sort_values("party", kind="stable")
     if "step" in parties.columns:
         first, last = first[first["step"] == first["step"].min()], last[last["step"] == last["step"].max()]
+    if network is None:
+        model = rebuild(parties.iloc[0].to_dict())
+        end = last["step"].iloc[0] if "step" in last.columns else inf
+        while model.network.changes is not None and model.running and model.clock < end:
+            model.step()
+        network = model.network
     if len(last) != network.n:
         raise InputError(
             f"{asker} draws one run at one step, but the frame has {len(last)} rows for the {network.n} nodes of "
@@ -52,10 +58,13 @@ def ends_of_run(
 
 
 def layout(network: Network) -> NDArray[np.float64]:
-    """Return the positions of a network's nodes, (n, 2). If it has no positions, compute them from its links."""
+    """Return the positions of a network's nodes, (n, 2). If it has no positions, compute them from its links.
+
+    If the links change, the nodes keep the positions that they had at the start.
+    """
     if network.positions is not None:
         return network.positions
-    links = network.undirected()
+    links = replace(network.initial or network, delays=None, changes=None).undirected()
     return _layout(links.n, links.indptr.tobytes(), links.indices.tobytes())
 
 

@@ -253,6 +253,7 @@ class Averaging(AgreementModel[AveragingScenario]):
     Attributes
     ----------
     network : Network
+        If the links change, this is the network of the latest step.
     opinions : (n,) array
         A view of the current opinions. A traitor's entry is its own opinion, which it updates by the rule. It can quote
         other opinions.
@@ -308,8 +309,15 @@ class Averaging(AgreementModel[AveragingScenario]):
     def advance(self) -> None:
         """Make one synchronous step."""
         self._simulation.advance()
+        if self.network.changes is not None:
+            self.show_links()
         if not self._simulation.running:
             self.running = False
+
+    def show_links(self) -> None:
+        """Let `network` and `matrix` show the present links of the simulation."""
+        present = self._simulation.opinions.present
+        vars(self).update(network=present.network, matrix=present.matrix)
 
     def _tried(self, setting: Setting) -> tuple[int, float]:
         """Run one candidate placement alone, because agents cannot share a batch. Return the harm of its traitors."""

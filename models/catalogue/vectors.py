@@ -192,6 +192,8 @@ class Vectors(AgreementModel):
     def advance(self) -> None:
         """Make one synchronous step."""
         self._batch.advance()
+        if self.network.changes is not None:
+            self.network = self._batch.opinions.present.network
         self.running = bool(self._batch.running)
 
     @property

@@ -14,6 +14,7 @@ from copy import copy
 from dataclasses import replace
 from functools import cache
 from typing import Any, ClassVar, Self
+from warnings import warn
 
 import mesa
 from mesa.agent import Agent
@@ -21,7 +22,9 @@ from mesa.discrete_space import Cell
 from numpy.typing import NDArray
 from pydantic import Field, create_model
 
+from ...core.errors import NoEffectWarning
 from ..agreement import AgreementModel
+from ..networks.standstill import Standing, sentence, watching
 from ..records import Column, Detail, Record, by_column, free_names
 from ..scenario import Scenario
 from ..seeds import GlobalNumbers
@@ -120,7 +123,8 @@ class MesaModel(AgreementModel):
         start, limit = constructor(self.mesa_class), self.scenario.default_of("max_steps")
         if "max_steps" not in start.settings or self.scenario.max_steps == limit:
             given.pop("max_steps", None)  # the constructor does not take it, or has its own default
-        with self._numbers, snapshots(self.record):
+        self._standing: Standing = {}
+        with self._numbers, snapshots(self.record), watching(self._standing):
             self.mesa_model, simulator = start.call(given, self._model_seed)
             self._simulator = simulator_of(self.mesa_model, simulator)
         self.running = bool(self.mesa_model.running)
@@ -135,6 +139,8 @@ class MesaModel(AgreementModel):
             self._numbers.over = not self.running
         if not self.running:
             _let_go(self.mesa_model)
+            for caution in self.cautions_of_run() if self.issues_warnings else ():
+                warn(caution, NoEffectWarning, stacklevel=2)
 
     def run(self) -> Self:
         with self._numbers:
@@ -142,7 +148,7 @@ class MesaModel(AgreementModel):
 
     def advance(self) -> None:
         """Make one step of the user's model."""
-        with snapshots(self.record):
+        with snapshots(self.record), watching(self._standing):
             for time in advanced(self.mesa_model, self._simulator):
                 self._collected.note(time)
         self._collected.end_step()
@@ -152,6 +158,9 @@ class MesaModel(AgreementModel):
     def judge(self) -> tuple[()]:
         """Return no judgements, because a Mesa model has no properties."""
         return ()
+
+    def cautions_of_run(self) -> tuple[str, ...]:
+        return tuple(map(sentence, self._standing))
 
     def outcome(self) -> dict[str, Any]:
         """Return the last value of each model reporter, and for a model that deals its totals and its agents' means."""

@@ -79,9 +79,9 @@ def build(part: Any, rng: np.random.Generator, *, changing: bool = False) -> Any
         and isinstance(built, Network)
         and (built.delays is not None or built.changes is not None)
     ):
+        fix = f"network={part.of}" if hasattr(part, "of") else "a network with constant links"
         raise InputError(
-            f"network={part}: links with delays and changing links work only in averaging and vectors; use "
-            f"network={part.of}"
+            f"network={part}: links with delays and changing links work only in averaging and vectors; use {fix}"
         )
     return built
 

@@ -6,11 +6,12 @@ network.
 """
 
 from abc import abstractmethod
+from contextlib import suppress
 from dataclasses import replace
-from typing import Annotated
+from typing import Annotated, ClassVar
 
 import numpy as np
-from numpy.typing import NDArray
+from numpy.typing import ArrayLike, NDArray
 
 from ...core.errors import InputError
 from .network import Network
@@ -23,6 +24,8 @@ class ChangingTopology(Topology):
     """Base of all topologies whose links change during a run."""
 
     of: Annotated[Topology, *topologies.choice] = topologies.option("karate", "network whose links change")
+    needs_opinions: ClassVar[bool] = False
+    """Whether `step` reads the opinions."""
 
     @property
     def is_random(self) -> bool:
@@ -43,6 +46,18 @@ class ChangingTopology(Topology):
         if network.changes is not None:
             raise InputError(f"of={self.of}: its links already change; use a network with constant links")
         return replace(network, changes=self, name=str(self))
+
+    def checked(self, opinions: ArrayLike | None, nodes: int) -> NDArray[np.float64]:
+        """Return the opinions for `step`, (nodes,). Raise InputError unless there is one number for each node."""
+        if opinions is None and not self.needs_opinions:
+            return np.full(nodes, np.nan)
+        with suppress(TypeError, ValueError):
+            if (values := np.asarray(opinions, dtype=np.float64)).shape == (nodes,):
+                return values
+        raise InputError(
+            f"{self} needs one opinion for each of its {nodes} nodes; pass a list of numbers, as in "
+            "advanced(rng, opinions)"
+        )
 
     @abstractmethod
     def step(

@@ -1,6 +1,7 @@
 """Build the network that a name, a topology, a file or a graph stands for."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from os import PathLike
 from typing import Any
 
@@ -8,6 +9,7 @@ import numpy as np
 
 from ...core.errors import InputError
 from .network import Network
+from .standstill import note_built
 from .topologies import Topology, topologies
 
 __all__ = ["network"]
@@ -16,13 +18,16 @@ __all__ = ["network"]
 def network(choice: Any, *, rng: "int | np.random.Generator | None" = None, **parameters: Any) -> Network:
     """Build a network from a topology, a file, a graph, a matrix or a list of edges.
 
+    If the links change, as with ``"failing(of=karate)"``, `Network.advanced` returns the network of the next step. A
+    Mesa model that never calls this method gets a `NoEffectWarning`.
+
     Parameters
     ----------
     choice
         The source of the network. A topology can be given as a name (``"karate"``), as a text with parameters
         (``"ring(n=20)"``) or as an object. Other sources are the path of a file, a networkx graph, an adjacency matrix
-        and a list of edges. A `Network` is returned unchanged if it is connected. The result is directed if the graph
-        or file is. With ``directed=True``, a matrix or a list of edges has directions, too.
+        and a list of edges. A connected `Network` is returned as it was before its first step. The result is directed
+        if the graph or file is. With ``directed=True``, a matrix or a list of edges has directions, too.
     rng
         Seed or generator for a random topology. The same seed gives the same network. None means a new random seed.
     **parameters
@@ -59,4 +64,7 @@ def network(choice: Any, *, rng: "int | np.random.Generator | None" = None, **pa
             f"rng={rng!r:.80} is not valid; use an integer >= 0, a numpy Generator, or None"
         ) from None
     built: Network = topology.build(generator)
-    return built
+    if built.changes is None:
+        return built
+    note_built(built.name)
+    return replace(built, initial=built)

@@ -29,7 +29,7 @@ from scipy.sparse.csgraph import breadth_first_order, connected_components
 
 from ...core.errors import InputError
 from ...core.printing import printable
-from . import conversions
+from . import conversions, standstill
 from .graph_data import GraphData
 from .merging import extremes, merged_links, simple_links
 from .phrases import arcs_as_edges, count, reason_against
@@ -78,6 +78,10 @@ class Network:
         Rule by which the links change during a run; None if they never change.
     graph_data : GraphData or None
         Names and attributes for `to_networkx`, if the network was made with `from_networkx`.
+    initial : Network or None
+        The network before the first step, if its links change.
+    clock : int
+        Number of steps by which the network has `advanced`.
 
     See Also
     --------
@@ -96,6 +100,8 @@ class Network:
     delays: NDArray[np.int64] | None = field(default=None, repr=False)
     changes: Any = field(default=None, repr=False)
     graph_data: GraphData | None = field(default=None, repr=False)
+    initial: "Network | None" = field(default=None, repr=False)
+    clock: int = field(default=0, repr=False)
 
     @classmethod
     def from_edges(
@@ -303,6 +309,7 @@ class Network:
     @property
     def in_degrees(self) -> NDArray[np.int32]:
         """Number of nodes that each node hears, (n,)."""
+        self._note_read()
         return np.diff(self.indptr)
 
     @property
@@ -347,6 +354,7 @@ class Network:
     @property
     def heard(self) -> csr_array:
         """The transposed adjacency matrix. Row i contains the weights of the nodes that node i hears."""
+        self._note_read()
         data = np.ones(len(self.indices)) if self.edge_weights is None else self.edge_weights
         return csr_array((data, self.indices, self.indptr), shape=(self.n, self.n))
 
@@ -357,7 +365,45 @@ class Network:
 
     def neighbours(self, node: int) -> NDArray[np.int32]:
         """Return the neighbours of a node, ascending. In a directed network, these are the nodes that it hears."""
+        self._note_read()
         return self.indices[self.indptr[node] : self.indptr[node + 1]]
+
+    def _note_read(self) -> None:
+        if self.initial is not None and not self.clock:  # only `network` returns such a network
+            standstill.note_read(self.name)
+
+    def advanced(self, rng: np.random.Generator, opinions: ArrayLike | None = None) -> "Network":
+        """Return the network of the next step. A network with constant links is returned unchanged.
+
+        Parameters
+        ----------
+        rng
+            The generator for the changes, such as the attribute `rng` of a Mesa model.
+        opinions : (n,)
+            The opinion of each node. Only a network whose links follow opinions needs them, such as `adaptive`.
+
+        Raises
+        ------
+        InputError
+            If `rng` is no generator, or if the network needs opinions and does not get one for each node.
+
+        Examples
+        --------
+        >>> from accord.models.networks import network
+        >>> links = network("switching(of=ring(n=6), parts=3)")
+        >>> links.m, links.advanced(np.random.default_rng(1)).m
+        (6, 2)
+        """
+        if not isinstance(rng, np.random.Generator):  # a seed would give the same changes in every step
+            raise InputError(f"rng={rng!r:.80} is not a numpy Generator; use the attribute rng of your model")
+        if self.changes is None:
+            return self
+        whole, clock = self.initial or self, self.clock + 1
+        known = self.changes.checked(opinions, self.n)
+        links = self.changes.step(self if self.clock else whole, whole, clock, known, rng)
+        standstill.note_advanced(self.name)
+        kept = {name: getattr(whole, name) for name in ("notes", "changes", "graph_data")}
+        return replace(links, initial=whole, clock=clock, **kept)
 
     def in_neighbours(self, node: int) -> NDArray[np.int32]:
         """Return the nodes that a node hears, ascending. This is the same as `neighbours`."""
@@ -379,6 +425,7 @@ class Network:
             indices=turned.indices.astype(np.int32, copy=False),
             edge_weights=None if self.edge_weights is None else turned.data,
             graph_data=self.graph_data and self.graph_data.reversed,
+            initial=self.initial and self.initial.reversed,
         )
 
     @cached_property
@@ -540,6 +587,7 @@ class Network:
             if self.attributes is None
             else {name: tuple(compress(values, inside)) for name, values in self.attributes.items()},
             graph_data=self.graph_data and self.graph_data.at(np.flatnonzero(inside).tolist()),
+            initial=None,  # it has other nodes
         )
 
     @cached_property

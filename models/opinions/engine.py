@@ -69,10 +69,10 @@ class Opinions:
             self._conduct = conduct.under(str(rule))
         self._needs = rule.needs()
         self._openings = np.stack([each.opinions for each in settings], axis=1)
-        self._wholes = [each.network for each in settings]
-        self.is_changing = any(each.changes is not None for each in self._wholes)
+        networks = [each.network for each in settings]
+        self.is_changing = any(each.changes is not None for each in networks)
         self.longest_delay = max(
-            0 if each.delays is None else int(each.delays.max(initial=0)) for each in self._wholes
+            0 if each.delays is None else int(each.delays.max(initial=0)) for each in networks
         )
         # the opinions before the current ones, oldest first
         self._past = [self._openings] * self.longest_delay
@@ -129,12 +129,17 @@ class Opinions:
         """The current opinions, (n, R), as a writable view."""
         return self._layout.by_run(self._state)
 
+    @property
+    def present(self) -> Setting:
+        """The setting of the first run, with the links and the weights of the latest step."""
+        return self._settings[0]
+
     # A step ---------------------------------------------------------------------------------------
 
     def step(self, clock: int) -> None:
         """Make one step. `clock` is the number of the step, counted from 1."""
         if self.is_changing:
-            self._change_links(clock)
+            self._change_links()
         self._quote(clock)
         said = self._replaced.opinions(self.quotes, self._past)
         before = self._state
@@ -213,16 +218,16 @@ class Opinions:
     def _quotes(self, view: View) -> Values:
         return self._conduct.quote_by(self.speakers, view)
 
-    def _change_links(self, clock: int) -> None:
+    def _change_links(self) -> None:
         """Let the links of each run change, and compute their weights."""
         now, before, mass = self.now.copy(), self._layout.by_run(self._before), self.mass
-        for run, (setting, whole) in enumerate(zip(self._settings, self._wholes, strict=True)):
-            if whole.changes is None or setting.links is None or setting.scheme is None:
+        for run, setting in enumerate(self._settings):
+            if setting.network.changes is None or setting.links is None or setting.scheme is None:
                 continue
             if run and self._joined:  # all coordinates have the links of the first one
                 network, matrix = self._settings[0].network, self._settings[0].matrix
             else:
-                network = whole.changes.step(setting.network, whole, clock, now[:, run], setting.links)
+                network = setting.network.advanced(setting.links, now[:, run])
                 matrix = setting.scheme.matrix(network)
             self._settings[run] = replace(setting, network=network, matrix=matrix)
         self._place(now, mass)
@@ -373,7 +378,6 @@ class Opinions:
         self.quotes, self.honest_quotes = self.quotes[kept], self.honest_quotes[kept]
         self.restless = self.restless[-1:, runs]
         self._settings = [self._settings[run] for run in runs]
-        self._wholes = [self._wholes[run] for run in runs]
         self._past = [each[:, runs] for each in self._past]
         self._openings = self._openings[:, runs]
         self._hull_low, self._hull_high = self._hull_low[runs], self._hull_high[runs]

@@ -76,6 +76,10 @@ class _Engine(Opinions):
             self._weights[node] = own.copy() if self.is_changing else own
             self._turns.append((node, agent, type(agent).step, heard[links]))
 
+    def _change_links(self) -> None:
+        super()._change_links()
+        self._stage.model.show_links()  # the agents read their neighbours during the step
+
     def check_weights(self) -> None:
         """Warn if an agent has set its weights, or has changed entries that new links replace."""
         for node, weights in self._weights.items():

@@ -42,6 +42,7 @@ class Adaptive(ChangingTopology):
         description="greatest difference between two opinions at which a tie never breaks",
         json_schema_extra={"unit": "opinion"},
     )
+    needs_opinions = True
 
     def build(self, rng: np.random.Generator | None = None) -> Network:
         """Return the network at the start.

@@ -74,6 +74,7 @@ def _read(given: Any, directed: bool | None, reading: _Reading) -> Network:
 def _network(given: Any, directed: bool | None = None) -> Network:
     """Return the given network, or raise an error that lists the valid values."""
     if isinstance(given, Network):
+        given = given.initial or given  # links that change start again
         if directed in (None, given.directed):
             return given
         return Network.from_networkx(given.to_networkx(), name=given.name, directed=directed)

@@ -1,0 +1,66 @@
+"""Standstill: notice that a Mesa model of the user has a changing network, and never advances it.
+
+accord sees the steps of a model only in a sweep, where `watching` finds every network that was built and not advanced.
+A model that runs by itself is noticed when it reads the first links of such a network after its first step.
+"""
+
+import inspect
+from collections.abc import Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from typing import Literal
+from warnings import warn
+
+import mesa
+
+from ...core.errors import NoEffectWarning
+
+__all__ = ["Standing", "note_advanced", "note_built", "note_read", "sentence", "watching"]
+
+Standing = dict[str, Literal["built", "read"]]
+"""The names of the networks that stand still, and what the model has done with each."""
+
+_watched: ContextVar[Standing | None] = ContextVar("standing", default=None)
+
+
+def sentence(name: str) -> str:
+    """Return the warning about a network that stands still."""
+    return (
+        f"the links of {name} do not change, because the model does not advance the network; begin each step with a "
+        "line such as self.links = self.links.advanced(self.rng)"
+    )
+
+
+@contextmanager
+def watching(standing: Standing) -> Iterator[None]:
+    """Keep the networks that stand still in a dict, in place of warnings."""
+    token = _watched.set(standing)
+    try:
+        yield
+    finally:
+        _watched.reset(token)
+
+
+def note_built(name: str) -> None:
+    """Note that the user has built a changing network."""
+    if (standing := _watched.get()) is not None:
+        standing.setdefault(name, "built")
+
+
+def note_advanced(name: str) -> None:
+    """Note that a network has advanced. A model that still reads the first links has dropped the result."""
+    if (standing := _watched.get()) and standing.get(name) == "built":
+        del standing[name]
+
+
+def note_read(name: str) -> None:
+    """Note that the first links of a network are read. Warn if the reader is a Mesa model after its first step."""
+    frame, level = inspect.currentframe(), 1
+    while frame is not None and not isinstance(frame.f_locals.get("self"), mesa.Model):
+        frame, level = frame.f_back, level + 1
+    if frame is None or getattr(frame.f_locals["self"], "steps", 0) < 2:
+        return
+    if (standing := _watched.get()) is None:
+        warn(sentence(name), NoEffectWarning, stacklevel=level)
+    else:
+        standing[name] = "read"
