@@ -21,7 +21,7 @@ from typing import Any, NamedTuple
 
 from pydantic import Field
 
-from ..messages.faulty_machine import FaultyState, Puppet, Role
+from ..messages.faulty_machine import FaultyState, Puppet, Role, rewound
 from ..messages.machine import Effect, Message, State, Step, Timer
 from . import Conduct
 
@@ -62,10 +62,10 @@ class _Stale(Puppet):
         if past is None:
             return super().receive(state, sender, message)
         # do not answer traitors or itself, because the answers could go on forever
-        if sender in self.role.coalition:
+        if message.author(sender) in self.role.coalition:
             return state, ()
         # keep the new state until the next message, because coin flips may be pending
-        return super().receive(FaultyState(past.state, past), sender, message)
+        return super().receive(FaultyState(rewound(state.inner, past.state), past), sender, message)
 
     def rewrite(self, memory: _Past | None, effects: Sequence[Effect]) -> Step:
         if memory is None:

@@ -109,6 +109,11 @@ class Protocol(Parameters, ABC):
     fallback: ClassVar[Value | None] = None
 
     @property
+    def signs_messages(self) -> bool:
+        """Whether a relay cannot change a message unnoticed."""
+        return self.signed
+
+    @property
     def tolerance(self) -> float:
         """Greatest distance between decisions that counts as agreement."""
         return 0.0

@@ -12,8 +12,9 @@ from typing import Any, ClassVar, NamedTuple
 
 from .machine import Accuse, Decide, Effect, Machine, Message, Seat, Send, State, Step, Value
 from .queueing_server import QueueingState
+from .relay import RelayState
 
-__all__ = ["FaultyState", "HonestCopy", "Puppet", "Role", "honest_state", "taken_over"]
+__all__ = ["FaultyState", "HonestCopy", "Puppet", "Role", "honest_state", "rewound", "taken_over"]
 
 
 def _directly(to: int, message: Message) -> Sequence[Effect]:
@@ -286,9 +287,18 @@ class Puppet(Machine):
 
 def honest_state(state: State) -> State:
     """Return the state of the honest machine, without the states of machines that wrap it."""
-    while isinstance(state, FaultyState | QueueingState):
+    while isinstance(state, FaultyState | QueueingState | RelayState):
         state = state.inner
     return state
+
+
+def rewound(present: State, past: State) -> State:
+    """Return a past state, but with the present numbers of relayed messages. Others would ignore a number they know."""
+    if isinstance(past, RelayState):
+        return present._replace(inner=past.inner)
+    if isinstance(past, FaultyState | QueueingState) and type(present) is type(past):
+        return past._replace(inner=rewound(present.inner, past.inner))
+    return past
 
 
 def taken_over(machine: Machine, state: State, effects: Sequence[Effect], kept: Any = None) -> Step:

@@ -106,6 +106,10 @@ class Message:
         """Return the final recipient of this message if it is sent to party `to`, which may have to pass it on."""
         return to
 
+    def author(self, sender: int) -> int:
+        """Return the party that wrote this message if it comes from `sender`, which may have passed it on."""
+        return sender
+
     @property
     def size(self) -> int:
         """Length in bytes in a compact encoding.

@@ -32,12 +32,13 @@ References
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from itertools import product
 from typing import Any, NamedTuple
 from zlib import crc32
 
 from .machine import Effect, Machine, Message, Persist, Seat, Send, State, Step, Timer
 
-__all__ = ["Relay", "Route", "Routes"]
+__all__ = ["Relay", "RelayState", "Route", "Routes"]
 
 Route = tuple[int, ...]
 """The parties on a path through the network, including both ends."""
@@ -81,6 +82,32 @@ class Routes:
                     hops[node][origin, target, path] = _Hop(before, after)
         return hops
 
+    def with_clients(self, homes: Sequence[int]) -> "Routes":
+        """Return the routes with further parties, each of which sits beside its home node.
+
+        Such a client is linked with its home, and has the same links and routes as its home. No route passes through a
+        client, and clients cannot reach each other.
+
+        >>> links = frozenset({1}), frozenset({0, 2}), frozenset({1})
+        >>> path = Routes(links, {(0, 2): ((0, 1, 2),), (2, 0): ((2, 1, 0),)})
+        >>> more = path.with_clients([0])
+        >>> sorted(more.neighbours[3]), more.between[3, 2], more.between[2, 3]
+        ([0, 1], ((3, 1, 2),), ((2, 1, 3),))
+        """
+        nodes = range(len(self.neighbours))
+        near = [self.neighbours[node] | {node} for node in nodes]
+        clients, between = dict(enumerate(homes, start=len(nodes))), dict(self.between)
+        for (client, home), node in product(clients.items(), nodes):
+            if (home, node) in self.between:
+                between[client, node] = tuple((client, *route[1:]) for route in self.between[home, node])
+            if (node, home) in self.between:
+                between[node, client] = tuple((*route[:-1], client) for route in self.between[node, home])
+        of_nodes = [
+            self.neighbours[node] | {client for client, home in clients.items() if home in near[node]}
+            for node in nodes
+        ]
+        return Routes((*of_nodes, *(near[home] for home in homes)), between)
+
 
 @dataclass(frozen=True, slots=True)
 class _Packet(Message):
@@ -95,6 +122,9 @@ class _Packet(Message):
     def addressee(self, to: int) -> int:
         return self.target
 
+    def author(self, sender: int) -> int:
+        return self.origin
+
 
 class _Inbox(NamedTuple):
     """The messages from one party without a direct link."""
@@ -105,7 +135,9 @@ class _Inbox(NamedTuple):
     open: tuple[tuple[int, Message, int], ...] = ()
 
 
-class _State(NamedTuple):
+class RelayState(NamedTuple):
+    """The state of the wrapped machine, and the numbers of the messages on routes."""
+
     inner: State
     sent: tuple[int, ...]  # number of messages sent to each party without a direct link
     inboxes: tuple[_Inbox, ...]  # one for each origin
@@ -169,7 +201,7 @@ class Relay(Machine):
     def start(self) -> Step:
         return self._carried(self._fresh(), self.machine.start())
 
-    def receive(self, state: _State, sender: int, message: Message) -> Step:
+    def receive(self, state: RelayState, sender: int, message: Message) -> Step:
         """Pass a packet on, count a packet that has reached its target, or handle a neighbour's message."""
         if not isinstance(message, _Packet):
             return self._carried(state, self.machine.receive(state.inner, sender, message))
@@ -180,10 +212,10 @@ class Relay(Machine):
             return state, (Send((hop.after,), message),)
         return self._arrived(state, message)
 
-    def timeout(self, state: _State, name: Any) -> Step:
+    def timeout(self, state: RelayState, name: Any) -> Step:
         return self._carried(state, self.machine.timeout(state.inner, name))
 
-    def flip(self, state: _State, key: Any, value: Any) -> Step:
+    def flip(self, state: RelayState, key: Any, value: Any) -> Step:
         return self._carried(state, self.machine.flip(state.inner, key, value))
 
     def recover(self, kept: _Kept | None) -> Step:
@@ -194,7 +226,7 @@ class Relay(Machine):
             self._fresh()._replace(sent=kept.sent, kept=kept.kept), self.machine.recover(kept.kept)
         )
 
-    def resume(self, state: _State) -> Step:
+    def resume(self, state: RelayState) -> Step:
         return self._carried(state, self.machine.resume(state.inner))
 
     def address(self, to: int, message: Message) -> Sequence[Effect]:
@@ -206,11 +238,11 @@ class Relay(Machine):
             return (Send((to,), message),)
         return self._packed(to, -1 - crc32(repr(message).encode()), message)
 
-    def _fresh(self) -> _State:
+    def _fresh(self) -> RelayState:
         n = self.seat.n
-        return _State(None, (0,) * n, (_Inbox(),) * n, None)
+        return RelayState(None, (0,) * n, (_Inbox(),) * n, None)
 
-    def _carried(self, state: _State, step: Step) -> Step:
+    def _carried(self, state: RelayState, step: Step) -> Step:
         """Replace messages to distant parties by packets, and convert timers into rounds of the network."""
         inner, effects = step
         if not effects:
@@ -231,7 +263,7 @@ class Relay(Machine):
                 carried.append(effect)
         return self._written(state._replace(inner=inner), tuple(sent), carried)
 
-    def _written(self, state: _State, sent: tuple[int, ...], effects: list[Effect]) -> Step:
+    def _written(self, state: RelayState, sent: tuple[int, ...], effects: list[Effect]) -> Step:
         """Return state and effects that persist the counters together with the data of the wrapped machine."""
         kept, written = state.kept, list[Effect]()
         if sent != state.sent:  # persisted before anything is sent
@@ -243,7 +275,7 @@ class Relay(Machine):
             written.append(effect)
         return state._replace(sent=sent, kept=kept), tuple(written)
 
-    def _arrived(self, state: _State, packet: _Packet) -> Step:
+    def _arrived(self, state: RelayState, packet: _Packet) -> Step:
         """Count a packet at the end of its route.
 
         Pass its message to the wrapped machine once enough routes agree.
@@ -279,7 +311,7 @@ def _sound(packet: _Packet) -> bool:
     return all(isinstance(each, int) for each in (packet.origin, packet.target, packet.path, packet.number))
 
 
-def _with(state: _State, origin: int, inbox: _Inbox) -> _State:
+def _with(state: RelayState, origin: int, inbox: _Inbox) -> RelayState:
     return state._replace(inboxes=(*state.inboxes[:origin], inbox, *state.inboxes[origin + 1 :]))
 
 

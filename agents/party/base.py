@@ -137,7 +137,7 @@ class Party(Acting):
     def neighbours(self) -> list["Party"]:
         """The party's neighbours in the network.
 
-        A client has every server as a neighbour.
+        A client's neighbours are the servers with which it is linked.
         """
         parties: list[Party] = self.model.parties_at(self.model.neighbours(self.node))
         return parties

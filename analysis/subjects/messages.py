@@ -57,7 +57,7 @@ def needed_connectivity(protocol: Protocol, faulty: int) -> float:
     5.0
     """
     return float(
-        least_connectivity(faulty, liars=protocol.faults is Faults.BYZANTINE and not protocol.signed)
+        least_connectivity(faulty, liars=protocol.faults is Faults.BYZANTINE and not protocol.signs_messages)
     )
 
 

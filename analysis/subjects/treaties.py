@@ -3,7 +3,7 @@
 from math import isnan, nan
 from typing import Any
 
-from pandas import DataFrame
+from pandas import DataFrame, notna
 
 from ...agents.conducts import Conduct
 from ...agents.messages.base import Protocol
@@ -14,6 +14,7 @@ from ...models.declarations import Theory
 from ..labels import level_labels
 from ..runs.scenarios import described, number_of_parties
 from ..theory import ratification as theory
+from ..theory.connectivity import least_connectivity
 from . import prediction
 
 __all__ = ["approval", "ratified", "treaties"]
@@ -48,13 +49,14 @@ def ratified(
     needed: int,
     traitor_nodes: Any,
     proposer: Any = None,
+    connectivity: Any = None,
 ) -> float:
     """Return the probability that a treaty is ratified if an honest proposer drafts the best deal for itself.
 
     The result is NaN in other cases. The domain must have one issue and independent random preferences, because each
     country then approves independently of the others. The votes of traitors are known only for some conducts. Silent
     traitors never vote, and forging traitors vote for every deal. Equivocating and colluding traitors vote by their own
-    preferences.
+    preferences. The traitors must not be able to cut the network.
 
     Examples
     --------
@@ -69,7 +71,10 @@ def ratified(
     known = isinstance(protocol, Ratification) and draft == "selfish" and voters != ""
     # runs of earlier versions lack the column `proposer`, and have node ids in the column `traitor_nodes`
     lies = proposer == "traitor" if isinstance(proposer, str) else "0" in str(traitor_nodes).split()
-    if not known or isnan(p) or needed <= 0 or lies:
+    is_cut = notna(connectivity) and connectivity < min(
+        nodes - 1, least_connectivity(int(traitors), liars=True)
+    )
+    if not known or isnan(p) or needed <= 0 or lies or is_cut:
         return nan
     liars = {voters: int(traitors)} if voters else {}
     return theory.passes(int(nodes), int(needed), p, **liars)

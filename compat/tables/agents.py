@@ -32,6 +32,7 @@ NAMES: dict[str, dict[str, Entry]] = {
         "Puppet.voices": Alias("honest_copies"),
     },
     "agents.messages.lockstep": {"Lockstep.play": _CROWD},
+    "agents.messages.relay": {"_State": Alias("RelayState")},  # in pickles
     "agents.messages.twins": {"Twins.aside": Alias("allies")},
     "agents.stores.command": {"Store.answered": Keywords({"client": "session"})},
     "agents.stores.registers.quorums": {

@@ -11,6 +11,7 @@ import numpy as np
 
 from ...agents.bargaining.solutions import solve
 from ...agents.conducts.misreport import Misreport
+from ...agents.conducts.stale import Stale
 from ...agents.opinions.rules import Contact
 from ...agents.party.parts import Agents
 from ...core.by_party import parts_of
@@ -335,6 +336,15 @@ CORRECTIONS: Mapping[str, Correction] = {
     ),
     "any-problem": Correction(
         "generals", "problem and tolerance count on each class of a mapping", _has_another_problem
+    ),
+    "stale-relay": Correction(
+        "generals",
+        "stale traitors also answer the parties that they reach through a relay",
+        lambda scenario: (
+            scenario.relay
+            and scenario.traitors > 0
+            and any(isinstance(each, Stale) for each in scenario.conduct.singles)
+        ),
     ),
     "checked-tables": Correction(
         ANY,

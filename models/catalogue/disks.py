@@ -157,7 +157,7 @@ class Disks(StoreModel):
             reverse=True,
         )
         for time, client, claim in last_first:
-            owner: Owner = machines[client]
+            owner: Owner = machines[client].machine if self.party_setup.routes else machines[client]
             yield Audit(
                 time,
                 verifier=client,

@@ -16,7 +16,6 @@ from typing import Annotated, Any, ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
-from pydantic import Field
 
 from ...agents.messages.keys import Keys
 from ...agents.messages.machine import Message, Seat, Value
@@ -29,12 +28,11 @@ from ...agents.traitor import Traitor
 from ...core.errors import InputError, shortened
 from ...core.parameters import is_of_accord
 from ..agreement import AnyScenario, together
-from ..messages.base import MessageModel, MessageScenario
+from ..messages.base import CONNECTIVITY, MessageModel, MessageScenario, relay_field
 from ..messages.batch import BatchResult, batch_results
 from ..messages.guarantees import are_bound
 from ..messages.judge import PROPERTIES, judge
 from ..networks.built import size_of
-from ..networks.routes import connectivity
 from ..openings import Opening, openings
 from ..records import Column, Detail, Record, by_step
 from ..seeds import Seed, numbers_for
@@ -53,10 +51,7 @@ class GeneralsScenario(MessageScenario):
     acting: ClassVar[tuple[str, ...]] = ("protocol", "conduct")
 
     initial: Annotated[Opening, *openings.choice] = openings.option("bits", "inputs of the parties")
-    relay: bool = Field(
-        False,
-        description="whether parties relay messages between parties without a link, over disjoint routes",
-    )
+    relay: bool = relay_field()
 
     def reading_notes(self, others: Sequence[AnyScenario] = ()) -> list[str]:
         """Add a note for a protocol of agents that does not say whether it has a deadline."""
@@ -139,12 +134,7 @@ class Generals(MessageModel):
     outcomes: ClassVar[dict[str, Column]] = {
         "nodes": Column("int64", "parties", "parties in the network"),
         "edges": Column("int64", "edges", "links in the network"),
-        "connectivity": Column(
-            "Int64",
-            "nodes",
-            "vertex connectivity of the network, which is the smallest number of nodes whose removal disconnects it or "
-            "leaves one node; missing unless `relay` is set",
-        ),
+        "connectivity": CONNECTIVITY,
         "covered": Column("bool", "1", "whether the run is within the proven bounds for safety"),
         "uncovered": Column(
             "str", "1", "reason why the run is outside the proven bounds; empty if it is within"
@@ -377,7 +367,7 @@ class Generals(MessageModel):
         return judge(self.decided())
 
     def outcome(self) -> dict[str, Any]:
-        scenario, simulation = self.scenario, self.simulation
+        simulation = self.simulation
         account = self.decided()
         first = account.first
         times = [decision.time for decision in first.values()]
@@ -387,7 +377,7 @@ class Generals(MessageModel):
         return {
             "nodes": self.network.n,
             "edges": self.network.m,
-            "connectivity": connectivity(self.network) if scenario.relay else None,
+            "connectivity": self.connectivity,
             "covered": not self.uncovered,
             "uncovered": self.uncovered,
             "ended": self._ended(undecided),

@@ -20,6 +20,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
+from ...agents.messages.faulty_machine import honest_state
 from ...agents.messages.protocols import Problem, Protocol, protocols
 from ...agents.server import Country
 from ..agreement import AnyScenario
@@ -29,7 +30,7 @@ from ..deals.deal import Catch, Deal, Ending
 from ..deals.frame import deal_columns, deal_outcomes
 from ..declarations import Feature, Theory
 from ..limits import UTILITIES, Sizes
-from ..messages.base import MessageModel, MessageScenario
+from ..messages.base import CONNECTIVITY, MessageModel, MessageScenario, relay_field
 from ..messages.simulation import Decision
 from ..networks.built import build
 from ..records import Column, by_step
@@ -46,7 +47,6 @@ class TreatyScenario(MessageScenario):
     """Parameters of `Treaty`."""
 
     problems: ClassVar[frozenset[Problem]] = frozenset({Problem.BROADCAST})
-    relay: ClassVar[bool] = False
     liars: ClassVar[int] = 0
 
     protocol: Annotated[Protocol, *protocols.choice] = protocols.option(
@@ -62,6 +62,7 @@ class TreatyScenario(MessageScenario):
         description="deal that country 0 drafts: its best deal among those that a quorum would accept (passable), its "
         "best deal of all (selfish), or the deal with the greatest sum of utilities (utilitarian)",
     )
+    relay: bool = relay_field()
 
     sorts_nodes: ClassVar[bool] = True
     setup_class: ClassVar[type[TreatySetup]] = TreatySetup
@@ -112,6 +113,7 @@ class Treaty(MessageModel):
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
         **{name: DealingModel.shared_outcomes[name] for name in _SHARED},
+        "connectivity": CONNECTIVITY,
         "proposer": Column("str", "1", "honest, or traitor if the country that drafts the deal is a traitor"),
         "needed": Column("int64", "votes", "votes that a deal needs"),
         "approvals": Column(
@@ -271,7 +273,7 @@ class Treaty(MessageModel):
 
     def drafts_of(self, node: int) -> tuple[Any, ...]:
         """Return the drafts that an honest party has voted for."""
-        state = self.simulation.states[node]
+        state = honest_state(self.simulation.states[node])
         return () if state is None else state.votes
 
     # Records --------------------------------------------------------------------------------------
@@ -283,6 +285,7 @@ class Treaty(MessageModel):
         only = deals[0].outcome if len(deals) == 1 else np.nan
         return {
             **run_gains(self),
+            "connectivity": self.connectivity,
             "proposer": "traitor" if 0 in self._traitors else "honest",
             "needed": setup.needed,
             "approvals": setup.approving(0),

@@ -26,13 +26,14 @@ from ..declarations import Feature, Theory
 from ..limits import CONNECTIONS, MESSAGES, Sizes
 from ..networks.built import size_of
 from ..networks.network import Network
-from ..networks.routes import is_complete
+from ..networks.routes import connectivity
 from ..networks.topologies import Topology, topologies
 from ..parties.hooks import Calls, conduct_calls
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, parties_field
 from ..placements import Placement, placements
 from ..placements.given import Given
+from ..records import Column
 from ..seeds import UNUSED, Purpose, Seed
 from ..verdict import Kind
 from .channels import Channel, channels
@@ -46,9 +47,25 @@ from .setup import MessageSetup
 from .simulation import Luck, Simulation
 from .trace import Promise, Schedule, Script
 
-__all__ = ["MessageModel", "MessageScenario"]
+__all__ = ["CONNECTIVITY", "MessageModel", "MessageScenario", "relay_field"]
 
 _NOT_RANDOM = Constant, Earliest  # a class derived from them can be random
+
+
+CONNECTIVITY = Column(
+    "Int64",
+    "nodes",
+    "vertex connectivity of the network, which is the smallest number of nodes whose removal disconnects it or "
+    "leaves one node; missing unless `relay` is set",
+)
+
+
+def relay_field() -> Any:
+    """Return the field `relay`, for the scenario of a model that also runs on incomplete networks."""
+    return Field(
+        False,
+        description="whether parties relay messages between parties without a link, over disjoint routes",
+    )
 
 
 class MessageScenario(PartyScenario):
@@ -256,7 +273,7 @@ class MessageModel(AgreementModel):
             script or scenario.scheduler,
             Luck(delays, orders, script.coin if script else self._coin),
             pace=scenario.pace,
-            links=None if is_complete(self.network) else _links(self.network),
+            links=self.party_setup.links,
             seize=self._seize if scenario.conduct.adaptive and scenario.traitors else None,
             traced=self._traced,
             max_events=scenario.max_events,
@@ -328,6 +345,11 @@ class MessageModel(AgreementModel):
         """The honest parties' node ids, ascending."""
         return tuple(node for node in range(self.party_setup.parties) if node not in self._traitors)
 
+    @property
+    def connectivity(self) -> int | None:
+        """The vertex connectivity of the network, if parties relay messages."""
+        return connectivity(self.network) if self.scenario.relay else None
+
     @cached_property
     def uncovered(self) -> str:  # type: ignore[override]
         """The reason why the protocol does not guarantee safety in this run; empty if safety is guaranteed."""
@@ -378,8 +400,3 @@ class MessageModel(AgreementModel):
             stream.bit_generator.state == self.seed.stream(purpose).bit_generator.state
             for purpose, stream in self._streams.items()
         )
-
-
-def _links(network: Network) -> list[frozenset[int]]:
-    """Return the nodes to which each node can send, because they hear it."""
-    return [frozenset(map(int, network.out_neighbours(node))) for node in range(network.n)]

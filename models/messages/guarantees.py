@@ -13,7 +13,7 @@ from typing import Any
 
 from ...agents.conducts.stale import Stale
 from ...agents.messages.machine import Seat, Value
-from ...agents.messages.protocols import Faults, Timing
+from ...agents.messages.protocols import Faults, Problem, Timing
 from ...agents.party.parts import Agents
 from ...agents.party.stage import acting_parts
 from ...core.errors import InputError
@@ -36,6 +36,8 @@ __all__ = [
     "unguaranteed",
     "untimely",
 ]
+
+_STORES = Problem.LEDGER, Problem.REGISTER, Problem.DISK
 
 
 def recovers_fully(scenario: Any) -> bool:
@@ -73,7 +75,7 @@ def are_bound(scenario: Any) -> bool:
 
 def may_lie(scenario: Any) -> bool:
     """Return whether relays can change messages unnoticed: parties may lie, and the protocol has no signatures."""
-    return scenario.protocol.faults is Faults.BYZANTINE and not scenario.protocol.signed
+    return scenario.protocol.faults is Faults.BYZANTINE and not scenario.protocol.signs_messages
 
 
 def most_tolerated(scenario: Any, n: int) -> int:
@@ -99,7 +101,40 @@ def most_tolerated(scenario: Any, n: int) -> int:
 
 def routes_needed(scenario: Any, n: int) -> int:
     """Return the number of disjoint routes that messages need, so that traitors can neither forge nor stop them."""
-    return (2 if may_lie(scenario) else 1) * int(scenario.tolerated(n)) + 1
+    return _routes_against(scenario, int(scenario.tolerated(n)))
+
+
+def _routes_against(scenario: Any, traitors: int) -> int:
+    return (2 if may_lie(scenario) else 1) * traitors + 1
+
+
+def _on_routes(scenario: Any) -> int:
+    """Return the number of traitors that the routes must tolerate: the user's `f`, or else those of the scenario."""
+    return scenario.f if isinstance(scenario.f, int) else effective_traitors(scenario)
+
+
+def _cut(scenario: Any, network: Network) -> str:
+    """Return why traitors can stop or forge the messages between some honest parties; empty if they cannot."""
+    traitors = _on_routes(scenario)
+    needed = _routes_against(scenario, traitors)
+    if not scenario.relay or is_complete(network) or (least := connectivity(network)) >= needed:
+        return ""
+    return (
+        f"relays need connectivity {needed} to tolerate {_traitors(traitors)}, and {network.name} has {least}"
+    )
+
+
+def _is_safe_when_cut(scenario: Any) -> bool:
+    """Return whether too few routes can only lose messages, and the protocol is safe whatever it loses.
+
+    Servers that store data stop answering without a quorum. They are unsafe only if relays forge messages.
+    """
+    forges = scenario.traitors and scenario.conduct.faults is Faults.BYZANTINE
+    return (
+        scenario.protocol.problem in _STORES
+        and scenario.protocol.timing is not Timing.SYNCHRONOUS
+        and not forges
+    )
 
 
 def _assumed(scenario: Any, n: int) -> int:
@@ -174,7 +209,9 @@ def check(scenario: Any, network: Network, inputs: Sequence[Value]) -> None:
         protocol.check(n, f)
     except InputError as wrong:
         raise InputError(f"protocol={protocol}: {wrong} {on_purpose}") from None
-    if scenario.relay and (least := connectivity(network)) < (needed := routes_needed(scenario, n)):
+    if _cut(scenario, network):
+        f, least = _on_routes(scenario), connectivity(network)
+        needed = _routes_against(scenario, f)
         most = (least - 1) // (2 if may_lie(scenario) else 1)
         fewer = f", or {named} <= {most}" if most >= 0 else ""
         raise InputError(
@@ -217,15 +254,8 @@ def _beyond(scenario: Any, network: Network, inputs: Sequence[Value]) -> str:
         return (
             f"{_name(scenario)} needs n >= {protocol.least(f)} to tolerate {_traitors(f)}, and n={network.n}"
         )
-    if (
-        scenario.relay
-        and not is_complete(network)
-        and connectivity(network) < routes_needed(scenario, network.n)
-    ):
-        return (
-            f"relays need connectivity {routes_needed(scenario, network.n)} to tolerate {_traitors(f)}, and "
-            f"{network.name} has {connectivity(network)}"
-        )
+    if not _is_safe_when_cut(scenario) and (reason := _cut(scenario, network)):
+        return reason
     if traitors > f:
         are = "is" if traitors == 1 else "are"
         return f"{_name(scenario)} is configured to tolerate {_traitors(f)}, and there {are} {traitors}"
@@ -267,7 +297,7 @@ def unguaranteed(scenario: Any, network: Network, inputs: Sequence[Value]) -> st
     Weakened thresholds are ignored, because a run with weakened thresholds must also terminate.
     """
     protocol, row = scenario.protocol, Row.of(scenario.channel)
-    if reason := _beyond(scenario, network, inputs):
+    if reason := _beyond(scenario, network, inputs) or _cut(scenario, network):
         return reason
     if protocol.blocks and scenario.traitors:
         return f"{_name(scenario)} may block if a party fails"

@@ -160,7 +160,7 @@ def _is_too_late(conduct: Stale | Crash, scenario: Any) -> bool:
         return False
     simulation = Simulation(
         # no party abstains, as some do in a treaty, so that no other run takes longer
-        [MessageSetup.machine(setup, setup.seat(node)) for node in range(setup.parties)],
+        [setup.relayed(MessageSetup.unrelayed(setup, setup.seat(node))) for node in range(setup.parties)],
         scenario.channel,
         scenario.scheduler,
         Luck(UNUSED, UNUSED, lambda node, key, sides: sides[0]),

@@ -1,5 +1,6 @@
 """Setup of a run with messages: the network, the inputs, the traitors, and the state machine of each party."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property, partial
 from typing import Any, Self
@@ -94,6 +95,16 @@ class MessageSetup:
             return None
         return disjoint_routes(self.network, routes_needed(self.scenario, self.network.n))
 
+    @property
+    def links(self) -> Sequence[frozenset[int]] | None:
+        """For each party, the parties to which it can send; None if it can send to all."""
+        if self.routes is not None:
+            return self.routes.neighbours
+        network = self.network
+        if is_complete(network):
+            return None
+        return [frozenset(map(int, network.out_neighbours(node))) for node in range(network.n)]
+
     def machines(self) -> list[Machine]:
         """Return the machine of each party, by node."""
         traitors = self.traitors
@@ -104,16 +115,20 @@ class MessageSetup:
 
     def machine(self, seat: Seat) -> Machine:
         """Return the machine of an honest party."""
-        machine = self._unrelayed(seat)
+        return self.relayed(self.unrelayed(seat))
+
+    def relayed(self, machine: Machine) -> Machine:
+        """Return a machine inside a relay, if the network needs one."""
         return machine if self.routes is None else self._relay(machine)
 
-    def _unrelayed(self, seat: Seat) -> Machine:
+    def unrelayed(self, seat: Seat) -> Machine:
+        """Return the machine of an honest party, which assumes that it can send to all others."""
         acts = self.stage is not None and seat.node in self.stage.followers
         machine: Machine = Stepping(seat, self.stage) if acts else self.scenario.protocol.machine(seat)
         return machine
 
     def _relay(self, machine: Machine) -> Relay:
-        signed = self.scenario.protocol.signed
+        signed = self.scenario.protocol.signs_messages
         return Relay(machine, self.routes, liars=may_lie(self.scenario), signed=signed)  # type: ignore[arg-type]
 
     def puppet(self, node: int, coalition: tuple[int, ...]) -> Puppet:
@@ -154,7 +169,7 @@ class MessageSetup:
         )
         if self.routes is None:
             return role
-        return replace(role, address=self._relay(self._unrelayed(seat)).address)
+        return replace(role, address=self._relay(self.unrelayed(seat)).address)
 
     def honest_copies(self) -> list[tuple[HonestCopy, ...]] | None:
         """Return the honest copies of each party, by node, or None if such copies cannot describe one of the traitors.

@@ -24,7 +24,7 @@ from ...agents.stores.command import Command
 from ...core.errors import InputError
 from ..declarations import Feature
 from ..limits import CONNECTIONS, Sizes
-from ..messages.base import MessageModel, MessageScenario
+from ..messages.base import CONNECTIVITY, MessageModel, MessageScenario, relay_field
 from ..messages.channels.constant import Constant
 from ..messages.guarantees import are_bound, effective_traitors, most_tolerated
 from ..messages.idle_conducts import idle_clients
@@ -47,14 +47,15 @@ _PERCENTILES = {"latency_median": 50, "latency_p95": 95, "latency_p99": 99}
 class StoreScenario(MessageScenario):
     """Parameters of all models in which servers store data for clients."""
 
-    relay: ClassVar[bool] = False
     least_honest: ClassVar[int] = 1
     setup_class: ClassVar[type[StoreSetup]] = StoreSetup
     most: ClassVar[int] = 10_000_000
     """Maximal number of commands in a run, so that the run fits in memory."""
 
     network: Annotated[Topology, *topologies.choice] = topologies.option(
-        "complete(n=5)", "network of the servers: who can send to whom; clients can send to all servers"
+        "complete(n=5)",
+        "network of the n servers: who can send to whom; client k is linked with server k mod n and with its "
+        "neighbours",
     )
     traitors: int = Field(0, ge=0, description="number of faulty servers, which lie or fail")
     conduct: Annotated[Conduct, *conducts.choice] = conducts.option(
@@ -63,7 +64,7 @@ class StoreScenario(MessageScenario):
     f: Annotated[int, Field(ge=0)] | Literal["traitors"] | None = Field(  # type: ignore[assignment]
         None,
         description="number of faulty servers that the protocol is configured to tolerate; None: for ledgers and "
-        "registers, the greatest number that it tolerates on this network; for disks, the number of faulty servers; "
+        "registers, the greatest number that it tolerates among the servers; for disks, the number of faulty servers; "
         "traitors: always the number of faulty servers, which was the default in earlier versions",
     )
     clients: int = Field(2, ge=1, le=10_000, description="number of clients")
@@ -107,6 +108,7 @@ class StoreScenario(MessageScenario):
         description="time that a server needs for each message from others, in rounds; it handles one at a time",
         json_schema_extra={"unit": "rounds"},
     )
+    relay: bool = relay_field()
 
     @classmethod
     def accepts(cls, parameter: str, entry: str) -> bool:
@@ -194,6 +196,8 @@ class StoreModel(MessageModel):
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.MESSAGES, Feature.STORE)
     outcomes: ClassVar[dict[str, Column]] = {
         "nodes": Column("int64", "parties", "number of servers"),
+        "edges": Column("int64", "edges", "links between servers"),
+        "connectivity": CONNECTIVITY,
         "f": Column(
             "int64", "servers", "number of faulty servers that the protocol is configured to tolerate"
         ),
@@ -387,8 +391,11 @@ class StoreModel(MessageModel):
         return super().label(node) if node < self.network.n else f"client {node - self.network.n}"
 
     def neighbours(self, node: int) -> Sequence[int]:
-        """Return the servers to which a party can send. For a client, these are all servers."""
-        return super().neighbours(node) if node < self.network.n else range(self.network.n)
+        """Return the servers to which a party can send. For a client, these are its home and the home's neighbours."""
+        if node < self.network.n:
+            return super().neighbours(node)
+        links = self.party_setup.links
+        return range(self.network.n) if links is None else sorted(links[node])
 
     @property
     def honest_servers(self) -> list[int]:
@@ -485,6 +492,8 @@ class StoreModel(MessageModel):
         percentiles = np.percentile(took or np.nan, [*_PERCENTILES.values()])
         return {
             "nodes": self.network.n,
+            "edges": self.network.m,
+            "connectivity": self.connectivity,
             "f": self.party_setup.f,
             "covered": not self.uncovered,
             "uncovered": self.uncovered,

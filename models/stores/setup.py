@@ -1,6 +1,7 @@
 """Setup of a store: the servers and clients of one run, and the commands of each client."""
 
 from dataclasses import dataclass, replace
+from functools import cached_property
 from typing import Any, Self
 
 import numpy as np
@@ -8,6 +9,7 @@ import numpy as np
 from ...agents.messages.faulty_machine import Puppet
 from ...agents.messages.machine import Machine, Seat, Value
 from ...agents.messages.queueing_server import QueueingServer
+from ...agents.messages.relay import Routes
 from ...agents.stores.client import Caller
 from ...agents.stores.command import Command
 from ...agents.stores.open_loop import OpenLoop
@@ -65,6 +67,13 @@ class StoreSetup(MessageSetup):
         """The clients' node ids."""
         return range(self.network.n, self.parties)
 
+    @cached_property
+    def routes(self) -> Routes | None:
+        """The routes of servers and clients. Client k sits beside server k mod n, and has the same links."""
+        among_servers = super().routes
+        homes = [client % self.network.n for client in range(len(self.work))]
+        return among_servers and among_servers.with_clients(homes)
+
     @property
     def liars(self) -> range:
         """The node ids of the faulty clients, which are always the last clients.
@@ -89,20 +98,24 @@ class StoreSetup(MessageSetup):
     def machine(self, seat: Seat) -> Machine:
         """Return the machine of an honest server, with its queue if it has a service time, or of an honest client."""
         machine, scenario = super().machine(seat), self.scenario
-        if seat.node in self.clients:
-            return OpenLoop(machine) if seat.concurrent and isinstance(machine, Caller) else machine
-        return QueueingServer(machine, scenario.service / scenario.pace) if scenario.service else machine
+        has_queue = scenario.service and seat.node not in self.clients
+        return QueueingServer(machine, scenario.service / scenario.pace) if has_queue else machine
+
+    def unrelayed(self, seat: Seat) -> Machine:
+        machine = super().unrelayed(seat)
+        return OpenLoop(machine) if seat.concurrent and isinstance(machine, Caller) else machine
 
     def seat(self, node: int, owners: tuple[int, ...] | None = None) -> Seat:
         """Return the information that a party has before it starts. For a client, this includes its commands."""
         servers, keys = self.network.n, self._keys(node, owners)
         commands = self.work[node - servers] if node >= servers else ()
         scenario = self.scenario
-        # machines count rounds of the protocol
-        pause, warmup = scenario.pause / scenario.pace, scenario.warmup / scenario.pace
+        # machines count rounds of the protocol, which a relay makes as long as its longest route
+        pace = scenario.pace * (1 if self.routes is None else self.routes.longest)
+        pause, warmup = scenario.pause / pace, scenario.warmup / pace
         gaps: tuple[float, ...] = ()
         if self.due and node >= servers:
-            gaps = tuple((np.diff(self.due[node - servers], prepend=0) / scenario.pace).tolist())
+            gaps = tuple((np.diff(self.due[node - servers], prepend=0) / pace).tolist())
         return Seat(
             node,
             self.parties,

@@ -100,10 +100,10 @@ class TreatySetup(MessageSetup):
         approved = self.surplus[int(draft)] >= 0
         return int(np.count_nonzero(approved if parties is None else approved[list(parties)]))
 
-    def machine(self, seat: Seat) -> Machine:
+    def unrelayed(self, seat: Seat) -> Machine:
         """Return the machine of an honest party, which never votes for a draft that is worth less than no deal."""
         approved = np.flatnonzero(self.surplus[:, seat.node] >= 0).tolist()
-        return Abstaining(super().machine(seat), frozenset(approved))
+        return Abstaining(super().unrelayed(seat), frozenset(approved))
 
 
 _Table = NDArray[np.float64]
