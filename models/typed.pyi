@@ -365,6 +365,7 @@ class Disks(_Disks):
         warmup: float = 0.0,
         rate: float | None = None,
         service: float = 0.0,
+        relay: bool = False,
         rng: Any = None,
         replicate: int = 0,
         record: Iterable[str] = ('steps',),
@@ -376,12 +377,12 @@ class Disks(_Disks):
 
         Args:
             max_steps: maximal number of steps in a run
-            network: network of the servers: who can send to whom; clients can send to all servers
+            network: network of the n servers: who can send to whom; client k is linked with server k mod n and with its neighbours
             protocol: protocol by which servers store disks and clients check the answers
             traitors: number of faulty servers, which lie or fail
             conduct: behaviour of the faulty servers
             placement: placement of the traitors in the network
-            f: number of faulty servers that the protocol is configured to tolerate; None: for ledgers and registers, the greatest number that it tolerates on this network; for disks, the number of faulty servers; traitors: always the number of faulty servers, which was the default in earlier versions
+            f: number of faulty servers that the protocol is configured to tolerate; None: for ledgers and registers, the greatest number that it tolerates among the servers; for disks, the number of faulty servers; traitors: always the number of faulty servers, which was the default in earlier versions
             channel: delays and faults of the network
             scheduler: order in which pending events happen
             pace: length of a protocol round, in rounds of the network; the protocol's timers count protocol rounds
@@ -398,6 +399,7 @@ class Disks(_Disks):
             warmup: time before the clients' first commands, in rounds, for example for the first election; latency and throughput do not include it
             rate: number of commands that all clients together send per round, at random times and without waiting for answers (open loop); None: each client sends its next command after an answer (closed loop)
             service: time that a server needs for each message from others, in rounds; it handles one at a time
+            relay: whether parties relay messages between parties without a link, over disjoint routes
         """
 
 class _ExactlyDispatch(Protocol):
@@ -1035,6 +1037,7 @@ class Registers(_Registers):
         warmup: float = 0.0,
         rate: float | None = None,
         service: float = 0.0,
+        relay: bool = False,
         rng: Any = None,
         replicate: int = 0,
         record: Iterable[str] = ('steps',),
@@ -1046,12 +1049,12 @@ class Registers(_Registers):
 
         Args:
             max_steps: maximal number of steps in a run
-            network: network of the servers: who can send to whom; clients can send to all servers
+            network: network of the n servers: who can send to whom; client k is linked with server k mod n and with its neighbours
             protocol: protocol by which clients write and read
             traitors: number of faulty servers, which lie or fail
             conduct: behaviour of the faulty servers
             placement: placement of the traitors in the network
-            f: number of faulty servers that the protocol is configured to tolerate; None: for ledgers and registers, the greatest number that it tolerates on this network; for disks, the number of faulty servers; traitors: always the number of faulty servers, which was the default in earlier versions
+            f: number of faulty servers that the protocol is configured to tolerate; None: for ledgers and registers, the greatest number that it tolerates among the servers; for disks, the number of faulty servers; traitors: always the number of faulty servers, which was the default in earlier versions
             channel: delays and faults of the network
             scheduler: order in which pending events happen
             pace: length of a protocol round, in rounds of the network; the protocol's timers count protocol rounds
@@ -1068,6 +1071,7 @@ class Registers(_Registers):
             warmup: time before the clients' first commands, in rounds, for example for the first election; latency and throughput do not include it
             rate: number of commands that all clients together send per round, at random times and without waiting for answers (open loop); None: each client sends its next command after an answer (closed loop)
             service: time that a server needs for each message from others, in rounds; it handles one at a time
+            relay: whether parties relay messages between parties without a link, over disjoint routes
         """
 
 class _ExactlySampling(Protocol):
@@ -1155,6 +1159,7 @@ class Servers(_Servers):
         warmup: float = 0.0,
         rate: float | None = None,
         service: float = 0.0,
+        relay: bool = False,
         rng: Any = None,
         replicate: int = 0,
         record: Iterable[str] = ('steps',),
@@ -1166,12 +1171,12 @@ class Servers(_Servers):
 
         Args:
             max_steps: maximal number of steps in a run
-            network: network of the servers: who can send to whom; clients can send to all servers
+            network: network of the n servers: who can send to whom; client k is linked with server k mod n and with its neighbours
             protocol: protocol by which the servers replicate the ledger
             traitors: number of faulty servers, which lie or fail
             conduct: behaviour of the faulty servers
             placement: placement of the traitors in the network
-            f: number of faulty servers that the protocol is configured to tolerate; None: for ledgers and registers, the greatest number that it tolerates on this network; for disks, the number of faulty servers; traitors: always the number of faulty servers, which was the default in earlier versions
+            f: number of faulty servers that the protocol is configured to tolerate; None: for ledgers and registers, the greatest number that it tolerates among the servers; for disks, the number of faulty servers; traitors: always the number of faulty servers, which was the default in earlier versions
             channel: delays and faults of the network
             scheduler: order in which pending events happen
             pace: length of a protocol round, in rounds of the network; the protocol's timers count protocol rounds
@@ -1188,6 +1193,7 @@ class Servers(_Servers):
             warmup: time before the clients' first commands, in rounds, for example for the first election; latency and throughput do not include it
             rate: number of commands that all clients together send per round, at random times and without waiting for answers (open loop); None: each client sends its next command after an answer (closed loop)
             service: time that a server needs for each message from others, in rounds; it handles one at a time
+            relay: whether parties relay messages between parties without a link, over disjoint routes
         """
 
 class _ExactlySettlement(Protocol):
@@ -1377,6 +1383,7 @@ class Treaty(_Treaty):
         parties: Table | None | str | Any = None,
         domain: Domain | str | Mapping[Any, Any] | PathLike[str] | Any = 'random(parties=4, reservation=0.4)',
         draft: Literal['passable', 'selfish', 'utilitarian'] | str = 'passable',
+        relay: bool = False,
         rng: Any = None,
         replicate: int = 0,
         record: Iterable[str] = ('steps',),
@@ -1402,6 +1409,7 @@ class Treaty(_Treaty):
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
             domain: issues of the deal and preferences of the countries; the domain needs one party for each node
             draft: deal that country 0 drafts: its best deal among those that a quorum would accept (passable), its best deal of all (selfish), or the deal with the greatest sum of utilities (utilitarian)
+            relay: whether parties relay messages between parties without a link, over disjoint routes
         """
 
 class _ExactlyTwoGenerals(Protocol):

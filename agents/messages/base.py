@@ -109,9 +109,12 @@ class Protocol(Parameters, ABC):
     fallback: ClassVar[Value | None] = None
 
     @property
-    def signs_messages(self) -> bool:
-        """Whether a relay cannot change a message unnoticed."""
-        return self.signed
+    def authenticates(self) -> bool:
+        """Whether a recipient can check who wrote a message that others have passed on.
+
+        Protocols for servers assume this. PBFT, for example, adds an authentication code to each message.
+        """
+        return self.problem in (Problem.LEDGER, Problem.REGISTER, Problem.DISK)
 
     @property
     def tolerance(self) -> float:

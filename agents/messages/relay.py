@@ -9,7 +9,8 @@ channel authenticates the sender. For any other recipient, the party sends one p
 the recipient. Each party on a route passes a packet on only if it came from the previous party on the route. The
 recipient accepts a message once more than half of the routes have delivered it. If parties may fail but do not lie, one
 delivered packet is enough. One is also enough if the protocol signs its messages. The recipient then handles the packet
-of each route, and ignores those with wrong signatures.
+of each route, and ignores those with wrong signatures. Servers and their clients authenticate every message, so they
+accept the first packet that no party on the route has changed.
 **Guarantee.** The routes share no party except their ends, so f traitors affect at most f routes. With 2f + 1 routes
 every message between honest parties arrives, and no false message in the name of an honest party is accepted. With
 signatures, or if no party lies, f + 1 routes are enough. There are k such routes between any two parties without a link
@@ -30,13 +31,13 @@ References
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import product
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Self
 from zlib import crc32
 
-from .machine import Effect, Machine, Message, Persist, Seat, Send, State, Step, Timer
+from .machine import Effect, Machine, Message, Persist, Seat, Send, State, Step, Timer, Value
 
 __all__ = ["Relay", "RelayState", "Route", "Routes"]
 
@@ -126,6 +127,21 @@ class _Packet(Message):
         return self.origin
 
 
+@dataclass(frozen=True, slots=True)
+class _Authenticated(_Packet):
+    """A packet with an ideal authentication code: any change by a party other than the origin shows."""
+
+    intact: bool = True
+
+    def saying(self, value: Value) -> Self:
+        message = self.message.saying(value)
+        return replace(self, message=message, intact=self.intact and message == self.message)
+
+    def __str__(self) -> str:
+        packet = _Packet(self.origin, self.target, self.path, self.number, self.message)
+        return str(packet) + " (changed)" * (not self.intact)
+
+
 class _Inbox(NamedTuple):
     """The messages from one party without a direct link."""
 
@@ -161,6 +177,7 @@ class Relay(Machine):
     The wrapped `machine` does not know which links are missing. With `liars`, the parties on a route may lie, so more
     than half of the routes must deliver a message. Otherwise, one route is enough. If the machine recognises false
     messages by their signatures (`signed`), it receives the copy of each route, and one honest route is enough.
+    With `authenticated`, the relay itself recognises changed packets, and drops them.
 
     Examples
     --------
@@ -184,6 +201,7 @@ class Relay(Machine):
     routes: Routes
     liars: bool = True
     signed: bool = False
+    authenticated: bool = False
 
     @property
     def seat(self) -> Seat:  # type: ignore[override]
@@ -208,6 +226,10 @@ class Relay(Machine):
         hop = self._hops.get((message.origin, message.target, message.path)) if _sound(message) else None
         if hop is None or hop.before != sender:
             return state, ()
+        if isinstance(message, _Authenticated) and not message.intact:
+            if sender != message.origin:
+                return state, ()
+            message = replace(message, intact=True)  # a traitor can authenticate its own lies
         if hop.after is not None:
             return state, (Send((hop.after,), message),)
         return self._arrived(state, message)
@@ -300,9 +322,9 @@ class Relay(Machine):
         return self._carried(state, self.machine.receive(state.inner, origin, message))
 
     def _packed(self, to: int, number: int, message: Message) -> list[Send]:
-        node = self.seat.node
+        node, kind = self.seat.node, _Authenticated if self.authenticated else _Packet
         return [
-            Send((route[1],), _Packet(node, to, path, number, message))
+            Send((route[1],), kind(node, to, path, number, message))
             for path, route in enumerate(self.routes.between.get((node, to), ()))
         ]
 

@@ -56,9 +56,8 @@ def needed_connectivity(protocol: Protocol, faulty: int) -> float:
     >>> needed_connectivity(Bracha(), 2)
     5.0
     """
-    return float(
-        least_connectivity(faulty, liars=protocol.faults is Faults.BYZANTINE and not protocol.signs_messages)
-    )
+    is_protected = protocol.signed or protocol.authenticates
+    return float(least_connectivity(faulty, liars=protocol.faults is Faults.BYZANTINE and not is_protected))
 
 
 def passed_from(table: DataFrame, by: Sequence[str], size: str, failures: "Series[float]") -> "Series[float]":

@@ -13,7 +13,7 @@ from typing import Any
 
 from ...agents.conducts.stale import Stale
 from ...agents.messages.machine import Seat, Value
-from ...agents.messages.protocols import Faults, Problem, Timing
+from ...agents.messages.protocols import Faults, Timing
 from ...agents.party.parts import Agents
 from ...agents.party.stage import acting_parts
 from ...core.errors import InputError
@@ -36,8 +36,6 @@ __all__ = [
     "unguaranteed",
     "untimely",
 ]
-
-_STORES = Problem.LEDGER, Problem.REGISTER, Problem.DISK
 
 
 def recovers_fully(scenario: Any) -> bool:
@@ -75,7 +73,8 @@ def are_bound(scenario: Any) -> bool:
 
 def may_lie(scenario: Any) -> bool:
     """Return whether relays can change messages unnoticed: parties may lie, and the protocol has no signatures."""
-    return scenario.protocol.faults is Faults.BYZANTINE and not scenario.protocol.signs_messages
+    protocol = scenario.protocol
+    return protocol.faults is Faults.BYZANTINE and not (protocol.signed or protocol.authenticates)
 
 
 def most_tolerated(scenario: Any, n: int) -> int:
@@ -121,19 +120,6 @@ def _cut(scenario: Any, network: Network) -> str:
         return ""
     return (
         f"relays need connectivity {needed} to tolerate {_traitors(traitors)}, and {network.name} has {least}"
-    )
-
-
-def _is_safe_when_cut(scenario: Any) -> bool:
-    """Return whether too few routes can only lose messages, and the protocol is safe whatever it loses.
-
-    Servers that store data stop answering without a quorum. They are unsafe only if relays forge messages.
-    """
-    forges = scenario.traitors and scenario.conduct.faults is Faults.BYZANTINE
-    return (
-        scenario.protocol.problem in _STORES
-        and scenario.protocol.timing is not Timing.SYNCHRONOUS
-        and not forges
     )
 
 
@@ -254,7 +240,9 @@ def _beyond(scenario: Any, network: Network, inputs: Sequence[Value]) -> str:
         return (
             f"{_name(scenario)} needs n >= {protocol.least(f)} to tolerate {_traitors(f)}, and n={network.n}"
         )
-    if not _is_safe_when_cut(scenario) and (reason := _cut(scenario, network)):
+    # a cut can only withhold authenticated messages, which harms the safety of synchronous protocols alone
+    is_safe_when_cut = protocol.authenticates and protocol.timing is not Timing.SYNCHRONOUS
+    if not is_safe_when_cut and (reason := _cut(scenario, network)):
         return reason
     if traitors > f:
         are = "is" if traitors == 1 else "are"

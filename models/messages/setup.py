@@ -128,8 +128,11 @@ class MessageSetup:
         return machine
 
     def _relay(self, machine: Machine) -> Relay:
-        signed = self.scenario.protocol.signs_messages
-        return Relay(machine, self.routes, liars=may_lie(self.scenario), signed=signed)  # type: ignore[arg-type]
+        assert self.routes is not None
+        protocol = self.scenario.protocol
+        if protocol.authenticates:
+            return Relay(machine, self.routes, liars=False, authenticated=True)
+        return Relay(machine, self.routes, liars=may_lie(self.scenario), signed=protocol.signed)
 
     def puppet(self, node: int, coalition: tuple[int, ...]) -> Puppet:
         """Return the machine of the traitor at a node. `coalition` contains all traitors, including this traitor."""

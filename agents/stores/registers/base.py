@@ -51,11 +51,6 @@ class RegisterProtocol(Protocol):
     concurrent: ClassVar[bool] = True
 
     @property
-    def signs_messages(self) -> bool:
-        """False, because a relay could forge the answer of a server with an old signed value."""
-        return False
-
-    @property
     @abstractmethod
     def promise(self) -> Consistency:
         """The guarantee for reads."""

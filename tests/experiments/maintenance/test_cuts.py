@@ -1,4 +1,4 @@
-"""Ledgers on networks that can be cut. The commit 49274ff7 wrote a folder with one replicate for each of `SWEEPS`."""
+"""Runs on networks that can be cut. The commit 49274ff7 wrote a folder with one replicate for each of `SWEEPS`."""
 
 import tarfile
 from pathlib import Path
@@ -14,6 +14,12 @@ APART = "erdos-renyi(n=10, p=0.1, connected=any, seed=1)"
 SWEEPS = {
     "cut-ledgers": ("ledgers", {"network": "path(n=16)", "liars": 0.32, "max_steps": 2}, "live"),
     "separate-miners": ("chain", {"network": APART, "delay": 0, "max_steps": 30}, "stale"),
+    "stale-relay": (
+        "generals",
+        {"network": "harary(k=3, n=7)", "relay": True, "traitors": 1, "conduct": "stale(at=1)"},
+        "messages",
+    ),
+    "no-relay": ("servers", {"commands": 2, "traitors": 1}, "messages"),
     "corner": ("ledgers", {"network": "grid(rows=4, columns=4)", "liars": 0.13, "max_steps": 2}, "live"),
 }
 

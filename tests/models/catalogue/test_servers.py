@@ -204,7 +204,10 @@ def test_it_runs_under_mesas_batch_run() -> None:
         ({"protocol": "bracha"}, r"protocol=bracha: bracha is not for this model; use one of .*raft"),
         ({"protocol": "raft(quorum=9)"}, r"raft needs n >= 9"),
         ({"protocol": "raft(heartbeat=10)"}, r"heartbeat=10 must be less than patience=10"),
-        ({"network": "ring(n=5)"}, r"ring\(n=5\) is not complete; use network='complete\(n=5\)'"),
+        (
+            {"network": "ring(n=5)"},
+            r"ring\(n=5\) is not complete; use relay=True to relay messages, or network='complete\(n=5\)'",
+        ),
         ({"clients": 0}, "clients=0 must be at least 1"),
         ({"clients": 10**6}, "clients=1000000 must be at most 10000"),
         ({"commands": 0}, "commands=0 must be at least 1"),
