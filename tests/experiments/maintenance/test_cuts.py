@@ -16,7 +16,13 @@ SWEEPS = {
     "separate-miners": ("chain", {"network": APART, "delay": 0, "max_steps": 30}, "stale"),
     "stale-relay": (
         "generals",
-        {"network": "harary(k=3, n=7)", "relay": True, "traitors": 1, "conduct": "stale(at=1)"},
+        {
+            "network": "harary(k=3, n=7)",
+            "relay": True,
+            "traitors": 1,
+            "conduct": "stale(at=2)",
+            "placement": "first",
+        },
         "messages",
     ),
     "no-relay": ("servers", {"commands": 2, "traitors": 1}, "messages"),
