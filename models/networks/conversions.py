@@ -74,7 +74,8 @@ def from_adjacency(matrix: Any, name: str, directed: bool) -> dict[str, Any]:
     entries: Any = matrix if issparse(matrix) else np.asarray(matrix)
     if entries.ndim != 2 or entries.shape[0] != entries.shape[1]:
         raise InputError(
-            f"{name}: an adjacency matrix must be square, but this array has the shape {entries.shape}"
+            f"{name}: an adjacency matrix must be square, but this array has the shape {entries.shape}; for two "
+            "modes, give a list of edges (row, column, weight) in which rows and columns have different names"
         )
     n = entries.shape[0]
     require_room(name, n, 0)

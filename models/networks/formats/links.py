@@ -21,6 +21,7 @@ from .further import further, only_ties
 from .header import LIST_OF_NODES, asks_for_names, known_ends, names_friends, names_two_ends
 from .nominations import CODES, nominations, seems_plain
 from .numbering import LazyNames, numbered, renumbered
+from .scores import refuse_scores
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -39,6 +40,7 @@ def network_of(
 
     Raises InputError if the table has several readings, has nodes instead of edges, or has an invalid entry.
     """
+    refuse_scores(columns)
     (source, targets), chosen = ends_of(columns, guess)
     has_gaps = len(targets) > 1 or columns.asked.nobody or names_friends(columns.name(targets[0]))
     _require_names(columns, [source] if has_gaps else [source, *targets])

@@ -24,6 +24,7 @@ from .columns import FRAME, Asked, advice
 from .edges import as_numbers
 from .header import friend_columns, known_ends, names_two_ends, usual_names
 from .matrix_names import as_in_rows, is_in_order, numbers_places
+from .scores import AS_LIST
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -176,8 +177,7 @@ def _counts(sheet: Sheet, asked: Asked) -> Found | None:
     if sheet.file is not FRAME and width > max(4, len(first)) and are_alike:
         raise InputError(
             f"{sheet.file}: the table has {len(first)} rows and {width} columns of numbers, but a matrix must be "
-            "square; write a network with two modes as a list with the columns source, target and weight, or use "
-            f"{advice(sheet.file, asked, 1, [2])} if each row is an edge"
+            f"square; {AS_LIST}; use {advice(sheet.file, asked, 1, [2])} if each row is an edge"
         )
     return None
 
@@ -284,9 +284,11 @@ def _require_same_names(sheet: Sheet, first: list[str]) -> None:
         name or "no name" for name in {**counts[0], **counts[1]} if any(each[name] != 1 for each in counts)
     ]
     if different:
+        is_rectangle = len(above) != len(left) and all(map(is_number, [*above, *left]))
         raise InputError(
             f"{sheet.file}: a matrix needs the same names above and on the left, and each name once; correct or delete "
             f"the rows and columns with other names: {', '.join(different):.80}"
+            + (f"; {AS_LIST}" if is_rectangle else "")
         )
 
 

@@ -1,0 +1,66 @@
+"""Rectangular matrices of scores, such as applicants by posts. Their entries must not become the names of nodes.
+
+Such a table could also describe persons, so accord does not guess that it is a network with two modes.
+"""
+
+from typing import TYPE_CHECKING, Final
+
+import numpy as np
+
+from ....core.errors import InputError
+from .columns import FRAME, Columns, advice
+from .edges import as_numbers
+from .header import is_measure, is_time, known_ends, names_friends
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+__all__ = ["AS_LIST", "refuse_scores"]
+
+AS_LIST: Final = (
+    "for a network with two modes, list the links in the columns source, target and weight, with different names for "
+    "rows and columns (in pandas, with the names of the rows as the index: "
+    "scores.add_prefix('column ').stack().rename_axis(['source', 'target']).reset_index(name='weight'))"
+)
+"""The advice for a matrix that is not square."""
+
+_ROWS: Final = 200  # number of rows that give the evidence
+_WIDE: Final = 7  # so many similar columns of integers are not two ends with their data
+
+
+def refuse_scores(columns: Columns) -> None:
+    """Raise an InputError if a table without named ends is a matrix of scores, with or without names for its rows."""
+    header = columns.header or ()
+    if columns.asked.ends or columns.width < 3 or len(columns.table) < 3 or known_ends(header):
+        return
+    if any(is_time(name) or is_measure(name) or names_friends(name) for name in header):
+        return
+    table = columns.table.iloc[:_ROWS]
+    places = (0, columns.width - 1) if columns.file is FRAME else (0,)  # an index comes last
+    has_named_rows = columns.width > 3 and any(
+        _are_scores(table.drop(columns=place), has_names=place == 0) and columns.table[place].is_unique
+        for place in places
+    )
+    if not has_named_rows and not _are_scores(table, has_names=False):
+        return
+    raise InputError(
+        f"{columns.file}: this seems to be a matrix of scores that is not square; {AS_LIST}; if each row is an edge, "
+        f"use {advice(columns.file, columns.asked, 1, [2])}"
+    )
+
+
+def _are_scores(table: "pd.DataFrame", *, has_names: bool) -> bool:
+    """Return whether all columns have numbers on one scale, so that the first ones are no more nodes than the rest."""
+    entries = []
+    for place in table.columns:
+        entries.append(as_numbers(table[place]))
+        if np.isnan(entries[-1]).mean() > 0.5:
+            return False
+    lowest, highest = np.nanmin(entries, axis=1), np.nanmax(entries, axis=1)
+    if lowest.max() > highest.min():
+        return False
+    has_fractions = (np.modf(entries)[0] > 0).any(axis=1)
+    if has_fractions.any():
+        return bool(has_fractions[:2].all() and has_fractions.mean() > 0.5)
+    is_one_scale = np.ptp(lowest) == np.ptp(highest) == 0 and 0 < 3 * (highest[0] - lowest[0]) < len(table)
+    return bool(has_names and is_one_scale) or (len(entries) >= _WIDE and bool((highest > lowest).all()))
