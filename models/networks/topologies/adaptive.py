@@ -6,7 +6,11 @@ or one of its neighbours, the old link stays. In a directed network, the party t
 number of links is constant.
 **Effect.** The network can fall apart into groups that agree internally, although parties would agree on a constant
 network.
-**Names.** Adaptive network, coevolution of opinions and network, rewiring, homophily, Holme-Newman model.
+**Difference.** This is not the model of Holme and Newman [1]_, and it does not reproduce their phase transition. There,
+one party at a time either adopts a neighbour's opinion or moves a link, and the new neighbour always shares its
+opinion. Here, all links can break in the same step, the new neighbour can have any opinion, and the rule changes the
+opinions in every step, whatever p is.
+**Names.** Adaptive network, coevolution of opinions and network, rewiring to random parties.
 
 References
 ----------
