@@ -131,8 +131,11 @@ def _is_column(result: "Result", kind: str, name: str) -> bool:
         combined = [each for each, quantity in quantities.items() if {*quantity.needs} <= stored]
         if name not in (*stored, *combined):
             known = {*fitting(result)[kind], *properties(result), *numbers(result), *combined}
-            meant = next(iter(get_close_matches(name, list(catalogue(kind)), n=1)), None)
-            error = UnknownNameError(kind, name, {*known, *reporters(result)}, meant=meant)
+            known |= {*reporters(result)}
+            meant = (
+                [] if get_close_matches(name, known) else get_close_matches(name, list(catalogue(kind)), n=1)
+            )
+            error = UnknownNameError(kind, name, known, meant=meant)
             raise with_reporter_advice(error, result, name) from None
     else:
         return False

@@ -3,12 +3,13 @@
 To add a rule, a topology or a study, add a file. Users type the file's name with hyphens: ``w_msr.py`` is ``w-msr``.
 The file's ``__all__`` names the public object, and nothing else. A catalogue imports a file only when its entry is
 used, so it lists and completes names quickly. If `accord.compat.moved` has an earlier name of the file, this name is a
-synonym: it works everywhere, but the catalogue does not list it.
+synonym: it works everywhere, but the catalogue does not list it. A catalogue can declare further synonyms.
 """
 
 import os
 import re
 from collections.abc import Callable, Container, Iterator, Mapping
+from difflib import get_close_matches
 from functools import cached_property
 from importlib import import_module
 from pathlib import Path, PurePath
@@ -90,6 +91,8 @@ class Catalogue(Mapping[str, T], Generic[T]):
         Type of the objects made in Python. By default, they can have any type except text, mapping and `Parameters`.
     unlisted
         Files that only refer to other entries. Users can choose them, but the catalogue does not list them.
+    synonyms
+        The listed name for each further name that users can write.
 
     Examples
     --------
@@ -108,7 +111,9 @@ class Catalogue(Mapping[str, T], Generic[T]):
         given: str | None = None,
         made: type = object,
         unlisted: tuple[str, ...] = (),
+        synonyms: Mapping[str, str] | None = None,
     ) -> None:
+        self._synonyms = dict(synonyms or {})
         self._unlisted = unlisted
         self._packages = (package, *others)
         self.noun = noun
@@ -130,10 +135,10 @@ class Catalogue(Mapping[str, T], Generic[T]):
 
     @cached_property
     def synonyms(self) -> dict[str, str]:
-        """The current name of each renamed entry, by its earlier name."""
+        """The listed name for each declared synonym, and for the earlier name of each renamed entry."""
         names = {module: name for name, module in self.modules.items()}
         moved = (f"accord.{old}".rpartition(".") for old in MOVED)
-        return {
+        return self._synonyms | {
             stem.replace("_", "-"): names[module]
             for package, _, stem in moved
             if package in self._packages and (module := current_name(f"{package}.{stem}")) in names
@@ -147,6 +152,12 @@ class Catalogue(Mapping[str, T], Generic[T]):
         ('negotiation-welfare', 'lorenz')
         """
         return self.synonyms.get(name, name)
+
+    def meant_by(self, name: str) -> list[str]:
+        """Return the entries that an unknown name denotes in the literature, or whose synonym it resembles."""
+        text = str(name)[:100]
+        similar = [self.synonyms[synonym] for synonym in get_close_matches(text, self.synonyms, 1, 0.8)]
+        return [*also_known_as(self.modules, text)][:3] or similar
 
     def __iter__(self) -> Iterator[str]:
         return iter(self.modules)
@@ -186,9 +197,7 @@ class Catalogue(Mapping[str, T], Generic[T]):
         if name in self._unlisted:
             return import_module(f"{self._packages[0]}.{name}")
         if name not in self:
-            raise UnknownNameError(
-                self.noun, name, self, meant=next(also_known_as(self.modules, str(name)[:100]), None)
-            )
+            raise UnknownNameError(self.noun, name, self, meant=self.meant_by(name))
         return import_module(self.modules[self.listed_name(name)])
 
     def choose(self, choice: Any) -> Any:
@@ -317,7 +326,7 @@ class FileCatalogue(Catalogue[T]):
 
     Parameters
     ----------
-    package, noun, given, made
+    package, noun, given, made, synonyms
         As for `Catalogue`.
     suffixes
         File suffixes in lower case. A text is a path if it ends in one of them, contains a path separator or is the
@@ -339,8 +348,11 @@ class FileCatalogue(Catalogue[T]):
         *,
         own: str | None = None,
         frames: bool = False,
+        synonyms: Mapping[str, str] | None = None,
     ) -> None:
-        super().__init__(package, noun, given=given, made=made, unlisted=("frame",) if frames else ())
+        super().__init__(
+            package, noun, given=given, made=made, unlisted=("frame",) if frames else (), synonyms=synonyms
+        )
         self._suffixes = suffixes
         self._own_file, self._own_object = own or "file", own or "given"
 

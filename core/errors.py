@@ -9,7 +9,7 @@ array. `quoted` and `shortened` limit a quotation.
 """
 
 import re
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from difflib import get_close_matches
 from importlib.util import find_spec
@@ -150,7 +150,7 @@ class UnknownNameError(InputError, KeyError):
         Largest number of characters with which the message lists the names. None: it lists all names. Names from users'
         files can be long and many.
     meant
-        The name that the user probably meant, if no similar name exists.
+        The names that the user probably meant, unless the name is almost a known one.
     """
 
     def __init__(
@@ -159,14 +159,15 @@ class UnknownNameError(InputError, KeyError):
         name: object,
         known: Iterable[str],
         most: int | None = None,
-        meant: str | None = None,
+        meant: Sequence[str] = (),
     ) -> None:
         known = sorted(known)
-        near = get_close_matches(str(name)[:_QUOTED], known[:_COMPARED], n=1) or ([meant] if meant else [])
+        near = get_close_matches(str(name)[:_QUOTED], known[:_COMPARED], n=1, cutoff=0.8 if meant else 0.6)
         hint = f"did you mean {quoted(near[0])}? Known" if near else "known"
         # a name from the literature can stand for certain values of the entry's parameters
-        if near == [meant]:
-            hint = f"did you mean {quoted(meant)}? Check its settings with {command('accord', 'show', meant)}. Known"
+        if meant and near in ([], [meant[0]]):
+            names, shown = " or ".join(map(quoted, near or meant)), command("accord", "show", meant[0])
+            hint = f"did you mean {names}? Check the settings with {shown}. Known"
         listed = ", ".join(known)[:most] or "none"
         super().__init__(f"unknown {noun} {quoted(str(name))}; {hint}: {listed}")
 

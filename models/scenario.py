@@ -238,9 +238,11 @@ class Scenario(Parameters):
     def undotted(cls, parameters: Mapping[str, Any]) -> dict[str, Any]:
         """Return the parameters. Those with a dot in their name, such as ``network.n``, are merged into ``network``."""
         plain = {key: value for key, value in parameters.items() if "." not in key}
-        for key, value in parameters.items():
-            if "." not in key:
-                continue
+        dotted = {key: value for key, value in parameters.items() if "." in key}
+        if "network.n" in dotted and (network := _network_without_n(cls.model_fields, parameters)):
+            plain["network"] = network
+            dotted["network.n"] = dotted.pop("network.n")  # last, because it fills the remaining dimensions
+        for key, value in dotted.items():
             part, _, parameter = key.partition(".")
             if part not in cls.model_fields:
                 raise UnknownNameError(f"{owner_of(cls)} parameter", part, cls.model_fields)
@@ -254,6 +256,24 @@ class Scenario(Parameters):
 @lru_cache(maxsize=1_000)
 def _log_once(note: str) -> None:
     getLogger(__name__).warning(note)
+
+
+def _network_without_n(fields: Mapping[str, FieldInfo], parameters: Mapping[str, Any]) -> Any:
+    """Return the network if it is an object or the default, and converts `n` to other parameters; otherwise None.
+
+    The default of a model loses its dimensions, so that `network.n` can replace them.
+    """
+    if "network" not in fields or "ring" not in entries(fields["network"]):
+        return None
+    network = parameters.get("network", fields["network"].default)
+    is_default = "network" not in parameters
+    if is_default and isinstance(network, str):
+        network = _chosen(fields["network"], network)
+    if not hasattr(network, "size_parameters") or "n" in type(network).model_fields:
+        return None
+    dropped = network.size_parameters if is_default else ()
+    kept = {name: value for name, value in network.as_given().items() if name not in dropped}
+    return type(network)(**kept) if dropped else network
 
 
 def _own_input(field: FieldInfo, chosen: Any) -> Any:
@@ -271,7 +291,12 @@ def _own_input(field: FieldInfo, chosen: Any) -> Any:
     if is_object and not isinstance(chosen, PathLike) and {"given", "ring"} <= set(entries(field)):
         # parameters such as network.weight say how the object becomes a network, so it is not converted yet
         return {"name": "given", "network": chosen}
-    for each in field.metadata if is_path or is_object else ():
+    return _chosen(field, chosen) if is_path or is_object else chosen
+
+
+def _chosen(field: FieldInfo, chosen: Any) -> Any:
+    """Return the entry of a field's catalogue that a choice stands for; without a catalogue, the choice itself."""
+    for each in field.metadata:
         if isinstance(each, BeforeValidator):
             choose: Any = each.func
             return choose(chosen)

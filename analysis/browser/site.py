@@ -46,7 +46,7 @@ class Site:
     def model(self, name: str) -> type[AgreementModel]:
         """Return the model with this name. An unknown name raises UnknownNameError, which suggests known names."""
         if name not in self.models:
-            raise UnknownNameError("model", name, self.models)
+            raise UnknownNameError("model", name, self.models, meant=models.meant_by(name))
         return self.models[name]
 
 

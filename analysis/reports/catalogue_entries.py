@@ -141,8 +141,9 @@ def closest(kinds: Iterable[str], text: str) -> list[str]:
     >>> closest(["rule"], "medain")[0]
     'median'
     """
+    kinds = list(kinds)
     catalogues = [catalogue(kind) for kind in kinds]
-    names = sorted(set().union(*catalogues))
+    names = sorted(set().union(*catalogues, catalogue("network").synonyms if "network" in kinds else ()))
     words = sorted(set().union(*(listed_words(each.modules) for each in catalogues)))
     near = get_close_matches(text.lower(), words, n=1, cutoff=0.75)
     return list(dict.fromkeys([*near, *get_close_matches(text.lower(), names, n=3, cutoff=0)]))[:3]

@@ -9,6 +9,7 @@ A design stores levels, not points. It computes a point from the point's number 
 million points therefore needs little memory.
 """
 
+import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from functools import cached_property
@@ -19,10 +20,20 @@ import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
 from ...core.errors import InputError, quoted
+from ...models.networks.topologies import topologies
 from ...models.seeds import derived_seeds
 from .levels import PLAIN, are_same, check_distinct, label, labels, levels, read_levels, same_level
 
-__all__ = ["Design", "check_distinct", "grid", "label", "levels", "paired", "read_levels"]
+__all__ = [
+    "Design",
+    "check_distinct",
+    "grid",
+    "label",
+    "levels",
+    "paired",
+    "read_levels",
+    "with_listed_names",
+]
 
 _MOST_JUDGED = 10_000_000  # largest number of points for which `where` can be evaluated
 _MOST_WORK = 10_000_000_000  # largest product of this number and the length of `where`
@@ -220,9 +231,10 @@ class Design:
             )
         # compare labels: a design that is read from a manifest has only these, and must keep the same points
         levels = {factor: pd.Series(labels(given)) for factor, given in self.levels.items()}
+        expression = with_listed_names(where, levels.get("network", ()))
         parts = np.array_split(np.arange(self._size), self._size // _TOGETHER + 1)
         try:
-            judged = [evaluated(where, levels, self._places(points)) for points in parts]
+            judged = [evaluated(expression, levels, self._places(points)) for points in parts]
         except Exception as error:  # pandas raises exceptions of many types
             message = " ".join(str(error).split())
             raise InputError(
@@ -235,6 +247,15 @@ class Design:
                 f"{_quoted(list(self.levels)[:1])} == ..."
             )
         return np.concatenate([each.to_numpy(dtype=bool) for each in judged])
+
+
+def with_listed_names(where: str, networks: Iterable[Any]) -> str:
+    """Return a condition with the listed names of the networks in place of synonyms, such as 'small-world'."""
+    names = {str(network).partition("(")[0] for network in networks}
+    for synonym, name in topologies.synonyms.items():
+        if name in names and synonym not in names:
+            where = re.sub(rf"""(?<=['"]){synonym}(?=['"(])""", name, where)
+    return where
 
 
 def grid(

@@ -2,7 +2,7 @@
 
 For example, a ring can have any size, but the karate club always has 34 members. A nested factor has a condition, and
 has its levels only at the points at which the condition is true. At all other points, it has its default.
-A factor such as `network.n` needs no condition, because the levels of `network` show which of them have it.
+A factor such as `network.n` needs no condition, because the levels of `network` show which of them it reaches.
 """
 
 from collections.abc import Iterable, Mapping
@@ -11,17 +11,21 @@ from typing import Any
 import numpy as np
 
 from ...core.errors import InputError, quoted
-from ...core.parameters import Parameters, changed
+from ...core.parameters import Parameters
 from ...models.agreement import AgreementModel
 from .design import Design, grid
 from .factors import check_names, part_of
-from .levels import MOST_LEVELS, label, levels
+from .levels import MOST_LEVELS, label
+from .reach import Reach
 
-__all__ = ["implied", "nested"]
+__all__ = ["nested"]
 
 
 def nested(
-    model: type[AgreementModel], factors: Mapping[str, Any], inner: Mapping[str, Mapping[str, Any]]
+    model: type[AgreementModel],
+    factors: Mapping[str, Any],
+    inner: Mapping[str, Mapping[str, Any]],
+    reach: Reach | None = None,
 ) -> dict[str, tuple[Any, ...]]:
     """Return the levels of each factor at all points of a grid with nested factors.
 
@@ -30,7 +34,7 @@ def nested(
 
     All points have the `factors`, and each combination of their levels is a point. For each condition, `inner` has the
     levels of the factors that are nested under it. A condition has the syntax of `where`, and can use the factors above
-    it. The scenario of the model has the defaults.
+    it. The scenario of the model has the defaults. `reach` has further factors, which need no condition.
 
     Raises InputError if a condition is invalid or never true, or if two conditions set the same factor at a point.
 
@@ -41,6 +45,12 @@ def nested(
     """
     whole = grid({factor: _parts(model, factor, each) for factor, each in grid(factors).levels.items()})
     points = [whole.point(number) for number in range(_checked(len(whole)))]
+    reach = reach or Reach()
+    reached: list[dict[str, Any]] = []
+    for point in points:
+        reached += [{**point, **added} for added in reach.at(point)]
+        _checked(len(reached))
+    points = reached
     for condition, given in inner.items():
         if not isinstance(given, Mapping):
             raise InputError(
@@ -62,30 +72,8 @@ def nested(
             added = [below.point(number) for number in range(len(below))] if is_chosen else [{}]
             expanded += [{**point, **each} for each in added]
         points = expanded
-    return _complete(model, points, dict.fromkeys(each for given in inner.values() for each in given))
-
-
-def implied(
-    model: type[AgreementModel], factors: Mapping[str, Any], control: Mapping[str, Any]
-) -> dict[str, dict[str, Any]]:
-    """Return the factors with a dot that only some levels of their part have, under the conditions that select these.
-
-    >>> from accord.models import Averaging
-    >>> implied(Averaging, {"network": ["karate", "ring"], "network.n": [8, 16]}, {})
-    {"network in ['ring']": {'network.n': [8, 16]}}
-    """
-    inner: dict[str, dict[str, Any]] = {}
-    for factor, given in factors.items():
-        part, _, parameter = str(factor).partition(".")
-        if parameter and part in factors and part in model.Scenario.model_fields:
-            chosen = [*levels(factors[part], part), *(levels(control[part], part) if part in control else ())]
-            parts = _parts(model, part, tuple(chosen))
-            having = [level for level in parts if parameter in getattr(type(level), "model_fields", ())]
-            # a level such as ring(n=9) keeps its own value
-            free = sorted({str(level) for level in having if parameter not in changed(level)})
-            if free and len(having) < len(parts):
-                inner.setdefault(f"{part} in {free}", {})[factor] = given
-    return inner
+    names = [name for given in (reach.factors, *inner.values()) for name in given]
+    return _complete(model, points, dict.fromkeys(names))
 
 
 def _checked(size: int) -> int:

@@ -1,7 +1,7 @@
 """Plans: the complete description of a sweep. A plan is validated before any run starts."""
 
 from bisect import bisect_left
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from itertools import pairwise
@@ -13,7 +13,7 @@ from numpy.typing import NDArray
 
 from ...agents.language.speaker import Speaker, speakers
 from ...core.by_party import parts_of
-from ...core.errors import InputError, NoEffectWarning, UnknownNameError, quoted, shortened
+from ...core.errors import InputError, NoEffectWarning, SettingWarning, UnknownNameError, quoted, shortened
 from ...core.parameters import Parameters, has_own_code, is_of_accord, name_of
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import accepting
@@ -41,6 +41,7 @@ from .factors import finished, with_defaults
 from .levels import PLAIN, exactly, label, labels
 from .parts import Needed, Part
 from .precision import Precision
+from .reach import Reach
 from .setting_warnings import SettingWarnings, unmatched_texts
 
 __all__ = ["MOST_RUNS", "Plan", "check_integer", "check_seed"]
@@ -98,6 +99,10 @@ class Plan:
         The points whose network is random.
     opened : set
         The folders to which this plan has written, for example in an earlier round.
+    reach : Reach
+        The factors with a dot that miss some levels.
+    former : callable or None
+        A function of `record`. It returns the same plan with `network.n` inside the levels, as older folders have it.
     """
 
     model: type[AgreementModel]
@@ -114,6 +119,8 @@ class Plan:
     resized: dict[int, Parameters] = field(default_factory=dict, repr=False, compare=False)
     drawn: list[int] = field(default_factory=list, repr=False, compare=False)
     opened: set[str] = field(default_factory=set, repr=False, compare=False)
+    reach: Reach = field(default_factory=Reach, repr=False, compare=False)
+    former: "Callable[[Iterable[str]], Plan] | None" = field(default=None, repr=False, compare=False)
 
     @classmethod
     def of(
@@ -354,12 +361,15 @@ class Plan:
                     f"{factor} has {shortened(twice)} as a text and as another value, but the results show both as one "
                     "level; change the text"
                 )
-        return [*notes.values()]
+        return [*self.reach.notes, *notes.values()]
 
     def warn_of_settings(self) -> None:
         """Issue a warning for each setting that cannot change the runs, or that decides them unnoticed."""
         unmatched = map(NoEffectWarning, unmatched_texts(self.model.Scenario, self.design))
-        for warning in (*self.warnings.of_sweep(self.design.levels), *unmatched):
+        unreached = map(SettingWarning, self.reach.warnings)
+        # a level that network.n has missed keeps its default size, and already has its warning
+        sizes = [] if self.reach.warnings else self.warnings.of_default_sizes()
+        for warning in (*unreached, *sizes, *self.warnings.of_sweep(self.design.levels), *unmatched):
             warn(warning, stacklevel=2)
 
     def _parts(self) -> list[Parameters]:

@@ -15,6 +15,7 @@ The points of all designs except the grid become paired levels. Results have the
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from types import UnionType
 from typing import Annotated, Any, Union, get_args, get_origin
 
@@ -28,10 +29,10 @@ from .design import Design, paired
 from .draws import check_draws
 from .factors import field_of, with_defaults, with_sizes
 from .levels import are_same, levels
-from .nesting import implied
 from .nesting import nested as _nested
 from .plan import Plan, check_integer, check_seed
 from .precision import Precision
+from .reach import SIZE, Reach
 from .rounding import rounded
 from .sampling import METHODS, read_range, sampled
 from .tables import is_table, tabulated
@@ -61,10 +62,12 @@ def planned(
     nested: Mapping[str, Mapping[str, Any]] | None = None,
     until: Mapping[str, float] | None = None,
     most: int | None = None,
+    sizes_in_levels: bool = False,
 ) -> Plan:
     """Return the plan for a user's arguments, which `accord.sweep` documents.
 
-    An invalid argument raises InputError before any run starts.
+    An invalid argument raises InputError before any run starts. With `sizes_in_levels`, `network.n` becomes a part of
+    the levels of `network`, as in folders from the time when it did not reach a grid.
     """
     for name, given in (("control", control), ("nested", nested)):
         if given is not None and not isinstance(given, Mapping):
@@ -81,27 +84,39 @@ def planned(
         raise InputError(
             "nested factors need a full grid; remove the argument design, or list all points in a table"
         )
+    reach, former = Reach(), None
     if (
         is_named
         and design == "grid"
         and isinstance(factors, Mapping)
         and any("." in str(each) for each in factors)
     ):
-        factors, nested = _with_implied(model, factors, nested or {}, where, control or {})
+        # an iterator can be read only once
+        factors = {
+            name: levels(each, name, distinct=False) if isinstance(each, Iterator) else each
+            for name, each in factors.items()
+        }
+        reach = _reach(model, factors, nested, where, control, sizes_in_levels)
+        if SIZE in factors and SIZE not in reach.factors:
+            former = partial(
+                planned, model, factors, replicates, seed,
+                where=where, control=control, nested=nested, sizes_in_levels=True,
+            )  # fmt: skip
+        factors = {name: each for name, each in factors.items() if name not in reach.factors}
     # a manifest stores one level for each point
     whole: Mapping[str, Any] | Design = factors.repeated() if isinstance(factors, Design) else factors
-    if table is not None or design != "grid" or nested:
+    if table is not None or design != "grid" or nested or reach.factors:
         if not isinstance(factors, Mapping):
             raise InputError(
                 f"factors={quoted(factors)} must be a dict with the levels of each factor; a finished design cannot be "
                 "combined with design or nested"
             )
         inner = [name for each in (nested or {}).values() for name in each]
-        kind = accepting(load_model(model), [*factors, *inner])
+        kind = accepting(load_model(model), [*factors, *reach.factors, *inner])
         given = with_defaults(kind, factors, control or {})
         notes: tuple[str, ...] = ()
-        if nested:
-            given = _nested(kind, given, nested)
+        if nested or reach.factors:
+            given = _nested(kind, given, nested or {}, reach)
         elif table is not None:
             listed = tabulated(table, kind.Scenario.model_fields)
             given, notes = _beside_table(listed, given), listed.notes
@@ -114,6 +129,7 @@ def planned(
         plan = Plan.of(model, whole, replicates, seed, record, where, control)
     except InputError as error:
         raise _with_brackets(error, model, factors) from None
+    plan = replace(plan, reach=reach, former=former)
     check_draws(plan)
     if plan.resized:
         plan = replace(plan, design=with_sizes(plan.design, plan.resized))
@@ -124,28 +140,25 @@ def planned(
     return plan if until is None else replace(plan, until=Precision.of(until, replicates, most))
 
 
-def _with_implied(
+def _reach(
     model: Any,
     factors: Mapping[str, Any],
-    nested: Mapping[str, Mapping[str, Any]],
+    nested: Mapping[str, Mapping[str, Any]] | None,
     where: str | None,
-    control: Mapping[str, Any],
-) -> tuple[Mapping[str, Any], Mapping[str, Mapping[str, Any]]]:
-    """Return the factors and the nested factors. A factor such as `rule.f` is nested if only some rules have it."""
+    control: Mapping[str, Any] | None,
+    sizes_in_levels: bool,
+) -> Reach:
+    """Return the factors of a grid that need nesting, such as `rule.f` if only some rules have it."""
     kind = load_model(model)
-    # an iterator can be read only once
-    factors = {
-        name: levels(each, name, distinct=False) if isinstance(each, Iterator) else each
-        for name, each in factors.items()
-    }
-    inner = implied(kind, factors, control)
-    if inner and where is not None:
+    reach = Reach.of(kind, factors, control or {}, sizes_in_levels)
+    if reach.factors and where is not None and not sizes_in_levels:
+        if any(f"`{factor}`" in str(where) for factor in reach.factors):
+            return Reach()  # the condition needs the factor as a column
         with suppress(InputError):  # the condition can exclude the points that lack the factor
             whole = paired(_nested(kind, factors, nested), where=where, control=control) if nested else None
             Plan.of(kind, whole or factors, 1, 0, (), *(() if nested else (where, control)))
-            return factors, nested
-    moved = {name for each in inner.values() for name in each}
-    return {name: each for name, each in factors.items() if name not in moved}, {**inner, **nested}
+            return Reach()
+    return reach
 
 
 def _beside_table(table: Mapping[str, tuple[Any, ...]], factors: Mapping[str, Any]) -> dict[str, Any]:

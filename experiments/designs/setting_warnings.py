@@ -4,11 +4,12 @@ import re
 from collections.abc import Iterator, Mapping, Sized
 
 from ...core.errors import NoEffectWarning, SettingWarning
-from ...core.parameters import Parameters, has_own_code
+from ...core.parameters import Parameters, has_own_code, name_of
+from ...models.networks.topologies import Topology, innermost
 from ...models.parties.hooks import ignored_hooks
 from ...models.parties.scenario import PartyScenario
 from ...models.scenario import Scenario
-from .design import Design
+from .design import Design, with_listed_names
 from .factors import part_of
 
 __all__ = ["SettingWarnings", "unmatched_texts"]
@@ -36,6 +37,7 @@ class SettingWarnings:
         self._needed: set[str] = set()  # the same for `Scenario.idle_in_baselines`
         self._calls: dict[tuple[type, str], None] = {}  # a hook needs only one point that calls it
         self._most: dict[str, int] = {}  # the greatest number of traitors so far, by parameter
+        self._sizes: dict[str, int] = {}  # the nodes of each topology that has its default size
 
     def add(self, scenario: Scenario) -> None:
         """Add the scenario of a point."""
@@ -55,6 +57,21 @@ class SettingWarnings:
         self._needed |= set(scenario.idle_in_baselines).difference(map(_subject, sentences))
         for count, number in scenario.numbers_of_traitors().items():
             self._most[count] = max(self._most.get(count, 0), number)
+        network = scenario.__dict__.get("network")
+        if isinstance(network, Topology) and network.has_default_size and network.size is not None:
+            self._sizes[name_of(type(innermost(network)))] = int(network.size[0])
+
+    def of_default_sizes(self) -> list[SettingWarning]:
+        """Return a warning if several topologies have their default sizes, and these differ."""
+        if len({*self._sizes.values()}) < 2:
+            return []
+        sizes = ", ".join(f"{name} {nodes}" for name, nodes in self._sizes.items())
+        return [
+            SettingWarning(
+                f"the networks have different default numbers of nodes ({sizes}), so the results mix the effects of "
+                "size and topology; give them one size, such as network.n=64"
+            )
+        ]
 
     def of_sweep(self, levels: Mapping[str, Sized]) -> list[SettingWarning]:
         """Return the warnings for a sweep whose factors have these levels."""
@@ -89,7 +106,8 @@ def unmatched_texts(kind: type[Scenario], design: Design) -> Iterator[str]:
 
     Such a text matches no point. It cannot be given another meaning, because folders store the condition.
     """
-    texts = dict.fromkeys(map("".join, _TEXT.findall(design.where or "")))
+    where = with_listed_names(design.where, design.levels.get("network", ())) if design.where else ""
+    texts = dict.fromkeys(map("".join, _TEXT.findall(where)))
     for factor, levels in design.levels.items() if texts else ():
         if factor not in kind.model_fields or not any(isinstance(each, Parameters) for each in levels):
             continue

@@ -27,6 +27,7 @@ from ...models.networks.stored import contents, is_intact
 from ..designs.design import Design
 from ..designs.parts import Needed, Part
 from ..designs.plan import Plan
+from ..designs.reach import SIZE
 from ..designs.run_warnings import warn_of_runs
 from ..folders.file_names import MANIFEST
 from ..folders.links import check_links
@@ -183,7 +184,19 @@ def _check_continuable(folder: Path, plan: Plan, retry: Collection[str]) -> None
 
 def _as_begun(folder: Path, plan: Plan) -> Plan:
     """Return the plan with the points and seeds with which an earlier version has begun it in a folder."""
-    return _with_the_seeds_of(folder, _with_the_points_of(folder, plan))
+    return _with_the_seeds_of(folder, _with_the_points_of(folder, _with_the_sizes_of(folder, plan)))
+
+
+def _with_the_sizes_of(folder: Path, plan: Plan) -> Plan:
+    """Return the plan with `network.n` inside the levels of `network` if its folder, or another part, has this form.
+
+    Earlier versions chose it whenever a topology had no parameter `n`.
+    """
+    if plan.former is None or all(
+        SIZE in each.levels or not each.side_by_side for each in _begun(folder, plan)
+    ):
+        return plan
+    return replace(plan.former(plan.record), part=plan.part, until=plan.until)
 
 
 def _begun(folder: Path, plan: Plan) -> list[Design]:

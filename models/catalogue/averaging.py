@@ -40,7 +40,7 @@ from ..networks.routes import is_complete
 from ..networks.schemes import Scheme, schemes
 from ..networks.schemes.trust import Trust
 from ..networks.stored import keep
-from ..networks.topologies import Topology, topologies
+from ..networks.topologies import Topology, innermost, topologies
 from ..networks.topologies.given import Given
 from ..openings import Opening, openings
 from ..opinions.batch import Batch
@@ -50,7 +50,6 @@ from ..opinions.judge import PROPERTIES, judge
 from ..opinions.setup import Setting, initial_settings, same_in_all_runs
 from ..opinions.sizes import opinion_sizes
 from ..opinions.stepped import SteppedRun, started
-from ..parties.joining import innermost
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, parties_field
 from ..placements import Placement, placements

@@ -9,6 +9,7 @@ or when it reaches the limit of steps or events.
 **Emergence.** The protocol and the lies of the servers determine together whether clients accept false blocks.
 **Objectives.** Parties pursue no goal. Clients send random commands, and honest servers follow the protocol.
 **Sensing.** A client sees only the answers that it receives. It does not know which servers lie.
+**Names.** Merkle tree storage, authenticated data structure, untrusted storage.
 """
 
 from collections import defaultdict

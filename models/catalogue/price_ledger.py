@@ -12,6 +12,7 @@ message takes one round. The run ends when the ledgers no longer change.
 **Emergence.** The true price and the lies spread from neighbour to neighbour, so the network decides which arrives.
 **Objectives.** Negotiators want a good price. Honest servers follow the mechanism, and traitors follow their conduct.
 **Sensing.** A server hears only its neighbours, and knows who the witnesses are. Traitors see all prices and ledgers.
+**Names.** Reliable dissemination; averaging, quorum voting or Merkle proofs for a shared ledger.
 """
 
 from collections import defaultdict

@@ -18,14 +18,14 @@ from ..networks.everybody import Everybody, is_unlisted
 from ..networks.names import plain_id, spelled_like
 from ..networks.network import SELF_WEIGHT, Network
 from ..networks.roster import Roster
-from ..networks.topologies import Topology, held_connected
+from ..networks.topologies import Topology, held_connected, innermost
 from ..spreadsheets.decimals import is_error
 from ..spreadsheets.spelling import notes_on_spelling
 from .gaps import listed, without_gaps
 from .keys import best_column, is_id, is_matrix, name_columns
 from .tables import Table
 
-__all__ = ["Join", "WithParties", "innermost"]
+__all__ = ["Join", "WithParties"]
 
 
 @dataclass(frozen=True)
@@ -202,12 +202,6 @@ class WithParties(Topology):
 
     def __str__(self) -> str:
         return str(self.of)
-
-
-def innermost(topology: Topology) -> Topology:
-    """Return the topology from which the nodes come, such as the file in ``failing(of=links.csv)``."""
-    inner = getattr(topology, "of", None)
-    return innermost(inner) if isinstance(inner, Topology) else topology
 
 
 def _refuse_errors(roster: Roster, column: str, rows: Sequence[int]) -> None:

@@ -21,7 +21,7 @@ from ..networks.built import build, size_of
 from ..networks.names import places
 from ..networks.network import Network
 from ..networks.schemes.trust import Trust
-from ..networks.topologies import Topology, topologies
+from ..networks.topologies import Topology, innermost, topologies
 from ..openings.attribute import Attribute as AttributeOpening
 from ..placements import Placement
 from ..placements.attribute import Attribute
@@ -30,7 +30,7 @@ from ..scenario import Scenario
 from ..spreadsheets.choice import names_in
 from .gaps import listed
 from .hooks import Calls, conduct_calls, ignored_hooks
-from .joining import Join, WithParties, innermost
+from .joining import Join, WithParties
 from .table_parts import notes_on, table_parts
 from .tables import Table
 

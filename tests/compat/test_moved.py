@@ -56,7 +56,8 @@ def test_renamed_entries_keep_their_old_names() -> None:
         assert old in entries
         assert old not in list(entries)
         assert entries[old] is entries.get(old) is entries[new]
-        assert getattr(entries.file(old), old.replace("-", "_")) is entries[new]
+        if kind != "network":  # these synonyms were never the names of files
+            assert getattr(entries.file(old), old.replace("-", "_")) is entries[new]
         assert accord.show(f"{kind}:{old}") == accord.show(f"{kind}:{new}")
 
 

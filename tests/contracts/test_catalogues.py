@@ -133,3 +133,10 @@ def test_an_unknown_name_is_told_the_nearest() -> None:
 def test_a_name_from_the_literature_is_told_the_entry() -> None:
     with pytest.raises(UnknownNameError, match="unknown rule 'degroot'; did you mean 'linear'"):
         rules.choose("degroot")
+
+
+def test_a_name_from_the_literature_comes_before_a_remotely_similar_name() -> None:
+    from accord.models.catalogue import models
+
+    with pytest.raises(UnknownNameError, match="did you mean 'disks' or 'price-ledger'"):
+        models["merkle"]

@@ -132,3 +132,39 @@ def test_the_browser_shows_the_size() -> None:
     scenario = changed(Market.Scenario(), {"network": "ring"})
     assert {each.path: each.value for each in controls(scenario)}["network.n"] == "22"
     assert str(changed(scenario, {"valuation": "uniform(buyers=2, sellers=3)"}).network) == "ring(n=5)"
+
+
+@pytest.mark.parametrize(
+    ("text", "meant"),
+    [
+        ("grid(n=20)", "grid(rows=4, columns=5)"),
+        ("grid(rows=1, n=7)", "grid(rows=1, columns=7)"),
+        ("hypercube(n=8)", "hypercube(d=3)"),
+        ("balanced-tree(n=13)", "balanced-tree(r=3, h=2)"),
+        ("barbell(n=13)", "barbell(m1=6, m2=1)"),
+        ("complete-bipartite(n=7)", "complete-bipartite(a=4, b=3)"),
+        ("failing(of=delayed(of=erdos-renyi), n=30)", "failing(of=delayed(of=erdos-renyi(n=30)))"),
+        ("small-world(n=9)", "watts-strogatz(n=9)"),
+        ("scale-free", "barabasi-albert"),
+    ],
+)
+def test_n_and_synonyms_stand_for_the_usual_parameters(text: str, meant: str) -> None:
+    assert topologies.choose(text).canonical() == topologies.choose(meant).canonical()
+
+
+@pytest.mark.parametrize(
+    ("text", "told"),
+    [
+        ("grid(n=17)", "would be a path; use n=16 or n=18"),
+        ("balanced-tree(n=16)", "would be a star; use n=15 or n=21"),
+        ("hypercube(n=12)", "a power of two; use n=8 or n=16"),
+        ("grid(rows=4, columns=5, n=16)", "give either n or rows and columns"),
+        ("grid(n=2.5)", "must be an integer"),
+        ("petersen(n=12)", "has a fixed size"),
+        ("scalefree", "did you mean 'barabasi-albert'"),
+        ("Scale_free", "did you mean 'barabasi-albert'"),
+    ],
+)
+def test_impossible_sizes_and_unknown_names_are_explained(text: str, told: str) -> None:
+    with pytest.raises(InputError, match=told):
+        topologies.choose(text)

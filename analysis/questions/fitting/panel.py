@@ -24,9 +24,9 @@ from ....models.mesa_model import MesaModel
 from ....models.networks.names import spelled_like
 from ....models.networks.roster import Roster
 from ....models.networks.stored import keep
+from ....models.networks.topologies import innermost
 from ....models.openings.given import Given as GivenOpinions
 from ....models.parties.gaps import listed
-from ....models.parties.joining import innermost
 from ....models.parties.tables.given import Given as GivenParties
 from ....models.spreadsheets import Spreadsheet
 from ..response import outcomes_of

@@ -16,6 +16,7 @@ from ._base import (
     Topology,
     Undirected,
     held_connected,
+    innermost,
     rectangles,
 )
 
@@ -29,9 +30,16 @@ __all__ = [
     "Topology",
     "Undirected",
     "held_connected",
+    "innermost",
     "rectangles",
     "topologies",
 ]
 
 
-topologies: Catalogue[type[Topology]] = FileCatalogue(__name__, "network", SUFFIXES, "network")
+topologies: Catalogue[type[Topology]] = FileCatalogue(
+    __name__,
+    "network",
+    SUFFIXES,
+    "network",
+    synonyms={"scale-free": "barabasi-albert", "small-world": "watts-strogatz"},
+)

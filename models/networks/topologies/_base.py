@@ -5,13 +5,14 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
 from math import isqrt
-from typing import TYPE_CHECKING, Annotated, Any, Literal, Self
+from numbers import Real
+from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Literal, Self
 
 import numpy as np
 from pydantic import Field, model_validator
 
-from ....core.errors import InputError
-from ....core.parameters import Parameters
+from ....core.errors import InputError, quoted
+from ....core.parameters import Parameters, name_of
 from ..built import build
 from ..network import Network
 from ..room import require_room
@@ -26,6 +27,7 @@ __all__ = [
     "Topology",
     "Undirected",
     "held_connected",
+    "innermost",
     "rectangles",
 ]
 
@@ -34,6 +36,7 @@ REDRAWS = 100
 """Maximum number of draws in the search for a connected network."""
 
 _MOST_NODES = 10**9  # no memory holds a larger network
+_NEAR = 64  # largest distance between an impossible size and a size that the error suggests
 _HOPELESS = 20  # if a draw has more components than this, a connected draw is very unlikely
 
 Seed = Annotated[
@@ -81,7 +84,54 @@ Undirected = Annotated[
 
 
 class Topology(Parameters, ABC):
-    """Base of all topologies."""
+    """Base of all topologies.
+
+    A topology without a parameter `n` still accepts it, and converts it to its own parameters:
+
+    >>> topologies.choose("grid(n=12)"), topologies.choose("failing(of=hypercube, n=8)")
+    (<grid(rows=3, columns=4)>, <failing(of=hypercube(d=3))>)
+    """
+
+    possible_sizes: ClassVar[str] = "its parameters determine its size"
+    """The rule for the number of nodes. The error for an impossible `n` states it."""
+
+    if not TYPE_CHECKING:
+
+        def __init__(self, /, *values: Any, **parameters: Any) -> None:
+            if "n" in parameters and self._converts_n():
+                nodes = parameters.pop("n")
+                values, parameters = (), type(self)(*values, **parameters)._with_nodes(nodes).as_given()
+            super().__init__(*values, **parameters)
+
+    @classmethod
+    def _converts_n(cls) -> bool:
+        return "n" not in cls.model_fields and cls.model_config.get("extra") == "forbid"
+
+    def but(self, **changes: Any) -> Any:
+        """Return a copy with some parameters changed, which can include `n`. The copy is validated."""
+        if "n" in changes and self._converts_n():
+            nodes = changes.pop("n")
+            return super().but(**changes)._with_nodes(nodes)
+        return super().but(**changes)
+
+    @property
+    def size_parameters(self) -> tuple[str, ...]:
+        """The parameters that determine the number of nodes; empty if this number is fixed."""
+        fields = type(self).model_fields
+        if "n" in fields or self.size is None:
+            return ("n",) if "n" in fields else ()
+        return tuple(name for name in next(self.ways_to(int(self.size[0])), {}) if name in fields)
+
+    @property
+    def has_default_size(self) -> bool:
+        """Whether the number of nodes can be chosen, but the user has not chosen it."""
+        source = innermost(self)
+        return bool(source.size_parameters) and source.model_fields_set.isdisjoint(source.size_parameters)
+
+    @property
+    def is_degenerate(self) -> bool:
+        """Whether the network has lost its typical shape, like a grid with one row. `n` does not lead to this."""
+        return False
 
     @property
     def is_random(self) -> bool:
@@ -124,12 +174,50 @@ class Topology(Parameters, ABC):
             return None  # the number of nodes is known only after a draw
         if self.size[0] == nodes:
             return self
+        return next(self._resized(nodes), None)
+
+    def _resized(self, nodes: int) -> Iterator["Topology"]:
+        """Yield the copies that have a number of nodes, and keep the parameters that the user gave."""
         for way in self.ways_to(nodes):
             with suppress(InputError):
                 made: Topology = self.but(**{name: way[name] for name in way.keys() - self.model_fields_set})
                 if made.size is not None and made.size[0] == nodes:
-                    return made
-        return None
+                    yield made
+
+    def _with_nodes(self, nodes: Any) -> Any:
+        """Return the topology that `n` stands for, or raise an InputError that says which sizes are possible."""
+        name = name_of(type(self))
+        if not innermost(self).size_parameters:
+            raise InputError(
+                f"{innermost(self)} has a fixed size; omit n, or use a network such as ring or grid"
+            )
+        if isinstance(inner := self.__dict__.get("of"), Topology):
+            if "n" in inner.model_fields_set and vars(inner)["n"] != nodes:
+                raise InputError(f"{self} already states its size; give the size in one place")
+            return self.but(of=inner.but(n=nodes))
+        if (
+            not isinstance(nodes, Real)
+            or not 2 <= float(min(nodes, 2 * _MOST_NODES)) <= _MOST_NODES
+            or nodes % 1
+        ):
+            raise InputError(f"{name}: n={quoted(nodes)} must be an integer from 2 to {_MOST_NODES}")
+        count = int(float(nodes))
+        require_room(f"{name}(n={count})", count, 0)
+        if made := self._typical(count):
+            return made
+        if self.model_fields_set.issuperset(self.size_parameters):
+            raise InputError(
+                f"{self} already states its size; give either n or {' and '.join(self.size_parameters)}"
+            )
+        sides = range(count - 1, max(1, count - _NEAR), -1), range(count + 1, count + _NEAR)
+        near = [f"n={size}" for side in sides if (size := next(filter(self._typical, side), None))]
+        raise InputError(
+            f"{self} cannot have {count} nodes, because {self.possible_sizes}; use {' or '.join(near) or 'such a size'}"
+        )
+
+    def _typical(self, nodes: int) -> "Topology | None":
+        """Return the first copy with a number of nodes that keeps the shape of this topology."""
+        return next((made for made in self._resized(nodes) if made.is_degenerate <= self.is_degenerate), None)
 
     def ways_to(self, nodes: int) -> Iterator[dict[str, Any]]:
         """Yield parameters that may lead to a number of nodes, the most natural ones first. `sized` tries them."""
@@ -205,6 +293,12 @@ class RandomTopology(Topology):
             network = self.draw(rng)
             tries += 1
         return network
+
+
+def innermost(topology: Topology) -> Topology:
+    """Return the topology from which the nodes come, such as the file in ``failing(of=links.csv)``."""
+    inner = getattr(topology, "of", None)
+    return innermost(inner) if isinstance(inner, Topology) else topology
 
 
 def rectangles(nodes: int) -> Iterator[dict[str, Any]]:

@@ -30,14 +30,21 @@ class BalancedTree(Topology):
     h: int = Field(4, ge=1, le=30, description="height: number of generations below the root")
     directed: Directed = False
 
+    possible_sizes = "its size is 1 + r + ... + r^h, and h=1 would be a star"
+
     @property
     def size(self) -> tuple[float, float]:
         n = sum(self.r**generation for generation in range(self.h + 1))
         return n, n - 1
 
+    @property
+    def is_degenerate(self) -> bool:
+        return 1 in (self.r, self.h)
+
     def ways_to(self, nodes: int) -> Iterator[dict[str, Any]]:
         for h in range(nodes.bit_length(), 0, -1):
             yield {"r": int((nodes - 1) ** (1 / h)), "h": h}
+        yield {"r": 1, "h": nodes - 1}
 
     def build(self, rng: np.random.Generator | None = None) -> Network:
         n = int(self.size[0])

@@ -6,7 +6,7 @@ are drawn again. The network has n nodes and m (n - m) edges, and is always conn
 tends to 2m(m+1)/(k(k+1)(k+2)). The random networks have the same distribution as those of networkx's
 `barabasi_albert_graph`. With `directed`, each new node hears the m nodes that it chose, as papers cite earlier papers.
 Opinions then spread only from older to newer nodes.
-**Names.** Barabási-Albert scale-free network, preferential attachment.
+**Names.** Barabási-Albert scale-free network, preferential attachment. You can also write `scale-free`.
 
 References
 ----------

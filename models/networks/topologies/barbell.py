@@ -29,13 +29,16 @@ class Barbell(Topology):
     m1: int = Field(5, ge=2, description="number of nodes in each clique")
     m2: int = Field(0, ge=0, description="number of nodes on the path between the cliques")
 
+    possible_sizes = "its size is 2 * m1 + m2, m1 is at least 2, and the edges must fit into the memory"
+
     @property
     def size(self) -> tuple[float, float]:
         return 2 * self.m1 + self.m2, self.m1 * (self.m1 - 1) + self.m2 + 1
 
     def ways_to(self, nodes: int) -> Iterator[dict[str, Any]]:
         yield {"m1": (nodes - self.m2) // 2, "m2": (nodes - self.m2) % 2}
-        yield {"m2": nodes - 2 * self.m1}
+        if "m1" in self.model_fields_set:
+            yield {"m2": nodes - 2 * self.m1}
 
     def build(self, rng: np.random.Generator | None = None) -> Network:
         low, high = pairs(self.m1, np.arange(self.m1 * (self.m1 - 1) // 2))

@@ -28,6 +28,8 @@ class CompleteBipartite(Topology):
     a: int = Field(5, ge=1, description="number of nodes in the first group")
     b: int = Field(5, ge=1, description="number of nodes in the second group")
 
+    possible_sizes = "its size is a + b, and its a * b edges must fit into the memory"
+
     @property
     def size(self) -> tuple[float, float]:
         return self.a + self.b, self.a * self.b

@@ -30,9 +30,15 @@ class Grid(Topology):
     rows: int = Field(10, ge=1, description="number of rows")
     columns: int = Field(10, ge=2, description="number of columns")
 
+    possible_sizes = "its size is rows * columns, and a single row would be a path"
+
     @property
     def size(self) -> tuple[float, float]:
         return self.rows * self.columns, 2 * self.rows * self.columns - self.rows - self.columns
+
+    @property
+    def is_degenerate(self) -> bool:
+        return self.rows == 1
 
     def ways_to(self, nodes: int) -> Iterator[dict[str, Any]]:
         return rectangles(nodes)

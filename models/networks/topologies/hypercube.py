@@ -29,6 +29,8 @@ class Hypercube(Topology):
 
     d: int = Field(4, ge=1, le=30, description="number of dimensions")
 
+    possible_sizes = "its size is a power of two"
+
     @property
     def size(self) -> tuple[float, float]:
         return 2**self.d, self.d * 2 ** (self.d - 1)

@@ -50,6 +50,13 @@ class StochasticBlock(RandomTopology):
     connected: Connected = "redraw"
     seed: Seed = None
 
+    possible_sizes = "each group needs a node, and the edges must fit into the memory"
+
+    @property
+    def size_parameters(self) -> tuple[str, ...]:
+        """Only `sizes`, although `ways_to` also raises the default probabilities in a small network."""
+        return ("sizes",)
+
     @property
     def probabilities(self) -> NDArray[np.float64]:
         """The probability of a link for each pair of groups, a symmetric matrix."""

@@ -30,6 +30,8 @@ class Torus(Topology):
     rows: int = Field(10, ge=3, description="number of rows")
     columns: int = Field(10, ge=3, description="number of columns")
 
+    possible_sizes = "its size is rows * columns, and both are at least 3"
+
     @property
     def size(self) -> tuple[float, float]:
         return self.rows * self.columns, 2 * self.rows * self.columns

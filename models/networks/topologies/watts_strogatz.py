@@ -7,7 +7,7 @@ p makes paths short, while many neighbours of a node are still linked with each 
 least k/2, unlike in a random graph. With up to 2000 nodes, edges are rewired one by one, in the same order as in
 networkx. In larger networks, all edges are rewired at the same time. About k/n of the new edges are then self-loops or
 already exist. These edges are drawn again.
-**Names.** Watts-Strogatz small world.
+**Names.** Watts-Strogatz small world. You can also write `small-world`.
 
 References
 ----------

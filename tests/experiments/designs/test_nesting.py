@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 from accord import sweep
-from accord.core.errors import InputError
+from accord.core.errors import InputError, SettingWarning
 from accord.experiments.designs.nesting import nested
 from accord.models import Averaging
 
@@ -51,7 +51,7 @@ def test_other_points_have_the_default_and_conditions_see_the_factors_above() ->
             {"traitors > 0": {"traitors": 3}},
             "traitors under 'traitors > 0' already has a level at traitors=1",
         ),
-        ({"traitors > 0": {"network.n": 3}}, "unknown karate parameter 'n'"),
+        ({"traitors > 0": {"network.n": 3}}, "karate has a fixed size; omit n"),
         ({"traitors > 0": "silent"}, "must be a dict with the levels of each factor"),
     ],
 )
@@ -62,7 +62,8 @@ def test_an_invalid_nested_factor_is_reported_in_one_line(inner: Any, complaint:
 
 def test_a_factor_with_a_dot_also_varies_levels_with_other_parameters():
     networks = ["karate", "ring", "watts-strogatz(k=2)", "star(n=5)"]
-    result = sweep("averaging", {"network": networks, "network.n": [8, 12], "max_steps": 1}, workers=1)
+    with pytest.warns(SettingWarning, match=r"not apply to (karate|star\(n=5\)), which keeps"):
+        result = sweep("averaging", {"network": networks, "network.n": [8, 12], "max_steps": 1}, workers=1)
     assert result.runs["nodes"].tolist() == [34, 8, 12, 8, 12, 5]
 
 

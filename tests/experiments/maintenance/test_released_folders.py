@@ -218,6 +218,8 @@ COMMITS = ["4da5140", "457ae360", "714d4108"]
 
 def released(name: str, place: Path) -> Path:
     writer = "commits" if name in COMMITS else "c6e0ccd0" if name in LATER else "714d4108"
+    if name in ("equal-sizes", "skipped-grid"):
+        writer = "49274ff7_sizes"
     if name == "guest-values":
         pytest.importorskip("negmas")
         writer += "_guests"

@@ -1,0 +1,182 @@
+"""Factors with a dot that reach only some levels of their part, such as `rule.f` among linear and w-msr.
+
+Such a factor becomes a part of the levels that it reaches: ``w-msr(f=2)``. The other levels stay as they are, and the
+user is told so. For `network.n`, this is a warning, because networks of different sizes are not comparable.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from itertools import product
+from typing import Any, Self
+
+from ...core.errors import InputError, shortened
+from ...core.parameters import Parameters, changed
+from ...models.agreement import AgreementModel
+from ...models.networks.topologies import Topology, innermost
+from .factors import part_of
+from .levels import label, levels
+
+__all__ = ["SIZE", "Reach"]
+
+SIZE = "network.n"
+
+
+@dataclass
+class Reach:
+    """The factors of a grid that miss some levels, and the sentences that say so.
+
+    >>> from accord.models import Averaging
+    >>> reach = Reach.of(Averaging, {"rule": ["linear", "w-msr"], "rule.f": [1, 2]}, {})
+    >>> reach.factors, reach.notes
+    ({'rule.f': (1, 2)}, ['rule.f does not apply to linear (it has no f)'])
+    """
+
+    factors: dict[str, tuple[Any, ...]] = field(default_factory=dict)
+    notes: list[str] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
+    _networks: Sequence[Any] = ()
+
+    @classmethod
+    def of(
+        cls,
+        model: type[AgreementModel],
+        factors: Mapping[str, Any],
+        control: Mapping[str, Any],
+        sizes_in_levels: bool = False,
+    ) -> Self:
+        """Find these factors. With `sizes_in_levels`, `network.n` is among them even if it reaches all networks."""
+        reach = cls()
+        for part, info in model.Scenario.model_fields.items():
+            names = [name for name in map(str, factors) if name.startswith(f"{part}.") and part in factors]
+            if not names:
+                continue
+            dotted = {name: levels(factors[name], name) for name in names}
+            treated, controls = (
+                [part_of(info, level) for level in levels(given[part], part)] if part in given else []
+                for given in (factors, control)
+            )
+            if SIZE in dotted and any(isinstance(level, Topology) for level in treated):
+                reach._networks = treated
+                reach._add_size(dotted, controls, sizes_in_levels)
+                del dotted[SIZE]
+            for factor, values in dotted.items():
+                reach._add(factor, values, treated, controls)
+        reach.factors = {name: reach.factors[name] for name in factors if name in reach.factors}
+        return reach
+
+    def _add(self, factor: str, values: tuple[Any, ...], treated: list[Any], controls: list[Any]) -> None:
+        parameter = factor.partition(".")[2]
+        reasons = [_obstacle(level, parameter) for level in (*treated, *controls)]
+        if any(reasons) and not all(reasons):
+            self.factors[factor] = values
+            # a control such as conduct=honest is meant to lack the parameters of the treatments
+            missed = [
+                f"{shortened(label(level))} ({reason})"
+                for level, reason in zip(treated, reasons, strict=False)
+                if reason and level not in controls
+            ]
+            missed += [f"the control {level}" for level in controls if not _obstacle(level, parameter)]
+            if missed:
+                self.notes.append(f"{factor} does not apply to {', '.join(missed)}")
+
+    def _add_size(self, dotted: dict[str, tuple[Any, ...]], controls: list[Any], is_forced: bool) -> None:
+        networks = [*self._networks, *controls]
+        free = [network for network in networks if _is_free(network)]
+        refused = [
+            [not _fits(network, {**dotted, SIZE: (size,)}) for network in free]
+            for size in (dotted[SIZE] if len(networks) > 1 else ())
+        ]
+        if not free or (len(free) == len(networks) and any(map(all, refused))):
+            return  # the error of the scenario explains the size, and names the point
+        if is_forced or len(free) < len(networks) or any(map(any, refused)):
+            # the size must be set together with the parameters on which it depends
+            own = {f"network.{name}" for network in free for name in network.size_parameters}
+            is_plain = all("n" in getattr(type(network), "model_fields", ()) for network in networks)
+            self.factors |= {
+                name: values for name, values in dotted.items() if name in {SIZE, *own} or is_plain
+            }
+            for network in controls:
+                self._warn(network, dotted[SIZE], "it is the control; write its size into its level")
+
+    def at(self, point: Mapping[str, Any]) -> list[dict[str, Any]]:
+        """Return the combinations of levels of `factors` that apply to a point of the other factors."""
+        taken = {
+            factor: values
+            for factor, values in self.factors.items()
+            if factor == SIZE or not _obstacle(point[factor.partition(".")[0]], factor.partition(".")[2])
+        }
+        combinations = [dict(zip(taken, values, strict=True)) for values in product(*taken.values())]
+        if SIZE not in taken or not self._networks:
+            return combinations
+        kept: dict[str, dict[str, Any]] = {}
+        for combination in combinations:
+            if not self._resizes(point["network"], combination):
+                del combination[SIZE]
+            kept.setdefault(repr(combination), combination)
+        return [*kept.values()]
+
+    def _resizes(self, network: Any, combination: Mapping[str, Any]) -> bool:
+        """Return whether a network takes a size. If not, warn, or raise InputError if no other network takes it."""
+        size = combination[SIZE]
+        if not _is_free(network):
+            source = innermost(network)
+            is_stated = isinstance(source, Topology) and source.size_parameters
+            reason = (
+                "its level states a size" if is_stated else f"{shortened(label(source))} has a fixed size"
+            )
+            self._warn(network, self.factors[SIZE], f"{reason}; compare it only with networks of its size")
+            return False
+        given = {factor: (value,) for factor, value in combination.items()}
+        try:
+            network.but(**_changes(network, given)[0])
+        except InputError as error:
+            if not any(_fits(other, given) for other in filter(_is_free, self._networks)):
+                raise
+            self._warn(network, (size,), str(error))
+            return False
+        return True
+
+    def _warn(self, network: Any, sizes: Sequence[Any], reason: str) -> None:
+        size = getattr(network, "size", None)
+        if size is not None and all(size[0] == asked for asked in sizes):
+            return
+        kept = "its size" if size is None else f"its {size[0]:.0f} nodes"
+        sentence = f"{SIZE} does not apply to {shortened(label(network))}, which keeps {kept}: {reason}"
+        if sentence not in self.warnings:
+            self.warnings.append(sentence)
+
+
+def _obstacle(level: Any, parameter: str) -> str:
+    """Return why a factor cannot set a parameter of a level; empty if it can."""
+    if not isinstance(level, Parameters) or parameter not in type(level).model_fields:
+        return f"it has no {parameter}"
+    return f"it has its own {parameter}" if parameter in changed(level) else ""
+
+
+def _is_free(network: Any) -> bool:
+    """Return whether a level is a topology whose size is still open."""
+    if not isinstance(network, Topology):
+        return False
+    source = innermost(network)
+    return not source.model_fields_set.issuperset(source.size_parameters)
+
+
+def _changes(network: Topology, factors: Mapping[str, Sequence[Any]]) -> list[dict[str, Any]]:
+    """Return the parameters that factors give to a network, for each combination of their levels."""
+    taken = {
+        factor.removeprefix("network."): values
+        for factor, values in factors.items()
+        if factor == SIZE
+        or (factor.startswith("network.") and not _obstacle(network, factor.partition(".")[2]))
+    }
+    return [dict(zip(taken, values, strict=True)) for values in product(*taken.values())]
+
+
+def _fits(network: Topology, factors: Mapping[str, Sequence[Any]]) -> bool:
+    """Return whether a network accepts all combinations of the levels of some factors."""
+    try:
+        for changes in _changes(network, factors):
+            network.but(**changes)
+    except InputError:
+        return False
+    return True

@@ -1,0 +1,96 @@
+"""Factors with a dot that miss some levels, and one size for all networks of a sweep."""
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+from accord import Result, resume, sweep
+from accord.core.errors import InputError, SettingWarning
+from accord.experiments.designs.planning import planned
+from accord.models import Averaging, PriceLedger
+from accord.models.networks import topologies
+
+from ..maintenance.test_released_folders import released
+
+
+def sizes(networks: list[str], others: dict[str, Any], **options: Any) -> list[int]:
+    """Return the number of nodes at each point, and issue the warnings that come before the runs."""
+    plan = planned("averaging", {"network": networks, **others}, 1, 0, (), **options)
+    plan.warn_of_settings()
+    return [plan.scenario(point).count_parties() for point in range(len(plan.design))]
+
+
+def test_the_size_reaches_grids_and_changing_networks_and_is_a_column() -> None:
+    networks = ["ring", "grid", "small-world", "scale-free", "failing(of=torus)", "adaptive(of=ring)"]
+    runs = sweep("averaging", {"network": networks, "network.n": [12, 15], "max_steps": 1}).runs
+    assert runs["nodes"].tolist() == runs["network.n"].tolist() == [12, 15] * 6
+
+
+@pytest.mark.parametrize(
+    ("network", "kept", "reason"),
+    [
+        ("grid(rows=4, columns=5)", [20], "states a size"),
+        ("grid(rows=10, columns=10)", [100], "states a size"),
+        ("star(n=10)", [10], "states a size"),
+        ("failing(of=ring(n=7))", [7], "states a size"),
+        ("karate", [34], "karate has a fixed size"),
+        ("torus", [12, 100], "cannot have 14 nodes.*use n=12 or n=15"),
+        ("hypercube", [16], "a power of two"),
+    ],
+)
+def test_a_network_that_keeps_its_size_is_named(network: str, kept: list[int], reason: str) -> None:
+    with pytest.warns(
+        SettingWarning, match=f"network.n does not apply to .* its {kept[-1]} nodes: .*{reason}"
+    ):
+        assert sizes(["ring", network], {"network.n": [12, 14]}) == [12, 14, *kept]
+
+
+def test_a_network_that_already_has_the_size_needs_no_warning() -> None:
+    assert sizes(["ring", "petersen", "grid(rows=2, columns=5)", "star(n=10)"], {"network.n": 10}) == [10] * 4
+
+
+def test_the_control_gets_the_size_or_a_warning() -> None:
+    assert sizes(["ring"], {"network.n": 12}, control={"network": "grid"}) == [12, 12]
+    with pytest.warns(SettingWarning, match="grid, which keeps its 100 nodes: it is the control"):
+        sizes(["ring", "petersen"], {"network.n": 10}, control={"network": "grid"})
+
+
+@pytest.mark.parametrize("networks", [["torus"], ["torus", "hypercube"], ["karate", "torus"]])
+def test_a_size_that_no_network_can_have_is_refused(networks: list[str]) -> None:
+    with pytest.raises(InputError, match="torus cannot have 14 nodes"):
+        sizes(networks, {"network.n": [16, 14]})
+
+
+def test_the_size_fills_the_dimensions_that_other_factors_leave() -> None:
+    scenario = Averaging.Scenario(
+        **{"network": topologies.choose("grid"), "network.n": 24, "network.rows": 8}
+    )
+    assert str(scenario.network) == "grid(rows=8, columns=3)"
+    assert str(PriceLedger.Scenario(**{"network.n": 20}).network) == "torus(rows=4, columns=5)"
+
+
+def test_different_default_sizes_give_a_warning_and_stated_sizes_none() -> None:
+    with pytest.warns(SettingWarning, match=r"\(ring 20, grid 100, complete 10\).*network\.n="):
+        sizes(["ring", "failing(of=grid)", "complete"], {})
+    assert sizes(["ring(n=20)", "grid(rows=10, columns=10)", "star", "complete"], {}) == [20, 100, 10, 10]
+
+
+def test_a_note_names_the_levels_that_another_factor_misses(caplog: pytest.LogCaptureFixture) -> None:
+    sweep("averaging", {"rule": ["linear", "w-msr", "trimmed-mean(f=3)"], "rule.f": 2, "max_steps": 1})
+    assert (
+        "rule.f does not apply to linear (it has no f), trimmed-mean(f=3) (it has its own f)" in caplog.text
+    )
+
+
+def test_conditions_accept_synonyms() -> None:
+    assert sizes(["ring(n=5)", "small-world(n=9)"], {}, where="network == 'small-world(n=9)'") == [9]
+
+
+def test_released_folders_continue_unless_their_grid_was_skipped(tmp_path: Path) -> None:
+    factors = {"network": ["ring", "hypercube"], "network.n": 16, "max_steps": 2}
+    more = sweep("averaging", factors, replicates=2, record=(), out=released("equal-sizes", tmp_path))
+    assert more.runs["network"].tolist() == ["ring(n=16)"] * 2 + ["hypercube"] * 2
+    folder = released("skipped-grid", tmp_path)
+    with pytest.raises(InputError, match="grid"):
+        sweep("averaging", factors | {"network": ["ring", "grid"]}, record=(), out=folder)
+    assert resume(folder).runs["nodes"].tolist() == Result.open(folder).runs["nodes"].tolist() == [16, 100]
