@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from . import locks as locks
     from . import market as market
     from . import matching as matching
+    from . import mesa_bridge as mesa_bridge
     from . import mesa_model as mesa_model
     from . import messages as messages
     from . import networks as networks

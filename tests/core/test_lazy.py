@@ -3,7 +3,6 @@
 import pydoc
 import subprocess
 import sys
-import tomllib
 from importlib import import_module
 from pathlib import Path
 from pkgutil import iter_modules
@@ -13,7 +12,12 @@ import pytest
 from accord.core.lazy import public_names
 
 ROOT = Path(accord.__file__).parent
-PACKAGES = tomllib.loads((ROOT / "pyproject.toml").read_text())["tool"]["setuptools"]["packages"]
+FOLDERS = "core", "agents", "models", "experiments", "analysis", "commands", "compat"
+PACKAGES = ["accord"] + [
+    ".".join(("accord", *file.relative_to(ROOT).parts[:-1]))
+    for folder in FOLDERS
+    for file in sorted((ROOT / folder).rglob("__init__.py"))
+]
 LAZY = [name for name in PACKAGES if "__dir__" in vars(import_module(name))]
 
 

@@ -11,7 +11,7 @@ from accord import Result, sweep
 from accord.core.errors import InputError
 from accord.experiments import compare
 from accord.experiments.designs.design import paired
-from accord.experiments.sharing import comparing
+from accord.experiments.sharing import run_pairs
 from scipy.stats import ttest_ind, ttest_rel
 
 
@@ -123,14 +123,25 @@ def test_levels_match_the_first_one_with_equal_common_parameters() -> None:
         {"n": 5},
     ]
     places = np.arange(8)
-    assert comparing._numbers((known, places), (levels, places))[1].tolist() == [0, 2, 3, 7, 12, 5, 1, 15]
+    assert run_pairs.level_numbers((known, places), (levels, places))[1].tolist() == [
+        0,
+        2,
+        3,
+        7,
+        12,
+        5,
+        1,
+        15,
+    ]
 
 
 def test_levels_are_not_compared_in_pairs(monkeypatch: pytest.MonkeyPatch) -> None:
-    calls, common = [], comparing.common
-    monkeypatch.setattr(comparing, "common", lambda *pair: calls.append(pair) or common(*pair))
+    calls, common = [], run_pairs.common
+    monkeypatch.setattr(run_pairs, "common", lambda *pair: calls.append(pair) or common(*pair))
     levels, places = [{"name": "ring", "n": n} for n in range(100)], np.arange(100)
-    assert comparing._numbers((levels, places), (levels[::-1], places))[1].tolist() == [*range(100)][::-1]
+    assert (
+        run_pairs.level_numbers((levels, places), (levels[::-1], places))[1].tolist() == [*range(100)][::-1]
+    )
     assert len(calls) == 200
 
 

@@ -69,19 +69,19 @@ def test_the_fingerprint_of_a_script_includes_the_code_that_its_model_uses(
 
 DATACLASS = """
 from dataclasses import dataclass
-from accord.experiments import provenance
+from accord.experiments.user_code import fingerprints
 
 @dataclass(frozen=True)
 class Mine:
     value: int
 
-print(provenance.user_code([Mine]), provenance.user_code([Mine], portable=True))
+print(fingerprints.user_code([Mine]), fingerprints.user_code([Mine], portable=True))
 
 def __annotate__(format): return {"value": int}
 
 Mine.__annotate_func__ = __annotate__  # as Python 3.14 does
-provenance._bytecode = lambda code: "of another Python"
-print(provenance.user_code([Mine]), provenance.user_code([Mine], portable=True))
+fingerprints._bytecode = lambda code: "of another Python"
+print(fingerprints.user_code([Mine]), fingerprints.user_code([Mine], portable=True))
 """
 
 
