@@ -11,6 +11,7 @@ from ..models.agreement import AgreementModel
 from ..models.verdict import Status, Verdict
 from .browser.address import Address
 from .labels import heading
+from .reports.circumstances import circumstances
 from .reports.short_summary import short_summary
 from .run_plots.picture import picture
 from .runs.deal_results import in_words, tiles, without_lies
@@ -59,7 +60,8 @@ def of_result(result: Result) -> str:
     table = ""
     if "ok" in result.counts:
         texts, remarks = short_summary(result)
-        table = f"{texts.to_html(index=False, border=0)}<p>{escape(remarks)}</p>"
+        lines = [remarks, *(line.replace("`", "") for line in circumstances(result))]
+        table = texts.to_html(index=False, border=0) + "".join(f"<p>{escape(line)}</p>" for line in lines)
     size = f"{len(result.design):,} points, {result.replicates:,} replicates ({counts})"
     remark = equal_replicates(result)
     size += f". {remark}" if remark else ""

@@ -64,26 +64,17 @@ def write_report(
 
 def show_report(report: "Report") -> None:
     """Show the first screen of a report as plain text, and name its files."""
-    from accord.analysis.reports.first_screen import MOST_ROWS
     from accord.analysis.reports.tables import plain
-
-    def wrapped(paragraphs: Sequence[str]) -> list[str]:
-        return [
-            line
-            for text in paragraphs
-            for line in wrap(text.replace("`", ""), _WIDTH, break_on_hyphens=False)
-        ]
 
     first = report.first_screen
     words = [unescape(re.sub(r"\\(.)|\*\*", r"\1", text)) for text in first.own_words]
     has_table = not first.is_complete and len(first.table)
     parts = {
-        "question": wrapped([first.question] if "?" in first.question else []),
-        "answer": wrapped([*first.answer, *(line for text in words for line in text.split("\n"))]),
-        "table": [*wrapped([first.heading]), *plain(first.table.head(MOST_ROWS)).split("\n")]
-        if has_table
-        else [],
-        "caveats": wrapped([" ".join([*first.caveats, *(first.signs if has_table else ())])]),
+        "question": _wrapped([first.question] if "?" in first.question else []),
+        "answer": _wrapped([*first.answer, *(line for text in words for line in text.split("\n"))]),
+        "setting": _wrapped(first.circumstances),
+        "table": [*_wrapped([first.heading]), *plain(first.rows).split("\n")] if has_table else [],
+        "caveats": _wrapped([" ".join([*first.caveats, *(first.signs if has_table else ())])]),
     }
     for label, lines in parts.items():
         if lines:
@@ -94,14 +85,24 @@ def show_report(report: "Report") -> None:
 
 def show_summary(result: "Result") -> None:
     """Show the means of the headline results, if some runs of a whole sweep have finished."""
+    from accord.analysis.reports.circumstances import circumstances
     from accord.analysis.reports.short_summary import short_summary
 
     if "ok" in result.counts and not result.manifest.get("part"):
-        texts, remarks = short_summary(result.without_absolute_paths())
+        result = result.without_absolute_paths()
+        texts, remarks = short_summary(result)
         _show(
             "summary",
             "\n".join([texts.to_string(index=False), *wrap(remarks, _WIDTH, break_on_hyphens=False)]),
         )
+        if lines := _wrapped(circumstances(result)):
+            _show("setting", "\n".join(lines))
+
+
+def _wrapped(paragraphs: Sequence[str]) -> list[str]:
+    return [
+        line for text in paragraphs for line in wrap(text.replace("`", ""), _WIDTH, break_on_hyphens=False)
+    ]
 
 
 def _show(label: str, text: str) -> None:

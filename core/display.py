@@ -160,7 +160,8 @@ class Summarised(Displayed):
             Further columns count runs that did not end normally, if there are any: `cut` by a limit,
             `name_inconclusive`, and `name_untested` and `name_missing`, which the mean leaves out. `name_unfinished`
             counts durations that had not ended. Their mean is a lower bound. The frame has the levels of `runs`, and
-            prints them with the labels of figures.
+            prints them with the labels of figures. It also prints the sizes of compared networks, and the conduct of
+            any traitors.
 
         Raises
         ------
@@ -174,6 +175,7 @@ class Summarised(Displayed):
         >>> result.summary("efficiency", against={"traitors": 0}).round(2)
            traitors  runs  failed  efficiency  efficiency_low  efficiency_high
         0         8    20       0       -0.55           -0.63            -0.48
+        Conduct of the traitors: breach.
         """
         table: pd.DataFrame = _analysis("reports.short_summary").printable_summary(self, columns, against)
         return table

@@ -93,6 +93,7 @@ class Result(Summarised):
         self.is_temporary = False
         self._plan: Plan | None = None
         self._whole: Result | None = None  # the complete result, if this one has only the runs in `_kept`
+        self._original: Result | None = None  # the result with absolute paths, if this one has names of files
         self._kept = np.zeros(0, dtype=np.int64)
         report_corrections(self.folder, self.manifest, self._layout)
 
@@ -191,6 +192,7 @@ class Result(Summarised):
         for frame in (*FRAMES, "counts"):
             named.__dict__.pop(frame, None)
         named._layout = replace(self._layout, names=names)
+        named._original = self  # a temporary folder lasts only as long as the original
         return named
 
     def changes(self) -> "pd.DataFrame":

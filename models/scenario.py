@@ -20,7 +20,7 @@ from ..core.text_form import parse, read
 from .limits import Sizes
 from .seeds import numbers_for
 
-__all__ = ["Grain", "Scenario"]
+__all__ = ["Grain", "Scenario", "Traitors"]
 
 
 class Grain(NamedTuple):
@@ -39,6 +39,27 @@ class Grain(NamedTuple):
     step: float
     values: str
     direction: Literal["nearest", "up", "down"] = "nearest"
+
+
+class Traitors(NamedTuple):
+    """One kind of traitors of a scenario, as summaries and reports name it.
+
+    Parameters
+    ----------
+    noun
+        The word for one of them, such as "faulty client".
+    conduct
+        The value of `parameter` as a text, or words if no parameter chooses the conduct.
+    parameter
+        The parameter that chooses the conduct.
+    implied
+        Their number if it only follows from the number of other traitors, and otherwise 0.
+    """
+
+    noun: str
+    conduct: str
+    parameter: str = ""
+    implied: int = 0
 
 
 _MOST_STEPS = 10_000_000
@@ -66,6 +87,11 @@ class Scenario(Parameters):
     """The parameters that accept classes of agents in this model, such as "rule"."""
     has_dynamic_links: ClassVar[bool] = False
     """Whether the model can use networks whose links have delays, or change during a run."""
+    of_traitors: ClassVar[tuple[str, ...]] = (
+        *("traitors", "conduct", "placement", "parties"),
+        *("liars", "client_conduct"),
+    )
+    """The parameters on which `traitors_by_kind` depends."""
 
     sometimes_idle: ClassVar[tuple[str, ...]] = ()
     """The parameters that only some settings use. Their sentences in `idle_settings` begin with their names.
@@ -188,6 +214,16 @@ class Scenario(Parameters):
         if not any(name in fields and entries(fields[name]) for name in ("conduct", "placement")):
             return {}
         return {name: self.__dict__[name] for name in ("traitors", "liars") if name in fields}
+
+    def traitors_by_kind(self) -> list[Traitors]:
+        """Return each kind of traitors that the runs have, with its conduct; empty without traitors."""
+        numbers = self.numbers_of_traitors()
+        kinds = (("traitors", "traitor", "conduct"), ("liars", "faulty client", "client_conduct"))
+        return [
+            Traitors(noun, str(self.__dict__[parameter]), parameter)
+            for count, noun, parameter in kinds
+            if numbers.get(count) and parameter in self.__dict__
+        ]
 
     def log_notes(self) -> None:
         """Log the `reading_notes` that this process has not logged before, as in a loop over seeds."""

@@ -41,7 +41,7 @@ def bargaining(runs: DataFrame) -> DataFrame:
     """Share of runs in which every session ended with a deal, and mean results, by tactics and other settings.
 
     `efficiency`, `share`, the distances and `round` are means over the deals. `deals` is the number of deals. All other
-    means also include the runs without a deal. Of a long table, the report shows some evenly spread levels.
+    means also include the runs without a deal. A long table begins with some evenly spread levels.
 
     Returns
     -------

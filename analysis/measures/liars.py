@@ -10,6 +10,7 @@ from ..runs.frames import finished
 from ..runs.scenarios import described
 from ..statistics.comparisons import significant
 from ..statistics.digests import by_parameters, digest_of, without_implied
+from ..statistics.excerpts import with_all_levels
 from ..statistics.summary import factors, summarise, without_intervals
 from . import measure
 
@@ -31,7 +32,8 @@ def _digest(table: DataFrame) -> DataFrame:
     rows = rows.sort_values(names[0], ascending=False, kind="stable")
     known = rows[names[0]].count() or len(rows)
     if len(rows) > _SHOWN:
-        rows = rows.iloc[np.linspace(0, known - 1, min(known, _SHOWN)).round().astype(int)]
+        spaced = rows.iloc[np.linspace(0, known - 1, min(known, _SHOWN)).round().astype(int)]
+        rows = rows.loc[rows.index.isin(with_all_levels(rows, spaced).index)]
     return digest_of(without_intervals(rows, *names[1:], "caught"), *names, "caught", keep="traitors")
 
 

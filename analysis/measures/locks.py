@@ -5,6 +5,7 @@ from pandas import DataFrame
 from ..runs.scenarios import described
 from ..statistics.digests import digest_of
 from ..statistics.endings import held
+from ..statistics.excerpts import with_all_levels
 from ..statistics.summary import factors, summarise, without_intervals
 from ..subjects.locks import variance as predicted
 from . import measure
@@ -13,7 +14,7 @@ __all__ = ["locks"]
 
 
 def _digest(table: DataFrame) -> DataFrame:
-    most = without_intervals(table[table["threads"] == table["threads"].max()])
+    most = without_intervals(with_all_levels(table, table[table["threads"] == table["threads"].max()]))
     return digest_of(most, "safe", "mean_wait", "variance_wait", "transfers", "messages", keep="threads")
 
 
@@ -28,8 +29,8 @@ def _digest(table: DataFrame) -> DataFrame:
 def locks(runs: DataFrame) -> DataFrame:
     """Share of safe runs, waiting time in turns, and cache transfers and messages for each turn, by lock.
 
-    The main table has the most threads. A thread that enters in every turn waits 1 turn. A transfer copies a word to
-    the cache of a thread. An invalidation removes it from the cache of another thread.
+    The main table begins with the most threads. A thread that enters in every turn waits 1 turn. A transfer copies a
+    word to the cache of a thread. An invalidation removes it from the cache of another thread.
 
     Returns
     -------

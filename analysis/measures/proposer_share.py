@@ -5,7 +5,7 @@ from math import nan
 from pandas import DataFrame, Series
 
 from ..runs.scenarios import described, number_of_parties, with_sizes
-from ..statistics.digests import digest_of, some_levels, without_implied
+from ..statistics.digests import digest_of, without_implied
 from ..statistics.summary import factors, summarise
 from ..statistics.tallies import awaited
 from ..subjects.bargaining import proposer_share as predicted
@@ -18,8 +18,7 @@ _POINT = ("recognition", "quota", "discount")
 
 
 def _digest(table: DataFrame) -> DataFrame:
-    most = table[table["nodes"] == table["nodes"].max()]
-    shown = without_implied(some_levels(some_levels(most, "quota", 9), "discount", 5), "needed")
+    shown = without_implied(table.sort_values("nodes", ascending=False, kind="stable"), "needed")
     return digest_of(shown, "proposer_share", across="discount", keep="nodes")
 
 
@@ -36,8 +35,7 @@ def proposer_share(runs: DataFrame) -> DataFrame:
     proposer's share equals the theoretical share, except for rounding. `partner_share` is the mean share of the members
     whose votes the proposer bought. `coalition` is the number of members with a positive share. `proposer_share`,
     `partner_share` and `coalition` describe the proposal that passed. Runs in which no proposal passed do not count for
-    these three means, and have the welfare 0. The report shows only the rows with the greatest number of members, for
-    at most nine quotas and five discount factors.
+    these three means, and have the welfare 0. The main table begins with the greatest number of members.
 
     Returns
     -------

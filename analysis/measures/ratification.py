@@ -8,6 +8,7 @@ from ..runs.scenarios import with_sizes
 from ..statistics.comparisons import significant
 from ..statistics.digests import LONG, by_parameters, digest_of, without_implied
 from ..statistics.endings import outcome_of
+from ..statistics.excerpts import with_all_levels
 from ..statistics.summary import factors, summarise, without_intervals
 from ..statistics.tallies import awaited, opposite
 from ..subjects.treaties import ratified, treaties
@@ -22,8 +23,8 @@ _ROUNDING = 1e-9
 
 def _digest(table: DataFrame) -> DataFrame:
     if len(table) > LONG:
-        table = table[table["nodes"] == table["nodes"].min()]
-        table = table[table["traitors"] == median_low(table["traitors"].unique())]
+        fewest = table[table["nodes"] == table["nodes"].min()]
+        table = with_all_levels(table, fewest[fewest["traitors"] == median_low(fewest["traitors"].unique())])
     shown = by_parameters(by_parameters(without_implied(table, "protocol", "proposer"), "domain"), "protocol")
     return digest_of(without_intervals(shown), "ratified", "conflict", "blocked", "forced", keep="traitors")
 
@@ -52,7 +53,7 @@ def ratification(runs: DataFrame) -> DataFrame:
     if there are no traitors. `safe` is the greatest number of traitors that cannot cause a conflict. `live` is the
     greatest number of traitors that cannot block a deal. `within` is false if `ratified` differs significantly from
     `theory`, and `traitor_change_sure` is true if `traitor_change` is significant (5 % level, with Holm's correction
-    for the number of rows). Of a long table, the report shows the fewest countries and the median number of traitors.
+    for the number of rows). A long table begins with the fewest countries and the median number of traitors.
 
     Returns
     -------

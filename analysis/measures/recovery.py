@@ -6,6 +6,7 @@ from pandas import DataFrame
 from ..runs.scenarios import described
 from ..statistics.comparisons import contradicts, significant
 from ..statistics.digests import digest_of
+from ..statistics.excerpts import with_all_levels
 from ..statistics.summary import factors, summarise, without_intervals
 from ..statistics.tallies import awaited, gap
 from ..subjects.deadlock import end as predicted
@@ -15,7 +16,7 @@ __all__ = ["recovery"]
 
 
 def _digest(table: DataFrame) -> DataFrame:
-    fewest = table[table["processes"] == table["processes"].min()]
+    fewest = with_all_levels(table, table[table["processes"] == table["processes"].min()])
     return digest_of(without_intervals(fewest), "recovered", "recovery_time", "restarts", keep="processes")
 
 
@@ -28,8 +29,8 @@ def _digest(table: DataFrame) -> DataFrame:
 def recovery(runs: DataFrame) -> DataFrame:
     """Share of runs that recovered from a deadlock, mean time in rounds, and restarts, by recovery.
 
-    The main table has the fewest processes. A recovery fails if one process carries out a common plan alone. It is
-    repeated forever if the processes return to the same states without random numbers.
+    The main table begins with the fewest processes. A recovery fails if one process carries out a common plan alone.
+    It is repeated forever if the processes return to the same states without random numbers.
 
     Returns
     -------

@@ -7,6 +7,7 @@ from pandas import DataFrame
 from ..runs.scenarios import described, with_sizes
 from ..statistics.digests import digest_of
 from ..statistics.endings import Outcome, held
+from ..statistics.excerpts import with_all_levels
 from ..statistics.summary import factors, summarise, without_intervals
 from ..subjects.ledgers import messages as predicted
 from . import measure
@@ -18,7 +19,7 @@ _JUDGED_AS = {"safe": "agreement", "live": "termination", "untied_live": "termin
 
 
 def _digest(table: DataFrame) -> DataFrame:
-    ends = table[table["nodes"].isin([table["nodes"].min(), table["nodes"].max()])]
+    ends = with_all_levels(table, table[table["nodes"].isin([table["nodes"].min(), table["nodes"].max()])])
     return digest_of(
         without_intervals(ends), "throughput", "latency", "messages", "safe", "live", keep="nodes"
     )
@@ -28,7 +29,7 @@ def _digest(table: DataFrame) -> DataFrame:
 def scaling(runs: DataFrame) -> DataFrame:
     """Transactions per round (throughput), rounds until final (latency), and messages per transaction, by ledger.
 
-    The main table has the fewest and the most nodes. A run without liars tests neither safety nor liveness.
+    The main table begins with the fewest and the most nodes. A run without liars tests neither safety nor liveness.
 
     Returns
     -------

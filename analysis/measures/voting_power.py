@@ -4,6 +4,7 @@ from pandas import DataFrame
 
 from ..runs.scenarios import described
 from ..statistics.digests import digest_of, some_levels, without_implied
+from ..statistics.excerpts import with_all_levels
 from ..statistics.summary import factors, summarise
 from ..subjects.legislature import INDICES, final_shares
 from . import measure
@@ -12,7 +13,8 @@ __all__ = ["voting_power"]
 
 
 def _digest(table: DataFrame) -> DataFrame:
-    return digest_of(without_implied(some_levels(table, "quota", 3), "quota", "party"), "share", *INDICES)
+    rows = with_all_levels(table, some_levels(table, "quota", 3))
+    return digest_of(without_implied(rows, "quota", "party"), "share", *INDICES)
 
 
 @measure(
@@ -27,7 +29,7 @@ def voting_power(runs: DataFrame, parties: DataFrame) -> DataFrame:
 
     `share` is 0 in runs that ended without a deal, and leaves out runs that were cut. `vote_share` is the member's
     share of all votes. The Shapley-Shubik index and the normalised Banzhaf index depend only on the weights and the
-    quota. The report shows at most three quotas.
+    quota. The main table has all members for at most three quotas.
 
     Returns
     -------

@@ -15,6 +15,7 @@ from ...core.printing import printable
 from ...experiments.result import Result
 from ...models.files.safe_names import file_name
 from ..labels import caption, heading, number, plural, share
+from ..reports.circumstances import circumstances
 from ..reports.document import Report, write_document
 from ..reports.first_screen import MOST_ROWS, FirstScreen
 from ..reports.plain_text import code
@@ -92,6 +93,7 @@ class Sensitivity:
             table=self.table.drop(columns="runs"),
             title=f"{self._method.quantity}, with 95 % intervals. {'. '.join(self._method.names.values())}.",
             caveats=[f"{remark_on(self.tally)} {self.noise_in_words}".lstrip()],
+            circumstances=circumstances(self.result.without_absolute_paths()),
         )
         reports, title = self.result.folder.glob("sensitivity-*.md"), f"# {first.question}".encode()
         others = [path.stem for path in reports if not path.read_bytes().startswith(title)]

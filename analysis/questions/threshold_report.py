@@ -4,8 +4,11 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+import pandas as pd
+
 from ...experiments.result import Result
 from ..labels import number, plural
+from ..reports.circumstances import conduct_lines, network_lines
 from ..reports.document import Report, write_document
 from ..reports.first_screen import MOST_ROWS, FirstScreen
 from ..reports.plain_text import code
@@ -61,7 +64,20 @@ def first_screen(found: Threshold) -> FirstScreen:
         table=table.rename(columns={"threshold_low": "at_least", "threshold_high": "at_most"}),
         title=f"Thresholds with {100 * found.confidence:g} % intervals. Whole numbers lie just beyond the crossing.",
         caveats=[f"{found.remark} The intervals assume a single crossing.".lstrip()],
+        circumstances=_circumstances(found),
     )
+
+
+def _circumstances(found: Threshold) -> list[str]:
+    """Return the lines about networks and traitors, from the runs of all rounds of a search."""
+    if found.folder is None:
+        return []
+    rounds = [
+        Result.open(path).without_absolute_paths() for path in sorted(found.folder.glob("rounds/[0-9]*"))
+    ]
+    # only the first round has all settings, but it has only some levels of the searched factor
+    networks = [] if found.factor.startswith("network") else network_lines(rounds[0])
+    return [*networks, *conduct_lines(pd.concat([result.runs for result in rounds], ignore_index=True))]
 
 
 def write_report(found: Threshold, folder: Path, by: str | None = None) -> Report:

@@ -9,8 +9,10 @@ import pandas as pd
 from ...experiments.result import Result
 from ..labels import heading, number, plural, share, span
 from ..runs.frames import group_numbers
+from ..statistics.by_factor import drawn_factors
 from ..statistics.directions import directions
 from ..statistics.endings import has_converged, outcome_of, title_of
+from ..statistics.excerpts import with_all_levels
 from ..statistics.of_result import Pairs, varied
 from ..sweep_plots.factor_labels import run_labels, setting_name
 from .first_screen import MOST_ROWS
@@ -37,6 +39,7 @@ class Comparison:
         self._cells = directions(result, outcome, pairs)
         factors = [factor for factor in varied(result) if runs[factor].nunique(dropna=False) > 1]
         self._levels = run_labels(result, factors, self._cells.index.tolist())
+        self._drawn = drawn_factors(result)
         self._compared = [factor for factor in factors if pairs is None or factor in pairs.factors]
         self._is_baseline = pd.Series(
             pairs is not None and pairs.is_baseline[self._cells.index], self._cells.index
@@ -78,7 +81,7 @@ class Comparison:
         return f"{self.title}, compared with {baseline}. {counts}"
 
     def table(self) -> tuple[pd.DataFrame, str]:
-        """Return the means and changes as texts, and a title. A long table keeps the rows with the extreme values."""
+        """Return the means and changes as texts, and a title. A long table keeps the extreme values and all levels."""
         across = self._across()
         down = [factor for factor in self._levels.columns if factor not in across]
         rows = group_numbers(self._levels, down)
@@ -89,16 +92,20 @@ class Comparison:
             rows[self._is_baseline].unique().tolist() if self._is_baseline.sum() <= columns.nunique() else []
         )
         order = extremes.drop(first).sort_values(kind="stable").index.tolist()
-        if is_long := len(extremes) > MOST_ROWS:
+        table = self._levels[down].set_axis(rows)[~rows.duplicated().to_numpy()]
+        if len(extremes) > MOST_ROWS:
             first = first[:1]
-            order = [*order[: MOST_ROWS // 2 - len(first)], *order[-MOST_ROWS // 2 :]]
+            chosen = table.loc[[*first, *order[: MOST_ROWS // 2 - len(first)], *order[-MOST_ROWS // 2 :]]]
+            table.attrs = {"factors": [factor for factor in down if factor not in self._drawn]}
+            order = with_all_levels(table, chosen).index[len(first) :].tolist()
         kept = [*first, *sorted(order)]
         has_interval = columns.nunique() <= _NARROW
         texts = {
             (rows[place], columns[place]): self._cell(self._cells.loc[place], has_interval=has_interval)
             for place in rows.index[rows.isin(kept)]
         }
-        table = self._levels[down].set_axis(rows)[~rows.duplicated().to_numpy()].loc[kept]
+        table = table.loc[kept]
+        table.attrs = {"is_excerpt": True}
         table.columns = pd.Index([heading(factor) for factor in down])
         for column in dict.fromkeys([*columns[self._is_baseline], *columns]):
             name = heading(column)
@@ -112,9 +119,9 @@ class Comparison:
         title += f" ({brackets})." if brackets else "."
         if any(text.endswith("*") for text in texts.values()):
             title += " A star marks a clear change, which needs more evidence if there are more settings."
-        if is_long:
+        if len(kept) < len(extremes):
             extreme = "changes" if self.differs else "values"
-            title += f" Of {len(extremes):,} rows, these have the lowest and the highest {extreme}."
+            title += f" Of {len(extremes):,} rows, these include the lowest and the highest {extreme}."
         return table.reset_index(drop=True), title
 
     def _has_intervals(self) -> bool:

@@ -11,10 +11,11 @@ from matplotlib.figure import Figure
 from pandas import DataFrame
 
 from ...models.files.safe_names import file_name
+from ..statistics.excerpts import excerpt, left_out
 from ..styles.style import save
 from .first_screen import FirstScreen
 from .plain_text import escaped, image, link
-from .tables import ROWS, markdown, write_csv, write_latex
+from .tables import markdown, write_csv, write_latex
 
 __all__ = ["Report", "figure_lines", "table_lines", "write_document"]
 
@@ -64,13 +65,13 @@ def table_lines(
 ) -> list[str]:
     """Write a table as CSV and LaTeX to the folder `tables`. Return the table and its caption, with links.
 
-    The table is not repeated if it has only as many rows as the first screen has `shown`. If the table is a part of a
+    The table is not repeated if the first screen, with its limit of `shown` rows, has all of it. If it is a part of a
     `complete` one, the CSV file has that one.
     """
     write_csv(table if complete is None else complete, folder / "tables" / f"{name}.csv")
     write_latex(table, caption, folder / "tables" / f"{name}.tex")
-    cut = f" These are the first {ROWS} of {len(table):,} rows." if len(table) > ROWS else ""
-    rows = [*markdown(table), ""] if len(table) > shown else []
+    cut = escaped(f" {left_out(table)}".rstrip())
+    rows = [*markdown(table), ""] if len(table) > (shown and len(excerpt(table, shown))) else []
     csv = "CSV" if complete is None else "complete table as CSV"
     return [*rows, f"{caption}{cut} ([{csv}](tables/{name}.csv), [LaTeX](tables/{name}.tex))", ""]
 

@@ -7,6 +7,7 @@ import pandas as pd
 
 from ...experiments.frames.outcomes import is_ok
 from ..statistics.endings import RANGES, is_cut
+from ..statistics.excerpts import excerpt, left_out
 from .plain_text import escaped
 from .tables import markdown, plain
 
@@ -29,7 +30,7 @@ class FirstScreen:
     figure
         The lines of Markdown that show the figure and its caption.
     table, title
-        The table, and one line that says what it compares. Only the first `MOST_ROWS` rows are shown.
+        The table, and one line that says what it compares. A long table is shortened to its `rows`.
     caveats
         Short sentences, such as the number of runs that reached the step limit.
     warnings
@@ -38,6 +39,8 @@ class FirstScreen:
         Whether the answer has its numbers, so that a terminal need not show the table.
     own_words
         The answers of users' measures, in Markdown.
+    circumstances
+        The lines with the sizes of the networks and the conduct of the traitors.
     """
 
     question: str
@@ -49,31 +52,36 @@ class FirstScreen:
     warnings: Sequence[str] = ()
     is_complete: bool = False
     own_words: Sequence[str] = ()
+    circumstances: Sequence[str] = ()
+
+    @property
+    def rows(self) -> pd.DataFrame:
+        """The rows of the table that are shown: `MOST_ROWS`, or as many as the levels of its factors need."""
+        return excerpt(self.table, MOST_ROWS)
 
     @property
     def heading(self) -> str:
         """The title of the table, with the number of its rows if some are left out."""
-        more = f" The first {MOST_ROWS} of {len(self.table):,} rows." if len(self.table) > MOST_ROWS else ""
-        return f"{self.title}{more}"
+        return f"{self.title} {left_out(self.table, MOST_ROWS)}".rstrip()
 
     @property
     def signs(self) -> list[str]:
         """The caveats about signs in the table."""
-        text = plain(self.table.head(MOST_ROWS)) if len(self.table) else ""
+        text = plain(self.rows) if len(self.table) else ""
         return [sentence for sign, sentence in _SIGNS.items() if sign in text]
 
     def lines(self) -> list[str]:
         """Return the lines of Markdown, from the question to the caveats."""
         answer = [f"{'- ' if len(self.answer) > 1 else ''}{escaped(line)}" for line in self.answer]
-        table = (
-            [escaped(self.heading), "", *markdown(self.table.head(MOST_ROWS)), ""] if len(self.table) else []
-        )
+        table = [escaped(self.heading), "", *markdown(self.rows), ""] if len(self.table) else []
         caveats = [
             *(f"**Warning.** {escaped(warning)}." for warning in self.warnings),
             *map(escaped, [*self.caveats, *self.signs]),
         ]
         last = [" ".join(caveats), ""] if caveats else []
-        answer += [line for words in self.own_words for line in ("", words)]
+        answer += [
+            line for words in (*self.own_words, *map(escaped, self.circumstances)) for line in ("", words)
+        ]
         return [f"# {escaped(self.question)}", "", "## Answer", "", *answer, "", *self.figure, *table, *last]
 
 

@@ -20,11 +20,11 @@ from ..runs.frames import finished
 from ..runs.headlines import Headlines, headlines
 from ..runs.outcomes import equal_replicates, one_replicate, properties
 from ..runs.reporters import reporters, with_reporters
-from ..runs.scenarios import recorded_model
 from ..statistics import by_factor
 from ..statistics.directions import baseline_of
 from ..statistics.effects import effects
 from ..statistics.endings import outcome_of, title_of
+from ..statistics.excerpts import left_out
 from ..statistics.of_result import summary_of, varied
 from ..sweep_plots.picture import draw, without_pooling
 from .answer import Comparison
@@ -33,7 +33,7 @@ from .first_screen import FirstScreen, caveats_of
 from .methods import number_of_replicates
 from .plain_text import code, escaped
 from .short_summary import for_readers, latex_table
-from .tables import ROWS, markdown, write_csv
+from .tables import markdown, write_csv
 
 __all__ = ["headline_figure", "overview"]
 
@@ -102,10 +102,6 @@ def _caveats(result: Result, shown: Headlines) -> Iterator[str]:
     yield from (*caveats_of(result.runs), shown.remark, one_replicate(result), equal_replicates(result))
     if len(shown.names) > _MOST:
         yield f"The report shows {_MOST} of the {len(shown.names)} results."
-    kind, factors = recorded_model(result.runs), result.factors
-    field = None if kind is None else kind.Scenario.model_fields.get("conduct")
-    if field and any(factors.get("traitors", ())) and not any(name.startswith("conduct") for name in factors):
-        yield f"The traitors have the default conduct, {code(field.default)}."
 
 
 def _of_sample(
@@ -132,6 +128,7 @@ def _of_sample(
     order = found.sort_values("outcome", key=lambda outcomes: outcomes.map(names.index), kind="stable")
     ranks = {heading(factor): rank for rank, factor in enumerate(order["factor"].unique())}
     table = table.sort_values("factor", key=lambda factors: factors.map(heading).map(ranks), kind="stable")
+    table.attrs = {"is_excerpt": True}  # each row is a level
     lines += [by_factor.CAPTION, "", *markdown(table), ""] if len(table) > by_factor.MOST else []
     return replace(first, answer=answer, table=table.drop(columns="runs"), title=by_factor.CAPTION), lines
 
@@ -145,7 +142,8 @@ def _means(result: Result, names: Sequence[str], folder: Path) -> list[str]:
     text = latex_table(result, table, names) + "\n"
     (folder / "tables" / "means.tex").write_text(text, encoding="utf-8", newline="\n")
     brackets = "Brackets contain 95 % confidence intervals, and the numbers of runs that a mean leaves out."
-    cut = f"These are the first {ROWS} of {len(table)} rows. " if len(table) > ROWS else ""
+    table = for_readers(result, table, names)
+    cut = escaped(f"{left_out(table)} ".lstrip())
     declared, runs = result.columns["runs"], finished(result.runs)
     items = [
         f"- **{escaped(axis_label(heading(name), declared[name].unit))}**: {escaped(declared[name].meaning)}."
@@ -161,7 +159,7 @@ def _means(result: Result, names: Sequence[str], folder: Path) -> list[str]:
         "",
         f"The values are those at the end of each run. {'' if one_replicate(result) else brackets}".strip(),
         "",
-        *markdown(for_readers(result, table, names), equal=True),
+        *markdown(table, equal=True),
         "",
         *([*items, ""] if items else []),
         f"{cut}For papers, this table is also in [tables/means.tex](tables/means.tex). "

@@ -25,6 +25,7 @@ from ..labels import heading, number, plural
 from ..measures import measures
 from ..runs.frames import finished
 from ..runs.scenarios import setting_warnings
+from .circumstances import circumstances
 from .document import Report, write_document
 from .first_screen import FirstScreen, caveats_of
 from .methods import design, number_of_replicates, provenance, random_numbers, table_of_factors
@@ -130,6 +131,7 @@ def write_report(
         warnings=setting_warnings(some.runs),
         is_complete=bool(own or words) and not (columns or against or is_printed),
         own_words=words,
+        circumstances=circumstances(some),
     )
     # the main table stays among the tables, even if it is a check
     checks = [part for part in measured[1:] if part.failures == 0]

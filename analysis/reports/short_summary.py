@@ -1,6 +1,7 @@
 """The summary of a sweep in few columns, for the terminal, notebooks and papers. Levels have their labels."""
 
 from collections.abc import Mapping, Sequence
+from html import escape
 from itertools import chain, count
 from typing import Any
 
@@ -12,34 +13,51 @@ from ...experiments.result import Result
 from ..labels import heading, number
 from ..runs.headlines import headlines
 from ..runs.outcomes import one_replicate
+from ..statistics.by_factor import drawn_factors
 from ..statistics.endings import title_of
+from ..statistics.excerpts import excerpt, left_out
 from ..statistics.of_result import column_names, summary_of, varied
 from ..sweep_plots.factor_labels import factor_labels
-from .first_screen import MOST_ROWS, FirstScreen
+from .circumstances import circumstances
+from .first_screen import FirstScreen
 from .tables import cells, latex
 
 __all__ = ["for_readers", "latex_of", "latex_table", "printable_summary", "short_summary"]
 
 _RESULTS = 4
+_WHOLE = ("display.max_columns", None, "display.max_rows", None, "display.max_colwidth", None)
 
 
 @printable
 class _Summary(pd.DataFrame):
-    """A data frame that prints its labels, its remark and all its columns. pandas would hide those in the middle."""
+    """A data frame that prints its labels, its remarks, and all its columns and levels, which pandas would shorten."""
 
     @property
     def _constructor(self) -> type["_Summary"]:
         return _Summary
 
     def __repr__(self) -> str:
-        with pd.option_context("display.max_columns", None):
-            return "\n".join(filter(None, [repr(self._printed()), self.attrs.get("remark")]))
+        rows, lines = self._printed()
+        with pd.option_context(*_WHOLE):
+            return "\n".join([repr(rows), *lines])
 
     def _repr_html_(self) -> Any:
-        return self._printed()._repr_html_()  # type: ignore[operator]
+        rows, lines = self._printed()
+        with pd.option_context(*_WHOLE):
+            html = rows._repr_html_()  # type: ignore[operator]
+        return html and html + "".join(f"<p>{escape(line)}</p>" for line in lines)
 
-    def _printed(self) -> pd.DataFrame:
-        return _labelled(pd.DataFrame(self), self.attrs.get("labels", {}))
+    def _printed(self) -> tuple[pd.DataFrame, list[str]]:
+        """Return the rows that are printed, and the lines below them."""
+        table = _labelled(pd.DataFrame(self), self.attrs.get("labels", {}))
+        most = pd.get_option("display.max_rows") or len(table)
+        # users can move factors to the index, and give several columns the same name
+        named = table.index.to_frame(index=False).filter([name for name in table.index.names if name])
+        levels = pd.concat([named, table.reset_index(drop=True)], axis=1)
+        levels = levels.loc[:, ~levels.columns.duplicated()]
+        levels.attrs = self.attrs
+        lines = [left_out(levels, most), *self.attrs.get("circumstances", ()), self.attrs.get("remark")]
+        return table.iloc[excerpt(levels, most).index], [*filter(None, lines)]
 
 
 def printable_summary(
@@ -47,9 +65,12 @@ def printable_summary(
 ) -> pd.DataFrame:
     """Return the table that `Result.summary` documents. It keeps the levels of the runs, but prints their labels."""
     table = summary_of(result, columns, against)
-    labels = _labels(result, table, column_names(columns) or headlines(result).names)
+    names = column_names(columns) or headlines(result).names
+    labels = _labels(result, table, names)
+    lines = [line.replace("`", "") for line in circumstances(result.without_absolute_paths())]
     summary = _Summary(table)
-    summary.attrs = {**table.attrs, **({"labels": labels} if labels else {})}
+    summary.attrs = {**table.attrs, **({"labels": labels} if labels else {}), "circumstances": lines}
+    summary.attrs |= _factor_attrs(result, summary_names(varied(result), names).factors)
     return summary
 
 
@@ -76,6 +97,7 @@ def latex_table(result: Result, table: pd.DataFrame, names: Sequence[str]) -> st
             if levels
             else " Means with unfinished durations are lower bounds."
         )
+    caption = " ".join([caption, *circumstances(result)])
     return latex(for_readers(result, table, names), caption, "differences" if levels else "means", equal=True)
 
 
@@ -87,6 +109,15 @@ def _labels(result: Result, table: pd.DataFrame, names: Sequence[str]) -> dict[s
         if not pd.api.types.is_numeric_dtype(table[column])
     }
     return {column: changed for column, changed in labels.items() if changed}
+
+
+def _factor_attrs(result: Result, columns: Mapping[str, str]) -> dict[str, Any]:
+    """Return what `excerpt` must know about the columns of the factors."""
+    drawn = drawn_factors(result)
+    return {
+        "factors": [columns[factor] for factor in varied(result) if factor not in drawn],
+        "is_sample": bool(drawn),
+    }
 
 
 def _labelled(table: pd.DataFrame, labels: Mapping[str, Mapping[str, str]]) -> pd.DataFrame:
@@ -123,20 +154,23 @@ def for_readers(result: Result, table: pd.DataFrame, names: Sequence[str]) -> pd
         titles |= {
             f"{column}{end}": f"{title}{end}" for end in ("", *ENDS) if f"{column}{end}" in table.columns
         }
-    return table.rename(columns=titles)
+    table = table.rename(columns=titles)
+    table.attrs |= _factor_attrs(
+        result, {factor: titles.get(name, name) for factor, name in columns.factors.items()}
+    )
+    return table
 
 
 def short_summary(result: Result) -> tuple[pd.DataFrame, str]:
-    """Return the first rows of the summary as texts, and the sentences that explain them."""
+    """Return the `excerpt` of the summary as texts, and the sentences that explain them."""
     shown = headlines(result)
     names = shown.names[:_RESULTS]
     table = for_readers(result, summary_of(result, names), names)
-    texts = pd.DataFrame(
-        {heading(str(name)): each for name, each in cells(table.head(MOST_ROWS), equal=True).items()}
-    )
+    texts = pd.DataFrame({heading(str(name)): each for name, each in cells(table, equal=True).items()})
+    texts.attrs["is_excerpt"] = True
     remarks = [
         one_replicate(result).replace("`", "") or "Means with 95 % intervals.",
-        f"These are the first {MOST_ROWS} of {len(table):,} settings." if len(table) > MOST_ROWS else "",
+        left_out(table, noun="settings"),
         *FirstScreen("", (), table=texts).signs,
         shown.remark,
     ]

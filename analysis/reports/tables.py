@@ -12,7 +12,8 @@ import pandas as pd
 
 from ...experiments.user_code.stored_files import StoredFiles
 from ..labels import heading
-from ..statistics.cells import ROWS, cells, filled, plain
+from ..statistics.cells import cells, filled, plain
+from ..statistics.excerpts import ROWS, left_out
 from .plain_text import csv_text, escaped
 
 __all__ = [
@@ -67,13 +68,13 @@ def write_csv(table: pd.DataFrame, path: Path) -> None:
 
 
 def write_latex(table: pd.DataFrame, caption: str, path: Path) -> None:
-    """Write the first 40 rows of a table to a LaTeX file. The name of the file is also the label of the table."""
+    """Write the `excerpt` of a table to a LaTeX file. The name of the file is also the label of the table."""
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text(latex(table, caption, path.stem) + "\n", encoding="utf-8", newline="")
 
 
 def markdown(table: pd.DataFrame, *, equal: bool = False) -> list[str]:
-    """Return the first 40 rows of a table as lines of Markdown. With `equal`, a column has equally many decimals.
+    """Return the `excerpt` of a table as lines of Markdown. With `equal`, a column has equally many decimals.
 
     >>> table = pd.DataFrame({"rule": ["linear"], "share": [0.5], "share_low": [0.2], "share_high": [0.8]})
     >>> for line in markdown(table):
@@ -103,7 +104,7 @@ def markdown_row(cells: Iterable[str]) -> str:
 
 
 def latex(table: pd.DataFrame, caption: str, name: str, *, equal: bool = False) -> str:
-    r"""Return the first 40 rows of a table in LaTeX, with its caption. The document needs the package booktabs.
+    r"""Return the `excerpt` of a table in LaTeX, with its caption. The document needs the package booktabs.
 
     With `equal`, all numbers of a result have equally many decimals.
 
@@ -126,8 +127,7 @@ def latex(table: pd.DataFrame, caption: str, name: str, *, equal: bool = False) 
     columns = cells(table, equal=equal)
     if any(f"{each}_low" in table.columns for each in columns):
         caption += " Brackets contain 95 % confidence intervals."
-    if len(table) > ROWS:
-        caption += f" These are the first {ROWS} of {len(table)} rows."
+    caption = f"{caption} {left_out(table)}".rstrip()
     kinds, body = "", []
     for each, texts in columns.items():
         if _is_numeric(table[each]):

@@ -48,6 +48,7 @@ __all__ = [
     "scenario_of",
     "setting_warnings",
     "settings",
+    "some_scenarios",
     "spelled_out",
     "typical_runs",
     "values",
@@ -216,7 +217,7 @@ def setting_warnings(runs: pd.DataFrame) -> list[str]:
     kind, warnings = recorded_model(runs), SettingWarnings()
     if kind is None:
         return []
-    for scenario in _some_scenarios(kind, runs):
+    for scenario in some_scenarios(kind, runs):
         warnings.add(scenario)
     levels = {factor: runs[factor].unique() for factor in settings(kind, runs.columns)}
     return [*map(str, warnings.of_sweep(levels))]
@@ -225,11 +226,11 @@ def setting_warnings(runs: pd.DataFrame) -> list[str]:
 def price_ranges(runs: pd.DataFrame) -> list[str]:
     """Return the distinct ranges and steps of the prices that the runs permit; empty if the model is unknown."""
     kind = recorded_model(runs)
-    scenarios = () if kind is None else _some_scenarios(kind, runs)
+    scenarios = () if kind is None else some_scenarios(kind, runs)
     return [*dict.fromkeys(clause for scenario in scenarios for clause in scenario.price_ranges())]
 
 
-def _some_scenarios(kind: type[AgreementModel], runs: pd.DataFrame) -> Iterator[Scenario]:
+def some_scenarios(kind: type[AgreementModel], runs: pd.DataFrame) -> Iterator[Scenario]:
     """Yield the valid scenarios of the runs; of a large sweep, only a sample."""
     rows = design_points(runs, settings(kind, runs.columns))[1]
     for point in sorted(np.random.default_rng(0).permutation(len(rows))[:_CHECKED]):

@@ -23,7 +23,7 @@ from .summary import keys
 if TYPE_CHECKING:
     from ...experiments.result import Result
 
-__all__ = ["CAPTION", "MOST", "are_many_numbers", "by_factor", "is_sample", "suits"]
+__all__ = ["CAPTION", "MOST", "are_many_numbers", "by_factor", "drawn_factors", "is_sample", "suits"]
 
 CAPTION = (
     "Each row has the mean over all points with these levels of one factor, while the other factors vary. The CSV file "
@@ -46,6 +46,11 @@ def is_sample(result: "Result") -> bool:
     """Return whether the points of a sweep differ in several factors at once, or in their random numbers."""
     many = sum(map(are_many_numbers, result.factors.values()))
     return result.design.own_seeds or (result.design.side_by_side and many > 1)
+
+
+def drawn_factors(result: "Result") -> list[str]:
+    """Return the factors of a sample that have many values. These are no levels that a table must list."""
+    return [factor for factor, levels in result.factors.items() if len(levels) > MOST and is_sample(result)]
 
 
 def suits(result: "Result", table: pd.DataFrame) -> bool:

@@ -9,15 +9,13 @@ import pandas as pd
 
 from ...experiments.frames.summary_names import ENDS, GAPS
 from ..labels import heading, number, span
+from .excerpts import excerpt, left_out
 
-__all__ = ["ROWS", "cells", "filled", "plain"]
-
-ROWS = 40
-"""Largest number of rows of a table in a report. The CSV files have all rows."""
+__all__ = ["cells", "filled", "plain"]
 
 
 def plain(table: pd.DataFrame) -> str:
-    """Return the first 40 rows of a table as a text with aligned columns.
+    """Return the `excerpt` of a table as a text with aligned columns.
 
     >>> print(plain(pd.DataFrame({"rule": ["linear"], "share": [0.5], "share_low": [0.2], "share_high": [0.8]})))
     Rule    Share
@@ -26,7 +24,7 @@ def plain(table: pd.DataFrame) -> str:
     columns = [[heading(str(name)), *texts] for name, texts in cells(filled(table)).items()]
     widths = [max(map(len, column)) for column in columns]
     lines = ["  ".join(map(str.ljust, row, widths)).rstrip() for row in zip(*columns, strict=True)]
-    return "\n".join(lines + ([f"The first {ROWS} of {len(table):,} rows."] if len(table) > ROWS else []))
+    return "\n".join([*lines, *filter(None, [left_out(filled(table))])])
 
 
 def filled(table: pd.DataFrame) -> pd.DataFrame:
@@ -52,7 +50,7 @@ def cells(table: pd.DataFrame, *, equal: bool = False) -> dict[Any, list[str]]:
     {'x': ['0–0.7 (14 inconclusive)', '1']}
     """
     ends = {f"{each}{end}" for each in table.columns for end in ENDS}
-    shown, is_change = table.head(ROWS), "against" in table.attrs
+    shown, is_change = excerpt(table), "against" in table.attrs
     rows, columns = shown.to_dict("records"), {}
     for each in (each for each in table.columns if each not in ends):
         written = _with_equal_decimals(shown, each) if equal and f"{each}_low" in table.columns else number

@@ -9,6 +9,7 @@ from ...core.errors import InputError
 from ...core.text_form import parse
 from ...experiments.frames.summary_names import ENDS
 from ..labels import level_labels
+from .excerpts import with_all_levels
 from .summary import keys, spread
 
 __all__ = ["LONG", "by_parameters", "digest_of", "some_levels", "some_settings", "without_implied"]
@@ -83,7 +84,7 @@ def some_levels(table: DataFrame, setting: str, most: int) -> DataFrame:
 
 
 def some_settings(table: DataFrame) -> DataFrame:
-    """Return about twelve rows of a long summary. Each setting keeps at least two evenly spread levels."""
+    """Return about twelve rows of a long summary with evenly spread levels, and then a row for each other level."""
     counts = {name: table[name].nunique(dropna=False) for name in keys(table)}
     order = sorted(counts, key=counts.__getitem__)  # settings with many levels keep most of them
     some = table
@@ -93,4 +94,4 @@ def some_settings(table: DataFrame) -> DataFrame:
         for name, count in counts.items():
             fewer = fewer.loc[fewer[name].isin(some_levels(table, name, count)[name])]
         some = fewer if len(fewer) else some  # the design need not be a complete grid
-    return some
+    return with_all_levels(table, some)

@@ -37,7 +37,7 @@ from ..networks.built import build_undirected, check_traitors
 from ..networks.routes import is_complete
 from ..networks.topologies import Topology, topologies
 from ..records import Column
-from ..scenario import Scenario
+from ..scenario import Scenario, Traitors
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status
 
@@ -103,6 +103,11 @@ class ChainScenario(Scenario):
         "length",
     )
     max_steps: int = Field(1000, ge=1, le=10_000_000, description="number of blocks that the miners find")
+
+    of_traitors: ClassVar[tuple[str, ...]] = ("attack",)
+
+    def traitors_by_kind(self) -> list[Traitors]:
+        return [] if self.attack == "none" else [Traitors("traitor", self.attack, "attack")]
 
     @model_validator(mode="after")
     def _fits(self) -> "ChainScenario":

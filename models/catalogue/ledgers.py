@@ -45,10 +45,10 @@ from ..chains.double_spend import rosenfeld
 from ..chains.lags import distances
 from ..chains.votes import PROTOCOLS, Votes
 from ..declarations import Feature, Theory
-from ..networks.built import build_undirected
+from ..networks.built import build_undirected, size_of
 from ..networks.topologies import Topology, topologies
 from ..records import Column, by_step
-from ..scenario import Scenario
+from ..scenario import Scenario, Traitors
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status
 from .chain import Chain
@@ -89,6 +89,18 @@ class LedgersScenario(Scenario):
     shard_size: int = Field(50, ge=4, description="smallest number of nodes in a shard")
     liars: float = Field(0.1, ge=0, description="share of the nodes that lie, less than one half")
     max_steps: int = Field(20, ge=1, le=10_000_000, description="number of blocks")
+
+    of_traitors: ClassVar[tuple[str, ...]] = ("liars", "ledger", "network")
+
+    def traitors_by_kind(self) -> list[Traitors]:
+        ways = {
+            "proof-of-work": "a double spend against proof of work",
+            "snowball": "balanced votes against Snowball",
+        }
+        conduct = ways.get(self.ledger, "the worst case for a vote")
+        nodes = size_of(self.network)[0]  # 0 if only a draw can tell
+        has_liars = self.liars * nodes + _ROUNDING >= 1 if nodes else self.liars > 0
+        return [Traitors("liar", conduct)] if has_liars else []
 
     @model_validator(mode="after")
     def _fits(self) -> "LedgersScenario":

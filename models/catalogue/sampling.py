@@ -34,7 +34,7 @@ from ..declarations import Feature, Theory
 from ..limits import PARTIES, Sizes
 from ..networks.built import check_traitors
 from ..records import Column, by_step
-from ..scenario import Scenario
+from ..scenario import Scenario, Traitors
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status
 
@@ -68,6 +68,11 @@ class SamplingScenario(Scenario):
         "round (random), or none (silent)",
     )
     max_steps: int = Field(1000, ge=1, le=10_000_000, description="maximal number of rounds")
+
+    of_traitors: ClassVar[tuple[str, ...]] = ("traitors", "lie")
+
+    def traitors_by_kind(self) -> list[Traitors]:
+        return [Traitors("traitor", self.lie, "lie")] if self.traitors else []
 
     def limited_sizes(self) -> Sizes:
         return {PARTIES: self.voters}

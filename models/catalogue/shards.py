@@ -27,7 +27,7 @@ from ..declarations import Feature, Theory
 from ..limits import PARTIES, Sizes
 from ..networks.built import check_traitors
 from ..records import Column, by_step
-from ..scenario import Scenario
+from ..scenario import Scenario, Traitors
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status
 
@@ -44,6 +44,13 @@ class ShardsScenario(Scenario):
         100, ge=1, le=1_000_000, description="number of transactions that a shard can process in an epoch"
     )
     max_steps: int = Field(100, ge=1, le=10_000_000, description="number of epochs")
+
+    def traitors_by_kind(self) -> list[Traitors]:
+        return (
+            [Traitors("traitor", "a double spend in each shard that has too many of them")]
+            if self.traitors
+            else []
+        )
 
     def limited_sizes(self) -> Sizes:
         return {PARTIES: self.nodes}

@@ -30,6 +30,7 @@ from ..networks.topologies import Topology, topologies
 from ..parties.hooks import Calls, conduct_calls
 from ..parties.tables import Parties, parties_field
 from ..placements import Placement, placements
+from ..scenario import Traitors
 from ..stores.ledgers.scenario import ServersScenario
 
 __all__ = ["SettlementScenario"]
@@ -103,6 +104,10 @@ class SettlementScenario(DealingScenario):
     parties: Parties = parties_field()
 
     sorts_nodes: ClassVar[bool] = True
+    of_traitors: ClassVar[tuple[str, ...]] = (
+        *DealingScenario.of_traitors,
+        *("faulty_servers", "server_conduct", "servers", "valuation"),
+    )
 
     @classmethod
     def accepts(cls, parameter: str, entry: str) -> bool:
@@ -236,6 +241,15 @@ class SettlementScenario(DealingScenario):
     def numbers_of_traitors(self) -> dict[str, int]:
         """Return the numbers of lying traders and of faulty servers."""
         return {**super().numbers_of_traitors(), "faulty_servers": self.voting.traitors}
+
+    def traitors_by_kind(self) -> list[Traitors]:
+        """Return the lying traders and the faulty servers. By default, the traders determine how many are faulty."""
+        faulty, conduct = self.voting.traitors, str(self.server_conduct)
+        if self.faulty_servers is None:
+            servers = Traitors("server", conduct, "server_conduct", implied=faulty)
+        else:
+            servers = Traitors("faulty server", conduct, "server_conduct")
+        return [*super().traitors_by_kind(), *([servers] if faulty else [])]
 
     def largest_ring(self) -> float:
         """Return the greatest number of units that the traitors can have."""

@@ -84,11 +84,17 @@ def test_a_share_that_always_changes_is_clear_with_three_replicates(replicates: 
     assert cells_of(result)["is_clear"].tolist() == [False, replicates == 3]
 
 
-def test_a_long_table_keeps_the_baseline_and_the_extreme_changes() -> None:
+def test_a_long_table_keeps_the_baseline_the_extreme_changes_and_all_levels() -> None:
     result = accord.sweep(Known, {"a": [7, *range(7), *range(8, 15)]})
     table, title = compared(result).table()
-    assert table["a"].astype(int).tolist() == [7, 0, 1, 2, 3, 4, 5, 10, 11, 12, 13, 14]
-    assert "Of 15 rows" in title
+    assert table["a"].astype(int).tolist() == [7, *range(7), *range(8, 15)]
+    assert "Of 15 rows" not in title
+    result = accord.sweep(Known, {"a": [7, *range(7), *range(8, 15)], "b": range(7)})
+    table, title = compared(result).table()
+    assert (table["a"][0], table["a"].nunique(), table["b"].nunique()) == ("7", 15, 7)
+    counts = table["a"].value_counts()
+    assert (counts["0"], counts["14"], len(table)) == (5, 6, 12 + 12)
+    assert "Of 105 rows" in title
 
 
 def test_undecided_runs_give_ranges_and_bounds() -> None:

@@ -7,12 +7,13 @@ import pytest
 from accord.analysis.reports.short_summary import short_summary
 
 
-def test_it_has_the_first_settings_and_marks_lower_bounds() -> None:
+def test_it_has_all_levels_and_marks_lower_bounds() -> None:
     result = accord.sweep("averaging", {"network": "petersen", "max_steps": range(1, 16)}, record=())
     texts, remarks = short_summary(result)
     assert [*texts.columns] == ["Max steps", "Runs", "Cut", "Agreed and stayed valid", "Steps"]
     assert texts.iloc[1].tolist() == ["2", "1", "1", "0.00–1.00 (1 inconclusive)", "≥ 2.0 (1 unfinished)"]
-    assert " These are the first 12 of 15 settings. ≥ marks a lower bound. A range" in remarks
+    assert len(texts) == 15
+    assert "). ≥ marks a lower bound. A range" in remarks
     assert "≥ 2.0" in result._repr_html_()
 
 

@@ -7,7 +7,7 @@ from accord.analysis.reports.tables import latex, markdown, tex
 def test_tables_have_intervals_in_brackets_and_end_somewhere() -> None:
     table = pd.DataFrame({"a|b": ["x|y"], "mean": [0.123456], "mean_low": [0.1], "mean_high": [float("nan")]})
     assert markdown(table)[2] == r"| x\|y | 0.1235 |"
-    assert len(markdown(pd.DataFrame({"n": range(100)}))) == 42
+    assert len(markdown(pd.DataFrame({"n": range(1000)}))) == 42
 
 
 def test_columns_without_values_are_left_out() -> None:
@@ -17,8 +17,11 @@ def test_columns_without_values_are_left_out() -> None:
 
 
 def test_latex_has_the_rows_of_the_report_and_says_so() -> None:
-    lines = latex(pd.DataFrame({"n": range(100)}), "Numbers.", "numbers").splitlines()
-    assert lines[2] == r"\caption{Numbers. These are the first 40 of 100 rows.}"
+    lines = latex(pd.DataFrame({"n": range(1000)}), "Numbers.", "numbers").splitlines()
+    assert (
+        lines[2]
+        == r"\caption{Numbers. These are the first 40 of 1,000 rows, with 40 of the 1,000 levels of n.}"
+    )
     assert lines[lines.index(r"\midrule") + 1] == r"0 \\"
     assert lines.index(r"\bottomrule") - lines.index(r"\midrule") == 41
 

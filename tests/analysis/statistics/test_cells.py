@@ -10,5 +10,6 @@ def test_an_interval_with_a_missing_end_is_left_out() -> None:
 
 
 def test_a_long_table_says_how_many_rows_it_shows() -> None:
-    lines = plain(pd.DataFrame({"size": range(100), "note": ""})).splitlines()
-    assert (lines[0], *lines[-2:]) == ("Size", "39", "The first 40 of 100 rows.")
+    lines = plain(pd.DataFrame({"size": range(1000), "note": ""})).splitlines()
+    assert (lines[0], lines[-2]) == ("Size", "39")
+    assert lines[-1] == "These are the first 40 of 1,000 rows, with 40 of the 1,000 levels of size."

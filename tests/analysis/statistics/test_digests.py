@@ -39,10 +39,11 @@ def test_levels_are_evenly_spread() -> None:
     assert some_levels(pd.DataFrame({"quota": range(20, 101)}), "quota", 3)["quota"].tolist() == [20, 60, 100]
 
 
-def test_a_long_table_keeps_the_ends_of_all_settings() -> None:
+def test_a_long_table_begins_with_the_ends_of_all_settings_and_has_all_levels() -> None:
     table = pd.DataFrame(product(range(4), range(7), (None, 1, 2, 3)), columns=["a", "b", "c"]).assign(runs=1)
     some = some_settings(table).fillna(-1)
-    assert [sorted({*some[name]}) for name in "abc"] == [[0, 3], [0, 3, 6], [-1, 3]]
+    assert [sorted({*some[name][:12]}) for name in "abc"] == [[0, 3], [0, 3, 6], [-1, 3]]
+    assert (len(some), *some[[*"abc"]].nunique()) == (12 + 2 + 4 + 2, 4, 7, 4)
     assert len(some_settings(table.head(40))) == 40
 
 

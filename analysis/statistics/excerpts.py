@@ -1,0 +1,92 @@
+"""Excerpts: the rows of a long table that are printed. Each level of each factor keeps at least one row.
+
+The factors of a table are the columns in ``attrs["factors"]``. Without this entry, they are the columns before `runs`,
+or else the first columns, as many as it takes to tell the rows apart.
+"""
+
+import numpy as np
+import pandas as pd
+from numpy.typing import NDArray
+
+from ..runs.frames import group_numbers
+
+__all__ = ["ROWS", "excerpt", "left_out", "with_all_levels"]
+
+ROWS = 40
+"""Number of rows to which a long table is shortened, unless its levels need more. The CSV files have all rows."""
+
+_LEVELS = 250  # a factor with more levels is a fine grid or a sample, whose points nobody reads one by one
+
+
+def excerpt(table: pd.DataFrame, most: int = ROWS) -> pd.DataFrame:
+    """Return the first row of each level, and further rows from the top until there are `most`.
+
+    A table with ``attrs["is_excerpt"]`` has chosen its rows already.
+
+    >>> excerpt(pd.DataFrame({"rule": [*"aaabbbccc"], "f": [0, 1, 2] * 3}), 6).index.tolist()
+    [0, 1, 2, 3, 4, 6]
+    """
+    if len(table) <= most or table.attrs.get("is_excerpt"):
+        return table
+    is_shown = _with_levels(table, np.zeros(len(table), dtype=bool))
+    is_shown[np.flatnonzero(~is_shown)[: max(most - is_shown.sum(), 0)]] = True
+    shown = table[is_shown]
+    shown.attrs["is_excerpt"] = True
+    return shown
+
+
+def with_all_levels(table: pd.DataFrame, chosen: pd.DataFrame) -> pd.DataFrame:
+    """Return the `chosen` rows of a table, followed by one row for each level that they lack.
+
+    >>> table = pd.DataFrame({"rule": [*"aabbcc"], "f": [0, 1] * 3})
+    >>> with_all_levels(table, table.loc[[3]]).index.tolist()
+    [3, 0, 4]
+    """
+    is_chosen = table.index.isin(chosen.index)
+    return table.loc[[*chosen.index, *table.index[_with_levels(table, is_chosen) & ~is_chosen]]]
+
+
+def left_out(table: pd.DataFrame, most: int = ROWS, noun: str = "rows") -> str:
+    """Return a sentence about the rows that `excerpt` keeps; empty if it keeps all of them.
+
+    >>> left_out(pd.DataFrame({"rule": [*"aaabbbccc"], "f": [0, 1, 2] * 3}), 6)
+    'These are 6 of 9 rows, with every level of each factor.'
+    """
+    shown = excerpt(table, most)
+    if len(shown) == len(table):
+        return ""
+    factors = _factors(table)
+    lacking = [
+        f"{_count(shown[factor]):,} of the {_count(table[factor]):,} levels of {factor}"
+        for factor in factors
+        if _count(shown[factor]) < _count(table[factor])
+    ]
+    first = "the first " if shown.index.equals(table.index[: len(shown)]) else ""
+    levels = " and ".join(lacking) or ("" if table.attrs.get("is_sample") else "every level of each factor")
+    counted = f"These are {first}{len(shown):,} of {len(table):,} {noun}"
+    return f"{counted}, with {levels}." if factors and levels else f"{counted}."
+
+
+def _with_levels(table: pd.DataFrame, is_shown: NDArray[np.bool_]) -> NDArray[np.bool_]:
+    """Return the marks of some rows, with a mark for the first row of each level that these rows lack."""
+    is_shown = is_shown.copy()
+    for factor in _factors(table):
+        levels = group_numbers(table, [factor]).to_numpy()
+        firsts = np.unique(levels, return_index=True)[1]
+        if len(firsts) <= _LEVELS:
+            is_shown[np.delete(firsts, levels[is_shown])] = True
+    return is_shown
+
+
+def _factors(table: pd.DataFrame) -> list[str]:
+    columns = [*table.columns]
+    if "factors" in table.attrs:
+        return [factor for factor in table.attrs["factors"] if factor in columns]
+    if "runs" in columns:
+        return columns[: columns.index("runs")]
+    counts = range(1, len(columns))
+    return columns[: next((n for n in counts if not table.duplicated(columns[:n]).any()), len(columns))]
+
+
+def _count(levels: pd.Series) -> int:
+    return levels.nunique(dropna=False)

@@ -1,0 +1,94 @@
+"""Summaries and reports state the sizes of the networks and the conduct of the traitors."""
+
+from pathlib import Path
+
+import accord
+import pytest
+from accord.analysis.reports.circumstances import circumstances, conduct_lines, network_lines
+from accord.analysis.runs.rebuilding import rebuilt
+from accord.commands.outcome_lines import show_report, show_summary
+from accord.models.catalogue import models
+
+SERVERS = "of up to 2 servers that became faulty with them: `forging` (the default)"
+
+
+def swept(model: str, factors: dict, **options) -> accord.Result:
+    return accord.sweep(model, {"max_steps": 1, **factors}, record=(), **options)
+
+
+@pytest.mark.parametrize(
+    ("model", "factors", "words"),
+    [
+        ("disks", {"traitors": [0, 1]}, "the traitors: `silent` (the default)"),
+        ("registers", {"liars": 1, "client_conduct": "forging"}, "the faulty clients: `forging`"),
+        ("settlement", {"traitors": [0, 1, 11]}, f"the traitors: `misreport` (the default); {SERVERS}"),
+        ("settlement", {"faulty_servers": 1, "server_conduct": "silent"}, "the faulty servers: `silent`"),
+        ("sampling", {"traitors": 3, "lie": ["silent", "random"]}, "the traitors: `silent`, `random`"),
+        ("chain", {"attack": ["none", "selfish"]}, "the traitors: `selfish`"),
+        ("ledgers", {}, "the liars: the worst case for a vote"),
+        ("averaging", {"traitors": 1, "conduct.value": 7}, "the traitors: `stubborn(value=7.0)`"),
+        (
+            "averaging",
+            {"traitors": 1, "conduct.value": range(5)},
+            "the traitors: `stubborn`, with various parameters",
+        ),
+    ],
+)
+def test_the_conduct_is_named(model: str, factors: dict, words: str) -> None:
+    assert circumstances(swept(model, factors)) == [f"Conduct of {words}."]
+
+
+@pytest.mark.parametrize(
+    "model", [name for name in models if "traitors" in models[name].Scenario.model_fields]
+)
+def test_every_model_names_its_traitors(model: str) -> None:
+    scenario = models[model].Scenario
+    assert scenario().traitors_by_kind() == []
+    assert scenario(traitors=1).traitors_by_kind()[0].noun == "traitor"
+
+
+def test_a_sweep_without_traitors_and_with_one_network_has_no_lines() -> None:
+    assert circumstances(swept("averaging", {"network": "ring", "traitors": 0})) == []
+    assert conduct_lines(swept("ledgers", {"liars": 0.05}).runs) == []  # less than one of 16 nodes
+
+
+@pytest.mark.parametrize("model", ["averaging", "biased-averaging", "chain", "ledgers", "optimisation"])
+def test_sizes_are_those_of_the_runs(model: str, tmp_path: Path) -> None:
+    (tmp_path / "mine.csv").write_text("source,target\na,b\nb,c\nc,d\nd,e\ne,a\na,c\n")
+    networks = ["star(n=7)", str(tmp_path / "mine.csv"), "erdos-renyi(n=9, p=0.5)"]
+    result = swept(model, {"network": networks}, replicates=3).without_absolute_paths()
+    links = [run.network.m for run in rebuilt(result.runs.tail(3))]
+    (line,) = network_lines(result)
+    assert [part.partition("` has ")[2] for part in line.split("; ")] == [
+        "7 nodes and 6 links",
+        "5 nodes and 6 links",
+        f"9 nodes and {min(links)} to {max(links)} links.",
+    ]
+    assert str(tmp_path) not in line
+
+
+def test_many_networks_are_combined() -> None:
+    few, many = (
+        swept("averaging", {"network": ["ring", "star"], "network.n": n}) for n in ([4, 6], range(4, 11))
+    )
+    assert "; `star` with `network.n = 6` has 6 nodes and 5 links." in network_lines(few)[0]
+    assert network_lines(many) == [
+        "Networks: `ring` has 4 to 10 nodes and 4 to 10 links; `star` has 4 to 10 nodes and 3 to 9 links."
+    ]
+    assert network_lines(swept("averaging", {"network": ["path(n=5)", "star(n=5)"]})) == [
+        "Networks: each has 5 nodes and 4 links."
+    ]
+
+
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
+def test_all_summaries_and_reports_have_the_lines(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    result = swept("averaging", {"network": ["ring(n=10)", "petersen"], "traitors": 1})
+    table, report = result.summary(), result.report(tmp_path)
+    texts = [str(table.round(1)), table._repr_html_(), result._repr_html_(), result.latex()]
+    texts.append(report.read_text().partition("## What was run")[0])
+    for show, shown in ((show_summary, result), (show_report, report)):
+        show(shown)
+        texts.append(capsys.readouterr().out)
+    for text in texts:
+        assert text.count("has 10 nodes and 15 links") == text.count("stubborn") == 1
+    assert not {"nodes", "edges", "conduct"} & {*table.columns}
