@@ -72,7 +72,7 @@ def show_report(report: "Report") -> None:
     parts = {
         "question": _wrapped([first.question] if "?" in first.question else []),
         "answer": _wrapped([*first.answer, *(line for text in words for line in text.split("\n"))]),
-        "setting": _wrapped(first.circumstances),
+        "setting": [line.replace("`", "") for line in first.circumstances],
         "table": [*_wrapped([first.heading]), *plain(first.rows).split("\n")] if has_table else [],
         "caveats": _wrapped([" ".join([*first.caveats, *(first.signs if has_table else ())])]),
     }
@@ -95,8 +95,8 @@ def show_summary(result: "Result") -> None:
             "summary",
             "\n".join([texts.to_string(index=False), *wrap(remarks, _WIDTH, break_on_hyphens=False)]),
         )
-        if lines := _wrapped(circumstances(result)):
-            _show("setting", "\n".join(lines))
+        if lines := circumstances(result):
+            _show("setting", "\n".join(lines).replace("`", ""))
 
 
 def _wrapped(paragraphs: Sequence[str]) -> list[str]:

@@ -31,4 +31,4 @@ def test_the_share_of_the_proposer_has_one_panel(result: Result) -> None:
     assert np.asarray(ax.lines[1].get_ydata())[[31, 80]] == pytest.approx([1 / 4, 1 / 4])
     table = measures["proposer-share"].of(result)
     assert (table["exact"] == 1).all()
-    assert len(measures["proposer-share"].digest(table)) == 9
+    assert measures["proposer-share"].digest(table)["quota"].tolist() == [*range(20, 101)]

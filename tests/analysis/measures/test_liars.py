@@ -77,7 +77,7 @@ def test_the_digest_of_many_settings_has_the_greatest_gain_and_the_greatest_loss
         for periods in range(1, 33)
     ]
     changes = liars.digest(liars(controlled(*chain(*pairs))))["traitor_change"].tolist()
-    assert (len(changes), changes[0], changes[-1]) == (12, 2, -29)
+    assert (len(changes), changes[0], changes[-1]) == (32, 2, -29)  # each level of `periods` has a row
 
 
 _DEALING: dict[str, dict[str, Any]] = {

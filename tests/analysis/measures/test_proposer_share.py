@@ -28,7 +28,7 @@ def test_means_and_theory() -> None:
     assert (first.at_once, first.exact) == pytest.approx((2 / 3, 1 / 3))
     assert (second.theory, second.exact, second.at_once) == (1, 1, 1)
     assert proposer_share.check(table).tolist() == [True, False]
-    assert list(proposer_share.digest(table)["nodes"]) == [5]
+    assert list(proposer_share.digest(table)["nodes"]) == [5, 3]
 
 
 def test_behaviour_out_of_equilibrium_has_no_theory() -> None:

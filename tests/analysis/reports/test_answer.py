@@ -89,11 +89,11 @@ def test_a_long_table_keeps_the_baseline_the_extreme_changes_and_all_levels() ->
     table, title = compared(result).table()
     assert table["a"].astype(int).tolist() == [7, *range(7), *range(8, 15)]
     assert "Of 15 rows" not in title
-    result = accord.sweep(Known, {"a": [7, *range(7), *range(8, 15)], "b": range(7)})
+    result = accord.sweep(Known, {"a": [7, *range(7), *range(8, 15)], "c": range(7)})
     table, title = compared(result).table()
-    assert (table["a"][0], table["a"].nunique(), table["b"].nunique()) == ("7", 15, 7)
+    assert (table["a"][0], table["a"].nunique(), table["c"].nunique()) == ("7", 15, 7)
     counts = table["a"].value_counts()
-    assert (counts["0"], counts["14"], len(table)) == (5, 6, 12 + 12)
+    assert (counts["0"], counts["14"], len(table)) == (6, 6, 12 + 13)  # and one row for each other level
     assert "Of 105 rows" in title
 
 
