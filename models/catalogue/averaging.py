@@ -316,7 +316,7 @@ class Averaging(AgreementModel[AveragingScenario]):
     def show_links(self) -> None:
         """Let `network` and `matrix` show the present links of the simulation."""
         present = self._simulation.opinions.present
-        vars(self).update(network=present.network, matrix=present.matrix)
+        self.__dict__.update(network=present.network, matrix=present.matrix)
 
     def _tried(self, setting: Setting) -> tuple[int, float]:
         """Run one candidate placement alone, because agents cannot share a batch. Return the harm of its traitors."""

@@ -51,7 +51,7 @@ from ..records import Column, by_step
 from ..scenario import Scenario, Traitors
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status
-from .chain import Chain
+from .chain import Chain, ChainScenario
 from .sampling import Sampling
 
 __all__ = ["Ledgers"]
@@ -272,7 +272,7 @@ class Ledgers(AgreementModel):
         if not liars:
             return True, True
         if ledger == "proof-of-work":
-            settings = Chain.Scenario(
+            settings = ChainScenario(
                 network=scenario.network,
                 attack="double-spend",
                 share=liars / n,

@@ -403,7 +403,8 @@ class Network:
         links = self.changes.step(self if self.clock else whole, whole, clock, known, rng)
         standstill.note_advanced(self.name)
         kept = {name: getattr(whole, name) for name in ("notes", "changes", "graph_data")}
-        return replace(links, initial=whole, clock=clock, **kept)
+        advanced: Network = replace(links, initial=whole, clock=clock, **kept)
+        return advanced
 
     def in_neighbours(self, node: int) -> NDArray[np.int32]:
         """Return the nodes that a node hears, ascending. This is the same as `neighbours`."""

@@ -59,7 +59,7 @@ def _are_scores(table: "pd.DataFrame", *, has_names: bool) -> bool:
     lowest, highest = np.nanmin(entries, axis=1), np.nanmax(entries, axis=1)
     if lowest.max() > highest.min():
         return False
-    has_fractions = (np.modf(entries)[0] > 0).any(axis=1)
+    has_fractions = np.count_nonzero(np.modf(entries)[0] > 0, axis=1) > 0
     if has_fractions.any():
         return bool(has_fractions[:2].all() and has_fractions.mean() > 0.5)
     is_one_scale = np.ptp(lowest) == np.ptp(highest) == 0 and 0 < 3 * (highest[0] - lowest[0]) < len(table)

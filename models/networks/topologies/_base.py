@@ -197,7 +197,7 @@ class Topology(Parameters, ABC):
             return self.but(of=inner.but(n=nodes))
         if (
             not isinstance(nodes, Real)
-            or not 2 <= float(min(nodes, 2 * _MOST_NODES)) <= _MOST_NODES
+            or not 2 <= nodes <= _MOST_NODES  # type: ignore[operator]
             or nodes % 1
         ):
             raise InputError(f"{name}: n={quoted(nodes)} must be an integer from 2 to {_MOST_NODES}")

@@ -74,10 +74,10 @@ def _read(given: Any, directed: bool | None, reading: _Reading) -> Network:
 def _network(given: Any, directed: bool | None = None) -> Network:
     """Return the given network, or raise an error that lists the valid values."""
     if isinstance(given, Network):
-        given = given.initial or given  # links that change start again
-        if directed in (None, given.directed):
-            return given
-        return Network.from_networkx(given.to_networkx(), name=given.name, directed=directed)
+        first: Network = given.initial or given  # links that change start again
+        if directed in (None, first.directed):
+            return first
+        return Network.from_networkx(first.to_networkx(), name=first.name, directed=directed)
     if hasattr(given, "columns") and hasattr(given, "index"):  # without importing pandas
         return without_errors(of_frame(given, directed=directed))
     if issparse(given) or isinstance(given, np.ndarray):
