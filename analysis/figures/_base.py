@@ -246,7 +246,7 @@ class Figure:
         from ..styles.lettering import formulas_in, keep_in_legend
 
         self._paint(frame, ax=ax, **options)
-        if self._paint.__module__.startswith(__name__):
+        if self._paint.__module__.startswith(f"{__package__}."):
             keep_in_legend(ax)
             return set()
         texts = frame.select_dtypes(exclude="number")
