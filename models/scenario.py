@@ -53,7 +53,7 @@ class Traitors(NamedTuple):
     parameter
         The parameter that chooses the conduct.
     implied
-        Their number if it only follows from the number of other traitors, and otherwise 0.
+        Their number, if it is derived from the number of other traitors; otherwise 0.
     """
 
     noun: str

@@ -117,6 +117,11 @@ class Protocol(Parameters, ABC):
         return self.problem in (Problem.LEDGER, Problem.REGISTER, Problem.DISK)
 
     @property
+    def relays_can_lie(self) -> bool:
+        """Whether a party that passes a message on can change it unnoticed."""
+        return self.faults is Faults.BYZANTINE and not (self.signed or self.authenticates)
+
+    @property
     def tolerance(self) -> float:
         """Greatest distance between decisions that counts as agreement."""
         return 0.0

@@ -293,7 +293,7 @@ def honest_state(state: State) -> State:
 
 
 def rewound(present: State, past: State) -> State:
-    """Return a past state, but with the present numbers of relayed messages. Others would ignore a number they know."""
+    """Return a past state with the current sequence numbers of the relay, because recipients drop duplicates."""
     if isinstance(past, RelayState):
         return present._replace(inner=past.inner)
     if isinstance(past, FaultyState | QueueingState) and type(present) is type(past):

@@ -40,11 +40,12 @@ from ...models.declarations import Feature, members
 from ...models.records import Column
 from ..labels import heading, range_of
 from ..runs.scenarios import UNKNOWN
+from ..statistics.excerpts import ROWS
 from .methods import design, provenance
 from .plain_text import code, escaped
 from .references import References, cited
 from .sources import Settings, description, has_effect, parameters_of, parts_of, used_entries
-from .tables import ROWS, markdown_row
+from .tables import markdown_row
 
 __all__ = ["write_odd"]
 

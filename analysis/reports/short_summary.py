@@ -56,7 +56,10 @@ class _Summary(pd.DataFrame):
         levels = pd.concat([named, table.reset_index(drop=True)], axis=1)
         levels = levels.loc[:, ~levels.columns.duplicated()]
         levels.attrs = self.attrs
-        lines = [left_out(levels, most), *self.attrs.get("circumstances", ()), self.attrs.get("remark")]
+        # the circumstances describe the whole sweep, and not a selection of its rows
+        is_whole = len(table) == self.attrs.get("settings")
+        described = self.attrs.get("circumstances", ()) if is_whole else ()
+        lines = [left_out(levels, most), *described, self.attrs.get("remark")]
         return table.iloc[excerpt(levels, most).index], [*filter(None, lines)]
 
 
@@ -70,6 +73,7 @@ def printable_summary(
     lines = [line.replace("`", "") for line in circumstances(result.without_absolute_paths())]
     summary = _Summary(table)
     summary.attrs = {**table.attrs, **({"labels": labels} if labels else {}), "circumstances": lines}
+    summary.attrs["settings"] = len(table)
     summary.attrs |= _factor_attrs(result, summary_names(varied(result), names).factors)
     return summary
 

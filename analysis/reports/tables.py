@@ -13,11 +13,10 @@ import pandas as pd
 from ...experiments.user_code.stored_files import StoredFiles
 from ..labels import heading
 from ..statistics.cells import cells, filled, plain
-from ..statistics.excerpts import ROWS, left_out
+from ..statistics.excerpts import left_out
 from .plain_text import csv_text, escaped
 
 __all__ = [
-    "ROWS",
     "cells",
     "latex",
     "markdown",

@@ -49,7 +49,7 @@ def is_sample(result: "Result") -> bool:
 
 
 def drawn_factors(result: "Result") -> list[str]:
-    """Return the factors of a sample that have many values. These are no levels that a table must list."""
+    """Return the factors of a sample that have many values. Tables need not list all these values."""
     return [factor for factor, levels in result.factors.items() if len(levels) > MOST and is_sample(result)]
 
 

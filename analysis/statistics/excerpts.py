@@ -68,7 +68,7 @@ def left_out(table: pd.DataFrame, most: int = ROWS, noun: str = "rows") -> str:
 
 
 def _with_levels(table: pd.DataFrame, is_shown: NDArray[np.bool_]) -> NDArray[np.bool_]:
-    """Return the marks of some rows, with a mark for the first row of each level that these rows lack."""
+    """Return the mask of the shown rows, extended by the first row of each missing level."""
     is_shown = is_shown.copy()
     for factor in _factors(table):
         levels = group_numbers(table, [factor]).to_numpy()

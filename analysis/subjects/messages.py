@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 import numpy as np
 from pandas import DataFrame, Series
 
-from ...agents.messages.base import Faults, Protocol
+from ...agents.messages.base import Protocol
 from ...models.declarations import Theory
 from ...models.openings import Opening
 from ...models.openings.bits import Bits
@@ -56,8 +56,7 @@ def needed_connectivity(protocol: Protocol, faulty: int) -> float:
     >>> needed_connectivity(Bracha(), 2)
     5.0
     """
-    is_protected = protocol.signed or protocol.authenticates
-    return float(least_connectivity(faulty, liars=protocol.faults is Faults.BYZANTINE and not is_protected))
+    return float(least_connectivity(faulty, liars=protocol.relays_can_lie))
 
 
 def passed_from(table: DataFrame, by: Sequence[str], size: str, failures: "Series[float]") -> "Series[float]":

@@ -72,7 +72,7 @@ def ratified(
     # runs of earlier versions lack the column `proposer`, and have node ids in the column `traitor_nodes`
     lies = proposer == "traitor" if isinstance(proposer, str) else "0" in str(traitor_nodes).split()
     is_cut = notna(connectivity) and connectivity < min(
-        nodes - 1, least_connectivity(int(traitors), liars=True)
+        nodes - 1, least_connectivity(int(traitors), liars=protocol.relays_can_lie)
     )
     if not known or isnan(p) or needed <= 0 or lies or is_cut:
         return nan

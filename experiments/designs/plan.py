@@ -102,7 +102,7 @@ class Plan:
     reach : Reach
         The factors with a dot that miss some levels.
     former : callable or None
-        A function of `record`. It returns the same plan with `network.n` inside the levels, as older folders have it.
+        Takes `record`, and builds the same plan with `network.n` inside the levels, as older folders have it.
     """
 
     model: type[AgreementModel]

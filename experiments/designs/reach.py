@@ -121,9 +121,7 @@ class Reach:
         if not _is_free(network):
             source = innermost(network)
             is_stated = isinstance(source, Topology) and source.size_parameters
-            reason = (
-                "its level states a size" if is_stated else f"{shortened(label(source))} has a fixed size"
-            )
+            reason = "it already has a size" if is_stated else f"{shortened(label(source))} has a fixed size"
             self._warn(network, self.factors[SIZE], f"{reason}; compare it only with networks of its size")
             return False
         given = {factor: (value,) for factor, value in combination.items()}

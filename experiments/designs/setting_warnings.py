@@ -38,6 +38,7 @@ class SettingWarnings:
         self._calls: dict[tuple[type, str], None] = {}  # a hook needs only one point that calls it
         self._most: dict[str, int] = {}  # the greatest number of traitors so far, by parameter
         self._sizes: dict[str, int] = {}  # the nodes of each topology that has its default size
+        self._chosen: dict[str, set[int]] = {}  # the numbers of nodes that the user gave to each topology
 
     def add(self, scenario: Scenario) -> None:
         """Add the scenario of a point."""
@@ -58,13 +59,31 @@ class SettingWarnings:
         for count, number in scenario.numbers_of_traitors().items():
             self._most[count] = max(self._most.get(count, 0), number)
         network = scenario.__dict__.get("network")
-        if isinstance(network, Topology) and network.has_default_size and network.size is not None:
-            self._sizes[name_of(type(innermost(network)))] = int(network.size[0])
+        if isinstance(network, Topology) and network.size is not None:
+            name, nodes = name_of(type(innermost(network))), int(network.size[0])
+            if network.has_default_size:
+                self._sizes[name] = nodes
+            elif innermost(network).size_parameters:
+                self._chosen.setdefault(name, set()).add(nodes)
 
     def of_default_sizes(self) -> list[SettingWarning]:
-        """Return a warning if several topologies have their default sizes, and these differ."""
-        if len({*self._sizes.values()}) < 2:
+        """Return a warning if a topology has its default size, and another topology has a different size."""
+        defaults = {*self._sizes.values()}
+        others = {
+            name: each
+            for name, each in self._chosen.items()
+            if name not in self._sizes and not each & defaults
+        }
+        if not defaults or (len(defaults) == 1 and not others):
             return []
+        if len(defaults) == 1:
+            (name, nodes), (other, chosen) = next(iter(self._sizes.items())), next(iter(others.items()))
+            return [
+                SettingWarning(
+                    f"{name} has its default of {nodes} nodes, but {other} has {min(chosen)}, so the results mix the "
+                    "effects of size and topology; state both sizes, or give them one size with network.n"
+                )
+            ]
         sizes = ", ".join(f"{name} {nodes}" for name, nodes in self._sizes.items())
         return [
             SettingWarning(

@@ -131,7 +131,7 @@ class ChainScenario(Scenario):
             return super().cautions()
         return [
             *super().cautions(),
-            f"in network={self.network}, miner 0 could divide the other miners, but it forwards their blocks, so the "
+            f"in network={self.network}, miner 0 could partition the network, but it forwards all blocks, so the "
             "results understate its power; use the model ledgers for this attack, or a network such as ring",
         ]
 

@@ -97,9 +97,11 @@ class LedgersScenario(Scenario):
             "proof-of-work": "a double spend against proof of work",
             "snowball": "balanced votes against Snowball",
         }
-        conduct = ways.get(self.ledger, "the worst case for a vote")
-        nodes = size_of(self.network)[0]  # 0 if only a draw can tell
-        has_liars = self.liars * nodes + _ROUNDING >= 1 if nodes else self.liars > 0
+        conduct = ways.get(self.ledger, "the most harmful votes")
+        nodes, edges = size_of(self.network)  # 0 if only a draw can tell
+        if not nodes or 2 * edges < nodes * (nodes - 1):
+            conduct += " and withheld messages"
+        has_liars = self.liars_among(int(nodes)) > 0 if nodes else self.liars > 0
         return [Traitors("liar", conduct)] if has_liars else []
 
     @model_validator(mode="after")
@@ -201,7 +203,7 @@ class Ledgers(AgreementModel):
         "live": Column(
             "bool",
             "1",
-            "whether liars at the worst places found cannot stop the ledger, even if half of the nodes first prefer "
+            "whether liars in the worst placement found cannot stop the ledger, even if half of the nodes first prefer "
             "another block",
         ),
         "untied_live": Column(
@@ -385,9 +387,7 @@ class Ledgers(AgreementModel):
             agreement = Judgement(Status.INCONCLUSIVE, reason=reason)
         termination = Judgement(Status.HELD if self.live else Status.VIOLATED, self.clock, vacuous=calm)
         if self.live and not self._is_proven_live:
-            reason = (
-                "no places were found at which the liars stop the ledger, but the search was not complete"
-            )
+            reason = "the search found no placement of liars that stops the ledger, but it was not exhaustive"
             termination = Judgement(Status.INCONCLUSIVE, reason=reason)
         if self._is_cut:
             reason = f"the liars leave at most {self._cut.largest} honest nodes connected"

@@ -1,7 +1,7 @@
-"""Cuts: the places at which liars divide the honest nodes of a network most, if they forward no messages.
+"""Cuts: the placements of liars that partition the honest nodes most severely, if the liars forward no messages.
 
-The worst places leave the smallest possible largest group of connected honest nodes. To find them is NP-hard, so only
-small cases try all places. Otherwise, a greedy search finds bad places, and a bound says how much worse others can be.
+The worst placement minimises the largest connected group of honest nodes. Finding it is NP-hard, so the search is
+exhaustive only in small cases. Otherwise it is greedy, and a bound says how much worse another placement can be.
 
 References
 ----------
@@ -25,14 +25,14 @@ from ..networks.spectrum import spectrum
 
 __all__ = ["Cut", "groups_without", "worst_cut"]
 
-_TRIALS = 1_500_000  # greatest number of places times nodes and links for which all places are tried
+_TRIALS = 1_500_000  # limit of the exhaustive search, in placements times nodes and links
 _FLOWS = 100_000  # greatest number of nodes times links for which the connectivity is computed
 
 
 class Cut(NamedTuple):
     """The nodes of the liars, and the size of the largest group of honest nodes that they leave.
 
-    At any other places, the liars leave a group of at least `proven` nodes.
+    In any other placement, the liars leave a group of at least `proven` nodes.
     """
 
     liars: tuple[int, ...]
@@ -47,14 +47,14 @@ def groups_without(network: Network, liars: Collection[int]) -> NDArray[np.int32
 
 
 def worst_cut(network: Network, liars: int) -> Cut:
-    """Return the worst places that were found in a connected network; the first nodes if no others are worse.
+    """Return the worst placement found in a connected network; the first nodes if no other is worse.
 
     >>> from accord.models.networks import network
     >>> worst_cut(network("path(n=8)"), 2)
     Cut(liars=(2, 5), largest=2, proven=2)
     """
     honest = network.n - liars
-    # each group has a node with all its honest neighbours, and two such groups may not fit
+    # each group has at least (least degree - liars + 1) nodes, so there is no cut unless two such groups fit
     if not liars or 2 * (int(network.degrees.min()) - liars + 1) > honest:
         return Cut(tuple(range(liars)), honest, honest)
     return _worst_cut(network.indptr.tobytes(), network.indices.tobytes(), liars)
@@ -77,7 +77,7 @@ def _worst_cut(indptr: bytes, indices: bytes, liars: int) -> Cut:
 
 
 def _greedy(network: Network, neighbours: list[list[int]], liars: int) -> Iterable[tuple[int, ...]]:
-    """Yield places for some orders of the nodes: towards a node at the edge of the network, and towards the hubs."""
+    """Yield a placement for each of some orders of the nodes: towards the edge of the network, or towards the hubs."""
     orders = [np.argsort(network.degrees, kind="stable").tolist()]
     root = orders[0][0]
     for _ in range(3):

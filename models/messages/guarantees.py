@@ -73,8 +73,7 @@ def are_bound(scenario: Any) -> bool:
 
 def may_lie(scenario: Any) -> bool:
     """Return whether relays can change messages unnoticed: parties may lie, and the protocol has no signatures."""
-    protocol = scenario.protocol
-    return protocol.faults is Faults.BYZANTINE and not (protocol.signed or protocol.authenticates)
+    return bool(scenario.protocol.relays_can_lie)
 
 
 def most_tolerated(scenario: Any, n: int) -> int:

@@ -33,7 +33,7 @@ def sentence(name: str) -> str:
 
 @contextmanager
 def watching(standing: Standing) -> Iterator[None]:
-    """Keep the networks that stand still in a dict, in place of warnings."""
+    """Record the networks that never advance in `standing`, instead of warning of them."""
     token = _watched.set(standing)
     try:
         yield

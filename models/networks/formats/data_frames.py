@@ -20,6 +20,7 @@ from .header import first_guess, known_ends, usual_names
 from .links import network_of
 from .matrix_names import as_in_rows
 from .rows import is_link
+from .scores import refuse_scores
 from .table import of_sheet
 from .text_matrix import matrix_in_text
 
@@ -70,6 +71,8 @@ def of_frame(
         file=FRAME, table=table, header=names, place=lambda row: f"row {start + places[row]}", asked=asked
     )
     guess = known_ends(names) or first_guess(names, _rows(table.iloc[:_SAMPLE]))
+    if frame.index.dtype.kind == "O" and frame.index.nlevels == 1:
+        refuse_scores(columns, frame.index)
     return network_of(columns, guess, (*filter(None, notes),), weight, directed)
 
 

@@ -3,7 +3,7 @@
 Such a table could also describe persons, so accord does not guess that it is a network with two modes.
 """
 
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Any, Final
 
 import numpy as np
 
@@ -26,10 +26,14 @@ AS_LIST: Final = (
 
 _ROWS: Final = 200  # number of rows that give the evidence
 _WIDE: Final = 7  # so many similar columns of integers are not two ends with their data
+_NAMED: Final = 4  # the same, if words name the rows
 
 
-def refuse_scores(columns: Columns) -> None:
-    """Raise an InputError if a table without named ends is a matrix of scores, with or without names for its rows."""
+def refuse_scores(columns: Columns, index: "pd.Index[Any] | None" = None) -> None:
+    """Raise an InputError if a table without named ends is a matrix of scores, with or without names for its rows.
+
+    `index` is that of a data frame, which can name the rows although it is no column.
+    """
     header = columns.header or ()
     if columns.asked.ends or columns.width < 3 or len(columns.table) < 3 or known_ends(header):
         return
@@ -38,10 +42,12 @@ def refuse_scores(columns: Columns) -> None:
     table = columns.table.iloc[:_ROWS]
     places = (0, columns.width - 1) if columns.file is FRAME else (0,)  # an index comes last
     has_named_rows = columns.width > 3 and any(
-        _are_scores(table.drop(columns=place), has_names=place == 0) and columns.table[place].is_unique
+        _are_scores(table.drop(columns=place), has_names=place == 0, has_words=_are_words(table[place]))
+        and columns.table[place].is_unique
         for place in places
     )
-    if not has_named_rows and not _are_scores(table, has_names=False):
+    has_words = index is not None and index.is_unique and _are_words(index[:_ROWS].to_series())
+    if not has_named_rows and not _are_scores(table, has_names=False, has_words=has_words):
         return
     raise InputError(
         f"{columns.file}: this seems to be a matrix of scores that is not square; {AS_LIST}; if each row is an edge, "
@@ -49,8 +55,15 @@ def refuse_scores(columns: Columns) -> None:
     )
 
 
-def _are_scores(table: "pd.DataFrame", *, has_names: bool) -> bool:
-    """Return whether all columns have numbers on one scale, so that the first ones are no more nodes than the rest."""
+def _are_words(column: "pd.Series[Any]") -> bool:
+    return bool(np.isnan(as_numbers(column)).all() and column.astype(str).str.contains(r"[^\W\d]").all())
+
+
+def _are_scores(table: "pd.DataFrame", *, has_names: bool, has_words: bool = False) -> bool:
+    """Return whether all columns have numbers on one scale, so that the first ones are no more nodes than the rest.
+
+    Less evidence is needed if the rows have names, and still less if these names are words.
+    """
     entries = []
     for place in table.columns:
         entries.append(as_numbers(table[place]))
@@ -59,6 +72,8 @@ def _are_scores(table: "pd.DataFrame", *, has_names: bool) -> bool:
     lowest, highest = np.nanmin(entries, axis=1), np.nanmax(entries, axis=1)
     if lowest.max() > highest.min():
         return False
+    if has_words and len(entries) >= _NAMED:
+        return True
     has_fractions = np.count_nonzero(np.modf(entries)[0] > 0, axis=1) > 0
     if has_fractions.any():
         return bool(has_fractions[:2].all() and has_fractions.mean() > 0.5)

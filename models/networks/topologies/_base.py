@@ -2,20 +2,19 @@
 
 from abc import ABC, abstractmethod
 from collections.abc import Iterator
-from contextlib import suppress
 from dataclasses import replace
 from math import isqrt
-from numbers import Real
 from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Literal, Self
 
 import numpy as np
 from pydantic import Field, model_validator
 
-from ....core.errors import InputError, quoted
-from ....core.parameters import Parameters, name_of
+from ....core.errors import InputError
+from ....core.parameters import Parameters
 from ..built import build
 from ..network import Network
 from ..room import require_room
+from ._sizing import MOST_NODES, resized, with_nodes
 
 __all__ = [
     "Connected",
@@ -35,8 +34,6 @@ __all__ = [
 REDRAWS = 100
 """Maximum number of draws in the search for a connected network."""
 
-_MOST_NODES = 10**9  # no memory holds a larger network
-_NEAR = 64  # largest distance between an impossible size and a size that the error suggests
 _HOPELESS = 20  # if a draw has more components than this, a connected draw is very unlikely
 
 Seed = Annotated[
@@ -100,7 +97,7 @@ class Topology(Parameters, ABC):
         def __init__(self, /, *values: Any, **parameters: Any) -> None:
             if "n" in parameters and self._converts_n():
                 nodes = parameters.pop("n")
-                values, parameters = (), type(self)(*values, **parameters)._with_nodes(nodes).as_given()
+                values, parameters = (), with_nodes(type(self)(*values, **parameters), nodes).as_given()
             super().__init__(*values, **parameters)
 
     @classmethod
@@ -111,7 +108,7 @@ class Topology(Parameters, ABC):
         """Return a copy with some parameters changed, which can include `n`. The copy is validated."""
         if "n" in changes and self._converts_n():
             nodes = changes.pop("n")
-            return super().but(**changes)._with_nodes(nodes)
+            return with_nodes(super().but(**changes), nodes)
         return super().but(**changes)
 
     @property
@@ -165,7 +162,7 @@ class Topology(Parameters, ABC):
         >>> [topologies.choose(each).sized(12) for each in ("grid", "grid(rows=2)", "ring(n=20)", "karate")]
         [<grid(rows=3, columns=4)>, <grid(rows=2, columns=6)>, None, None]
         """
-        if not 2 <= nodes <= _MOST_NODES:
+        if not 2 <= nodes <= MOST_NODES:
             return None
         if isinstance(inner := self.__dict__.get("of"), Topology):
             sized = inner.sized(nodes)
@@ -174,50 +171,7 @@ class Topology(Parameters, ABC):
             return None  # the number of nodes is known only after a draw
         if self.size[0] == nodes:
             return self
-        return next(self._resized(nodes), None)
-
-    def _resized(self, nodes: int) -> Iterator["Topology"]:
-        """Yield the copies that have a number of nodes, and keep the parameters that the user gave."""
-        for way in self.ways_to(nodes):
-            with suppress(InputError):
-                made: Topology = self.but(**{name: way[name] for name in way.keys() - self.model_fields_set})
-                if made.size is not None and made.size[0] == nodes:
-                    yield made
-
-    def _with_nodes(self, nodes: Any) -> Any:
-        """Return the topology that `n` stands for, or raise an InputError that says which sizes are possible."""
-        name = name_of(type(self))
-        if not innermost(self).size_parameters:
-            raise InputError(
-                f"{innermost(self)} has a fixed size; omit n, or use a network such as ring or grid"
-            )
-        if isinstance(inner := self.__dict__.get("of"), Topology):
-            if "n" in inner.model_fields_set and vars(inner)["n"] != nodes:
-                raise InputError(f"{self} already states its size; give the size in one place")
-            return self.but(of=inner.but(n=nodes))
-        if (
-            not isinstance(nodes, Real)
-            or not 2 <= nodes <= _MOST_NODES  # type: ignore[operator]
-            or nodes % 1
-        ):
-            raise InputError(f"{name}: n={quoted(nodes)} must be an integer from 2 to {_MOST_NODES}")
-        count = int(float(nodes))
-        require_room(f"{name}(n={count})", count, 0)
-        if made := self._typical(count):
-            return made
-        if self.model_fields_set.issuperset(self.size_parameters):
-            raise InputError(
-                f"{self} already states its size; give either n or {' and '.join(self.size_parameters)}"
-            )
-        sides = range(count - 1, max(1, count - _NEAR), -1), range(count + 1, count + _NEAR)
-        near = [f"n={size}" for side in sides if (size := next(filter(self._typical, side), None))]
-        raise InputError(
-            f"{self} cannot have {count} nodes, because {self.possible_sizes}; use {' or '.join(near) or 'such a size'}"
-        )
-
-    def _typical(self, nodes: int) -> "Topology | None":
-        """Return the first copy with a number of nodes that keeps the shape of this topology."""
-        return next((made for made in self._resized(nodes) if made.is_degenerate <= self.is_degenerate), None)
+        return next(resized(self, nodes), None)
 
     def ways_to(self, nodes: int) -> Iterator[dict[str, Any]]:
         """Yield parameters that may lead to a number of nodes, the most natural ones first. `sized` tries them."""

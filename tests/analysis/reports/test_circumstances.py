@@ -25,7 +25,7 @@ def swept(model: str, factors: dict, **options) -> accord.Result:
         ("settlement", {"faulty_servers": 1, "server_conduct": "silent"}, "the faulty servers: `silent`"),
         ("sampling", {"traitors": 3, "lie": ["silent", "random"]}, "the traitors: `silent`, `random`"),
         ("chain", {"attack": ["none", "selfish"]}, "the traitors: `selfish`"),
-        ("ledgers", {}, "the liars: the worst case for a vote"),
+        ("ledgers", {}, "the liars: the most harmful votes"),
         ("averaging", {"traitors": 1, "conduct.value": 7}, "the traitors: `stubborn(value=7.0)`"),
         (
             "averaging",

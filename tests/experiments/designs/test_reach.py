@@ -29,10 +29,10 @@ def test_the_size_reaches_grids_and_changing_networks_and_is_a_column() -> None:
 @pytest.mark.parametrize(
     ("network", "kept", "reason"),
     [
-        ("grid(rows=4, columns=5)", [20], "states a size"),
-        ("grid(rows=10, columns=10)", [100], "states a size"),
-        ("star(n=10)", [10], "states a size"),
-        ("failing(of=ring(n=7))", [7], "states a size"),
+        ("grid(rows=4, columns=5)", [20], "already has a size"),
+        ("grid(rows=10, columns=10)", [100], "already has a size"),
+        ("star(n=10)", [10], "already has a size"),
+        ("failing(of=ring(n=7))", [7], "already has a size"),
         ("karate", [34], "karate has a fixed size"),
         ("torus", [12, 100], "cannot have 14 nodes.*use n=12 or n=15"),
         ("hypercube", [16], "a power of two"),
@@ -72,7 +72,10 @@ def test_the_size_fills_the_dimensions_that_other_factors_leave() -> None:
 def test_different_default_sizes_give_a_warning_and_stated_sizes_none() -> None:
     with pytest.warns(SettingWarning, match=r"\(ring 20, grid 100, complete 10\).*network\.n="):
         sizes(["ring", "failing(of=grid)", "complete"], {})
-    assert sizes(["ring(n=20)", "grid(rows=10, columns=10)", "star", "complete"], {}) == [20, 100, 10, 10]
+    with pytest.warns(SettingWarning, match="grid has its default of 100 nodes, but ring has 64"):
+        sizes(["ring(n=64)", "grid"], {})
+    assert sizes(["ring(n=20)", "grid(rows=10, columns=10)"], {}) == [20, 100]
+    assert sizes(["ring(n=10)", "star", "star(n=5)", "complete", "karate"], {}) == [10, 10, 5, 10, 34]
 
 
 def test_a_note_names_the_levels_that_another_factor_misses(caplog: pytest.LogCaptureFixture) -> None:
@@ -93,4 +96,6 @@ def test_released_folders_continue_unless_their_grid_was_skipped(tmp_path: Path)
     folder = released("skipped-grid", tmp_path)
     with pytest.raises(InputError, match="grid"):
         sweep("averaging", factors | {"network": ["ring", "grid"]}, record=(), out=folder)
-    assert resume(folder).runs["nodes"].tolist() == Result.open(folder).runs["nodes"].tolist() == [16, 100]
+    with pytest.warns(SettingWarning, match="grid has its default of 100 nodes"):
+        resumed = resume(folder)
+    assert resumed.runs["nodes"].tolist() == Result.open(folder).runs["nodes"].tolist() == [16, 100]

@@ -129,7 +129,7 @@ def test_blocks_without_a_delay_stay_in_their_component() -> None:
 
 
 def test_an_attacker_that_could_divide_the_miners_causes_a_warning() -> None:
-    with pytest.warns(SettingWarning, match="miner 0 could divide the other miners"):
+    with pytest.warns(SettingWarning, match="miner 0 could partition the network"):
         Chain(network="star(n=5)", attack="selfish", rng=1)
     for network in ("ring(n=5)", "path(n=5)"):
         Chain(network=network, attack="selfish", rng=1)

@@ -24,3 +24,13 @@ def test_scores_are_no_nodes(tmp_path: Path, entries, rows, has_header: bool) ->
     links = eval(re.search(r"(scores\.add_prefix.*?'weight'\))", str(caught.value))[1])
     found = network(links)
     assert (found.n, found.m, found.edge_list[2].sum()) == (34, 120, entries.sum())
+
+
+@pytest.mark.parametrize("shape", [(6, 4), (8, 6), (10, 5)])
+def test_small_matrices_with_named_rows_are_refused(tmp_path: Path, shape) -> None:
+    entries = np.random.default_rng(1).integers(1, 6, shape)
+    scores = pd.DataFrame(entries, index=[*"abcdefghij"[: shape[0]]]).add_prefix("post ")
+    scores.to_csv(tmp_path / "scores.csv")
+    for given in (tmp_path / "scores.csv", scores):
+        with pytest.raises(InputError, match="for a network with two modes"):
+            network(given, connected="any")

@@ -1,0 +1,64 @@
+"""Convert a number of nodes to the parameters of a topology, such as the rows and columns of a grid."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from numbers import Real
+from typing import Any
+
+from ....core.errors import InputError, quoted
+from ....core.parameters import Parameters, name_of
+from ..room import require_room
+
+__all__ = ["MOST_NODES", "resized", "with_nodes"]
+
+MOST_NODES = 10**9  # no memory holds a larger network
+_NEAR = 64  # largest distance between an impossible size and a size that the error suggests
+
+
+def resized(topology: Any, nodes: int) -> Iterator[Any]:
+    """Yield the copies that have a number of nodes, and keep the parameters that the user gave."""
+    for way in topology.ways_to(nodes):
+        with suppress(InputError):
+            made = topology.but(**{name: way[name] for name in way.keys() - topology.model_fields_set})
+            if made.size is not None and made.size[0] == nodes:
+                yield made
+
+
+def with_nodes(topology: Any, nodes: Any) -> Any:
+    """Return the topology that `n` stands for, or raise an InputError that says which sizes are possible."""
+    name = name_of(type(topology))
+    if isinstance(inner := vars(topology).get("of"), Parameters):
+        if "n" in inner.model_fields_set and vars(inner)["n"] != nodes:
+            raise InputError(f"{topology} already states its size; give the size in one place")
+        return topology.but(of=inner.but(n=nodes))
+    if not topology.size_parameters:
+        raise InputError(f"{topology} has a fixed size; omit n, or use a network such as ring or grid")
+    if (
+        not isinstance(nodes, Real)
+        or not 2 <= nodes <= MOST_NODES  # type: ignore[operator]
+        or nodes % 1
+    ):
+        raise InputError(f"{name}: n={quoted(nodes)} must be an integer from 2 to {MOST_NODES}")
+    count = int(float(nodes))
+    require_room(f"{name}(n={count})", count, 0)
+    if made := _typical(topology, count):
+        return made
+    if topology.model_fields_set.issuperset(topology.size_parameters):
+        raise InputError(
+            f"{topology} already states its size; give either n or {' and '.join(topology.size_parameters)}"
+        )
+    sides = range(count - 1, max(1, count - _NEAR), -1), range(count + 1, count + _NEAR)
+    near = [
+        f"n={size}"
+        for side in sides
+        if (size := next((each for each in side if _typical(topology, each)), None))
+    ]
+    fix = " or ".join(near) or "such a size"
+    raise InputError(f"{topology} cannot have {count} nodes, because {topology.possible_sizes}; use {fix}")
+
+
+def _typical(topology: Any, nodes: int) -> Any:
+    """Return the first copy with a number of nodes that keeps the shape of this topology."""
+    return next(
+        (made for made in resized(topology, nodes) if made.is_degenerate <= topology.is_degenerate), None
+    )
