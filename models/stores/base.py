@@ -481,7 +481,10 @@ class StoreModel(MessageModel):
             for client, work in zip(self.party_setup.clients, self.party_setup.work, strict=True)
             if client not in liars and any(command not in returned for command in work)
         )
-        return Account(returned, waiting, self.over, self.unguaranteed)
+        reason = self.unguaranteed
+        if reason and self.party_setup.routes and not self.over and self.clock >= self.scenario.max_steps:
+            reason += "; relayed messages are slow, so a greater max_steps may still bring the answers"
+        return Account(returned, waiting, self.over, reason)
 
     # Records --------------------------------------------------------------------------------------
 

@@ -70,6 +70,7 @@ def test_traitors_that_cut_a_ring_block_the_servers_but_leave_them_safe(protocol
     assert run.unguaranteed.startswith("relays need connectivity 3")
     assert not run.verdict.violated
     assert run.verdict.termination is Status.INCONCLUSIVE
+    assert "a greater max_steps" in run.verdict["termination"].reason
 
 
 @pytest.mark.parametrize("conduct", ["crash(at=40)", "equivocating", "forging"])
