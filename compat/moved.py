@@ -151,6 +151,7 @@ MOVED = {
     "analysis.traces": "analysis.subjects.negotiation",
     "commands.entries": "commands.listing",
     "models.signatures": "models.declarations",
+    "experiments.executors.copies": "experiments.executors.forks",
     "experiments.folder_files": "experiments.folders.file_names",
     "experiments.schema": "experiments.frames.columns",
     "experiments.shared_columns": "experiments.frames.columns",

@@ -100,7 +100,7 @@ def copied_workers(monkeypatch: pytest.MonkeyPatch) -> None:
     """
     if sys.platform == "linux":
         processes = import_module("accord.experiments.executors.processes")
-        monkeypatch.setattr(processes, "_new_process", lambda folder, quiet: processes.Copy(processes._work))
+        monkeypatch.setattr(processes, "_new_process", lambda folder, quiet: processes.Fork(processes._work))
 
 
 @pytest.fixture

@@ -1,6 +1,6 @@
 """Compute independent parts of a report side by side, in several processes.
 
-The processes are copies of the current process, so they have its data and imports at once.
+The processes are forks of the current process, so they have its data and imports at once.
 """
 
 import warnings
@@ -10,7 +10,7 @@ from multiprocessing import get_context
 from signal import SIG_IGN, SIGINT, signal
 from typing import TypeVar
 
-from ...experiments.executors.copies import copyable, postponed_interrupts
+from ...experiments.executors.forks import can_fork, postponed_interrupts
 
 __all__ = ["side_by_side"]
 
@@ -22,16 +22,16 @@ _tasks: Sequence[Callable[[], object]] = ()  # in the processes that `side_by_si
 def side_by_side(tasks: Sequence[Callable[[], T]], workers: int) -> list[T]:
     """Call functions without arguments, and return their results in the same order.
 
-    Up to `workers` processes share the work. If the current process cannot be copied, it calls the functions one after
+    Up to `workers` processes share the work. If the current process cannot be forked, it calls the functions one after
     the other. It also does so with one worker. It must be possible to pickle the results and the exceptions of the
     functions.
     """
     workers = min(workers, len(tasks))
-    if workers < 2 or not copyable():
+    if workers < 2 or not can_fork():
         return [task() for task in tasks]
     with warnings.catch_warnings():
         warnings.simplefilter("ignore", DeprecationWarning)  # Python 3.12 warns of native threads
-        # copies inherit the initial arguments, so they need not be pickled
+        # forks inherit the initial arguments, so they need not be pickled
         pool = ProcessPoolExecutor(workers, get_context("fork"), _begin, (tasks,))
         try:
             with postponed_interrupts():  # the first task starts the processes

@@ -10,6 +10,7 @@ NAMES: dict[str, dict[str, Entry]] = {
         "part_of": Alias("experiments.designs.factors:part_of"),
     },
     "experiments.designs.precision": {"estimates": Alias("experiments.frames.estimates:estimates")},
+    "experiments.executors.forks": {"Copy": Alias("Fork"), "copyable": Alias("can_fork")},
     "experiments.executors.packet": {
         "Unpacked": Arguments(
             "rows",

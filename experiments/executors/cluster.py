@@ -20,7 +20,7 @@ from ...models.files import digest
 from .block import Block, Job
 from .packet import Outcome, Packet, RunStatus
 from .parcel import parcels
-from .processes import packed, search_path
+from .processes import packed, search_path, warn_of_differing
 
 if TYPE_CHECKING:
     from distributed import Client, Future
@@ -110,11 +110,12 @@ def on_cluster(
     time_limit: float | None,
     manifest: Path,
     files: Mapping[str, str],
+    levels: Iterable[Any] = (),
 ) -> Generator[Packet, None, None]:
     """Yield the packet of each block when its task is finished. The order can vary.
 
-    Failed runs, time limits and crashes have the same effects as in `processes`. If a run ends the Dask worker itself
-    several times, it is recorded as crashed.
+    Failed runs, time limits, crashes and `levels` have the same effects as in `processes`. If a run ends the Dask
+    worker itself several times, it is recorded as crashed.
 
     Workers that see the file `manifest` write large packets to its folder of results. Small packets, and those of other
     workers, pass through the scheduler. `files` has the SHA-256 checksum of each user's file that the runs read, by
@@ -127,7 +128,7 @@ def on_cluster(
 
     folder = manifest.absolute().parent
     order = Order(
-        job=packed(job),
+        job=packed(job, levels, _LARGE),
         path=tuple(search_path()),
         software=software(),
         current=str(Path.cwd()),
@@ -174,6 +175,7 @@ class _Tasks:
         self._pace = _SECONDS  # duration of a run, a guess until the first task is finished
         self._tasks: dict[str, tuple[Future, list[Block]]] = {}
         self._ended: SimpleQueue[Future] = SimpleQueue()
+        self._differing: set[str] = set()
         self._slots = 0
         self._counted = -1.0  # time of the last count of the slots
 
@@ -236,7 +238,7 @@ class _Tasks:
 
         _, blocks = self._tasks.pop(future.key)
         try:
-            packets, seconds = future.result()
+            packets, seconds, differing = future.result()
         except KilledWorker as error:
             if sum(len(block.runs) for block in blocks) > 1:
                 self._alone.extend(single for block in blocks for single in block.split())
@@ -252,7 +254,9 @@ class _Tasks:
             if future.status == "error":  # the worker itself has raised the exception
                 raise
             self._check_connection()  # otherwise, the connection to the scheduler was lost for a moment
-            packets, seconds = [], 0.0
+            packets, seconds, differing = [], 0.0, set()
+        warn_of_differing(differing - self._differing)
+        self._differing |= differing
         yield from packets
         finished = {run for packet in packets for run in packet.runs}
         self._again.extend(block for block in blocks if block.runs[0] not in finished)

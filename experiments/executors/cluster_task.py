@@ -106,11 +106,12 @@ def compute(
     blocks: Sequence[Parcel],
     time_limit: float | None,
     patience: float,
-) -> tuple[list[Packet | StoredPacket], float]:
+) -> tuple[list[Packet | StoredPacket], float, set[str]]:
     """Compute blocks, and start no further block when the time is over. A Dask worker calls this function.
 
     The blocks are packed. A run is killed after `time_limit` seconds, and no block starts after `patience` seconds. The
-    result has the packets of the computed blocks, and the seconds that they took.
+    result has the packets of the computed blocks, the seconds that they took, and the names of the user's
+    values that differ here.
 
     Raises InputError if this worker has other versions than the user's process, cannot load the model, or cannot read a
     user's file.
@@ -121,12 +122,12 @@ def compute(
         packets = [stored(each, order) for each in pool.packets(_within(patience, blocks), time_limit)]
     except _Cancelled:
         pool.close()
-        return [], 0.0
+        return [], 0.0, set()
     except BaseException:
         pool.close()
         raise
     _keep(pool)
-    return packets, perf_counter() - start
+    return packets, perf_counter() - start, pool.differing
 
 
 def stored(packet: Packet, order: Order) -> Packet | StoredPacket:

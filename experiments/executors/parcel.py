@@ -7,9 +7,8 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-import cloudpickle
-
 from ...models.seeds import Seed
+from .pickling import Pickler
 
 if TYPE_CHECKING:  # a Dask worker also uses this module, and starts faster without all models
     from .block import Block
@@ -35,5 +34,5 @@ def parcels(blocks: "Iterable[Block]") -> Iterator[Parcel]:
     last, values = None, b""
     for block in blocks:
         if block.values is not last:
-            last, values = block.values, cloudpickle.dumps(block.values)
+            last, values = block.values, Pickler().dumps(block.values)
         yield Parcel(values, block.runs, block.seeds)

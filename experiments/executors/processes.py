@@ -11,38 +11,46 @@ import subprocess
 import sys
 import threading
 from collections import deque
-from collections.abc import Generator, Iterable, Iterator
+from collections.abc import Callable, Collection, Generator, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from queue import Empty, SimpleQueue
 from time import monotonic
 from typing import TYPE_CHECKING, Any
+from warnings import warn
 
 import cloudpickle
 from threadpoolctl import threadpool_limits
 
 from ...core.compiled import QUIET
-from ...core.errors import InputError
+from ...core.errors import InputError, SettingWarning, shortened
 from ..user_code.own_modules import is_own_module
-from .copies import Copy, copyable, postponed_interrupts
+from .forks import Fork, can_fork, postponed_interrupts
 from .packet import Outcome, Packet, RunStatus
 from .parcel import Parcel, parcels
+from .pickling import Pickler
 from .worker import main
 
 if TYPE_CHECKING:  # a Dask worker also uses this module, and starts faster without all models
     from .block import Block, Job
 
-__all__ = ["Pool", "packed", "processes", "search_path"]
+__all__ = ["Pool", "packed", "processes", "search_path", "warn_of_differing"]
 
 _PROGRAM = "from accord.experiments.executors.worker import main; main()"
 _THREADS = ("OMP", "OPENBLAS", "MKL", "NUMEXPR", "VECLIB_MAXIMUM", "BLIS")
 _FROM_OUTSIDE = tuple(-getattr(signal, each) for each in ("SIGKILL", "SIGTERM") if hasattr(signal, each))
+_LARGEST = 2**27  # size in bytes of the largest value of a user's module that workers receive
 _PATIENCE = 1.0  # longest wait in seconds; on Windows, Ctrl-C has no effect during a wait
 
 
 def processes(
-    job: "Job", blocks: "Iterable[Block]", *, workers: int, time_limit: float | None
+    job: "Job",
+    blocks: "Iterable[Block]",
+    *,
+    workers: int,
+    time_limit: float | None,
+    levels: Iterable[Any] = (),
 ) -> Generator[Packet, None, None]:
     """Yield the packet of each block as soon as the block is finished. The order can vary.
 
@@ -50,11 +58,12 @@ def processes(
     Only the run that caused the problem is recorded as failed, timed out or crashed. If a run's worker is killed from
     outside, for example because the memory was full, the run is repeated once, after all other runs.
 
-    The `time_limit` of a run is in seconds. Raises InputError if a worker cannot load the model.
+    The `time_limit` of a run is in seconds. The workers get the state of the user's modules that the model and the
+    `levels` need. Raises InputError if a worker cannot load the model.
     """
-    pool = Pool(_hello(job), workers)
-    if copyable() and job.is_of_accord:  # other models may use CUDA or threads
-        pool.copy()  # now, because the thread of the progress bar starts later
+    pool = Pool(_hello(job, levels), workers, report=warn_of_differing)
+    if can_fork() and job.is_of_accord:  # other models may use CUDA or threads
+        pool.fork()  # now, because the thread of the progress bar starts later
     return _computed(pool, parcels(blocks), time_limit)
 
 
@@ -81,9 +90,20 @@ class Pool:
         Largest number of workers. They start when they are needed.
     folder
         The current folder of the workers; None for that of this process.
+    report
+        It gets the names of the user's values that differ in a worker, before this worker starts a run.
     """
 
-    def __init__(self, hello: bytes, size: int, folder: str | None = None) -> None:
+    def __init__(
+        self,
+        hello: bytes,
+        size: int,
+        folder: str | None = None,
+        *,
+        report: Callable[[Collection[str]], object] = len,
+    ) -> None:
+        self.differing: set[str] = set()
+        self._report = report
         self._hello = hello
         self._size = size
         self._folder = folder
@@ -95,12 +115,12 @@ class Pool:
         self._events: SimpleQueue[tuple[_Worker, Any]] = SimpleQueue()
         self._workers: list[_Worker] = []
 
-    def copy(self) -> None:
-        """Start all workers as copies of this process. They need no time for imports."""
+    def fork(self) -> None:
+        """Start all workers as forks of this process. They need no time for imports."""
         try:
             with postponed_interrupts():
-                copies = [Copy(_work_quietly if number else _work) for number in range(self._size)]
-                self._workers = [_Worker(copy, self._hello, self._events) for copy in copies]
+                forks = [Fork(_work_quietly if number else _work) for number in range(self._size)]
+                self._workers = [_Worker(fork, self._hello, self._events) for fork in forks]
         except KeyboardInterrupt:
             self.close()
             raise
@@ -167,8 +187,10 @@ class Pool:
         if isinstance(message, _Gone):
             return self._lost(worker)
         if not worker.ready:
-            if message is not None:
+            if isinstance(message, str):
                 raise InputError(f"a worker process cannot load the model: {message}; {_WAY_OUT}")
+            self._report({*message} - self.differing)
+            self.differing.update(message)
             worker.ready = True
             return None
         block, worker.block, worker.deadline = worker.block, None, None
@@ -211,7 +233,7 @@ class _Worker:
 
     def __init__(
         self,
-        process: subprocess.Popen[bytes] | Copy,
+        process: subprocess.Popen[bytes] | Fork,
         hello: bytes,
         events: "SimpleQueue[tuple[_Worker, Any]]",
     ) -> None:
@@ -244,7 +266,7 @@ class _Worker:
         """
         with suppress(ProcessLookupError, PermissionError):
             if hasattr(os, "killpg"):
-                if self._process.poll() is None:  # a new copy has no process group yet
+                if self._process.poll() is None:  # a new fork has no process group yet
                     os.kill(self._process.pid, signal.SIGKILL)
                 os.killpg(self._process.pid, signal.SIGKILL)
             else:
@@ -295,15 +317,28 @@ def _new_process(folder: str | None, *, quiet: bool) -> subprocess.Popen[bytes]:
     )
 
 
-def _hello(job: "Job") -> bytes:
-    return pickle.dumps(search_path()) + packed(job)
+def warn_of_differing(names: Collection[str]) -> None:
+    """Warn of the user's values that differ in the workers, if there are any."""
+    if names:
+        warn(
+            f"the workers differ from this process in {shortened(', '.join(sorted(names)))}, so their results can "
+            "differ too; make such changes in your files and restart Python, or use one worker without a time limit",
+            SettingWarning,
+            stacklevel=2,
+        )
 
 
-def packed(job: "Job") -> bytes:
-    """Return a job as bytes. They contain the code of a model that a worker cannot import.
+def _hello(job: "Job", levels: Iterable[Any] = ()) -> bytes:
+    return pickle.dumps(search_path()) + packed(job, levels)
 
-    Raises InputError if the model cannot be sent.
+
+def packed(job: "Job", levels: Iterable[Any] = (), largest: int = _LARGEST) -> bytes:
+    """Return the `ModuleState` and the job as bytes. They contain the code of a model that a worker cannot import.
+
+    Values of modules with more than `largest` bytes are only compared. Raises InputError if the model cannot be sent.
     """
+    from .module_state import ModuleState  # a Dask worker starts faster without it
+
     module = sys.modules[job.model.__module__]
     package = module.__name__.partition(".")[0]
     # packages that were installed in editable mode have finders of their own, which the worker has as well
@@ -311,12 +346,13 @@ def packed(job: "Job") -> bytes:
         # the module was loaded from a path or by a test runner, so the worker cannot import it
         cloudpickle.register_pickle_by_value(module)
     try:
-        return bytes(cloudpickle.dumps(job))
+        sent = Pickler().dumps(job)
     except Exception as error:
         raise InputError(
             f"{job.model.__name__} cannot be sent to worker processes ({error}); use workers=1, or move "
             "the model to a separate file"
         ) from error
+    return pickle.dumps(ModuleState.of([job, *levels], largest)) + sent
 
 
 def search_path() -> list[str]:

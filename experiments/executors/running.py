@@ -317,6 +317,7 @@ def _run_into(
             blocks = _blocks(store, to_do & ~waits, workers)
             waiting = _blocks(store, waits, workers) if waits.any() else iter(())
             waiting = takewhile(lambda _: not (meter and meter.halt), waiting)
+            levels = [plan.constants, *plan.design.levels.values()]
             if client:
                 packets = on_cluster(
                     plan.job,
@@ -325,6 +326,7 @@ def _run_into(
                     time_limit=time_limit,
                     manifest=folder / MANIFEST,
                     files={store.files.located(path): each for path, each in store.files.checksums.items()},
+                    levels=levels,
                 )
             elif workers == 1 and time_limit is None:
                 packets = in_process(job, blocks, waiting, threads)
@@ -333,7 +335,7 @@ def _run_into(
 
                 size = max(min(threads // workers, -(-int(waits.sum()) // workers)), 1)
                 blocks = chain(blocks, grouped(waiting, size))
-                packets = processes(job, blocks, workers=workers, time_limit=time_limit)
+                packets = processes(job, blocks, workers=workers, time_limit=time_limit, levels=levels)
             with closing(packets), shown(name_of(plan.model), found + missing, found) as show:
                 for packet in (each for each in packets if each.runs):
                     store.append(packet)

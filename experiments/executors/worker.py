@@ -19,7 +19,10 @@ __all__ = ["main"]
 
 
 def main() -> None:
-    """Compute blocks until the standard input ends."""
+    """Compute blocks until the standard input ends.
+
+    The first message to the parent is the text of an error, or a tuple with the names of the user's values that differ.
+    """
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # the parent handles Ctrl-C
     # the parent has shown these warnings about parameters
     warnings.filterwarnings("ignore", "dispatch cannot converge", RuntimeWarning)
@@ -28,6 +31,7 @@ def main() -> None:
     gc.disable()  # the imports create many objects, which live until the worker ends
     try:
         sys.path[:] = pickle.load(source)
+        differing = pickle.load(source).adopt()  # before the job, which refers to members of the modules
         job = pickle.load(source)
         from ...models.seeds import many_runs
         from ..user_code.value_changes import Watch
@@ -39,7 +43,7 @@ def main() -> None:
     gc.enable()
     parcels: SimpleQueue[Any] = SimpleQueue()
     threading.Thread(target=_listen, args=(source, parcels), daemon=True).start()
-    _send(sink, None)
+    _send(sink, differing)
     values, watch = b"", Watch()
     with many_runs():
         while True:

@@ -16,7 +16,7 @@ import pytest
 from accord.core.errors import InputError
 from accord.experiments import Result, resume, sweep
 from accord.experiments.designs.design import paired
-from accord.experiments.executors.copies import Copy
+from accord.experiments.executors.forks import Fork
 
 from ..waiting import PATIENCE
 
@@ -38,7 +38,7 @@ def script(text: str, **more: Any) -> "subprocess.Popen[str]":
 
 
 @contextmanager
-def copied(errors: Path, call: Callable[[], Any]) -> Iterator[Copy]:
+def copied(errors: Path, call: Callable[[], Any]) -> Iterator[Fork]:
     """Make a call in a copy of this process, which needs no seconds for imports. Its errors are written to a file."""
 
     def work() -> None:
@@ -47,7 +47,7 @@ def copied(errors: Path, call: Callable[[], Any]) -> Iterator[Copy]:
         os.dup2(sys.stderr.fileno(), 2)  # for its workers
         call()
 
-    copy = Copy(work)
+    copy = Fork(work)
     try:
         yield copy
     finally:

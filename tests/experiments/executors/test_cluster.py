@@ -255,7 +255,7 @@ def test_a_run_that_ends_every_dask_worker_has_crashed(walks: Any, tmp_path: Pat
         def result(self) -> Any:
             if 1 in self._runs:
                 raise KilledWorker(self.key, SimpleNamespace(address="tcp://10.0.0.7:1"), 3)
-            return [Packet((run,), ("ok",), b"") for run in self._runs], 0.1
+            return [Packet((run,), ("ok",), b"") for run in self._runs], 0.1, set()
 
     client = SimpleNamespace(
         status="running",

@@ -9,6 +9,7 @@ from typing import Any
 
 import cloudpickle
 from accord.experiments.executors.block import Job
+from accord.experiments.executors.module_state import ModuleState
 from accord.experiments.executors.parcel import Parcel
 from accord.experiments.user_code.loading import load_model
 from accord.models.seeds import Seed
@@ -37,7 +38,7 @@ def test_a_worker_serves_one_block_and_ends_with_its_parent(tmp_path: Path) -> N
     (tmp_path / "loud.py").write_text(LOUD)
     model: Any = load_model(f"{tmp_path}/loud.py:Loud")
     cloudpickle.register_pickle_by_value(sys.modules[model.__module__])
-    messages = [sys.path, Job(model, ()), Parcel(pickle.dumps({}), (3,), (Seed(0),))]
+    messages = [sys.path, ModuleState.of([], 0), Job(model, ()), Parcel(pickle.dumps({}), (3,), (Seed(0),))]
     worker = subprocess.Popen(
         [sys.executable, "-P", "-c", "from accord.experiments.executors.worker import main; main()"],
         stdin=subprocess.PIPE,
@@ -52,7 +53,7 @@ def test_a_worker_serves_one_block_and_ends_with_its_parent(tmp_path: Path) -> N
         for message in messages:
             worker.stdin.write(cloudpickle.dumps(message))
         worker.stdin.flush()
-        assert pickle.load(worker.stdout) is None, "the worker is not ready"
+        assert pickle.load(worker.stdout) == (), "the worker is not ready"
         packet = pickle.load(worker.stdout)
         assert (packet.runs, packet.statuses) == ((3,), ("ok",))
         assert b'"read": [""], "threads": ["1"]' in packet.payload

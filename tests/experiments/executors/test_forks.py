@@ -6,12 +6,13 @@ import subprocess
 import sys
 import threading
 import time
+from multiprocessing import get_context
 from pathlib import Path
 from queue import SimpleQueue
 
 import pytest
 from accord.experiments.executors import processes
-from accord.experiments.executors.copies import copyable
+from accord.experiments.executors.forks import Fork, can_fork
 
 from ...waiting import PATIENCE
 
@@ -19,6 +20,7 @@ from ...waiting import PATIENCE
 SCRIPT = """
 import os, signal, subprocess, sys
 from contextlib import suppress
+from multiprocessing import get_context
 from pathlib import Path
 import accord
 from accord.agents import Rule
@@ -61,18 +63,18 @@ def test_a_process_with_threads_or_a_library_for_graphics_processors_is_not_copi
 ) -> None:
     monkeypatch.setattr(sys, "platform", "linux")
     monkeypatch.setattr(threading, "active_count", lambda: 1)
-    assert copyable()
+    assert can_fork()
     monkeypatch.setitem(sys.modules, "torch", None)
-    assert not copyable()
+    assert not can_fork()
     monkeypatch.delitem(sys.modules, "torch")
     monkeypatch.setattr(threading, "active_count", lambda: 2)
-    assert not copyable()
+    assert not can_fork()
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="only Linux has copies")
 def test_a_copy_is_killed_before_it_has_a_process_group(monkeypatch):
     monkeypatch.setattr(os, "setsid", lambda: time.sleep(PATIENCE))
-    worker = processes._Worker(processes.Copy(lambda: None), b"", SimpleQueue())
+    worker = processes._Worker(processes.Fork(lambda: None), b"", SimpleQueue())
     worker.kill()
     assert worker.bury() == -signal.SIGKILL
 
@@ -106,3 +108,20 @@ for sent, work in ((2, sweep), (15, sweep), (2, lambda: side_by_side([int, int],
 def test_an_interrupt_in_a_hook_of_fork_is_not_lost() -> None:
     done = subprocess.run([sys.executable, "-c", INTERRUPTED], capture_output=True, text=True, check=True)
     assert done.stdout == "stopped without children\n" * 3
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux makes forks")
+def test_a_fork_can_write_to_an_open_log_and_start_processes(tmp_path: Path) -> None:
+    def work() -> None:
+        child = get_context("fork").Process(target=lambda: print("step 1", file=log, flush=True))
+        child.start()
+        child.join()
+        os.write(1, os.read(0, 5))
+
+    with (tmp_path / "log").open("w") as log:
+        fork = Fork(work)
+    with fork.stdin:
+        fork.stdin.write(b"hello")
+    with fork.stdout:
+        assert (fork.stdout.read(), fork.wait()) == (b"hello", 0)
+    assert (tmp_path / "log").read_text() == "step 1\n"

@@ -1,0 +1,169 @@
+"""Workers get the values and the code that the user's modules have in the main process."""
+
+import importlib
+import os
+import pickle
+import sys
+import threading
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+from accord.core.errors import SettingWarning
+from accord.experiments import sweep
+from accord.experiments.executors import processes
+from accord.experiments.executors.module_state import ModuleState
+
+CONFIG = """
+import enum, functools, logging, random, threading, time
+from dataclasses import dataclass
+from os import environ
+import pydantic
+
+RENT, FEES, LOCK, LOG, STARTED = 10, {"water": 0}, threading.Lock(), logging.getLogger("town"), time.time()
+GENERATOR = random.Random()
+
+class Colour(enum.Enum):
+    RED = 1
+
+class Limits(pydantic.BaseModel):
+    most: int = 5000
+
+@dataclass
+class Flat:
+    rooms: int = 1
+    @property
+    def size(self):
+        return self.rooms * 1
+
+@functools.cache
+def tax(rate=0):
+    return rate + 0
+"""
+TOWN = """
+import mesa, os
+import town_config
+from town_config import FEES, Flat, tax
+
+class Town(mesa.Model):
+    discount = 0
+    def __init__(self, rule=None, rng=None):
+        super().__init__(rng=rng)
+        self.rule = rule or int
+        self.datacollector = mesa.DataCollector({"rent": "rent"})
+    def step(self):
+        import town_late
+        assert FEES is town_config.FEES
+        self.rent = town_config.RENT * Flat().size + FEES["water"] + tax() + town_late.EXTRA - self.discount
+        self.rent += self.rule() + int(os.environ.get("TOWN_TOLL", "0"))
+        self.datacollector.collect(self)
+"""
+FILES = {
+    "town_config": CONFIG,
+    "town": TOWN,
+    "town_late": "EXTRA = 0",
+    "town_rules": "BONUS = 0\ndef bonus():\n    return BONUS",
+}
+
+
+def forget() -> None:
+    for name in FILES:
+        sys.modules.pop(name, None)
+
+
+@pytest.fixture
+def town(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Any]:
+    for name, text in FILES.items():
+        (tmp_path / f"{name}.py").write_text(text)
+    monkeypatch.syspath_prepend(tmp_path)
+    monkeypatch.setattr(sys, "dont_write_bytecode", True)
+    for name in FILES:
+        importlib.import_module(name)
+    yield sys.modules["town"]
+    forget()
+
+
+@pytest.fixture
+def new_imports(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let workers import the user's files anew, as new processes do, but without the seconds for Mesa."""
+
+    def work() -> None:
+        forget()
+        os.environ.pop("TOWN_TOLL", None)
+        processes._work()
+
+    if sys.platform == "linux":
+        monkeypatch.setattr(processes, "_new_process", lambda folder, quiet: processes.Fork(work))
+
+
+def edit(module: Any, old: str, new: str) -> Any:
+    file = Path(module.__file__)
+    assert old in file.read_text()
+    file.write_text(file.read_text().replace(old, new))
+    return module
+
+
+def rents(model: Any, workers: int) -> list[int]:
+    factors = {"max_steps": 1, "rule": [sys.modules["town_rules"].bonus]}
+    return sweep(model, factors, replicates=2, workers=workers).runs["rent"].tolist()
+
+
+def reload_one_of_two(town: Any) -> None:
+    importlib.reload(edit(edit(town.town_config, "rooms: int = 1", "rooms: int = 3"), "= 10,", "= 700,"))
+    town.town_config.FEES = town.FEES
+
+
+CHANGES: dict[str, tuple[Callable[[Any], object], int]] = {
+    "nothing": (lambda town: None, 10),
+    "assignment": (lambda town: setattr(town.town_config, "RENT", 700), 700),
+    "shared dict": (lambda town: town.FEES.update(water=3), 13),
+    "attribute of a class": (lambda town: setattr(town.Town, "discount", 4), 6),
+    "function": (lambda town: setattr(town, "tax", lambda: 7), 17),
+    "import in a method": (lambda town: setattr(sys.modules["town_late"], "EXTRA", 5), 15),
+    "module of a level": (lambda town: setattr(sys.modules["town_rules"], "BONUS", 9), 19),
+    "reload": (lambda town: importlib.reload(edit(town, "discount = 0", "discount = 2")), 8),
+    "reload that leaves an old class": (reload_one_of_two, 700),
+    "value in a file": (lambda town: edit(town.town_config, "= 10,", "= 700,"), 10),
+    "method in a file": (lambda town: edit(town, "- self.discount", "- 99"), 10),
+    "constructor in a file": (lambda town: edit(town, "rule or int", "lambda: 99"), 10),
+    "new method in a file": (
+        lambda town: edit(town, "discount = 0", "__getattribute__ = lambda *_: 1 / 0"),
+        10,
+    ),
+    "property in a file": (lambda town: edit(town.town_config, "rooms * 1", "rooms * 99"), 10),
+    "dataclass in a file": (lambda town: edit(town.town_config, "rooms: int = 1", "rooms: int = 99"), 10),
+    "cached function in a file": (lambda town: edit(town.town_config, "rate + 0", "rate + 99"), 10),
+    "level in a file": (lambda town: edit(sys.modules["town_rules"], "return BONUS", "return 99"), 10),
+}
+
+
+@pytest.mark.usefixtures("new_imports")
+@pytest.mark.parametrize("name", CHANGES)
+def test_workers_compute_what_one_process_computes(town: Any, name: str) -> None:
+    change, rent = CHANGES[name]
+    change(town)
+    assert rents(town.Town, 2) == [rent, rent] == rents(town.Town, 1)
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="other workers inherit the environment")
+@pytest.mark.usefixtures("new_imports")
+def test_a_warning_names_what_workers_cannot_get(town: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+    town.town_config.LOG = threading.Lock()
+    monkeypatch.setenv("TOWN_TOLL", "3")
+    with pytest.warns(
+        SettingWarning, match="in the environment variable TOWN_TOLL, town_config.LOG, so"
+    ) as told:
+        rents(town.Town, 2)
+    assert len(told) == 1
+
+
+def test_a_worker_reports_large_values_and_edited_fields_and_keeps_its_own_objects(town: Any) -> None:
+    town.town_config.RENT = "x" * 5000
+    first = town.town_config.GENERATOR.getstate()
+    sent = pickle.dumps(ModuleState.of([town.Town], largest=4000))
+    edit(town.town_config, "5000", "7")
+    forget()
+    assert pickle.loads(sent).adopt() == ("town_config.RENT", "town_config.Limits")
+    assert sys.modules["town_config"].GENERATOR.getstate() != first
+    assert sys.modules["town_config"].environ is os.environ

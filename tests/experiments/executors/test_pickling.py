@@ -1,0 +1,34 @@
+"""Pickles for workers contain cached functions and properties that a worker cannot import."""
+
+import pickle
+from functools import cached_property, lru_cache
+
+from accord.experiments.executors.pickling import Pickler
+from accord.experiments.user_code.provenance import accord_code
+
+
+def test_a_cached_function_can_call_itself() -> None:
+    @lru_cache(maxsize=50, typed=True)
+    def fibonacci(n: int) -> int:
+        return n if n < 2 else fibonacci(n - 1) + fibonacci(n - 2)
+
+    copy = pickle.loads(Pickler().dumps(fibonacci))
+    assert copy(30) == 832_040
+    assert copy.cache_info().misses == 31
+    assert copy.cache_parameters() == {"maxsize": 50, "typed": True}
+    assert fibonacci.cache_info().misses == 0
+
+
+def test_a_cached_function_of_a_library_is_imported() -> None:
+    assert pickle.loads(Pickler().dumps(accord_code)) is accord_code
+
+
+def test_a_class_can_have_a_cached_property() -> None:
+    class Flat:
+        @cached_property
+        def rooms(self) -> list[int]:
+            return [3]
+
+    flat = pickle.loads(Pickler().dumps(Flat))()
+    assert flat.rooms == [3]
+    assert flat.rooms is flat.rooms
