@@ -117,7 +117,8 @@ class _Log(logging.Handler):
 
     def emit(self, record: logging.LogRecord) -> None:
         label = "note" if record.levelno > logging.INFO else "read"
-        typer.echo(f"{label:<8} {record.getMessage()}", err=getattr(record, "stderr", False))
+        if not hasattr(record, "python_only"):
+            typer.echo(f"{label:<8} {record.getMessage()}", err=getattr(record, "stderr", False))
 
 
 @contextmanager

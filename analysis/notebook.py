@@ -62,10 +62,22 @@ def of_result(result: Result) -> str:
         texts, remarks = short_summary(result)
         lines = [remarks, *(line.replace("`", "") for line in circumstances(result))]
         table = texts.to_html(index=False, border=0) + "".join(f"<p>{escape(line)}</p>" for line in lines)
+    if result.counts.keys() - {"ok", "missing"}:
+        table = _failure(result) + table
     size = f"{len(result.design):,} points, {result.replicates:,} replicates ({counts})"
     remark = equal_replicates(result)
     size += f". {remark}" if remark else ""
     return f"<div><p><b>Sweep of {name}</b>: {size}</p><ul>{factors}</ul>{table}</div>"
+
+
+def _failure(result: Result) -> str:
+    """Return the error of the first unsuccessful run, with its traceback."""
+    first = result.failed.iloc[0]
+    error, trace = (text if isinstance(text, str) else "" for text in first[["error", "traceback"]])
+    start = "" if "ok" in result.counts else "<b>No run was successful.</b> "
+    details = trace and f"<details><summary>Traceback</summary><pre>{escape(trace)}</pre></details>"
+    cause = escape(error or first["status"])
+    return f"<p>{start}The first unsuccessful run is run {first['run']}: {cause}</p>{details}"
 
 
 def of_verdict(verdict: Verdict) -> str:

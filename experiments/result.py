@@ -9,6 +9,7 @@ from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
 from shutil import rmtree
+from tempfile import mkdtemp
 from typing import TYPE_CHECKING, Any, Self
 
 import numpy as np
@@ -25,9 +26,10 @@ from ..models.records import Column, Detail
 from .designs.design import Design
 from .designs.levels import restored
 from .designs.plan import Plan
-from .folders.file_names import FRAMES
+from .folders.file_names import FRAMES, MANIFEST
+from .folders.kept_path import KeptPath
 from .folders.manifest import another_run, files_of, first_defaults, read_manifest
-from .folders.sessions import attributed
+from .folders.sessions import attributed, begin_alike
 from .folders.shards import read_frame, read_row, read_statuses, undeclared
 from .frames.answers import answers_of
 from .frames.controls import differences
@@ -54,6 +56,9 @@ __all__ = ["Result"]
 @printable
 class Result(Summarised):
     """The results of a sweep.
+
+    A result finds its folder also after a change of the working directory. If the folder is missing, or now has another
+    sweep, reading a frame raises InputError. A pickle contains the files of a temporary folder, or else only its path.
 
     Parameters
     ----------
@@ -87,13 +92,16 @@ class Result(Summarised):
     accord.experiments.frames.columns.schema : The meaning of each column.
     """
 
+    folder = KeptPath()
+
     def __init__(self, folder: Path | str) -> None:
         self.folder = Path(folder)
         self.manifest, self._layout = read_manifest(self.folder)
         self.is_temporary = False
         self._plan: Plan | None = None
         self._whole: Result | None = None  # the complete result, if this one has only the runs in `_kept`
-        self._original: Result | None = None  # the result with absolute paths, if this one has names of files
+        self._owner: Result | None = None  # of a copy: the result with which a temporary folder is deleted
+        self._written: int | None = None  # the time of the manifest when it was last checked
         self._kept = np.zeros(0, dtype=np.int64)
         report_corrections(self.folder, self.manifest, self._layout)
 
@@ -122,10 +130,56 @@ class Result(Summarised):
     @classmethod
     def _of(cls, folder: Path, plan: Plan, *, temporary: bool = False) -> Self:
         result = cls(folder)
-        result._plan, result.is_temporary = plan, temporary
+        result._plan = plan
         if temporary:
-            weakref.finalize(result, rmtree, folder, ignore_errors=True)
+            result._own_folder()
         return result
+
+    def _own_folder(self) -> None:
+        """Let the folder be deleted together with the result."""
+        self.is_temporary = True
+        weakref.finalize(self, rmtree, self.folder, ignore_errors=True)
+
+    def __copy__(self) -> Self:
+        twin = object.__new__(type(self))
+        vars(twin).update(vars(self), _owner=self._owner or self)
+        return twin
+
+    def __getstate__(self) -> tuple[dict[str, Any], dict[str, bytes]]:
+        """Return the attributes, and the files of a temporary folder. The plan can have code that cannot be pickled."""
+        paths = self._checked_folder().rglob("*") if self.is_temporary and self._owner is None else ()
+        files = {
+            path.relative_to(self.folder).as_posix(): path.read_bytes() for path in paths if path.is_file()
+        }
+        return {**vars(self), "_plan": None, "_written": None}, files
+
+    def __setstate__(self, state: tuple[dict[str, Any], dict[str, bytes]]) -> None:
+        attributes, files = state
+        vars(self).update(attributes)
+        if not self.is_temporary:
+            return
+        if self._owner is None:
+            self.folder = Path(mkdtemp(prefix="accord-"))
+            self._own_folder()
+        else:
+            self.folder = self._owner.folder
+        for name, content in files.items():
+            (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
+            (self.folder / name).write_bytes(content)
+        if "results_folder" in vars(self).get("runs", ()):
+            self.runs["results_folder"] = str(self.folder)
+
+    def _checked_folder(self) -> Path:
+        """Return the folder, or raise InputError if it no longer has these results."""
+        folder: Path = self.folder
+        remedy = "open them in their new place with Result.open, or repeat the sweep"
+        if not (folder / MANIFEST).exists():
+            raise InputError(f"the results in {folder.absolute()} have been moved or deleted; {remedy}")
+        if (written := (folder / MANIFEST).stat().st_mtime_ns) != self._written:
+            if not begin_alike(self.manifest, read_manifest(folder)[0]):
+                raise InputError(f"another sweep has replaced the results in {folder.absolute()}; {remedy}")
+            self._written = written
+        return folder
 
     def only(self, runs: Iterable[int]) -> Self:
         """Return a result that has only some of the runs. The runs keep their numbers.
@@ -192,7 +246,6 @@ class Result(Summarised):
         for frame in (*FRAMES, "counts"):
             named.__dict__.pop(frame, None)
         named._layout = replace(self._layout, names=names)
-        named._original = self  # a temporary folder lasts only as long as the original
         return named
 
     def changes(self) -> "pd.DataFrame":
@@ -327,7 +380,7 @@ class Result(Summarised):
     def counts(self) -> dict[str, int]:
         """The number of runs by status. The number of runs that are not finished has the key "missing"."""
         if self._whole is None:
-            runs, statuses = read_statuses(self.folder, self._layout)
+            runs, statuses = read_statuses(self._checked_folder(), self._layout)
             wanted = self._layout.wanted
             wanted[runs] = False
             missing = int(wanted.sum())
@@ -391,13 +444,13 @@ class Result(Summarised):
 
         Mesa models declare no columns for their reporters. The meaning of such a column is its name.
         """
-        others = undeclared(self.folder, self._layout)
+        others = undeclared(self._checked_folder(), self._layout)
         return {frame: {**named, **others.get(frame, {})} for frame, named in self._layout.columns.items()}
 
     @cached_property
     def sessions(self) -> list[dict[str, Any]]:
         """The sessions that wrote to the folder. Each has its times, its versions and the ranges of its run numbers."""
-        runs, _ = read_statuses(self.folder, self._layout)
+        runs, _ = read_statuses(self._checked_folder(), self._layout)
         return attributed(read_manifest(self.folder)[0], runs)
 
     def computed_by(self, run: int) -> dict[str, Any] | None:
@@ -451,7 +504,7 @@ class Result(Summarised):
         """Return a function that repeats a run, and the identity of this repetition."""
         self._check_number(run)
         point, replicate = divmod(int(run), self.replicates)
-        files = files_of(self.folder, self.manifest)
+        files = files_of(self._checked_folder(), self.manifest)
         recorded = self.manifest["identity"]
         whole = self._plan if model is None else None
         settings, contents = (whole or self._layout).design.point(point), self.recorded_levels(point)
@@ -531,7 +584,7 @@ class Result(Summarised):
 
     def _outcomes(self, run: int) -> dict[str, Any]:
         """Return the recorded row of a run without its settings; empty if the run is missing."""
-        row = read_row(self.folder, run)
+        row = read_row(self._checked_folder(), run)
         return {name: each for name, each in row.items() if name not in self._layout.design.levels}
 
     def _check_number(self, run: Any) -> None:
@@ -542,8 +595,11 @@ class Result(Summarised):
             )
 
     def __repr__(self) -> str:
-        counts = ", ".join(f"{number} {status}" for status, number in self.counts.items())
         name = self.manifest["identity"]["model"]
+        try:
+            counts = ", ".join(f"{number} {status}" for status, number in self.counts.items())
+        except InputError as error:
+            return f"<Result of {name}: {error}>"
         some = "" if self._whole is None else f"{len(self.runs)} of "
         return f"<Result of {name}: {some}{self._layout.wanted.sum()} runs ({counts}) in {self.folder}>"
 
@@ -561,7 +617,7 @@ class Result(Summarised):
     ) -> "pd.DataFrame":
         """Return a frame with all runs, or with those in `kept`. It is read from the folder if it is not in memory."""
         if self._whole is None:
-            return read_frame(self.folder, frame, self._layout, kept, columns)
+            return read_frame(self._checked_folder(), frame, self._layout, kept, columns)
         kept = self._kept if kept is None else np.intersect1d(kept, self._kept)
         # the attribute `tables` does not have the form in which the tables are stored
         if frame == "tables" or (frame != "runs" and frame not in vars(self._whole)):

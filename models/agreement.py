@@ -21,6 +21,7 @@ from typing_extensions import TypeVar  # with a default, which `typing` has only
 
 from ..agents.language.records import Answer, Usage
 from ..agents.language.speaker import speakers
+from ..core.copies import is_immutable, with_own_copies
 from ..core.display import Displayed
 from ..core.errors import InputError, quoted
 from ..core.parameters import has_own_code, is_of_accord, name_of
@@ -28,7 +29,7 @@ from .declarations import Feature, Theory, members, show_parameters
 from .mesa_bridge import MesaBridge
 from .records import Column, Detail, Record, RunColumns, names_of
 from .scenario import Scenario
-from .seeds import NO_NUMBERS, GlobalNumbers, Seed, many_runs
+from .seeds import NO_NUMBERS, GlobalNumbers, Purpose, Seed, many_runs
 from .verdict import DealCounts, Property, Verdict, judged_columns
 
 __all__ = ["USAGE", "AgreementModel", "AnyScenario", "together"]
@@ -39,6 +40,10 @@ _Scenario = TypeVar("_Scenario", bound=Scenario, default=Any)
 
 _GROUP = 32
 """The largest number of brief runs that exist at the same time, if they are not simulated together."""
+
+_UNCOPIED = (
+    "the value of {} cannot be copied, so the runs share it; if runs change it, create it in your class"
+)
 
 _WITHOUT = "missing if the run has no language model and no person"
 USAGE = {
@@ -62,7 +67,7 @@ def _repeatable(method: "Callable[[AgreementModel], _Result]") -> "Callable[[Agr
     def call(self: "AgreementModel") -> _Result:
         if not self.has_own_code:
             return method(self)
-        with GlobalNumbers(self._model_seed):
+        with GlobalNumbers.beside(self._model_seed, Purpose.JUDGEMENT):
             return method(self)
 
     return call
@@ -132,6 +137,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario]):
     """The attributes that users cannot change: the scenario and its parameters."""
     _numbers: GlobalNumbers = NO_NUMBERS
     """The global random numbers of the run, for code of the user."""
+    _uncopied: frozenset[str] = frozenset()
+    """The parameters whose mutable values the run shares with other runs."""
     _usage: Usage | None = None
     """The answers that the run has used; None if it has no speakers."""
 
@@ -169,14 +176,18 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario]):
             for warning in scenario.setting_warnings():
                 warn(warning, stacklevel=2)
         self.seed = Seed.of(rng, replicate)
+        has_code = self.uses_own_code(scenario)
+        if isinstance(rng, Seed) and (has_code or hasattr(self, "mesa_class")):
+            scenario, shared = with_own_copies(scenario)
+            self._uncopied = frozenset(shared)
         self._scenario_of_accord: _Scenario = scenario  # type: ignore[assignment]  # checked above
         super().__init__()
         self.clock = 0
         self.record = frozenset(map(Detail, record))
         self._verdict: Verdict | None = None
-        if self.uses_own_code(scenario):
+        if has_code:
             self.has_own_code = True
-            self._numbers = GlobalNumbers(self._model_seed)
+            self._numbers = GlobalNumbers.beside(self._model_seed)
         if speakers(scenario):
             self._count_answers()
         with self._numbers:
@@ -358,7 +369,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario]):
         )
         if self._usage is not None:
             record = replace(record, run={**record.run, **self._usage.counts})
-        if cautions := self.cautions_of_run():
+        if cautions := (*self.cautions_of_run(), *map(_UNCOPIED.format, sorted(self._uncopied))):
             record = replace(record, cautions=cautions)
         frames = {frame: self.frame_columns(frame) for frame in self.frame_outcomes if frame in self.record}
         return replace(record, frames=frames) if frames else record
@@ -467,7 +478,7 @@ def together(run_many: Callable[..., list[Any]]) -> Callable[..., list[Any]]:
 
     Runs that are simulated together would share their global numbers. If code of the user has drawn any, the runs are
     therefore repeated one after the other. Runs with speakers are never simulated together. Neither are the runs of a
-    subclass that changes the steps of one of accord's models.
+    subclass that changes the steps of one of accord's models, or runs that each need their own copy of a part.
     """
 
     @wraps(run_many)
@@ -478,7 +489,7 @@ def together(run_many: Callable[..., list[Any]]) -> Callable[..., list[Any]]:
             return _one_by_one(model, scenario, seeds, record)
         if not model.uses_own_code(scenario):
             return run_many(model, scenario, seeds, record)
-        if len(seeds) > 1:
+        if len(seeds) > 1 and is_immutable(scenario):
             with GlobalNumbers(0) as numbers:
                 records = run_many(model, scenario, seeds, record)
                 if not numbers.used:

@@ -85,6 +85,8 @@ class Purpose(IntEnum):
     TIES = 12
     POOL = 13
     PARTNERS = 14
+    GLOBAL = 15
+    JUDGEMENT = 16
 
 
 class _Sequence(ISpawnableSeedSequence):
@@ -206,6 +208,11 @@ class GlobalNumbers:
         self._seed = seed
         self._states: tuple[Any, Any] | None = None
 
+    @classmethod
+    def beside(cls, model_seed: int, purpose: Purpose = Purpose.GLOBAL) -> Self:
+        """Return numbers that are independent of those of a model's own generators, which have the given seed."""
+        return cls(int(Seed(model_seed).stream(purpose).integers(2**31, 2**32)))  # models get smaller seeds
+
     def __enter__(self) -> Self:
         _users.append(self)
         self._continue()
@@ -217,13 +224,18 @@ class GlobalNumbers:
     @property
     def used(self) -> bool:
         """Whether somebody has drawn one of these numbers, or has set a generator."""
+        return any(self.drawn)
+
+    @property
+    def drawn(self) -> tuple[bool, bool]:
+        """The same for each generator: that of `random`, and that of `numpy.random`."""
         now = _states() if _active is self else self._states
         if now is None:
-            return False
+            return False, False
         plain, (_, keys, *place) = now
         _, first_keys, *first_place = np.random.RandomState(self._seed).get_state()
-        unused = plain == random.Random(self._seed).getstate() and place == first_place
-        return not (unused and np.array_equal(keys, first_keys))
+        is_unused = place == first_place and np.array_equal(keys, first_keys)
+        return plain != random.Random(self._seed).getstate(), not is_unused
 
     def _continue(self) -> None:
         """Let the global generators return these numbers."""

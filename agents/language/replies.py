@@ -60,6 +60,11 @@ _MEANINGS = (  # patterns of the status and of words in the error; the first row
     (".*", r"your specified (workspace )?API usage", _SPENT),  # Anthropic
     ("40[23]", r"openrouter_(key_limit|guardrail|workspace)|(key|budget) limit exceeded", _SPENT),
     ("429", r"quotaId\W+\w+PerDay|code\W+quota_exceeded", _SPENT),  # Gemini's daily quota, even with a pause
+    (
+        "429",
+        r"openrouter_\w+_daily|free-models-per-day|(requests|tokens) per day",
+        _SPENT,
+    ),  # also OpenAI, Groq
     ("4..", r"type\W+budget_exceeded", _SPENT),  # LiteLLM
     (402, r"^Retry-After|in_flight_budget", _RESERVED),  # OpenRouter reserves credit for open requests
     (402, "", _EMPTY),

@@ -12,6 +12,7 @@ from typing import Annotated, Any, ClassVar, NoReturn, Self
 
 from pydantic import BeforeValidator, Field, create_model
 
+from ...core.copies import field_with
 from ...core.errors import InputError, UnknownNameError, quoted
 from ...core.parameters import OWN_NAME, Parameters, changed
 from ..bargaining.acceptances.next import Next
@@ -311,7 +312,7 @@ def _part_class(kind: type, *, deals: bool) -> Any:
             raise InputError(
                 f"{name}.__init__: accord uses the name {keyword.name} itself; rename this parameter"
             )
-        fields[keyword.name] = (_TYPES.get(type(keyword.default), Any), keyword.default)
+        fields[keyword.name] = (_TYPES.get(type(keyword.default), Any), field_with(keyword.default))
     if not deals:
         fields["only"] = (_Only, Field((), description=_ONLY))
     made = create_model(name, __base__=base, __module__=kind.__module__, __doc__=kind.__doc__, **fields)

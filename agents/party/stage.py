@@ -10,6 +10,7 @@ from inspect import signature
 from numbers import Number
 from typing import Any, NoReturn
 
+from ...core.copies import own_copies
 from ...core.errors import InputError
 from ..messages.machine import Effect
 from ..traitor import Traitor
@@ -122,7 +123,9 @@ class Stage:
     def initialise(self, agent: Any) -> None:
         """Call the ``__init__`` of an agent. Each agent gets its own copies of the parameters."""
         init, node = type(agent).__init__, agent.node
-        keywords = deepcopy(agent._part_of_accord.keywords)
+        keywords, shared = own_copies(agent._part_of_accord.keywords)
+        if shared:
+            self.model._uncopied |= {f"{type(agent).__name__}.{name}" for name in shared}
         if "node" in signature(init).parameters:
             keywords["node"] = node
         self.call(agent, lambda _: init(agent, agent.model, **keywords))

@@ -2,11 +2,11 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from pathlib import Path
 
 import pandas as pd
 
 from ...core.printing import printable
+from ...experiments.folders.kept_path import KeptPath
 from ..runs.quantities import quantities
 from .tally import remark_on, undecided
 
@@ -48,7 +48,7 @@ class Threshold:
     target: float
     confidence: float
     grid: int
-    folder: Path | None = None
+    folder: KeptPath = KeptPath()  # noqa: RUF009  # a descriptor
     tally: Mapping[str, int] = field(default_factory=dict)
 
     @property

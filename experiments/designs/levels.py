@@ -287,10 +287,11 @@ def exactly(level: Any, checksum_of: Callable[[Any], str] = checksum) -> Any:
         return [exactly(each, checksum_of) for each in level]
     if isinstance(level, Mapping):
         return {str(key): exactly(each, checksum_of) for key, each in level.items()}
-    # the text of an object can differ between processes, but recorded levels have it
-    return without_addresses(
-        f"{level if checksum_of is checksum else type(level).__name__} #{checksum_of(level)}"
-    )
+    if checksum_of is checksum:
+        with suppress(InputError):  # an object with a lock or an open file has no such checksum
+            # the text of an object can differ between processes, but recorded levels have it
+            return without_addresses(f"{level} #{checksum(level)}")
+    return f"{type(level).__name__} #{value_checksum(level)}"
 
 
 def without_addresses(text: str) -> str:

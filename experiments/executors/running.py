@@ -348,7 +348,10 @@ def _run_into(
                 f"call continues it in {folder}"
             )
         warn_of_runs(cautions, plan.design, plan.replicates)
-        return Result._of(folder, plan)
+        result = Result._of(folder, plan)
+        if store.counts and "ok" not in store.counts:
+            _report_failure(result, is_reused=not missing)
+        return result
     except KeyboardInterrupt:
         after = ""
         with suppress(
@@ -357,6 +360,20 @@ def _run_into(
             kept = len(read_statuses(folder, read_manifest(folder)[1])[0])
             after = f" after {kept} of {plan.layout.wanted.sum()} runs"
         raise KeyboardInterrupt(f"stopped{after}; the same call continues the sweep in {folder}") from None
+
+
+def _report_failure(result: Result, *, is_reused: bool) -> None:
+    """Say that no run was successful. The commands have their own line for this."""
+    first = result.failed.iloc[0]
+    retry = f"accord.resume({str(result.folder)!r}, retry={first['status']!r})"
+    _LOG.warning(
+        "no run of the sweep was successful; run %s has the status %s: %s; %s",
+        *(first["run"], first["status"], first["error"]),
+        f"these runs come from an earlier call, and {retry} repeats them"
+        if is_reused
+        else "see result.failed",
+        extra={"python_only": True},
+    )
 
 
 def _blocks(store: Store, chosen: NDArray[np.bool_], workers: int) -> Iterator[Block]:

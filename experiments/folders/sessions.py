@@ -12,7 +12,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-__all__ = ["attributed", "count_finished", "now", "renumbered"]
+__all__ = ["attributed", "begin_alike", "count_finished", "now", "renumbered"]
 
 
 def attributed(manifest: Mapping[str, Any], runs: NDArray[np.int64]) -> list[dict[str, Any]]:
@@ -36,6 +36,13 @@ def attributed(manifest: Mapping[str, Any], runs: NDArray[np.int64]) -> list[dic
     for session, part in zip(silent, np.split(runs[left], starts), strict=False):
         session["runs"] = _ranges(part)
     return sessions
+
+
+def begin_alike(earlier: Mapping[str, Any], later: Mapping[str, Any]) -> bool:
+    """Return whether two manifests have the same first session, as they do if a sweep has only continued or grown."""
+    then, now = (next(iter(manifest["sessions"]), {}) for manifest in (earlier, later))
+    keys = ("started", "code") if then.get("finished") else ("started",)
+    return all(then[key] == now.get(key) for key in keys if key in then)
 
 
 def count_finished(manifest: Mapping[str, Any]) -> int:

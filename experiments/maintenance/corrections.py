@@ -30,11 +30,12 @@ from ...models.networks.laplacian import own_weights
 from ...models.networks.schemes.trust import Trust
 from ...models.opinions.setup import same_in_all_runs
 
-__all__ = ["ANY", "CORRECTIONS", "MESA", "NESTED"]
+__all__ = ["ANY", "CORRECTIONS", "MESA", "NESTED", "OWN_CODE"]
 
 MESA = "any Mesa model"
 ANY = "any model of accord"
 NESTED = "any model that was observed twice"
+OWN_CODE = "any model with code of the user"
 _DRAWS = 5  # of a random domain, to find ties
 
 
@@ -355,6 +356,16 @@ CORRECTIONS: Mapping[str, Correction] = {
     "cut-ledgers": Correction("ledgers", "liars can divide the nodes of a sparse network", _may_be_cut),
     "separate-miners": Correction(
         "chain", "with delay=0, blocks no longer reach other components of the network", _joined_components
+    ),
+    "own-levels": Correction(
+        OWN_CODE,
+        "each run gets its own copy of a level that your code changes",
+        lambda scenario: False,  # only a repeated run shows whether it concerns the code
+    ),
+    "own-streams": Correction(
+        OWN_CODE,
+        "the module random no longer returns the same numbers as self.random",
+        lambda scenario: False,  # as above
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

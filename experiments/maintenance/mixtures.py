@@ -1,6 +1,7 @@
 """Mixtures: a folder gets no new runs if a correction concerns its old ones.
 
-One correction changed only how the values of Mesa models are stored. Such folders get new runs, with a warning.
+One correction changed only how the values of Mesa models are stored, and one changed the global random numbers also
+of runs that were right. Such folders get new runs, with a warning.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -22,8 +23,9 @@ from ..folders.layout import Layout
 from ..folders.manifest import read_manifest
 from ..folders.refusal import CannotContinueError
 from ..folders.shards import read_shards, read_statuses
-from .corrections import ANY, CORRECTIONS, MESA, NESTED, Correction
+from .corrections import ANY, CORRECTIONS, MESA, NESTED, OWN_CODE, Correction
 from .inputs import are_read_differently
+from .shared_state import shared_state
 
 __all__ = ["check_mixture", "collections_in", "scenarios_of"]
 
@@ -50,8 +52,13 @@ def check_mixture(folder: Path, plan: Plan, retry: Collection[str] = (), overwri
     kept = sum(status not in retry for status in statuses)
     if not kept or (kept >= plan.layout.wanted.sum() and not overwrite):
         return
+    for name in sorted(
+        shared_state(folder, layout, plan, CORRECTIONS.keys() - manifest.get("corrections", ()))
+    ):
+        raise _refusal(folder, CORRECTIONS[name])
+    missing = [correction for correction in missing if correction.model != OWN_CODE]
     if is_mesa and all(correction.model == MESA for correction in missing):
-        if columns := collections_in(folder, layout):
+        if missing and (columns := collections_in(folder, layout)):
             _LOG.warning(
                 "%s has runs from before a correction of accord, which stored %s as text; only in new runs, %s; to "
                 "compute all runs again, repeat the sweep with another folder",
@@ -65,12 +72,7 @@ def check_mixture(folder: Path, plan: Plan, retry: Collection[str] = (), overwri
             if each.model == ANY
             else any(map(each.concerns, scenarios))
         ):
-            raise CannotContinueError(
-                f"{folder} has runs from before a correction of accord, and new runs would not fit them: "
-                f"{each.meaning}",
-                "to compute all runs again, repeat the sweep with another folder",
-                folder,
-            )
+            raise _refusal(folder, each)
     if "model_source" not in manifest["identity"]["code"]:  # all later commits record this key
         _LOG.warning(
             "%s has runs of the first commit of accord 0.1.0, whose errors accord cannot all detect; docs/upgrading.md "
@@ -79,9 +81,17 @@ def check_mixture(folder: Path, plan: Plan, retry: Collection[str] = (), overwri
         )
 
 
+def _refusal(folder: Path, correction: Correction) -> CannotContinueError:
+    return CannotContinueError(
+        f"{folder} has runs from before a correction of accord, and new runs would not fit them: {correction.meaning}",
+        "to compute all runs again, repeat the sweep with another folder",
+        folder,
+    )
+
+
 def _missing(manifest: Mapping[str, Any], plan: Plan) -> list[Correction]:
     """Return the corrections of a plan's model and frames that the runs in a folder lack."""
-    models = [MESA] if issubclass(plan.model, MesaModel) else [name_of(plan.model), ANY]
+    models = [OWN_CODE, MESA] if issubclass(plan.model, MesaModel) else [OWN_CODE, name_of(plan.model), ANY]
     kind = getattr(plan.model, "mesa_class", plan.model)
     if sum("stop_from_outside" in vars(base) for base in kind.__mro__) > 1:
         models.append(NESTED)

@@ -15,6 +15,7 @@ from typing import Any, NamedTuple, get_args, get_type_hints
 
 import mesa
 
+from ...core.copies import is_immutable
 from .simulator import new_simulator
 
 try:
@@ -48,6 +49,16 @@ class Constructor:
             for name, each in {**self.own, **self._inner}.items()
             if name not in _OWN or (name == "scenario" and self.scenario is None)
         }
+
+    @cached_property
+    def mutable_defaults(self) -> list[str]:
+        """The settings whose defaults a run could change. The constructor gets copies of them."""
+        return [
+            name
+            for name, setting in self.settings.items()
+            if setting.kind is not setting.POSITIONAL_ONLY
+            and not (is_immutable(setting.default) or _is_sentinel(setting.default))
+        ]
 
     def accepts(self, name: str) -> bool:
         """Return whether the model accepts a parameter that is not one of `settings`."""
@@ -118,6 +129,11 @@ def constructor(kind: Any) -> Constructor:
             break
         given = use.given
     return Constructor(kind, found, scenario, is_open)
+
+
+def _is_sentinel(default: Any) -> bool:
+    """Return whether a default has nothing but its identity, which the constructor can test with `is`."""
+    return type(default).__eq__ is object.__eq__ and all(name.startswith("__") for name in dir(default))
 
 
 def _parameter(name: str, default: Any, annotation: Any = inspect.Parameter.empty) -> inspect.Parameter:

@@ -119,10 +119,11 @@ class MesaModel(AgreementModel):
         )
         if chosen is not None:
             self.__dict__["_model_seed"] = int(chosen)
-        self._numbers = GlobalNumbers(self._model_seed)
+        self._numbers = GlobalNumbers.beside(self._model_seed)
         start, limit = constructor(self.mesa_class), self.scenario.default_of("max_steps")
         if "max_steps" not in start.settings or self.scenario.max_steps == limit:
             given.pop("max_steps", None)  # the constructor does not take it, or has its own default
+        given |= {name: getattr(self.scenario, name) for name in start.mutable_defaults}
         self._standing: Standing = {}
         with self._numbers, snapshots(self.record), watching(self._standing):
             self.mesa_model, simulator = start.call(given, self._model_seed)

@@ -4,9 +4,10 @@ import inspect
 import re
 from typing import Any
 
-from pydantic import ConfigDict, Field, TypeAdapter
+from pydantic import ConfigDict, TypeAdapter
 from pydantic.errors import PydanticUserError
 
+from ...core.copies import field_with
 from ...core.errors import InputError
 from ..scenario import Scenario
 
@@ -24,7 +25,7 @@ def scenario_field(kind: Any, parameter: inspect.Parameter) -> tuple[Any, Any]:
     meaning = described[1] if described else f"parameter {name} of {kind.__name__}"
     required = parameter.default is parameter.empty
     default = ... if required else parameter.default
-    return _type(parameter), Field(default, description=meaning, validate_default=False)
+    return _type(parameter), field_with(default, description=meaning, validate_default=False)
 
 
 def _type(parameter: inspect.Parameter) -> Any:

@@ -2,6 +2,8 @@
 
 import gc
 import json
+import pickle
+import shutil
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, ClassVar
@@ -27,6 +29,55 @@ def test_a_temporary_folder_lives_as_long_as_its_result(walk: Any) -> None:
     gc.collect()
     assert not folder.exists()
     assert len(runs) == 1
+
+
+def test_a_result_keeps_its_runs_in_another_directory(walk: Any, tmp_path: Path, monkeypatch: Any) -> None:
+    results = []
+    for drift in (1, 3):
+        (tmp_path / str(drift)).mkdir()
+        monkeypatch.chdir(tmp_path / str(drift))
+        results.append(sweep(walk, {"drift": drift}, out="results"))
+    assert [result.folder for result in results] == [tmp_path / "1" / "results", Path("results")]
+    saved = pickle.dumps(results)
+    monkeypatch.chdir(tmp_path)
+    assert [result.runs["drift"][0] for result in (*results, *pickle.loads(saved))] == [1, 3, 1, 3]
+
+
+def test_a_pickle_outlives_a_temporary_folder() -> None:
+    result = sweep("averaging", {"network": "petersen", "traitors": [0, 1, 2]}, max_steps=3)
+    saved, steps = pickle.dumps(result.select(traitors=1)), result.steps
+    shutil.rmtree(result.folder)
+    part = pickle.loads(saved)
+    assert part.steps.equals(steps.query("run == 1").reset_index(drop=True))
+    assert part.replay(1).scenario.traitors == 1
+
+
+def test_a_missing_or_replaced_folder_is_an_error(walk: Any, tmp_path: Path) -> None:
+    folder = tmp_path / "results"
+    result = sweep(walk, {}, out=folder)
+    shutil.rmtree(folder)
+    for name in ("runs", "steps", "counts", "columns", "sessions"):
+        with pytest.raises(InputError, match="have been moved or deleted"):
+            getattr(result, name)
+    assert "moved or deleted" in repr(result)
+    sweep("averaging", {"network": "petersen"}, max_steps=1, out=folder)
+    with pytest.raises(InputError, match="another sweep has replaced"):
+        _ = result.steps
+
+
+def test_python_and_notebooks_say_that_all_runs_failed(walk: Any, tmp_path: Path, caplog: Any) -> None:
+    class Broken(walk):
+        def advance(self) -> None:
+            raise RuntimeError("a <wall>")
+
+    html = sweep(Broken, {}, out=tmp_path)._repr_html_()
+    assert (
+        "No run was successful.</b> The first unsuccessful run is run 0: RuntimeError: a &lt;wall&gt;" in html
+    )
+    assert "no run of the sweep was successful; run 0 has the status failed: RuntimeError" in caplog.text
+    assert "retry" not in caplog.text
+    sweep(Broken, {}, out=tmp_path)
+    assert "retry='failed') repeats them" in caplog.text
 
 
 def test_opened_results_are_the_same(walk: Any, tmp_path: Path) -> None:

@@ -267,4 +267,5 @@ def _best(found: Explored) -> dict[str, Any]:
     ]
     number = int(np.argmax([each.max() for each in logs]))
     wave = found.waves[number]
-    return {"folder": wave.folder, "run": int(logs[number].argmax()) * wave.values.shape[2]}
+    folder = wave.folder and wave.folder.absolute()
+    return {"folder": folder, "run": int(logs[number].argmax()) * wave.values.shape[2]}

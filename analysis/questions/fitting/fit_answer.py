@@ -2,12 +2,12 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
 from ....core.printing import printable
+from ....experiments.folders.kept_path import KeptPath
 from ..ranges import Range
 from .diagnosis import UNDETERMINED
 from .likelihood import rounding_of
@@ -76,7 +76,7 @@ class Fit:
     warnings: tuple[str, ...]
     best: Mapping[str, Any]
     runs: int
-    folder: Path | None = None
+    folder: KeptPath = KeptPath()  # noqa: RUF009  # a descriptor
     rivals: tuple["Fit", ...] = ()
     error: float | None = None
     is_estimated: bool = False

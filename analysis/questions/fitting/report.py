@@ -39,9 +39,10 @@ def write_fit(found: Fit) -> tuple[Report, str]:
         raise InputError("this fit has no folder for a report; repeat it with the argument `out`")
     fits, winner = (found, *found.rivals), int(found.settings["probability"].argmax())
     best = fits[winner].best
-    run = command(Path(best["folder"]), best["run"])
+    wave = os.path.relpath(best["folder"], folder)
+    run = command(folder / wave, best["run"])
     # readers have the folder of the report, but perhaps in another place
-    inside = Path(folder.absolute().name) / os.path.relpath(best["folder"], folder)
+    inside = Path(folder.absolute().name) / wave
     panel = observed.panel
     (data,) = without_absolute_paths(observed.frame.reset_index() if panel is None else panel)
     counted = plural(len(observed.statistics), "statistic") if panel is None else plural(len(data), "answer")

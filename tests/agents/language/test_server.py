@@ -116,6 +116,10 @@ def gemini(quota: str) -> dict[str, Any]:
         (400, {"message": "You have reached your specified workspace API usage limits"}, "", "halts"),
         (429, gemini("PerMinute"), "2", [6.5]),
         (429, gemini("PerDay"), "", "halts"),
+        (429, {"metadata": {"limit_source": "openrouter_free_tier_daily"}}, "", "halts"),
+        (429, {"message": "Rate limit exceeded: free-models-per-day"}, "", "halts"),
+        (429, {"message": "Rate limit exceeded: free-models-per-min"}, "2", [2]),
+        (429, {"message": "Rate limit reached on requests per day (RPD): Limit 200"}, "2", "halts"),
         (529, {"type": "overloaded_error"}, "", [1]),
     ],
 )

@@ -1,0 +1,51 @@
+"""Folders of 0.3.0 whose runs shared a level, or drew the same numbers from `random` and `self.random`."""
+
+import shutil
+import tarfile
+from pathlib import Path
+from typing import Any
+
+import pytest
+from accord import InputError, sweep
+from accord.experiments import Result
+from accord.experiments.maintenance.corrections import CORRECTIONS
+
+SWEEPS = {  # of the model in towns.py, which the archive contains
+    "own-levels": {"habit": "doubles"},
+    "own-streams": {"habit": "draws-twice"},
+    "marks": {"habit": "marks"},
+    "draws-own": {"habit": "draws-own"},
+    "draws-global": {"habit": "draws-global"},
+}
+
+
+def town_sweep(name: str, replicates: int, code: Path, out: Path | None = None) -> Result:
+    factors = {**SWEEPS[name], "max_steps": 1}
+    return sweep(f"{code}:Town", factors, replicates=replicates, seed=1, record=(), out=out)
+
+
+@pytest.fixture(scope="module")
+def released(tmp_path_factory: Any) -> Path:
+    folder: Path = tmp_path_factory.mktemp("released")
+    with tarfile.open(Path(__file__).with_name("released_49274ff7_shared.tar.xz")) as archive:
+        for member in filter(tarfile.TarInfo.isfile, archive):
+            (folder / member.name).parent.mkdir(exist_ok=True, parents=True)
+            (folder / member.name).write_bytes(archive.extractfile(member).read())
+    shutil.copy(next(folder.glob("marks/files/*/towns.py")), folder)
+    return folder
+
+
+@pytest.mark.filterwarnings("ignore:.*an earlier version of accord")
+@pytest.mark.parametrize("name", SWEEPS)
+def test_a_released_folder_grows_unless_its_runs_were_wrong(
+    released: Path, name: str, caplog: pytest.LogCaptureFixture
+) -> None:
+    code, folder = released / "towns.py", released / name
+    old, new = Result.open(folder).runs["x"], town_sweep(name, 2, code).runs["x"]
+    assert old.equals(new) == (name in ("marks", "draws-own"))
+    if name in CORRECTIONS:
+        with pytest.raises(InputError, match=CORRECTIONS[name].meaning):
+            town_sweep(name, 3, code, folder)
+    else:
+        assert town_sweep(name, 3, code, folder).runs["x"][:2].equals(old)
+        assert ("own-streams" in caplog.text) == (name == "draws-global")
