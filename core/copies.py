@@ -103,7 +103,7 @@ def with_own_copies(part: _Part) -> tuple[_Part, list[str]]:
 
 def field_with(default: Any, **options: Any) -> Any:
     """Return a field with a default of the user. pydantic would use `deepcopy`, so it may copy only plain data."""
-    if isinstance(default, np.ndarray) or not is_immutable(default):
+    if isinstance(default, np.ndarray) or not (isinstance(default, Parameters) or is_immutable(default)):
         try:
             json.dumps(default)
         except (TypeError, ValueError):

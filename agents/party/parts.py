@@ -12,7 +12,7 @@ from typing import Annotated, Any, ClassVar, NoReturn, Self
 
 from pydantic import BeforeValidator, Field, create_model
 
-from ...core.copies import field_with
+from ...core.copies import field_with, own_copies
 from ...core.errors import InputError, UnknownNameError, quoted
 from ...core.parameters import OWN_NAME, Parameters, changed
 from ..bargaining.acceptances.next import Next
@@ -312,7 +312,10 @@ def _part_class(kind: type, *, deals: bool) -> Any:
             raise InputError(
                 f"{name}.__init__: accord uses the name {keyword.name} itself; rename this parameter"
             )
-        fields[keyword.name] = (_TYPES.get(type(keyword.default), Any), field_with(keyword.default))
+        # the checksums in folders include plain defaults, so only those without a copy get another form
+        _, is_shared = own_copies({keyword.name: keyword.default})
+        default = field_with(keyword.default) if is_shared else keyword.default
+        fields[keyword.name] = (_TYPES.get(type(keyword.default), Any), default)
     if not deals:
         fields["only"] = (_Only, Field((), description=_ONLY))
     made = create_model(name, __base__=base, __module__=kind.__module__, __doc__=kind.__doc__, **fields)
