@@ -337,19 +337,20 @@ def code_folder(tmp_path_factory):
 @pytest.mark.filterwarnings("ignore:.*an earlier version of accord", "ignore:.*only the input of party 0")
 @pytest.mark.parametrize("name", OWN)
 def test_runs_of_c6e0ccd0_with_own_code_grow_unless_their_results_have_changed(
-    code_folder, monkeypatch, name
+    code_folder, monkeypatch, caplog, name
 ):
     monkeypatch.chdir(code_folder)
     folder, new = released(name, code_folder), own_sweep(name, 2)
     old = Result.open(folder)
     results = old.runs.columns.drop([*old.factors, "model", "seconds"], errors="ignore")
-    is_unseeded = name.startswith("seeded-")  # such runs are valid, but cannot be repeated
-    assert old.runs[results].equals(new.runs[results]) == (name not in CORRECTIONS and not is_unseeded)
+    draws_globally = name.startswith("seeded")  # such runs are valid, but had no seed or another stream
+    assert old.runs[results].equals(new.runs[results]) == (name not in CORRECTIONS and not draws_globally)
     if name in CORRECTIONS:
         with pytest.raises(InputError, match=CORRECTIONS[name].meaning):
             own_sweep(name, 3, folder)
     else:
         assert len(own_sweep(name, 3, folder).runs) == 3
+        assert ("before the correction own-streams" in caplog.text) == draws_globally
 
 
 def test_correct_runs_of_c6e0ccd0_grow_and_lack_only_the_new_columns(tmp_path, monkeypatch):
