@@ -19,8 +19,8 @@ from typing import Any, Generic, TypeVar
 from pydantic import BeforeValidator, Field, PlainSerializer, WithJsonSchema
 
 from ..compat.moved import MOVED, current_name
+from . import name_search
 from .errors import InputError, UnknownNameError, quoted, shortened
-from .name_search import also_known_as
 from .parameters import Parameters, check_again, is_complete
 from .permissions import has_file
 from .text_form import parse, split
@@ -157,7 +157,7 @@ class Catalogue(Mapping[str, T], Generic[T]):
         """Return the entries that an unknown name denotes in the literature, or whose synonym it resembles."""
         text = str(name)[:100]
         similar = [self.synonyms[synonym] for synonym in get_close_matches(text, self.synonyms, 1, 0.8)]
-        return [*also_known_as(self.modules, text)][:3] or similar
+        return [*name_search.also_known_as(self.modules, text)][:3] or similar
 
     def __iter__(self) -> Iterator[str]:
         return iter(self.modules)
