@@ -207,6 +207,8 @@ def number(value: Any, *, short: bool = False) -> str:
     >>> [number(value, short=True) for value in (2 / 3, 999.7, 61500, -0.0)]
     ['0.667', '1,000', '61,500', '0']
     """
+    if getattr(value, "ndim", 0):  # an array or a table, such as the default of a Mesa model
+        return " ".join(str(value).split())
     if value is None or str(value) == "<NA>" or value != value:
         return ""
     if isinstance(value, str | bool) or not hasattr(value, "__float__"):

@@ -74,7 +74,7 @@ def printable_summary(
     summary = _Summary(table)
     summary.attrs = {**table.attrs, **({"labels": labels} if labels else {}), "circumstances": lines}
     summary.attrs["settings"] = len(table)
-    summary.attrs |= _factor_attrs(result, summary_names(varied(result), names).factors)
+    summary.attrs.update(_factor_attrs(result, summary_names(varied(result), names).factors).items())
     return summary
 
 

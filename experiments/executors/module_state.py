@@ -241,10 +241,9 @@ def _members(owner: Any, key: _Key) -> Iterator[tuple[_Key, Any]]:
     if isinstance(owner, type):
         fields = vars(owner).get("__pydantic_fields__", {}).items()
         defaults = [(name, field.default, field.default_factory) for name, field in fields]
-        hooks = getattr(vars(owner).get("__pydantic_decorators__"), "__slots__", ())
-        validators = [
-            hook.func for kind in hooks for hook in getattr(owner.__pydantic_decorators__, kind).values()
-        ]  # type: ignore[attr-defined]
+        hooks = vars(owner).get("__pydantic_decorators__")
+        kinds = getattr(hooks, "__slots__", ())
+        validators = [hook.func for kind in kinds for hook in getattr(hooks, kind).values()]
         yield (*key, _DEFINITION), [owner.__bases__, defaults, validators]
     for name, value in [*vars(owner).items()]:
         is_internal = name == "_abc_impl" or (name.startswith("__") and name.endswith("__"))

@@ -40,7 +40,7 @@ def attributed(manifest: Mapping[str, Any], runs: NDArray[np.int64]) -> list[dic
 
 def begin_alike(earlier: Mapping[str, Any], later: Mapping[str, Any]) -> bool:
     """Return whether two manifests have the same first session, as they do if a sweep has only continued or grown."""
-    then, now = (next(iter(manifest["sessions"]), {}) for manifest in (earlier, later))
+    then, now = (next(iter(manifest["sessions"]), dict[str, Any]()) for manifest in (earlier, later))
     keys = ("started", "code") if then.get("finished") else ("started",)
     return all(then[key] == now.get(key) for key in keys if key in then)
 

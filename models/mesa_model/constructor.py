@@ -133,7 +133,8 @@ def constructor(kind: Any) -> Constructor:
 
 def _is_sentinel(default: Any) -> bool:
     """Return whether a default has nothing but its identity, which the constructor can test with `is`."""
-    return type(default).__eq__ is object.__eq__ and all(name.startswith("__") for name in dir(default))
+    compares: Any = type(default).__eq__
+    return compares is object.__eq__ and all(name.startswith("__") for name in dir(default))
 
 
 def _parameter(name: str, default: Any, annotation: Any = inspect.Parameter.empty) -> inspect.Parameter:

@@ -2,6 +2,7 @@
 
 import math
 
+import numpy as np
 import pytest
 from accord.analysis.labels import heading, level_labels, number, panel_title, share
 
@@ -50,3 +51,8 @@ def test_titles_and_headings() -> None:
 def test_only_all_and_none_are_100_and_0_percent() -> None:
     assert [share(each) for each in (1, sum([0.1] * 10), 0)] == ["100 %", "100 %", "0 %"]
     assert [share(each) for each in (0.9995, 0.99999, 1e-5)] == ["99.95 %", "99.999 %", "0.001 %"]
+
+
+def test_an_array_becomes_one_line():
+    """It can be the default of a Mesa model, which the report lists."""
+    assert number(np.array([[1, 2], [3, 4]])) == "[[1 2] [3 4]]"
