@@ -16,7 +16,6 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ..agents.language.records import recorded_in
-from ..core.catalogue import GUESTS, OWN
 from ..core.display import Summarised
 from ..core.errors import InputError
 from ..core.printing import printable
@@ -27,8 +26,9 @@ from .designs.design import Design
 from .designs.levels import restored
 from .designs.plan import Plan
 from .folders.file_names import FRAMES, MANIFEST
+from .folders.identities import another_run
 from .folders.kept_path import KeptPath
-from .folders.manifest import another_run, files_of, first_defaults, read_manifest
+from .folders.manifest import files_of, first_defaults, read_manifest
 from .folders.sessions import attributed, begin_alike
 from .folders.shards import read_frame, read_row, read_statuses, undeclared
 from .frames.answers import answers_of
@@ -42,7 +42,6 @@ from .frames.unanswered import can_be_unanswered
 from .maintenance.outdated import report_corrections
 from .maintenance.verifying import report_foreign, report_lost
 from .sharing.replaying import replayed
-from .user_code.fingerprints import user_code
 from .user_code.loading import address, known_model, load_model, name_model, trusted_model
 from .user_code.model_source import ModelSource
 from .user_code.own_parts import trust_parts
@@ -530,10 +529,6 @@ class Result(Summarised):
                     "the sweep with its class named as 'mine.py:MyClass'"
                 ) from None
         code = (whole or plan).code()
-        if whole is None:  # the recorded code is that of all runs, which can use more parts than this one
-            parts = [OWN[name] for name in self.manifest.get("parts", ()) if name not in GUESTS]
-            own = [plan.model, plan.model.Scenario, *parts]
-            code |= {"model": user_code(own), "model_source": user_code(own, portable=True)}
         identity = files.original(json.loads(json.dumps({**plan.identity(), "code": code})))
         levels = {factor: [level] for factor, level in contents.items()}
         alone = {**recorded, "factors": levels, "side_by_side": False, "where": None, "seed": seed}

@@ -98,8 +98,8 @@ def sweep(
     The logger "accord" reports the size of each network that you give, and how it was read.
 
     You can compute the missing runs with a later version of accord, Python or a package. `Result.computed_by` returns
-    the versions that computed a run. However, if you have changed the code of your own model, the call raises
-    InputError.
+    the versions that computed a run. If the runs use your own code, the call first repeats a few of them, and
+    compares checksums. It raises InputError if a change of this code can affect their results.
 
     Parameters
     ----------

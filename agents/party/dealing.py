@@ -104,10 +104,15 @@ def sold(
 
 @lru_cache(maxsize=256)
 def hooks(kind: type, names: tuple[str, ...] = HOOKS) -> frozenset[str]:
-    """Return the hooks that a class has. Raise InputError if the name of a method is nearly that of a missing hook."""
+    """Return the hooks that a class has.
+
+    Raises InputError if a method has nearly the name of a missing hook, and no other method calls it.
+    """
     methods = [name for name in dir(kind) if callable(getattr(kind, name, None))]
+    unnamed = unnamed_methods(kind)
+    uncalled = [name for name in methods if name in unnamed or not isfunction(getattr(kind, name))]
     for missing in sorted({*names} - {*methods}):
-        if similar := get_close_matches(missing, methods, 1, 0.85):
+        if similar := get_close_matches(missing, uncalled, 1, 0.85):
             raise InputError(f"{kind.__name__}.{similar[0]} would not be called; name it {missing}")
     return frozenset(names).intersection(methods)
 

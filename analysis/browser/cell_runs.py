@@ -11,14 +11,15 @@ from html import escape
 import pandas as pd
 
 from ...core.errors import InputError
-from ...core.parameters import Parameters
+from ...core.parameters import Parameters, is_of_accord
 from ...core.shell import command
-from ...experiments.folders.manifest import common, difference, files_of, first_defaults
+from ...experiments.folders.identities import common, difference
+from ...experiments.folders.manifest import files_of, first_defaults
 from ...experiments.result import Result
-from ...experiments.user_code.fingerprints import user_code
 from ...experiments.user_code.loading import address as named
-from ...experiments.user_code.origins import told_apart
+from ...experiments.user_code.origins import edited, told_apart
 from ...experiments.user_code.provenance import accord_code, versions
+from ...experiments.user_code.read_values import ReadValues
 from ...experiments.user_code.stored_files import StoredFiles
 from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
@@ -151,8 +152,7 @@ def kind_of(result: Result, models: Mapping[str, type[AgreementModel]]) -> str:
 def changed_since(result: Result) -> str:
     """Return a text with the versions that computed the runs and the versions in use now; empty if they are equal."""
     here = {"versions": versions(), "code": {"accord": accord_code()}}
-    origins = [{**each, "code": {**each["code"], "model": None}} for each in (*result.sessions, here)]
-    *recorded, now = told_apart(origins)
+    *recorded, now = told_apart([*result.sessions, here])
     others = dict.fromkeys(each for each in recorded if each != now)
     return f"{'; '.join(others)}, but this page uses {now}" if others else ""
 
@@ -166,7 +166,8 @@ def _difference(
     does.
     """
     identity = result.manifest["identity"]
-    if identity["code"]["model"] != user_code([kind, type(scenario)]):
+    has_own_levels = is_of_accord(kind) and identity["code"]["model"]
+    if has_own_levels or edited([identity, {"code": ReadValues(kind, ()).code}]):
         return "a scenario of the sweep contains an object of your own class, or the code of the model has changed"
     for factor, level in result.recorded_levels(point).items():
         part = getattr(scenario, factor, None)

@@ -13,8 +13,9 @@ import numpy as np
 
 from ...core.errors import SettingWarning
 from ...experiments.executors.running import check_options, run_plan
+from ...experiments.folders.identities import common, difference
 from ...experiments.folders.links import check_links
-from ...experiments.folders.manifest import MANIFEST, common, difference
+from ...experiments.folders.manifest import MANIFEST
 from ...experiments.folders.other_programs import protect
 from ...experiments.folders.overwriting import continued_or_afresh
 from ...experiments.folders.questions import QUESTION, read_search_file

@@ -1,6 +1,7 @@
 """The lines for the methods section of a paper: which runs were made, and with which command and versions."""
 
 import math
+import re
 import shlex
 from collections.abc import Iterator
 from itertools import pairwise
@@ -12,7 +13,7 @@ import pandas as pd
 from ...core.shell import command
 from ...experiments.designs.levels import label
 from ...experiments.folders.manifest import files_of
-from ...experiments.user_code.origins import DECISIVE, LEVEL, told_apart
+from ...experiments.user_code.origins import DECISIVE, told_apart
 from ...experiments.user_code.provenance import is_launcher
 from ...experiments.user_code.stored_files import without_folders
 from ..labels import number, plural, range_of
@@ -184,7 +185,8 @@ def _repetition(result: "Result") -> Iterator[str]:
     manifest = result.manifest
     plan, until = manifest["plan"], manifest.get("until")
     uses_own = ":" in plan["model"] or any(manifest.get(each) for each in ("files", "parts", "answers"))
-    has_objects = any(key.startswith(LEVEL) for key in manifest["identity"]["code"]) or plan.get("networks")
+    # the text of an object ends with its checksum
+    has_objects = re.search(r" #[0-9a-f]{16}", str(manifest["identity"]["factors"])) or plan.get("networks")
     if uses_own or has_objects or plan.get("side_by_side"):
         copied = (
             "A Python session made these runs. To repeat them, copy this folder without its `.parquet` files to a new "

@@ -24,7 +24,17 @@ NAMES: dict[str, dict[str, Entry]] = {
         "Unpacker": Wrapper("executors:Unpacker", "pickle.loads(parcel.values)")
     },
     "experiments.folders.layout": {"Layout.told": Alias("settings_of")},
-    "experiments.folders.manifest": {"difference": Keywords({"there": "recorded", "here": "current"})},
+    "experiments.folders.identities": {"difference": Keywords({"there": "recorded", "here": "current"})},
+    "experiments.folders.manifest": {
+        **{
+            name: Alias(f"experiments.folders.claiming:{name}")
+            for name in ("claimed", "with_recorded_meanings")
+        },
+        **{
+            name: Alias(f"experiments.folders.identities:{name}")
+            for name in ("another_run", "common", "difference", "fixed", "level_text", "with_former_defaults")
+        },
+    },
     "experiments.folders.shards": {
         "forget_runs": Wrapper("folders:forget_runs", "accord.experiments.maintenance.rewriting.forget_runs"),
         "read_shard": Wrapper("folders:read_shard", "read_runs"),
@@ -48,13 +58,12 @@ NAMES: dict[str, dict[str, Entry]] = {
     },
     "experiments.user_code.level_contents": {"checksum": Keywords({"level": "thing"})},
     "experiments.user_code.provenance": {
+        **{name: Alias(f"experiments.user_code.origins:{name}") for name in ("DECISIVE", "told_apart")},
         **{
-            name: Alias(f"experiments.user_code.origins:{name}")
-            for name in ("DECISIVE", "model_sources", "told_apart")
+            name: Alias(f"experiments.user_code.user_modules:{name}")
+            for name in ("OWN_PACKAGE", "imported_names", "is_users_file", "loaded_source")
         },
-        **{
-            name: Alias(f"experiments.user_code.fingerprints:{name}")
-            for name in ("OWN_PACKAGE", "imported_names", "is_users_file", "loaded_source", "user_code")
-        },
+        "model_sources": Wrapper("folders:model_sources", "accord.experiments.user_code.origins.edited"),
+        "user_code": Wrapper("folders:user_code", "accord.experiments.user_code.read_values.ReadValues"),
     },
 }

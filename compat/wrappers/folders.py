@@ -1,7 +1,8 @@
 """Released functions that read and repair the shards of a results folder."""
 
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from pathlib import Path
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -10,6 +11,8 @@ from ...experiments.folders.manifest import read_manifest
 from ...experiments.folders.shards import _read
 from ...experiments.maintenance import rewriting
 from ...experiments.maintenance.verifying import Fault, _remove
+from ...experiments.user_code.read_values import ReadValues
+from ...models.catalogue.averaging import Averaging
 
 
 def read_shard(path: Path) -> tuple[NDArray[np.int64], set[str]]:
@@ -35,3 +38,14 @@ def remove(folder: Path, found: Iterable[Fault]) -> None:
     """Delete faulty shards. Their runs then count as missing."""
     if numbers := {fault.number for fault in found}:
         _remove(folder, numbers)
+
+
+def user_code(roots: Iterable[Any], *, portable: bool = False) -> Any:
+    """Return a fingerprint of the user's code that some classes need; None if they need no such code."""
+    return ReadValues(Averaging, (), [*roots]).code["model"]  # the model adds no code of the user
+
+
+def model_sources(origins: Sequence[Mapping[str, Any]]) -> list[str | None]:
+    """Return each origin's fingerprint of the model's code."""
+    key = "model_source" if all("model_source" in origin["code"] for origin in origins) else "model"
+    return [origin["code"].get(key) for origin in origins]

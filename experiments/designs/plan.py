@@ -29,10 +29,8 @@ from ...models.seeds import Seed, many_runs
 from ..executors.block import Block, Job
 from ..folders.layout import Layout
 from ..frames.columns import schema
-from ..user_code.fingerprints import code_by_name, user_code
-from ..user_code.level_contents import code_in
 from ..user_code.loading import address, load_model, result_name
-from ..user_code.origins import DECISIVE, LEVEL
+from ..user_code.origins import DECISIVE
 from ..user_code.provenance import accord_code, versions
 from ..user_code.read_values import ReadValues
 from ..user_code.stored_files import checksums
@@ -266,19 +264,8 @@ class Plan:
         }
 
     def code(self) -> dict[str, str | None]:
-        """Return the fingerprints of the code that computes the runs.
-
-        Each class or function in a level has its own fingerprint, so that a sweep can get more such levels.
-        """
-        levels = [each for values in self.design.levels.values() for each in values]
-        own = [self.model, self.model.Scenario, *map(type, levels)]
-        return {
-            "accord": accord_code(),
-            "model": user_code(own),
-            "model_source": user_code(own, portable=True),
-            **{f"{LEVEL}{name}": each for name, each in _code_of(levels).items()},
-            **self.read_values().checksums,
-        }
+        """Return the checksums of the code that computes the runs, and of the values that the user's code reads."""
+        return {"accord": accord_code(), **self.read_values().code}
 
     def read_values(self) -> ReadValues:
         """Return the values that the user's code reads, as they are now."""
@@ -518,16 +505,6 @@ def _details(model: type[AgreementModel], record: Iterable[str]) -> tuple[str, .
 def _written(level: Any) -> Any:
     """Return a level in the form that the manifest stores."""
     return [_written(each) for each in level] if isinstance(level, list | tuple) else label(level)
-
-
-def _code_of(levels: Iterable[Any]) -> dict[str, str]:
-    """Return a fingerprint of the user's code in levels for each class and function, by its name."""
-    found: dict[int, Any] = {}
-    for level in {id(each): each for each in levels if type(each) not in _BARE}.values():
-        if not isinstance(level, Parameters) or has_own_code(level):
-            # the fingerprint of the model covers the class of the level itself
-            found |= {id(each): each for each in code_in(level) if each is not type(level)}
-    return code_by_name(found.values())
 
 
 @lru_cache(maxsize=64)  # it takes longer than some short runs

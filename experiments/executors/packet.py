@@ -71,8 +71,8 @@ class Packet:
     """Finished runs as bytes.
 
     `runs` and `statuses` have the number and the status of each run. `payload` is the complete content, for `unpack`.
-    `cautions` has those of the records that have some, by run. `carried` has the user's values that carry over from
-    these runs; see `Watch`.
+    `cautions` has those of the records that have some, by run. `carried` has the user's values that these runs
+    have changed; see `Watch`.
     """
 
     runs: tuple[int, ...]

@@ -29,9 +29,11 @@ from ..designs.parts import Needed, Part
 from ..designs.plan import Plan
 from ..designs.reach import SIZE
 from ..designs.run_warnings import warn_of_runs
+from ..folders.claiming import claimed
+from ..folders.code_changes import check_code
 from ..folders.file_names import MANIFEST
 from ..folders.links import check_links
-from ..folders.manifest import NETWORKS, claimed, read_manifest, recover
+from ..folders.manifest import NETWORKS, read_manifest, recover
 from ..folders.overwriting import continued_or_afresh
 from ..folders.refusal import CannotContinueError
 from ..folders.shards import read_statuses
@@ -178,8 +180,9 @@ def _check_continuable(folder: Path, plan: Plan, retry: Collection[str]) -> None
         if plan.until is not None:
             plan = replace(plan, replicates=max(plan.replicates, read_manifest(folder)[1].replicates))
         check_mixture(folder, plan, retry, overwrite=True)
+        check_code(folder, plan, retry, is_quiet=True)  # the store gives the warnings
         if places_in_larger(folder, plan) is None:
-            claimed(folder, replace(plan, opened={str(folder)}))  # the store gives the warnings
+            claimed(folder, plan)
 
 
 def _as_begun(folder: Path, plan: Plan) -> Plan:

@@ -10,7 +10,6 @@ therefore find and repair a damaged manifest.
 """
 
 import json
-import re
 from collections.abc import Mapping
 from contextlib import suppress
 from functools import lru_cache
@@ -20,63 +19,38 @@ from operator import index
 from pathlib import Path
 from typing import Any
 
-from ...core.catalogue import is_changed
 from ...core.errors import InputError
 from ...core.shell import command
 from ...models.networks.stored import search_in
 from ...models.records import Column
 from ..designs.design import Design
-from ..designs.levels import has_doubtful_texts, label, without_addresses
+from ..designs.levels import has_doubtful_texts
 from ..designs.parts import Needed, Part
-from ..designs.plan import Plan
 from ..frames.columns import MODEL, RESULTS_FOLDER
 from ..maintenance.rewriting import check_complete, complete, is_interrupted
 from ..user_code.loading import located, relative, result_name
-from ..user_code.model_source import ModelSource, copies
-from ..user_code.origins import (
-    CODE,
-    INCOMPLETE,
-    LEVEL,
-    VALUE,
-    changed,
-    changed_levels,
-    code_of_levels,
-    has_values,
-    model_sources,
-)
-from ..user_code.own_parts import origins
 from ..user_code.stored_files import NO_FILES, StoredFiles, with_absolute_paths, with_relative_paths
-from ..user_code.value_changes import warn_of_unchecked
 from .file_names import MANIFEST, MANIFEST_COPY, shard_files
 from .layout import Layout
-from .locking import LOCK_FILES, Lock
-from .other_programs import is_left_over, protect
-from .refusal import ANOTHER_FOLDER, CannotContinueError
+from .locking import Lock
+from .other_programs import protect
+from .refusal import CannotContinueError
 from .writing import atomically
 
 __all__ = [
+    "FORMAT",
     "MANIFEST",
     "NETWORKS",
-    "add_code_of_levels",
-    "another_run",
-    "check_code_of_levels",
-    "check_files",
-    "claimed",
-    "common",
     "copy_is_damaged",
-    "difference",
     "files_in",
     "files_of",
     "first_defaults",
-    "fixed",
     "has_manifest",
-    "level_text",
     "manifest_text",
     "read_manifest",
     "recover",
     "restore_manifest",
-    "with_former_defaults",
-    "with_recorded_meanings",
+    "without_manifest",
     "write_manifest",
 ]
 
@@ -84,10 +58,8 @@ _LOG = getLogger(__name__)
 
 NETWORKS = "networks"
 """The folder with the networks that were made in Python, in a folder of results."""
-_FORMAT = 1
-_LONG = 120  # a message shows an old and a new value only if they have at most this many characters together
-_ARCS_ARE_EDGES = ("undirected", "either")  # how versions without this parameter read the file of a network
-_FORMER_DEFAULTS = {"trade": {"low": 0.0, "high": 100.0}, "chatterjee-samuelson": {"k": 0.5}}  # now None
+FORMAT = 1
+"""The number of the format of manifests."""
 
 
 def write_manifest(folder: Path, manifest: Mapping[str, Any], draft: Path | None = None) -> None:
@@ -169,7 +141,7 @@ def has_manifest(folder: Path) -> bool:
     return any(manifest.keys() >= {"format", "identity", "plan"} for manifest in found)
 
 
-def _without_manifest(folder: Path) -> InputError:
+def without_manifest(folder: Path) -> InputError:
     """Return the error for a folder that has no manifest."""
     if _is_damaged(folder):
         return InputError(
@@ -205,7 +177,7 @@ def read_manifest(folder: Path) -> tuple[dict[str, Any], Layout]:
         manifest = with_absolute_paths(recorded, folder)
         plan = manifest["plan"]
         number = manifest["format"]
-        if number == _FORMAT:
+        if number == FORMAT:
             plan["model"] = located(str(plan["model"]), folder)
             plan["model_name"] = result_name(plan["model"], plan.get("model_name"))
             columns = {
@@ -234,7 +206,7 @@ def read_manifest(folder: Path) -> tuple[dict[str, Any], Layout]:
                 design, replicates, seed, columns, plan["model"], part, plan["model_name"]
             )
     except FileNotFoundError:
-        missing = _without_manifest(folder)
+        missing = without_manifest(folder)
         if path.exists():  # another process has just written it
             return read_manifest(folder)
         raise missing from None
@@ -247,7 +219,7 @@ def read_manifest(folder: Path) -> tuple[dict[str, Any], Layout]:
         refused = None if isinstance(error, OSError) else folder
         raise CannotContinueError(reason, "check that a sweep wrote this file", refused) from error
     raise CannotContinueError(
-        f"{path} has format {number}, and this version of accord reads format {_FORMAT}",
+        f"{path} has format {number}, and this version of accord reads format {FORMAT}",
         "use the version that wrote it",
         folder,
     )
@@ -272,132 +244,6 @@ def files_in(folder: str) -> StoredFiles:
         return NO_FILES
 
 
-def claimed(folder: Path, plan: Plan) -> dict[str, Any]:
-    """Return the manifest for a sweep in a folder. The folder must be empty or contain runs of the same sweep."""
-    identity = json.loads(json.dumps(plan.identity()))
-    description = json.loads(json.dumps(plan.description(), default=str))
-    files = plan.files()
-    if (folder / MANIFEST).exists():
-        manifest, _ = read_manifest(folder)
-        recorded = manifest["plan"]
-        stored = files_of(folder, manifest)
-        # the plan of a moved folder reads the copies
-        identity, description, files = stored.original_text([identity, description, files])
-        identity = stored.with_recorded_checksums(identity)
-        files = {path: stored.recorded_checksum(path, each) for path, each in files.items()}
-        check_files(folder, stored, files)
-        is_same_code = len(set(model_sources([manifest["identity"], identity]))) == 1
-        if not is_same_code:
-            _check_code(folder, manifest, description["model"])
-        before, after = (dict.fromkeys(each["factors"]) for each in (recorded, description))
-        other = (
-            another_run(*map(fixed, (manifest["identity"], identity)))
-            or difference(before, after, "factors")
-            or another_run(manifest["identity"], identity)
-            or difference(recorded["factors"], description["factors"], "factors")
-        )
-        # a changed value also keeps a sweep from growing, so it comes before other differences
-        for name in changed([manifest["identity"], identity], VALUE) if is_same_code else ():
-            reason = f"{name} has changed since the first runs in {folder}, and your code reads it"
-            raise CannotContinueError(reason, "restore it", folder)
-        if other:
-            raise CannotContinueError(f"{folder} contains another sweep: {other}", ANOTHER_FOLDER, folder)
-        check_code_of_levels(folder, manifest["identity"], identity)
-        if not is_same_code:
-            edited = ", ".join(changed([manifest["identity"], identity], CODE)[:3])
-            raise CannotContinueError(
-                f"{folder} contains runs of another version of this model's source code",
-                f"restore that code (including comments){edited and f' of {edited}'}",
-                folder,
-            )
-        if str(folder) not in plan.opened:
-            warn_of_unchecked(folder, manifest["identity"], identity)
-        manifest["files"] = files
-        recorded["model"] = description["model"]  # the file of the model can have moved
-        add_code_of_levels(folder, manifest["identity"], identity)
-        # another version of accord may have more frames; further columns come with the first new runs
-        for frame, columns in with_recorded_meanings(description["columns"], recorded["columns"]).items():
-            known = recorded["columns"].setdefault(frame, columns)
-            known.update({name: each for name, each in columns.items() if name in known})
-        return manifest
-    if Part.in_folder(folder) or shard_files(folder):
-        raise _without_manifest(folder)
-    names = [each.name for each in folder.iterdir() if not is_left_over(each.name)]
-    strangers = [each for each in names if each not in LOCK_FILES and not each.endswith(".tmp")]
-    if strangers:
-        raise CannotContinueError(f"{folder} contains {min(strangers)}, but no sweep", ANOTHER_FOLDER, folder)
-    return {
-        "format": _FORMAT,
-        "identity": identity,
-        "files": files,
-        "plan": description,
-        "sessions": [],
-        "counts": {},
-    }
-
-
-def check_files(folder: Path, stored: StoredFiles, files: Mapping[str, str]) -> None:
-    """Refuse a folder if a file of the user has changed. `files` has the present checksums, by path."""
-    for path in sorted(files.keys() & stored.checksums.keys()):
-        if stored.recorded_checksum(path, files[path]) != stored.checksums[path]:
-            copy = stored.copy(path)
-            remedy = "restore the file" + (f" from {copy}" if copy.exists() else "")
-            raise CannotContinueError(f"{path} has changed since the first runs in {folder}", remedy, folder)
-
-
-def check_code_of_levels(folder: Path, recorded: Mapping[str, Any], identity: Mapping[str, Any]) -> None:
-    """Refuse a folder if the code of a class or function in a level has changed."""
-    for name in changed_levels([recorded, identity]):
-        raise CannotContinueError(
-            f"{folder} contains runs of another version of the source code of {name}, which is in a level",
-            "restore that code (including comments)",
-            folder,
-        )
-
-
-def add_code_of_levels(folder: Path, recorded: dict[str, Any], identity: Mapping[str, Any]) -> None:
-    """Add the fingerprints of the code in levels that a folder's identity lacks. Earlier versions recorded none."""
-    now, then = code_of_levels(identity), code_of_levels(recorded)
-    if now and not then and re.search("<(class|function) ", json.dumps(recorded["factors"])):
-        _LOG.warning(
-            "%s does not record the code of %s; if you have changed this code since the first runs, use another folder",
-            *(folder, ", ".join(now)),
-        )
-    recorded["code"] |= {f"{LEVEL}{name}": each for name, each in now.items() if name not in then}
-    if has_values(recorded) or not (recorded["code"].get("model") or then or now):
-        for key, sums in identity["code"].items():
-            known = recorded["code"].get(key, "")
-            if key.startswith((CODE, VALUE)) and known not in (INCOMPLETE, None):
-                recorded["code"][key] = " ".join(sorted({*known.split(), *sums.split()}))
-
-
-def with_recorded_meanings(columns: Mapping[str, Any], recorded: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the columns of each frame, with the units and meanings that a manifest has recorded for them."""
-    return {
-        frame: {name: [each[0], *recorded.get(frame, {}).get(name, each)[1:]] for name, each in named.items()}
-        for frame, named in columns.items()
-    }
-
-
-def _check_code(folder: Path, manifest: Mapping[str, Any], model: str) -> None:
-    """Raise InputError if a file with the user's code has changed since the first runs in a folder."""
-    parts = {name: each["source"] for name, each in manifest.get("parts", {}).items()}
-    addresses = {name: located(each["address"], folder) for name, each in origins([*parts], folder).items()}
-    if ":" in model and not model.startswith("__main__:"):  # in a script, other code can change
-        parts["model"] = manifest.get("source", {})
-        addresses["model"] = model
-    for name, address in addresses.items():
-        source = parts[name]
-        now = ModelSource.of(address, loaded=True)
-        if (file := now.changed_file(source)) is not None and file in now.files:
-            copy = copies(folder, source) / file
-            raise CannotContinueError(
-                f"{file} has changed since the first runs in {folder}",
-                "restore that code (including comments)" + (f" from {copy}" if copy.exists() else ""),
-                folder,
-            )
-
-
 def first_defaults(manifest: Mapping[str, Any]) -> dict[str, Any]:
     """Return the defaults of the parameters `max_steps` and `f` when the sweep began.
 
@@ -412,118 +258,3 @@ def first_defaults(manifest: Mapping[str, Any]) -> dict[str, Any]:
     if "clients" in fields and "warmup" not in fields:  # servers, before `f` had another default
         first["f"] = "traitors"
     return {name: value for name, value in first.items() if name not in plan["factors"]}
-
-
-def another_run(there: Mapping[str, Any], here: Mapping[str, Any]) -> str:
-    """Return a text with the first difference between two identities; empty if only code and versions differ.
-
-    If the model's code has changed too, the text says so, because this can be the cause of the difference.
-    """
-    factors, others = there["factors"], here["factors"]
-    apart = {"code": None, "versions": None}
-    found = difference(
-        {**there, "factors": common(factors, others), **apart},
-        {**here, "factors": common(others, factors), **apart},
-    )
-    is_changed = there.get("model") == here.get("model") and len(set(model_sources([there, here]))) > 1
-    if not (found and is_changed):
-        return found
-    if model_sources([there, here])[0] is None:
-        return f"{found}, and accord cannot add your own classes to a sweep that began without any"
-    return f"{found}, and the source code of the model has changed"
-
-
-def fixed(identity: Mapping[str, Any]) -> dict[str, Any]:
-    """Return what must not change if a sweep gets more levels or replicates, in the form of an identity."""
-    changing = ("where", "side_by_side", "control", "replicates")
-    kept = {name: each for name, each in identity.items() if name not in changing}
-    return {**kept, "factors": {}}
-
-
-def common(level: Any, other: Any) -> Any:
-    """Return a level without the parameters that the other level lacks, if they have their defaults.
-
-    If only one of two recorded levels has a parameter, the other level comes from a version of accord without this
-    parameter. The parameter then had its default value there. The result has the former defaults, so only the labels
-    of two levels show whether the user gave these values.
-    """
-    if isinstance(level, Mapping) and isinstance(other, Mapping):
-        level = with_former_defaults(level)
-        return {
-            name: common(level[name], other.get(name))
-            for name in sorted(level)
-            if name in other or (is_changed(level, name) and (name, level[name]) != _ARCS_ARE_EDGES)
-        }
-    if isinstance(level, list) and isinstance(other, list) and len(level) == len(other):
-        return [common(*each) for each in zip(level, other, strict=True)]
-    return level
-
-
-def with_former_defaults(level: Any) -> Any:
-    """Return levels as released versions recorded them, with numbers for the parameters that are now derived."""
-    if not isinstance(level, Mapping):
-        return [*map(with_former_defaults, level)] if isinstance(level, list) else level
-    former = _FORMER_DEFAULTS.get(str(level.get("name")), {})
-    return {
-        name: former.get(name) if value is None else with_former_defaults(value)
-        for name, value in level.items()
-    }
-
-
-def difference(recorded: Any, current: Any, name: str = "") -> str:
-    """Return a text with the first difference between two identities. The text is empty if they are equal."""
-    if isinstance(recorded, Mapping) and isinstance(current, Mapping):
-        for key in dict.fromkeys([*current, *recorded]):
-            inner = f"{name}.{key}" if name else key
-            if key not in recorded or key not in current:
-                return (
-                    f"{inner} is set now, but not in the recorded runs"
-                    if key in current
-                    else f"{inner} is set in the recorded runs, but not now"
-                )
-            if found := difference(recorded[key], current[key], inner):
-                return found
-        return (
-            ""
-            if list(recorded) == list(current) or not name.startswith("factors")
-            else "the order of the factors differs"
-        )
-    if level_text(recorded) == level_text(current):
-        return ""
-    if name.startswith("code."):
-        return (
-            "the code of accord has changed" if name == "code.accord" else "the code of the model has changed"
-        )
-    before, now = _short(recorded), _short(current)
-    if name.startswith("level ") and len(before + now) > _LONG:  # a list inside a level has no levels
-        return f"{name} has changed"
-    if (
-        isinstance(recorded, list)
-        and isinstance(current, list)
-        and (before == now or " levels" in before + now or len(before + now) > _LONG)
-    ):
-        for place, (old, new) in enumerate(zip(recorded, current, strict=False)):
-            if level_text(common(old, new)) != level_text(common(new, old)):
-                sizes = "" if len(recorded) == len(current) else f" (of {len(recorded)}, now {len(current)})"
-                return difference(old, new, f"level {place + 1}{sizes} of {name}")
-    if before == now:
-        before, now = level_text(recorded), level_text(current)
-    if len(before + now) <= _LONG:
-        return f"{name} was {before} and is now {now}"
-    if isinstance(recorded, list) and isinstance(current, list) and len(recorded) != len(current):
-        return f"{name} had {len(recorded)} levels and now has {len(current)}"
-    return f"{name} has changed"
-
-
-def level_text(level: Any) -> str:
-    """Return a recorded level as a text for comparisons, in which 1 and 1.0 differ.
-
-    Earlier versions recorded the places of functions in the memory. The text leaves them out.
-    """
-    return without_addresses(json.dumps(level, sort_keys=True))
-
-
-def _short(value: Any) -> str:
-    if isinstance(value, list):
-        return f"[{', '.join(map(_short, value))}]" if len(value) <= 8 else f"{len(value)} levels"
-    return str(label(value))

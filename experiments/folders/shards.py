@@ -49,6 +49,7 @@ __all__ = [
     "read_runs",
     "read_shards",
     "read_statuses",
+    "read_table",
     "runs_in",
     "undeclared",
     "write_shards",
@@ -111,18 +112,7 @@ def read_frame(
     """
     import pandas as pd
 
-    numbers = None if kept is None else pa.array(kept)
-    tables = (each for each in _tables(folder, frame, layout, numbers, columns) if each.num_columns)
-    if numbers is not None:  # filter each shard at once, so that the other runs never fill the memory
-        tables = (each.filter(pc.is_in(each["run"], numbers)) for each in tables)
-    table = joined(list(tables))
-    declared = layout.columns[frame]
-    if table.num_columns:
-        runs = table.column("run").to_numpy()
-        if (runs[1:] < runs[:-1]).any():
-            table = table.take(pa.array(np.argsort(runs, kind="stable")))
-        if frame == "runs":
-            _check_distinct(runs, folder)
+    table, declared = read_table(folder, frame, layout, kept, columns), layout.columns[frame]
     if "results_folder" in declared and table.num_columns:
         # the levels can name files, whose paths have changed if the folder has moved
         settings = layout.settings_of(table.column("run").to_numpy())
@@ -156,6 +146,28 @@ def read_frame(
         return without_unanswered(found)
     finished = read_frame(folder, "runs", layout, kept).query("status == 'ok'")["run"]
     return found[found["run"].isin(finished)].reset_index(drop=True)
+
+
+def read_table(
+    folder: Path,
+    frame: str,
+    layout: Layout,
+    kept: NDArray[np.int64] | None = None,
+    columns: Collection[str] | None = None,
+) -> pa.Table:
+    """Return the stored columns of a frame, sorted by run. The arguments are those of `read_frame`."""
+    numbers = None if kept is None else pa.array(kept)
+    tables = (each for each in _tables(folder, frame, layout, numbers, columns) if each.num_columns)
+    if numbers is not None:  # filter each shard at once, so that the other runs never fill the memory
+        tables = (each.filter(pc.is_in(each["run"], numbers)) for each in tables)
+    table = joined(list(tables))
+    if table.num_columns:
+        runs = table.column("run").to_numpy()
+        if (runs[1:] < runs[:-1]).any():
+            table = table.take(pa.array(np.argsort(runs, kind="stable")))
+        if frame == "runs":
+            _check_distinct(runs, folder)
+    return table
 
 
 def _tables(

@@ -13,11 +13,12 @@ from dataclasses import asdict, replace
 from itertools import count
 from pathlib import Path
 from typing import Any, Self
+from warnings import warn
 
 import numpy as np
 
 from ...agents.language.records import Answer, Records, recorded_in
-from ...core.errors import InputError
+from ...core.errors import InputError, SettingWarning
 from ...models.declarations import features
 from ..designs.parts import Needed, Part
 from ..designs.plan import Plan
@@ -29,15 +30,16 @@ from ..maintenance.mixtures import check_mixture
 from ..maintenance.rewriting import SHARD_RUNS, compact, complete, forget_runs
 from ..maintenance.verifying import mend
 from ..user_code.model_source import ModelSource
-from ..user_code.origins import INCOMPLETE
+from ..user_code.origins import INCOMPLETE, INPUT, VALUE
 from ..user_code.own_parts import origins, store_parts
 from ..user_code.provenance import accord_code, command, git, versions
 from ..user_code.stored_files import contents
-from ..user_code.value_changes import warn_of_carried
+from .claiming import claimed
+from .code_changes import check_code, warn_of_carried
 from .file_names import MANIFEST, journal_file, shard_file, shard_files
 from .journal import Journal
 from .locking import LOCK_FILES, Lock
-from .manifest import claimed, files_of, first_defaults, restore_manifest, write_manifest
+from .manifest import files_of, first_defaults, restore_manifest, write_manifest
 from .other_programs import is_left_over
 from .sessions import attributed, now
 from .shards import read_statuses, write_shards
@@ -81,6 +83,7 @@ class Store:
     ) -> None:
         self.folder = folder
         self._layout = plan.layout
+        self._changed: set[str] = set()  # the names of the user's values that runs change
         with self._writing():
             folder.mkdir(parents=True, exist_ok=True)
             self._lock = Lock(folder)
@@ -92,11 +95,18 @@ class Store:
                     restore_manifest(folder)
                 if (folder / MANIFEST).exists():
                     check_mixture(folder, plan, retry, overwrite)
+                    self._changed = check_code(folder, plan, retry)
                 is_mended = (folder / MANIFEST).exists() and grow(folder, plan)
             self._manifest = claimed(folder, plan)
-            plan.opened.add(str(folder))
             self._values = plan.read_values()
-            self._carried: set[str] = set()
+            for file in sorted(self._values.edited) if str(folder) not in plan.opened else ():
+                warn(
+                    f"{file} has changed since Python loaded it, so the runs use other code than this file and its "
+                    "copy in the results; load it again with importlib.reload, or restart Python",
+                    SettingWarning,
+                    stacklevel=2,
+                )
+            plan.opened.add(str(folder))
             self.plan = replace(plan, constants=first_defaults(self._manifest))
             if study is not None:
                 # earlier versions refuse a study with further keys
@@ -162,7 +172,7 @@ class Store:
         with self._writing():
             self._journal.append(packet.payload)
             self._count(packet.runs, packet.statuses)
-            self._carried.update(packet.carried)
+            self._changed.update(packet.carried)
             self._waiting += len(packet.runs)
             if self._journal.size > _SHARD_BYTES or self._waiting >= _SHARD_RUNS:
                 self._roll()
@@ -196,7 +206,6 @@ class Store:
                     self._roll()
                 self._journal.close()
                 self._session["finished"] = now()
-                self._note_changed_values()
                 self._manifest["sessions"] = attributed(self._manifest, np.flatnonzero(self.done))
                 self._manifest["counts"] = self.counts
                 if not lost_answers(self.folder, self._manifest):  # the next session repairs new damage
@@ -214,21 +223,35 @@ class Store:
 
     def __exit__(self, kind: object, error: BaseException | None, trace: object) -> None:
         if not isinstance(error, StorageError):
-            self.close()
-            if error is None and self._carried and self._layout.total > 1:
-                warn_of_carried(self._carried)
+            try:
+                self._note_changed_values(is_finished=error is None)
+            finally:
+                self.close()
             return
         with suppress(StorageError):  # the first StorageError already describes the problem
             self.close()
 
-    def _note_changed_values(self) -> None:
-        """Note what the runs have done to the user's values and files."""
-        later = self.plan.read_values() if self._values.checksums else self._values
-        self._carried |= self._values.carried(later)
-        self._values.remember_changes(later)
+    def _note_changed_values(self, *, is_finished: bool) -> None:
+        """Note what the runs have done to the user's values and files, and warn if later runs depend on it."""
+        before = self._values.checksums
+        later = self.plan.read_values() if before else self._values
+        self._changed |= self._values.changes(later)
+        files = (f"{INPUT}the file ", f"{VALUE}the file ")  # a file that the runs write is no input
+        keys = [
+            key for key, text in later.checksums.items() if key.startswith(files) and before.get(key) != text
+        ]
         for origin in (self._manifest["identity"], *self._manifest["sessions"]):
-            for key in self._values.written_files(later):  # a file that the runs have created is no input
-                origin["code"][key] = origin["code"].get(key) and INCOMPLETE
+            origin["code"] |= dict.fromkeys(
+                [*keys, *(f"{VALUE}{name}" for name in self._changed)], INCOMPLETE
+            )
+        has_new_runs = self.done.sum() > max(self._session["found"], 1)
+        if (
+            is_finished
+            and self._changed
+            and has_new_runs
+            and warn_of_carried(self.folder, self.plan, self._changed)
+        ):
+            self._manifest["carried"] = sorted(self._changed)
 
     def _pack_answers(self) -> None:
         self._manifest.pop("answers", None)

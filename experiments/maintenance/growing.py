@@ -16,27 +16,15 @@ from numpy.typing import NDArray
 
 from ..designs.design import Design
 from ..designs.plan import Plan
+from ..folders.claiming import check_files, with_recorded_meanings
 from ..folders.file_names import shard_numbers
+from ..folders.identities import another_run, common, difference, fixed, level_text, with_former_defaults
 from ..folders.layout import Layout
-from ..folders.manifest import (
-    add_code_of_levels,
-    another_run,
-    check_code_of_levels,
-    check_files,
-    common,
-    difference,
-    files_of,
-    fixed,
-    level_text,
-    read_manifest,
-    with_former_defaults,
-    with_recorded_meanings,
-    write_manifest,
-)
+from ..folders.manifest import files_of, read_manifest, write_manifest
 from ..folders.sessions import attributed, renumbered
 from ..folders.shard_tables import Tables
 from ..folders.shards import read_shards, read_statuses
-from ..user_code.origins import VALUE, changed, model_sources
+from ..user_code.origins import with_current_code
 from .rewriting import rewritten
 from .verifying import mend
 
@@ -75,8 +63,7 @@ def grow(folder: Path, plan: Plan) -> bool:
     # other versions of accord can have other defaults, and all runs use those of the first session
     described["scenario"] = manifest["plan"].get("scenario")
     described["columns"] = with_recorded_meanings(described["columns"], manifest["plan"]["columns"])
-    add_code_of_levels(folder, recorded, identity)
-    first = {name: recorded[name] for name in ("code", "versions")}
+    first = {"code": with_current_code(recorded, identity), "versions": recorded["versions"]}
     larger = {
         **manifest,
         "identity": {**identity, **first},
@@ -94,13 +81,13 @@ def grow(folder: Path, plan: Plan) -> bool:
 def places_in_larger(folder: Path, plan: Plan) -> NDArray[np.int64] | None:
     """Return the number that each point of a folder has in a plan; None if the plan is not a larger sweep.
 
-    The folder does not change. If it could grow, but a file or the code of a level has changed, it is refused.
+    The folder does not change. If it could grow, but a file of the user has changed, it is refused.
     """
     manifest, layout = read_manifest(folder)
     recorded, stored = manifest["identity"], files_of(folder, manifest)
     identity = stored.with_recorded_checksums(json.loads(json.dumps(plan.identity())))
     is_same = not another_run(recorded, identity) and layout.design.levels == plan.layout.design.levels
-    if is_same or len(set(model_sources([recorded, identity]))) > 1 or changed([recorded, identity], VALUE):
+    if is_same:
         return None
     if another_run(fixed(recorded), fixed(identity)) or layout.replicates > plan.replicates:
         return None
@@ -115,7 +102,6 @@ def places_in_larger(folder: Path, plan: Plan) -> NDArray[np.int64] | None:
     ):
         return None  # other points of the sample have these seeds now
     check_files(folder, stored, stored.original_text(plan.files()))
-    check_code_of_levels(folder, recorded, identity)
     return places
 
 

@@ -14,25 +14,17 @@ from ...core.errors import InputError
 from ...core.shell import command
 from ..designs.parts import Part
 from ..folders.file_names import MANIFEST, MANIFEST_COPY, shard_files, shard_numbers
+from ..folders.identities import another_run, difference, with_former_defaults
 from ..folders.layout import Layout
 from ..folders.links import check_links
 from ..folders.locking import Lock
-from ..folders.manifest import (
-    NETWORKS,
-    another_run,
-    difference,
-    files_of,
-    read_manifest,
-    recover,
-    with_former_defaults,
-    write_manifest,
-)
+from ..folders.manifest import NETWORKS, files_of, read_manifest, recover, write_manifest
 from ..folders.other_programs import is_left_over
 from ..folders.sessions import attributed, renumbered
 from ..folders.shards import read_shards, read_statuses
 from ..folders.writing import atomically
 from ..result import Result
-from ..user_code.origins import VALUE, changed, model_sources
+from ..user_code.origins import VALUE, changed, edited, has_loaded_code
 from .answers import check_same_answers, lost_answers, packed
 from .rewriting import NewShards, rewritten
 from .verifying import check_intact, mend
@@ -141,7 +133,13 @@ def _check_same_sweep(one: Path, manifest: Any, source: Path, other: Any) -> Non
     can_derive = all("trade-range" in recorded.get("corrections", ()) for recorded in (manifest, other))
     if can_derive and not other_run and not difference(*with_former_defaults(levels)):
         other_run = difference(levels[0], levels[1], "factors")  # a given value differs from a derived one
-    if not other_run and len(set(model_sources(identities))) > 1:
+    # without comparable checksums of the loaded code, the files decide
+    files = [
+        (each.get("source"), [part["source"] for part in each.get("parts", {}).values()]) for _, each in pairs
+    ]
+    is_script = manifest["plan"]["model"].startswith("__main__:")  # its other code can change
+    are_files_edited = not (has_loaded_code(*identities) or is_script) and files[0] != files[1]
+    if not other_run and (edited(identities) or are_files_edited):
         other_run = "the code of the model differs"
     if not other_run and (names := changed(identities, VALUE)):
         other_run = f"{names[0]} differs, and your code reads it"

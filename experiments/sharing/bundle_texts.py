@@ -13,10 +13,10 @@ from typing import Any
 from ...core.shell import command
 from ...core.text_form import parse
 from ..result import Result
-from ..user_code.fingerprints import imported_names
 from ..user_code.model_source import copies
 from ..user_code.origins import told_apart
 from ..user_code.stored_files import HERE, renamed
+from ..user_code.user_modules import imported_names
 
 __all__ = ["constraints", "packages_of", "question_readme", "readme", "study"]
 

@@ -15,7 +15,8 @@ from ...core.errors import InputError
 from ...core.shell import command
 from ...models.records import free_names
 from ..designs.levels import label
-from ..folders.manifest import common, files_of
+from ..folders.identities import common
+from ..folders.manifest import files_of
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
 from ..maintenance.verifying import check_question
 from ..result import Result

@@ -33,8 +33,8 @@ from ...models.parties.table_parts import FromFrame, table_parts
 from ...models.seeds import Seed
 from ..designs.levels import label
 from ..designs.plan import Plan
+from ..folders.identities import another_run
 from ..folders.links import check_destination
-from ..folders.manifest import another_run
 from ..folders.writing import atomically
 from ..user_code.loading import address, load_model, located, relative, way_out
 from ..user_code.own_parts import origins, trust_parts

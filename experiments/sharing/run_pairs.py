@@ -10,7 +10,8 @@ from numpy.typing import NDArray
 from ...core.parameters import Parameters
 from ..designs.factors import part_of
 from ..designs.levels import label
-from ..folders.manifest import common, files_of, with_former_defaults
+from ..folders.identities import common, with_former_defaults
+from ..folders.manifest import files_of
 from ..result import Result
 from ..user_code.loading import known_model
 

@@ -14,9 +14,9 @@ from ...core.shell import command
 from ...models.agreement import AgreementModel
 from ...models.catalogue import models
 from ...models.mesa_model import adapted
-from .fingerprints import OWN_PACKAGE, loaded_source
 from .model_source import ModelSource, copies
 from .own_modules import compiled, is_own_module, module_name, offer
+from .user_modules import OWN_PACKAGE, loaded_source
 
 __all__ = [
     "address",

@@ -17,10 +17,11 @@ from hashlib import sha256
 from importlib import invalidate_caches
 from importlib.machinery import ModuleSpec, PathFinder
 from pathlib import Path
+from types import ModuleType
 
 from ...models.files import as_recorded, has_checksum, line_end_forms
 from ..folders.writing import atomically
-from .fingerprints import imported_names, is_users_file
+from .user_modules import imported_names, is_users_file, loaded_source
 
 __all__ = ["ModelSource", "copies"]
 
@@ -190,12 +191,9 @@ def _places(spec: ModuleSpec) -> list[str | None]:
 
 def _loaded() -> dict[Path, str]:
     """Return the source code of the user's modules that this process has loaded, by path."""
-    found = {}
-    for module in list(sys.modules.values()):
-        source = getattr(module, "__dict__", {}).get("__accord_source__")
-        if source is not None:
-            found[Path(str(module.__file__))] = str(source)
-    return found
+    modules = [module for module in list(sys.modules.values()) if type(module) is ModuleType]
+    known = [module for module in modules if "__accord_source__" in vars(module)]
+    return {Path(str(module.__file__)): loaded_source(module) for module in known}
 
 
 def _content(path: Path, loaded: str | None) -> bytes:

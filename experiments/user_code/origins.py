@@ -3,57 +3,31 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from .fingerprints import fingerprint_of
-
 __all__ = [
-    "CODE",
+    "BYTECODE",
     "DECISIVE",
     "INCOMPLETE",
     "INPUT",
-    "LEVEL",
+    "LOADED",
     "VALUE",
     "changed",
-    "changed_levels",
-    "code_of_levels",
-    "has_values",
-    "model_sources",
+    "edited",
+    "has_loaded_code",
     "told_apart",
+    "with_current_code",
 ]
-
 
 DECISIVE = ("python", "accord", "mesa", "numpy", "scipy", "networkx")
 """Python and the packages that can change the numbers in a result."""
 
-LEVEL = "level "
-"""The beginning of the keys for the classes and functions in levels, among the fingerprints of a sweep's code."""
-
-CODE, VALUE, INPUT = "code ", "value ", "input "
+LOADED, VALUE, INPUT = "loaded ", "value ", "input "
 """The beginnings of the keys of `ReadValues`: for definitions, for values, and for files and environment variables."""
 
+BYTECODE = "bytecode"
+"""The key for the version of Python to which the checksums of definitions belong."""
+
 INCOMPLETE = "?"
-"""The end of a checksum that lacks a part of its value, such as an open file or a generator."""
-
-
-def code_of_levels(origin: Mapping[str, Any]) -> dict[str, str]:
-    """Return an origin's fingerprints of the classes and functions in levels, by their names."""
-    return {key.removeprefix(LEVEL): each for key, each in origin["code"].items() if key.startswith(LEVEL)}
-
-
-def changed_levels(origins: Sequence[Mapping[str, Any]]) -> list[str]:
-    """Return the names of the classes and functions in levels whose code differs between origins.
-
-    Only those count that all origins have. Earlier versions recorded none.
-    """
-    if _are_equal(origins):
-        return []
-    first, *others = map(code_of_levels, origins)
-    shared = [name for name in first if all(name in each for each in others)]
-    return [name for name in shared if any(each[name] != first[name] for each in others)]
-
-
-def has_values(origin: Mapping[str, Any]) -> bool:
-    """Return whether an origin has the checksums of `ReadValues`. Earlier versions recorded none."""
-    return any(key.startswith(CODE) for key in origin["code"])
+"""The end of a checksum that lacks a part of its value, such as an open file. Alone, it marks an unstable value."""
 
 
 def changed(origins: Sequence[Mapping[str, Any]], *prefixes: str) -> list[str]:
@@ -70,9 +44,25 @@ def changed(origins: Sequence[Mapping[str, Any]], *prefixes: str) -> list[str]:
     return names
 
 
-def _are_equal(origins: Sequence[Mapping[str, Any]]) -> bool:
-    """Return whether `ReadValues` shows equal code. The older fingerprints also change if runs append to a list."""
-    return all(map(has_values, origins)) and not changed(origins, CODE)
+def has_loaded_code(*origins: Mapping[str, Any]) -> bool:
+    """Return whether origins have comparable checksums of the loaded code. Earlier versions recorded none."""
+    versions = {origin["code"].get(BYTECODE) for origin in origins}
+    return len(versions) == 1 and None not in versions
+
+
+def edited(origins: Sequence[Mapping[str, Any]]) -> list[str]:
+    """Return the names of the user's definitions that differ between origins; none if they are not comparable."""
+    return changed(origins, LOADED) if has_loaded_code(*origins) else []
+
+
+def with_current_code(recorded: Mapping[str, Any], identity: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the checksums for a folder that continues with the code of an identity."""
+    then, now = recorded["code"], identity["code"]
+    kept = {
+        key: text for key, text in then.items() if key.startswith(("accord", INPUT)) or text == INCOMPLETE
+    }
+    # only folders of accord's first commit lack this key
+    return {key: text for key, text in now.items() if key != "model_source" or key in then} | kept
 
 
 def told_apart(origins: Sequence[Mapping[str, Any]]) -> list[str]:
@@ -89,35 +79,16 @@ def told_apart(origins: Sequence[Mapping[str, Any]]) -> list[str]:
     >>> told_apart([old, new]), told_apart([old, old])
     (['numpy 2.4.6', 'numpy 2.5.0'], ['', ''])
     """
-    values = changed(origins, VALUE)
+    keys = {name: f"{VALUE}{name}" for name in changed(origins, VALUE)}
+    keys |= {"model source": "model"} if edited(origins) else {}
     known = [
-        _versions_of(each)
-        | {"model source": str(source).lower()[:8]}
-        | {name: str(each["code"].get(f"{VALUE}{name}"))[:8] for name in values}
-        for each, source in zip(origins, model_sources(origins), strict=True)
+        _versions_of(each) | {name: str(each["code"].get(keys[name]))[:8] for name in keys}
+        for each in origins
     ]
     shared = [name for name in known[0] if all(name in each for each in known)]
     differing = [name for name in shared if len({each[name] for each in known}) > 1]
     texts = [", ".join(f"{name} {each[name]}" for name in differing) for each in known]
     return [" and ".join(text.rsplit(", ", 1)) for text in texts]
-
-
-def model_sources(origins: Sequence[Mapping[str, Any]]) -> list[str | None]:
-    """Return each origin's fingerprint of the model's code: the portable fingerprint if all origins have one.
-
-    If the code of a level differs between the origins, the fingerprints include it.
-    """
-    portable = all("model_source" in each["code"] for each in origins)
-    sources = [each["code"].get("model_source" if portable else "model") for each in origins]
-    if _are_equal(origins):
-        return sources[:1] * len(origins)
-    keys = [f"{LEVEL}{name}" for name in changed_levels(origins)]
-    if keys := keys + [f"{CODE}{name}" for name in changed(origins, CODE)]:
-        return [
-            fingerprint_of([str(source), *(f"{key}: {each['code'].get(key)}" for key in keys)])
-            for source, each in zip(sources, origins, strict=True)
-        ]
-    return sources
 
 
 def _versions_of(origin: Mapping[str, Any]) -> dict[str, str]:

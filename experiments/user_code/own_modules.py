@@ -18,7 +18,7 @@ from pathlib import Path
 from types import CodeType, ModuleType
 from typing import Any
 
-from .fingerprints import OWN_PACKAGE, loaded_source
+from .user_modules import OWN_PACKAGE, loaded_source
 
 __all__ = ["FINDER", "compiled", "is_own_module", "module_name", "offer"]
 

@@ -1,128 +1,120 @@
-"""Read values: everything that the user's code reads, each with a name and a checksum.
+"""Read values: the functions, values and files that the user's code can reach, each with a name and a checksum.
 
 The search begins with the model and the levels. It follows the globals, closures and defaults of functions, the
-attributes of classes, and the code inside these values. Of ``args.rate``, only this attribute counts.
-``log.append(x)`` reads nothing.
+attributes of classes, and the code inside these values. Of a module or an object with settings, only the attributes
+count that the code names. The search does not ask what the code does with a value. A repeated run shows this.
 """
 
 import os
 import re
 import sys
+from argparse import Namespace
 from collections import defaultdict, deque
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable
 from contextlib import suppress
+from copy import copy
 from enum import Enum
-from functools import cached_property
+from functools import partial
+from importlib import import_module
 from importlib.util import find_spec
-from inspect import getattr_static, getsource
-from io import IOBase
+from inspect import getattr_static
 from pathlib import Path
 from random import Random
-from types import FunctionType, GetSetDescriptorType, MemberDescriptorType, ModuleType
+from types import FunctionType, GetSetDescriptorType, MemberDescriptorType, ModuleType, SimpleNamespace
 from typing import Any
 
 import numpy as np
 
+from ...agents.party.dealing import HOOKS
+from ...core.catalogue import OWN
 from ...core.parameters import Parameters, has_own_code, is_of_accord
 from ...core.permissions import has_file
 from ...models.agreement import AgreementModel
 from ...models.files import line_end_digests
-from .fingerprints import is_users, is_users_file, user_code
-from .level_contents import checksum, enclosed
-from .name_uses import ATTRIBUTE, name_uses
-from .origins import CODE, INCOMPLETE, INPUT, VALUE
+from .level_contents import enclosed
+from .loaded_code import function_checksum, instructions, is_edited, nested_code
+from .origins import BYTECODE, INCOMPLETE, INPUT, LOADED, VALUE
+from .user_modules import OWN_PACKAGE, is_users, is_users_file
 from .value_checksums import value_checksum
 
 __all__ = ["ReadValues"]
 
-_ADDING = {"append", "appendleft", "extend", "add", "update", "write", "flush", "clear", "+=", "[]="}
-_STARTS = ("__init__", "setup", "begin_session")
-_CACHE = re.compile(r"cache|memo(?!r)", re.IGNORECASE)
-_INTERNAL = re.compile(r"__[a-z_]+__|_abc_impl|model_config")
+_INTERNAL = re.compile(r"__[a-z_]+__|_abc_impl|model_config|told_apart_by")
 _GENERATED = re.compile("__create_fn__|.*__annotate__")  # by Python
-_MISSING = object()
+_GENERATORS = Random, np.random.Generator, np.random.RandomState  # they may have no seed
 _MOST_PATHS = 100  # of a value; a table can have millions of texts
-
-_FIRST: dict[tuple[str, str], str] = {}
-"""The checksum that a value had before the runs of this process, by its key and its checksum after them."""
-_CHANGED: dict[int, Any] = {}
-"""The objects that these runs have changed, by id. After a further change, their first state is unknown."""
 
 
 class ReadValues:
     """The code, the values and the files that a model and its levels use.
 
-    `parameters` are further values for parameters of the user's parts. `checksums` has the checksum of each name,
-    without the changes by earlier runs of this process. If several things have one name, blanks separate their
-    checksums.
+    `parameters` are further values for parameters of the user's parts. `checksums` has the checksum of each name. If
+    several things have one name, blanks separate their checksums. `edited` has the files that differ from the code
+    that was loaded from them.
     """
 
     def __init__(self, model: Any, levels: Collection[Any], parameters: Collection[Any] = ()) -> None:
-        self._uses: dict[str, set[str]] = defaultdict(set)
-        self._states: set[str] = set()
-        self._files: set[str] = set()
-        self._modules: dict[str, str] = {}
-        self._search(model, levels, parameters)
-        if any(map(self._is_unread, [*self._uses])):  # only now is it known which attributes no code reads
-            self._search(model, levels, parameters)
-        self.checksums = {key: " ".join(sorted(found)) for key, found in sorted(self._found.items())}
-
-    def carried(self, later: "ReadValues") -> set[str]:
-        """Return the names of the values that have changed since, if later runs can depend on the change."""
-        found = set()
-        for key, before, _, _ in self._changes(later):
-            name = key.rpartition(".")[2].removeprefix(VALUE)
-            is_loaded = "." not in key and before == value_checksum(None)
-            is_reset = "reset" in self._uses[name] or key in self._states
-            if not (is_loaded or is_reset or self._is_unread(name) or _CACHE.search(name)):
-                found.add(key.removeprefix(VALUE))
-        return found
-
-    def remember_changes(self, later: "ReadValues") -> None:
-        """Let later searches report the values that runs have changed as they were at first."""
-        for key, before, after, value in self._changes(later):
-            _FIRST[key, after] = _FIRST.setdefault((key, before), before)
-            if any(value is earlier for earlier, _ in self._values[key]):
-                _CHANGED[id(value)] = value
-
-    def written_files(self, later: "ReadValues") -> set[str]:
-        """Return the keys of the files that have changed since."""
-        return {key for key in later._files if self.checksums.get(key) != later.checksums[key]}
-
-    def _changes(self, later: "ReadValues") -> Iterator[tuple[str, str, str, Any]]:
-        """Yield the key, the two checksums and the later state of each value that has changed since."""
-        for key, values in self._values.items():
-            for (_, before), (value, after) in zip(values, later._values.get(key, ()), strict=False):
-                if before != after:
-                    yield key, before, after, value
-
-    def _search(self, model: Any, levels: Collection[Any], parameters: Collection[Any]) -> None:
+        self.edited: set[str] = set()
         self._found: dict[str, set[str]] = defaultdict(set)
-        self._values: dict[str, list[tuple[Any, str]]] = defaultdict(list)
+        self._states: dict[str, list[str]] = defaultdict(list)
+        self._parts: dict[str, list[Any]] = defaultdict(list)
+        self._assignments: list[tuple[str, Callable[[], None]]] = []
+        self._names = {*HOOKS, *dir(AgreementModel), "stop_from_outside"}  # named by the user or accord
+        self._unnamed: dict[str, list[tuple[str, Any, str]]] = defaultdict(list)
         self._waiting = [model.mesa_class] if hasattr(model, "mesa_class") else [model, model.Scenario]
-        self._attributes: list[tuple[str, Any]] = []
         self._home = ""
         self._level([*levels], is_own=not is_of_accord(model))
         self._level([*parameters], is_own=True)
         seen: dict[int, Any] = {}
-        while self._waiting or self._attributes:
+        while self._waiting or (named := self._names & self._unnamed.keys()):
             if not self._waiting:
-                name, value = self._attributes.pop()
-                if not _is_log(value, self._uses[name.rpartition(".")[2]]):
-                    self._value(name, value)
+                for name, owner, attribute in self._unnamed.pop(min(named)):
+                    self._attribute(name, owner, attribute)
             elif id(thing := self._waiting.pop()) not in seen:
                 seen[id(thing)] = thing
                 self._code(thing)
+        for name in filter(str.isupper, self._names if self._names & {"environ", "getenv"} else ()):
+            self._found[f"{INPUT}the variable {name}"].add(value_checksum(os.getenv(name)))
+        self.checksums = {key: " ".join(sorted(found)) for key, found in sorted(self._found.items())}
 
-    def _is_unread(self, name: str) -> bool:
-        """Return whether the code only adds to the values with a name."""
-        return bool(self._uses[name]) and self._uses[name] - {"reset"} <= _ADDING
+    @property
+    def code(self) -> dict[str, Any]:
+        """The entries for the identity of a sweep. "model" sums up all definitions, and is None without any."""
+        definitions = [entry for entry in self.checksums.items() if entry[0].startswith(LOADED)]
+        whole = dict.fromkeys(("model", "model_source"), value_checksum(definitions) if definitions else None)
+        return whole | ({BYTECODE: sys.implementation.cache_tag} if definitions else {}) | self.checksums
+
+    def changes(self, later: "ReadValues") -> set[str]:
+        """Return the names of the values that have changed since."""
+        return {name for name, sums in self._states.items() if later._states.get(name, sums) != sums}
+
+    def snapshot(self) -> Callable[[Collection[str]], None]:
+        """Return a function that gives the values with some names their present contents again."""
+        copies = [
+            (name, part, copy(part))
+            for name, parts in self._parts.items()
+            for part in (*parts, *(vars(owner) for owner in parts if _is_plain_object(owner)))
+            if isinstance(part, list | dict | set | deque | np.ndarray)
+        ]
+
+        def restore(names: Collection[str]) -> None:
+            for part, earlier in (entry[1:] for entry in copies if entry[0] in names):
+                if isinstance(part, dict | set | deque):
+                    part.clear()
+                    (part.extend if isinstance(part, deque) else part.update)(earlier)
+                elif isinstance(part, list) or (part.ndim and part.flags.writeable):
+                    part[:] = earlier
+            for name, assign in self._assignments:
+                if name in names:
+                    assign()
+
+        return restore
 
     def _level(self, level: Any, *, is_own: bool) -> None:
         """Add the code in a level, and the files that parameters of the user's code name."""
         if isinstance(level, str | Path | int | float | None):
             if is_own:
-                self._file(VALUE, level)
+                self._text(VALUE, level)
         elif isinstance(level, list | tuple | dict):
             for part in level.values() if isinstance(level, dict) else level:
                 self._level(part, is_own=is_own)
@@ -132,145 +124,135 @@ class ReadValues:
             fields = [vars(level)[name] for name in kind.model_fields]
             self._level(fields if has_own_code(level) else [*filter(callable, fields)], is_own=is_own)
             for name, value in (level.__pydantic_private__ or {}).items() if is_own else ():
-                self._states.add(f"{VALUE}{kind.__qualname__}.{name}")
                 self._value(f"{kind.__qualname__}.{name}", value)
-        # the identity of the sweep has the checksum of the level
-        elif (is_own or callable(level)) and INCOMPLETE in self._checksum(level, VALUE):
-            self._found[f"{VALUE}{type(level).__qualname__}"].add(INCOMPLETE)
+        elif is_own or callable(level):  # the identity of the sweep has the checksum of the level
+            self._checksum(level, VALUE, [])
 
     def _value(self, name: str, value: Any) -> None:
-        key, now = f"{VALUE}{name}", self._checksum(value, INPUT)
-        self._values[key].append((value, now))
-        if isinstance(value, Random | np.random.Generator | np.random.RandomState):  # it may have no seed
-            self._found[key].add(INCOMPLETE)
-        else:
-            self._found[key].add(_FIRST.get((key, now), INCOMPLETE if id(value) in _CHANGED else now))
+        found = self._checksum(value, INPUT, self._parts[name])
+        self._states[name].append(found)
+        self._found[f"{VALUE}{name}"].add(INCOMPLETE if isinstance(value, _GENERATORS) else found)
 
-    def _checksum(self, value: Any, prefix: str) -> str:
-        """Return the checksum of a value, and add the code and the files in it."""
-        parts: list[Any] = []
-        found = value_checksum(value, parts.append, self._home, self._is_unread)
+    def _checksum(self, value: Any, prefix: str, parts: list[Any]) -> str:
+        """Return the checksum of a value, and add the code and the files in it. `parts` gets the objects in it."""
+        found = value_checksum(value, parts.append, self._home)
         self._waiting += _code_in(parts)
-        for path in [part for part in parts if isinstance(part, str | Path)][:_MOST_PATHS]:
-            self._file(prefix, path)
+        for text in [part for part in parts if isinstance(part, str | Path)][:_MOST_PATHS]:
+            self._text(prefix, text)
         return found
 
-    def _file(self, prefix: str, path: Any) -> None:
-        if isinstance(path, str | Path):
+    def _text(self, prefix: str, text: Any) -> None:
+        """Add the attribute, the file or the classes, such as "mine.py:Firm", that a text can name."""
+        if isinstance(text, str | Path):
+            self._names.add(str(text))
+            self._waiting += [kind for name, kind in OWN.items() if name in str(text)]
             with suppress(OSError, ValueError):
-                if has_file(str(path)):
-                    key = f"{prefix}the file {Path(path).name}"
-                    self._found[key].add(line_end_digests(Path(path).expanduser())[0][:16])
-                    self._files.add(key)
+                if has_file(str(text)):
+                    key = f"{prefix}the file {Path(text).name}"
+                    self._found[key].add(line_end_digests(Path(text).expanduser())[0][:16])
 
     def _code(self, thing: Any) -> None:
-        is_function = isinstance(thing, FunctionType)
-        name = thing.__name__ if isinstance(thing, ModuleType) else thing.__module__
-        name = str(thing.__globals__.get("__name__") if is_function else name)
-        module = sys.modules.get(name)  # a worker can have a class without its module
-        if is_function:  # a decorator of a library can hold the user's code
-            self._waiting += _code_in(
-                [vars(thing).get("__wrapped__"), *vars(thing).get("registry", {}).values()]
-            )
-        if (module and not is_users(module)) or (
-            is_function and _GENERATED.match(thing.__code__.co_qualname)
-        ):
-            return
-        if module and name != "__main__" and name not in self._modules:
-            self._modules[name] = str(user_code([module], portable=True))
-        if name == "__main__" and thing is module:
-            return
-        key = CODE + getattr(thing, "__qualname__", name.rpartition(".")[2])
-        self._found[key].add(self._modules.get(name) or _definition(thing))
-        if is_function:
-            self._function(thing)
-        elif isinstance(thing, type):
+        if isinstance(thing, FunctionType):  # a decorator of a library can hold the user's code
+            inner = vars(thing)
+            self._waiting += _code_in([inner.get("__wrapped__"), *inner.get("registry", {}).values()])
+            if _is_own(thing):
+                self._function(thing)
+        elif isinstance(thing, type) and _is_own(thing):
             self._class(thing)
+        elif _is_own(thing):
+            if not str(file := vars(thing).get("__file__")).endswith(".py"):  # a compiled module
+                self._text(VALUE, file)
+            self._where_named(thing.__name__.rpartition(".")[2], thing, vars(thing))
+
+    def _where_named(self, name: str, owner: Any, attributes: Iterable[str]) -> None:
+        """Add attributes of a module, a class or an object as soon as some code names them."""
+        for attribute in attributes:
+            if not _INTERNAL.fullmatch(attribute):
+                self._unnamed[attribute].append((f"{name}.{attribute}", owner, attribute))
 
     def _class(self, kind: type) -> None:
         self._waiting += kind.__bases__
-        members, declared = dict(vars(kind)), getattr(kind, "__annotations__", ())
-        fields = members.get("__pydantic_fields__", {}).items()
-        for name, field in (*fields, *members.get("__dataclass_fields__", {}).items()):
-            if name in declared:
-                members[name] = field.default_factory if callable(field.default_factory) else field.default
+        members = dict(vars(kind))
+        fields = {**members.get("__pydantic_fields__", {}), **members.get("__dataclass_fields__", {})}
+        defaults = {
+            name: field.default_factory if callable(field.default_factory) else field.default
+            for name, field in fields.items()
+            if name in getattr(kind, "__annotations__", ())
+        }
         if issubclass(kind, Enum):
             members = {name: value for name, value in members.items() if name[0] != "_"}
-            members |= {name: member.value for name, member in kind.__members__.items()}
-        for name, member in members.items():
-            value = member.__func__ if isinstance(member, staticmethod | classmethod) else member
-            value = value.func if isinstance(value, cached_property) else value
-            parts = _code_in([value.fget, value.fset] if isinstance(value, property) else [value])
-            parts += _code_in([getattr_static(value, "__wrapped__", None)])
-            self._waiting += parts
-            if isinstance(value, MemberDescriptorType | GetSetDescriptorType) or (
-                parts and parts[0].__name__ == name
-            ):
-                continue
-            value = parts if isinstance(value, property) else value
+            defaults = {name: member.value for name, member in kind.__members__.items()}
+        # a library can call any method of its subclasses, but Mesa calls only its own and those that the user names
+        is_closed = all(_is_own(base) or base.__module__.startswith("mesa.") for base in kind.__mro__[:-1])
+        counted = {*defaults}
+        for name in sorted(members.keys() - defaults.keys()):
+            is_new = not (name[:2] == "__" or any(hasattr(base, name) for base in kind.__bases__))
             is_declaration = (issubclass(kind, AgreementModel) and hasattr(AgreementModel, name)) or (
                 "agent_class" in members and name in ("agent_class", "only")
             )
-            if not _INTERNAL.fullmatch(name) and not is_declaration:
-                self._attributes.append((f"{kind.__qualname__}.{name}", value))
+            if (methods := _methods_in(members[name])) and is_closed and is_new:
+                self._where_named(kind.__qualname__, kind, [name])
+            elif methods or not (_INTERNAL.fullmatch(name) or is_declaration):
+                counted |= {name} if (any(map(_is_own, methods)) if methods else not is_new) else set()
+                self._attribute(f"{kind.__qualname__}.{name}", kind, name)
+            else:
+                self._waiting += _code_in([members[name]])
+        for name, value in defaults.items():
+            self._value(f"{kind.__qualname__}.{name}", value)
+        bases = [base.__name__ for base in kind.__bases__]
+        self._found[f"{LOADED}{kind.__qualname__}"].add(value_checksum([bases, counted]))
+
+    def _attribute(self, name: str, owner: Any, attribute: str) -> None:
+        value = getattr_static(owner, attribute)
+        if methods := _methods_in(value) if isinstance(owner, type) else []:
+            self._waiting += methods
+            for method in filter(_is_own, methods):  # its own name does not show that it has replaced another
+                self._found[f"{LOADED}{name}"].add(function_checksum(method.__code__))
+        elif not isinstance(value, MemberDescriptorType | GetSetDescriptorType):
+            assign = partial(setattr, owner) if isinstance(owner, type) else vars(owner).__setitem__
+            self._assignments.append((name, partial(assign, attribute, value)))
+            self._value(name, value.__func__ if isinstance(value, staticmethod | classmethod) else value)
 
     def _function(self, function: FunctionType) -> None:
-        code, file = function.__code__, function.__globals__.get("__file__")
-        self._home = str(Path(file).parent) if file else self._home
+        code, variables = function.__code__, function.__globals__
+        self._found[f"{LOADED}{function.__qualname__}"].add(function_checksum(code))
+        if file := variables.get("__file__"):
+            self._home = str(Path(file).parent)
+            module = sys.modules.get(variables["__name__"])
+            if module and module.__name__ != "__main__" and is_edited(function, module):
+                self.edited.add(file)
+        steps = (step for inner in nested_code(code) for step in instructions(inner))
+        uses = {(step.opname, step.argval) for step in steps if isinstance(step.argval, str)}
+        names = {name for kind, name in uses if "FAST" not in kind}
+        self._names |= names
         arguments = reversed(code.co_varnames[: code.co_argcount])
         own = dict(zip(arguments, reversed(function.__defaults__ or ()), strict=False))
-        own |= (function.__kwdefaults__ or {}) | enclosed(function)
-        self._attributes += [
-            (f"{function.__qualname__}.{name}", value)
-            for name, value in vars(function).items()
-            if name[0] != "_"
-        ]
-        uses = name_uses(code)
-        loaded = {name for instruction, name, _ in uses if instruction.startswith("LOAD")}
-        is_start = code.co_name in _STARTS
-        for instruction, name, steps in sorted(uses):
-            if instruction == "LOAD_CONST":
-                self._file(INPUT, name)
-                if loaded & {"environ", "getenv"} and name.isupper():
-                    self._found[f"{INPUT}the variable {name}"].add(value_checksum(os.getenv(name)))
-            elif instruction == "IMPORT_NAME":
-                with suppress(ImportError, ValueError):
-                    spec = find_spec(name.partition(".")[0])
-                    if spec is not None and is_users_file(spec.name, spec.origin):
-                        self._file(VALUE, spec.origin)
-            elif instruction.startswith("STORE"):
-                self._uses[name] |= {"reset"} if is_start and name not in loaded else set()
-            else:
-                self._uses[name].add(steps[-1] if steps else "")
-                self._uses[name] |= {"reset"} if is_start and "clear" in steps else set()
-                if instruction == "LOAD_GLOBAL" and name in ("globals", "eval"):
-                    self._found[f"{VALUE}the values of {name}()"].add(INCOMPLETE)
-                elif instruction == "LOAD_GLOBAL" and name in function.__globals__:
-                    if not _INTERNAL.fullmatch(name):
-                        self._read(name, function.__globals__[name], steps)
-                elif instruction not in (*ATTRIBUTE, "LOAD_GLOBAL") and name in own:
-                    self._read(f"{function.__qualname__}.{name}", own[name], steps)
+        own |= (function.__kwdefaults__ or {}) | enclosed(function) | vars(function)
+        for name in sorted(name for name in own if not _INTERNAL.fullmatch(name)):
+            self._read(f"{function.__qualname__}.{name}", own[name], names)
+        for kind, name in sorted(uses):
+            if kind == "LOAD_CONST":
+                self._text(INPUT, name)
+            elif kind == "LOAD_GLOBAL" and name in variables and not _INTERNAL.fullmatch(name):
+                self._assignments.append((name, partial(variables.__setitem__, name, variables[name])))
+                self._read(name, variables[name], names)
+            elif kind == "IMPORT_NAME":
+                with suppress(Exception):  # the runs report a module that cannot be imported
+                    spec: Any = find_spec(name.partition(".")[0])
+                    if name.startswith(OWN_PACKAGE) or is_users_file(spec.name, spec.origin):
+                        self._waiting.append(import_module(name))
 
-    def _read(self, name: str, value: Any, steps: tuple[str, ...]) -> None:
-        """Add the part of a value that an expression reads."""
-        for step in steps:
-            if isinstance(value, ModuleType) and not is_users(value):  # the name can hold another package
-                self._found[f"{CODE}{name}"].add(value_checksum(value.__name__))
-                return
-            self._waiting += _code_in([value])
-            part = getattr_static(value, step, _MISSING)
-            if isinstance(part, MemberDescriptorType) and not isinstance(value, type):
-                part = getattr(value, step, _MISSING)
-            is_method = hasattr(type(part), "__get__") and not isinstance(value, ModuleType)
-            if part is _MISSING or is_method or isinstance(value, type):
-                break
-            name, value = f"{name}.{step}", part
-        if isinstance(value, ModuleType) and is_users(value) and not steps:  # as in getattr(settings, name)
+    def _read(self, name: str, value: Any, names: Collection[str]) -> None:
+        """Add a variable of a function that has some names."""
+        if _is_plain_object(value) and any(attribute in names for attribute in dir(value)):
+            self._waiting.append(type(value))
+            self._where_named(name, value, vars(value))
+        elif isinstance(value, ModuleType) and is_users(value):
             self._waiting.append(value)
-            self._attributes += [
-                (f"{name}.{key}", part) for key, part in vars(value).items() if key[:2] != "__"
-            ]
-        if not isinstance(value, ModuleType) and not _is_log(value, steps[-1:]):
+        elif isinstance(value, FunctionType) and _is_own(value):
+            self._waiting.append(value)
+            self._found[f"{LOADED}{name}"].add(function_checksum(value.__code__))
+        else:
             self._value(name, value)
 
 
@@ -278,27 +260,29 @@ def _code_in(values: Iterable[Any]) -> list[Any]:
     return [value for value in values if isinstance(value, type | FunctionType | ModuleType)]
 
 
-def _is_log(value: Any, uses: Collection[str]) -> bool:
-    """Return whether code only adds to a value."""
-    return (
-        isinstance(value, list | set | dict | deque | IOBase)
-        and bool(uses)
-        and {*uses} <= {"reset", *_ADDING}
-    )
+def _methods_in(member: Any) -> list[FunctionType]:
+    """Return the functions of a method or a property, with or without a decorator."""
+    is_wrapped = isinstance(member, property | staticmethod | classmethod)
+    parts = [getattr(member, name, None) for name in ("fget", "fset", "__func__") if is_wrapped]
+    parts += [member, *(getattr_static(member, name, None) for name in ("func", "__wrapped__"))]
+    return [part for part in parts if isinstance(part, FunctionType)]
 
 
-def _definition(thing: type | FunctionType) -> str:
-    """Return a checksum of a class or a function in a script or notebook, without its values."""
-    with suppress(OSError, TypeError, SyntaxError):
-        if thing.__name__ != "<lambda>":  # the source of a lambda is its whole line
-            return value_checksum(getsource(thing))
-    if isinstance(thing, FunctionType):
-        return checksum(thing.__code__)
-    names = [
-        name
-        for name in vars(thing)
-        if not _INTERNAL.fullmatch(name) or isinstance(vars(thing)[name], FunctionType)
-    ]
-    return value_checksum(
-        [thing.__bases__, {*names} - {"__annotate_func__"}, [*getattr(thing, "__annotations__", ())]]
-    )
+def _is_own(thing: type | FunctionType | ModuleType) -> bool:
+    """Return whether the user wrote a class, a function or a module."""
+    name = thing.__name__ if isinstance(thing, ModuleType) else thing.__module__
+    if isinstance(thing, FunctionType):  # Python generates some functions, and decorators change `__module__`
+        name = (
+            "builtins"
+            if _GENERATED.match(thing.__code__.co_qualname)
+            else thing.__globals__.get("__name__", "")
+        )
+    module = sys.modules.get(name)
+    return module is None or is_users(module)  # a worker can have a class without its module
+
+
+def _is_plain_object(value: Any) -> bool:
+    """Return whether no library uses the attributes of an object."""
+    kind = type(value)
+    is_open = kind in (Namespace, SimpleNamespace) or all(map(_is_own, kind.__mro__[:-1]))
+    return is_open and hasattr(value, "__dict__")

@@ -17,9 +17,9 @@ from typing import Any
 import numpy as np
 
 from ...core.parameters import Parameters, is_of_accord
-from .fingerprints import is_users
 from .level_contents import checksum, enclosed
 from .origins import INCOMPLETE
+from .user_modules import is_users
 
 __all__ = ["value_checksum"]
 
@@ -27,16 +27,11 @@ _PLAIN = {bool, int, float, complex, bytes, type(None)}
 _SEEDED = {id(vars(random)["_inst"]), id(vars(np.random.mtrand)["_rand"])}  # each run seeds these generators
 
 
-def value_checksum(
-    value: Any,
-    found: Callable[[Any], object] = id,
-    home: str = "",
-    is_unread: Callable[[str], bool] = lambda _: False,
-) -> str:
+def value_checksum(value: Any, found: Callable[[Any], object] = id, home: str = "") -> str:
     """Return a checksum of a value. Classes, functions and modules in it count by their names.
 
-    `found` gets this code, and all texts, which can be paths. Paths in the folder `home` count without this
-    folder, so that it can move. `is_unread` selects the attributes that do not count if they are lists.
+    `found` gets all objects and texts in the value. Paths in the folder `home` count without this folder, so that it
+    can move.
 
     >>> value_checksum({"a", "b"}) == value_checksum({"b", "a"}), value_checksum([(k for k in "ab")])[-1]
     (True, '?')
@@ -52,8 +47,9 @@ def value_checksum(
             return repr(str(part).removeprefix(home))
         if id(part) not in known:
             known[id(part)] = "cycle", part
+            found(part)
             try:
-                texts = [*map(text, _parts(part, found, is_unread))]
+                texts = [*map(text, _parts(part))]
             except Exception:  # objects can raise any error if they are pickled
                 texts = []
                 gaps.append(part)
@@ -64,7 +60,7 @@ def value_checksum(
     return sha256(text(value).encode()).hexdigest()[:16] + (INCOMPLETE if gaps else "")
 
 
-def _parts(value: Any, found: Callable[[Any], object], is_unread: Callable[[str], bool]) -> Any:
+def _parts(value: Any) -> Any:
     """Return the values of which a value consists."""
     kind = type(value)
     if kind in (list, tuple, set, frozenset):
@@ -76,7 +72,6 @@ def _parts(value: Any, found: Callable[[Any], object], is_unread: Callable[[str]
     if id(value) in _SEEDED or isinstance(value, logging.Logger):
         return ()
     if isinstance(value, type | FunctionType | ModuleType):
-        found(value)
         if isinstance(value, FunctionType) and "<" in value.__qualname__:  # several can have this name
             # other files count as a whole, and bytecode depends on the version of Python
             is_unnamed = (value.__module__, value.__name__) == ("__main__", "<lambda>")
@@ -117,7 +112,6 @@ def _parts(value: Any, found: Callable[[Any], object], is_unread: Callable[[str]
     parts = [[*part] if isinstance(part, Iterator) else part for part in reduced[1:]]
     if len(parts) > 1 and type(state := parts[1]) is dict:
         cached = {name for name in state if isinstance(getattr(kind, str(name), None), cached_property)}
-        cached |= {name for name in state if type(state[name]) is list and is_unread(name)}
         parts[1] = {
             name: state[name] for name in sorted(state.keys() - cached - {"__networkx_cache__"}, key=str)
         } or None

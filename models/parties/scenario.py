@@ -300,7 +300,10 @@ class PartyScenario(Scenario):
             read |= {*names_in(self.table.where or "")}
             read |= {self.table.roster.column(name) or name for name in read}
             notes += joined.notes
-            if unused := [column for column in joined.columns if column not in read]:
+            unused = [column for column in joined.columns if column not in read]
+            if unused and not any(
+                map(has_own_code, scenarios)
+            ):  # the user's agents can read any column in `data`
                 notes.append(
                     f"{self.table.roster.name}: no parameter reads the "
                     f"column{'s' * (len(unused) > 1)} {listed(unused)}; a parameter reads a column with "

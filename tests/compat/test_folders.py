@@ -7,7 +7,8 @@ import pytest
 from accord.experiments import sweep
 from accord.experiments.designs.levels import checksum
 from accord.experiments.folders import shards
-from accord.experiments.folders.manifest import difference, read_manifest
+from accord.experiments.folders.identities import difference
+from accord.experiments.folders.manifest import read_manifest
 from accord.experiments.maintenance import verifying
 from accord.models import Averaging
 

@@ -21,9 +21,10 @@ from scipy.stats import qmc
 from ....core.errors import InputError
 from ....experiments.designs.plan import Plan
 from ....experiments.executors.running import run_plan
-from ....experiments.folders.manifest import another_run, read_manifest
+from ....experiments.folders.identities import another_run
+from ....experiments.folders.manifest import read_manifest
 from ....experiments.result import Result
-from ....experiments.user_code.origins import changed_levels
+from ....experiments.user_code.origins import edited
 from ....experiments.user_code.stored_files import line_end_variants
 from ....models.agreement import AgreementModel
 from ..repeated_sweeps import round_seed
@@ -240,4 +241,4 @@ def _has(folder: Path, identity: Mapping[str, Any]) -> bool:
     except InputError:
         return False
     same = there["factors"].keys() == here["factors"].keys() and not another_run(there, here)
-    return same and not changed_levels([there, here])
+    return same and not edited([there, here])

@@ -1,10 +1,12 @@
 """Parties are `mesa.Agent`s that look into their model's arrays, or host its machines."""
 
+import accord
 import mesa
 import pytest
 from accord.agents.messages.faulty_machine import Puppet
 from accord.agents.negotiator import Bargainer, Negotiator
 from accord.agents.party.base import Party
+from accord.agents.party.dealing import hooks
 from accord.agents.server import General
 from accord.agents.traitor import Traitor
 from accord.models import Averaging, Generals, Negotiation, Servers
@@ -96,3 +98,14 @@ def test_bargainers_have_preferences_at_each_table_and_deals() -> None:
     model.run()
     assert middle.deals == model.deals
     assert [deal.parties for deal in first.deals + last.deals] == [(0, 1), (1, 2)]
+
+
+def test_a_method_that_the_class_calls_is_no_misspelt_hook() -> None:
+    class Customer(accord.Buyer):
+        def deal_with(self, value):
+            return 0.9 * value
+
+        def name_price(self, turn):
+            return self.deal_with(turn.value)
+
+    assert hooks(Customer) == {"name_price"}

@@ -9,7 +9,8 @@ import networkx as nx
 import pytest
 from accord.core.errors import InputError
 from accord.experiments import Result, resume, sweep
-from accord.experiments.folders.manifest import difference, read_manifest
+from accord.experiments.folders.identities import difference
+from accord.experiments.folders.manifest import read_manifest
 
 
 @pytest.fixture
@@ -55,29 +56,20 @@ def edited(folder: Path, *place: str, value: Any) -> None:
     path.write_text(json.dumps(manifest))
 
 
-@pytest.mark.parametrize(
-    ("entry", "value", "complaint"),
-    [
-        (
-            "code",
-            {"model": "0"},
-            "another version of this model's source code; restore that code .*, or use overwrite=True",
-        ),
-        ("model", "0", "model was 0 and is now walk"),
-    ],
-)
-def test_runs_of_another_model_are_refused(
-    walk: Any, folder: Path, entry: str, value: Any, complaint: str
-) -> None:
-    edited(folder, "identity", entry, value=value)
-    with pytest.raises(InputError, match=complaint) as caught:
+def test_runs_of_another_model_are_refused(walk: Any, folder: Path) -> None:
+    edited(folder, "identity", "model", value="0")
+    with pytest.raises(InputError, match="model was 0 and is now walk") as caught:
         sweep(walk, {"drift": [0, 1], "length": 3}, replicates=2, seed=1, out=folder)
     assert "\n" not in str(caught.value)
 
 
 @pytest.mark.parametrize("name", ["mine.py", "helper_of_mine.py"])
-def test_a_changed_file_of_the_user_is_named(walks_file: Path, tmp_path: Path, name: str) -> None:
-    files = {"mine.py": f"import helper_of_mine\n{walks_file.read_text()}", "helper_of_mine.py": "X = 1\n"}
+def test_changed_code_in_a_file_is_named(walks_file: Path, tmp_path: Path, name: str) -> None:
+    source = walks_file.read_text().replace("[0.0]", "[0.0] and helper_of_mine.start()")
+    files = {
+        "mine.py": f"import helper_of_mine\n{source}",
+        "helper_of_mine.py": "def start():\n    return [0.0]\n",
+    }
     for file, text in files.items():
         (tmp_path / file).write_text(text)
     model, out = f"{tmp_path}/mine.py:Walk", tmp_path / "out"
@@ -85,22 +77,23 @@ def test_a_changed_file_of_the_user_is_named(walks_file: Path, tmp_path: Path, n
     for module, each in [*sys.modules.items()]:  # as in a new process
         if str(getattr(each, "__file__", None)).startswith(str(tmp_path)):
             del sys.modules[module]
-    (tmp_path / name).write_text(files[name] + "# another version\n")
+    (tmp_path / name).write_text(files[name].replace("[0.0]", "[7.0]" if "helper" in name else "[7.0] or 1"))
     (copy,) = out.glob(f"files/*/{name}")
+    edit = "Walk.setup" if name == "mine.py" else "start"
     complaint = (
-        rf"^{name} has changed since the first runs in .*; restore that code \(.*\) from {copy}, or use"
+        rf"^{edit} has changed since the first runs in .*; restore that code from {copy.parent}, or use"
     )
-    for change in ({}, {"replicates": 2}, {"factors": {"drift": [0, 1]}}, {"seed": 1}):
+    for change in ({}, {"replicates": 2}, {"factors": {"drift": [0, 1]}}):
         with pytest.raises(InputError, match=complaint):
             sweep(model, **{"factors": {"drift": [0]}, "out": out, **change})
 
 
 def test_changed_code_without_a_file_is_mentioned_with_other_changes(walk: Any, folder: Path) -> None:
-    edited(folder, "identity", "code", value={"model": "0"})
+    edited(folder, "identity", "code", "loaded Walk.setup", value="0")
     with pytest.raises(
-        InputError, match=r"replicates was 2 and is now 3, and the source code .* has changed; give"
+        InputError, match=r"replicates was 2 and is now 1, and the source code .* has changed; give"
     ):
-        sweep(walk, {"drift": [0, 1], "length": 3}, replicates=3, seed=1, out=folder)
+        sweep(walk, {"drift": [0, 1], "length": 3}, replicates=1, seed=1, out=folder)
 
 
 def test_later_versions_may_add_runs(walk: Any, folder: Path) -> None:

@@ -12,8 +12,8 @@ from accord.__main__ import main
 from accord.agents.language.scripted import scripted_server
 from accord.core.errors import InputError
 from accord.experiments import dry_run, resume, verify
+from accord.experiments.folders.identities import difference
 from accord.experiments.folders.locking import Lock
-from accord.experiments.folders.manifest import difference
 
 OUT, OLD = Path("out"), Path("out.old-1")
 OPTION = "use overwrite=True (--overwrite) to rename the old folder and start afresh"
@@ -143,7 +143,7 @@ def test_an_edited_model_starts_afresh_and_resume_does_not_name_the_option() -> 
     Path("edited.py").write_text(MODEL)
     sweep("edited.py:Counter", max_steps=1, out=OUT)
     Path("edited.py").write_text(MODEL.replace("7", "10"))
-    with pytest.raises(InputError, match=r"edited\.py has changed") as caught:
+    with pytest.raises(InputError, match=r"Counter\.__init__ has changed") as caught:
         resume(OUT, model="edited.py:Counter")
     assert "overwrite" not in str(caught.value)
     study = Study(name="count", question="", model="edited.py:Counter", factors={"max_steps": 1})

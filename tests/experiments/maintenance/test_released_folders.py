@@ -434,14 +434,15 @@ def test_mesa_runs_with_incomplete_texts_open_and_grow_with_a_warning(
     assert not verify(folder)
     code = shutil.copy(next(folder.glob("files/*/shop.py")), tmp_path)
     model, record = f"{code}:Shop", ("steps", "trajectories", "tables")
-    assert (
-        sweep(model, {"max_steps": 2}, replicates=2, record=record, out=folder)
-        .runs["grid"]
-        .equals(old["grid"])
-    )
-    assert len(resume(folder).runs) == 2
+    explained = r"grid was .* made with .*accord .* which can explain this"  # and the model is not blamed
+    with pytest.warns(SettingWarning, match=explained):
+        same = sweep(model, {"max_steps": 2}, replicates=2, record=record, out=folder)
+    assert same.runs["grid"].equals(old["grid"])
+    with pytest.warns(SettingWarning, match=explained):
+        assert len(resume(folder).runs) == 2
     assert "correction" not in caplog.text
-    grown = sweep(model, {"max_steps": 2}, replicates=3, record=record, out=folder)
+    with pytest.warns(SettingWarning, match=explained):
+        grown = sweep(model, {"max_steps": 2}, replicates=3, record=record, out=folder)
     assert "stored grid, stock, tables as text" in caplog.text
     assert CORRECTIONS["complete-values"].meaning in caplog.text
     assert [*grown.runs["grid"]] == [*old["grid"], str([*range(2, 2002)])]

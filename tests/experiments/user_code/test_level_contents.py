@@ -18,9 +18,9 @@ import pytest
 from accord.agents import InputError, Integer, Profile, Space
 from accord.experiments import Result, sweep
 from accord.experiments.designs.levels import exactly, labels, levels
-from accord.experiments.user_code.fingerprints import code_by_name
 from accord.experiments.user_code.level_contents import checksum
-from accord.models import Bargain
+from accord.experiments.user_code.read_values import ReadValues
+from accord.models import Averaging, Bargain
 
 SAVERS = """
 from functools import cache, partial
@@ -99,9 +99,7 @@ def test_a_sweep_continues_only_with_the_same_code_of_its_levels(
     assert result.runs["wealth"].tolist() == [1, 1]
     assert result.computed_by(0) != result.computed_by(1)
     result.replay(0)
-    with pytest.raises(
-        InputError, match=r"source code of (the model has changed|savers\.\w+.*, which is in a level)"
-    ):
+    with pytest.raises(InputError, match=r"^RATE has changed .*wealth was 1 and is now 100"):
         sweep(
             Town, {"income": [level(load(SAVERS.replace("RATE = 1", "RATE = 100")))]}, replicates=2, out=out
         )
@@ -111,29 +109,28 @@ def test_a_sweep_can_get_more_levels_with_code(load: Any, tmp_path: Path) -> Non
     out, savers, others = tmp_path / "out", load(), load(SAVERS.replace("RATE = 1", "RATE = 2"), "others")
     sweep(Town, {"income": [savers.Saver]}, out=out)
     assert sweep(Town, {"income": [savers.Saver, others.Saver]}, out=out).runs["wealth"].tolist() == [1, 2]
-    with pytest.raises(InputError, match=r"source code of others\.Saver"):
+    with pytest.raises(InputError, match="wealth was 2 and is now 1"):
         sweep(Town, {"income": [savers.Saver, load(name="others").Saver]}, out=out)
 
 
 @pytest.mark.parametrize("form", ["class", "function", "partial"])
-def test_folders_of_earlier_versions_continue_with_a_message(
-    load: Any, tmp_path: Path, caplog: pytest.LogCaptureFixture, form: str
-) -> None:
+def test_folders_of_earlier_versions_are_checked_by_repeats(load: Any, tmp_path: Path, form: str) -> None:
     out = tmp_path / "out"
     sweep(Town, {"income": [FORMS[form](load())]}, out=out)
     text = (out / "manifest.json").read_text().replace("<function saved>", "<function saved at 0x7f3a>")
     manifest = json.loads(text)
     del manifest["checksum"]
     for origin in (manifest["identity"], *manifest["sessions"]):
-        origin["code"] = {key: each for key, each in origin["code"].items() if not key.startswith("level ")}
+        origin["code"] = {
+            key: each for key, each in origin["code"].items() if key.startswith(("accord", "model"))
+        }
     (out / "manifest.json").write_text(json.dumps(manifest))
     assert len(Result.open(out).runs) == 1
+    with pytest.raises(InputError, match="Town no longer gives the results"):
+        sweep(Town, {"income": [FORMS[form](load(SAVERS.replace("RATE = 1", "RATE = 7")))]}, out=out)
     result = sweep(Town, {"income": [FORMS[form](load())]}, out=out)
     assert result.sessions[0]["runs"] == [[0, 0]]
-    assert caplog.text.count("does not record the code of savers.") == 1
     result.replay(0)
-    with pytest.raises(InputError, match="which is in a level"):
-        sweep(Town, {"income": [FORMS[form](load(SAVERS + "# edited"))]}, out=out)
 
 
 def test_a_lambda_of_a_script_depends_on_the_code_that_it_calls_and_not_on_its_line(tmp_path: Path) -> None:
@@ -141,7 +138,7 @@ def test_a_lambda_of_a_script_depends_on_the_code_that_it_calls_and_not_on_its_l
         (tmp_path / name).write_text(source)
         script: dict[str, Any] = {"__name__": "__main__"}
         exec(compile(source, tmp_path / name, "exec"), script)
-        return code_by_name([script["level"]])
+        return ReadValues(Averaging, [script["level"]]).checksums
 
     source = "def rate():\n    return 1\nlevel, replicates = lambda: rate(), 5\n"
     first = fingerprints("first.py", source)
@@ -220,3 +217,10 @@ def test_classes_of_accord_have_the_checksums_and_labels_of_version_0_3() -> Non
     levels = accord.Buyer, [accord.Buyer, accord.Traitor, accord.agents.Rule], accord.Votes
     assert [checksum(each) for each in levels] == ["98815e9b7e868b19", "743ccd4a7b0269a0", "569630fec661defc"]
     assert exactly(accord.Buyer) == "<class 'accord.agents.party.Buyer'> #98815e9b7e868b19"
+
+
+def test_a_file_that_was_edited_after_its_import_warns(load: Any, tmp_path: Path) -> None:
+    savers = load()
+    (tmp_path / "savers.py").write_text(SAVERS.replace("RATE + more", "RATE - more"))
+    with pytest.warns(accord.agents.SettingWarning, match=r"savers\.py has changed since Python loaded it"):
+        sweep(Town, {"income": [savers.saved]})

@@ -11,8 +11,9 @@ from py_compile import compile as cached
 import pytest
 from accord.core.errors import InputError
 from accord.experiments import Result, sweep
-from accord.experiments.user_code.fingerprints import user_code
 from accord.experiments.user_code.loading import address, imported, known_model, load_model
+from accord.experiments.user_code.read_values import ReadValues
+from accord.models import Averaging
 
 from ...waiting import PATIENCE
 
@@ -75,7 +76,7 @@ def test_files_in_two_folders_have_modules_of_the_same_name(tmp_path: Path) -> N
         told[name] = imported(f"{tmp_path}/{name}/mine.py:told")
     for name, each in told.items():
         assert each() == [name, name, *[f"round {name}"] * 3, f"late {name}", "json.decoder"]
-    one, two = (user_code([each]) for each in told.values())
+    one, two = (ReadValues(Averaging, [each]).checksums for each in told.values())
     assert one != two
     assert import_module("shapes_of_mine").NAME == "one"
 

@@ -10,13 +10,15 @@ from typing import Any
 
 import pytest
 from accord import __version__
-from accord.experiments.user_code.fingerprints import user_code
 from accord.experiments.user_code.loading import load_model
-from accord.experiments.user_code.origins import model_sources
 from accord.experiments.user_code.provenance import accord_code, command, git, versions
+from accord.experiments.user_code.read_values import ReadValues
+from accord.experiments.user_code.value_checksums import value_checksum
+from accord.models import Averaging
 
 SCRIPT = """
-from accord.experiments.user_code.fingerprints import user_code
+from accord.experiments.user_code.read_values import ReadValues
+from accord.experiments.user_code.value_checksums import value_checksum
 from accord.models.agreement import AgreementModel
 from accord.models.scenario import Scenario
 
@@ -29,8 +31,13 @@ class Mine(AgreementModel):
         low: int = 0
     def setup(self): self.x = double(1)
 
-print(user_code([Mine, Mine.Scenario]))
+print(value_checksum(ReadValues(Mine, ()).checksums))
 """
+
+
+def user_code(roots: list[Any]) -> Any:
+    """Return the checksums of the user's code that some classes or functions need."""
+    return value_checksum(ReadValues(Averaging, (), roots).checksums)
 
 
 def printed(sources: list[str], tmp_path: Path, *, typed: bool) -> list[str]:
@@ -67,62 +74,27 @@ def test_the_fingerprint_of_a_script_includes_the_code_that_its_model_uses(
     assert len({same, *changed}) == 5
 
 
-DATACLASS = """
-from dataclasses import dataclass
-from accord.experiments.user_code import fingerprints
-
-@dataclass(frozen=True)
-class Mine:
-    value: int
-
-print(fingerprints.user_code([Mine]), fingerprints.user_code([Mine], portable=True))
-
-def __annotate__(format): return {"value": int}
-
-Mine.__annotate_func__ = __annotate__  # as Python 3.14 does
-fingerprints._bytecode = lambda code: "of another Python"
-print(fingerprints.user_code([Mine]), fingerprints.user_code([Mine], portable=True))
-"""
-
-
-def test_a_portable_fingerprint_is_the_same_under_another_python(tmp_path: Path) -> None:
-    here, portable, there, portable_there, _, other, *_ = printed(
-        [DATACLASS, DATACLASS.replace("value: int", "worth: int")], tmp_path, typed=False
-    )
-    assert here != there
-    assert portable == portable_there != other
-
-
-def test_portable_fingerprints_are_compared_where_all_have_them() -> None:
-    old, new = {"code": {"model": "a"}}, {"code": {"model": "a", "model_source": "b"}}
-    assert model_sources([old, new]) == ["a", "a"]
-    assert model_sources([new, new]) == ["b", "b"]
-
-
 def test_the_fingerprint_of_a_file_includes_imported_user_files(tmp_path: Path, walks_file: Path) -> None:
     neighbour, mine = tmp_path / "a_neighbour.py", tmp_path / "with_neighbour.py"
     neighbour.write_text("X = 1\ndef f(): return X\n")
-    mine.write_text("from a_neighbour import f\n" + walks_file.read_text())
+    mine.write_text("from a_neighbour import f\n" + walks_file.read_text().replace("[0.0]", "[f()]"))
     first = user_code([load_model(f"{mine}:Walk")])
     mine.write_text(mine.read_text() + "# a word")
-    second = user_code([load_model(f"{mine}:Walk")])
-    assert second != first
+    assert user_code([load_model(f"{mine}:Walk")]) == first
 
     # an imported module does not change when its file changes
     neighbour.write_text("X = 2\ndef f(): return X\n")
-    assert user_code([load_model(f"{mine}:Walk")]) == second
+    assert user_code([load_model(f"{mine}:Walk")]) == first
     del sys.modules["a_neighbour"]
     mine.write_text(mine.read_text() + "# another")
-    third = user_code([load_model(f"{mine}:Walk")])
-    mine.write_text(mine.read_text().replace("# another", ""))
-    assert len({first, second, third, user_code([load_model(f"{mine}:Walk")])}) == 4
+    assert user_code([load_model(f"{mine}:Walk")]) != first
 
 
 def test_accords_own_models_have_no_user_code(walk: Any) -> None:
     from accord.models.agreement import AgreementModel
 
-    assert user_code([AgreementModel, AgreementModel.__init__, dict]) is None
-    assert user_code([walk]) is not None
+    assert ReadValues(Averaging, [AgreementModel, AgreementModel.__init__, dict]).code["model"] is None
+    assert ReadValues(walk, ()).code["model"] is not None
 
 
 def test_provenance_includes_versions_and_the_command() -> None:
@@ -205,7 +177,9 @@ def test_an_imported_constant_counts(
         (tmp_path / folder).mkdir()
         (tmp_path / folder / "some_settings.py").write_text(f"ALPHA = {alpha}\n")
         mine = tmp_path / folder / "with_settings.py"
-        mine.write_text("from some_settings import ALPHA\n" + walks_file.read_text())
+        mine.write_text(
+            "from some_settings import ALPHA\n" + walks_file.read_text().replace("[0.0]", "[ALPHA]")
+        )
         monkeypatch.syspath_prepend(tmp_path / folder)
         sys.modules.pop("some_settings", None)
         prints.append(user_code([load_model(f"{mine}:Walk")]))

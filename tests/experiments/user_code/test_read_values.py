@@ -38,6 +38,12 @@ def script(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Script:
     return run
 
 
+@pytest.fixture(autouse=True)
+def few_repeats(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Treat folders as too large to repeat all their runs, so that the checksums decide."""
+    monkeypatch.setattr("accord.experiments.user_code.repeats._MOST", 0)
+
+
 def swept(module: Any, **more: Any) -> Result:
     factors = {"rule": module.Mover, "network": "complete(n=3)", "max_steps": 2}
     return sweep("averaging", factors, **{"out": "out", "replicates": 2, "record": (), **more})
@@ -45,7 +51,7 @@ def swept(module: Any, **more: Any) -> Result:
 
 READ = {
     "args.rate": ("args = argparse.Namespace(rate=K)", "self.opinion = args.rate"),
-    "args": ("args = argparse.Namespace(rate=K)", "self.opinion = vars(args)['rate']"),
+    "args": ("args = argparse.Namespace(rate=K)", "self.opinion = max(vars(args).values())"),
     "Mover.rate": ("", "self.opinion = self.rate", "rate = K"),
     "Mover.mix": (
         "def one(_): return 1\ndef two(_): return 2",
@@ -59,15 +65,10 @@ READ = {
         "class Net:\n def __call__(self): return self.w[0]\nnet = Net(); net.w = np.ones(1) * K",
         "net()",
     ),
-    "env": (
+    "env.w": (
         "class Env:\n def reset(self): self.time = 0\n def pay(self): return self.w\nenv = Env(); env.w = K",
         "env.reset(); self.opinion = env.pay()",
     ),
-    "settings": (
-        "settings = {'rate': K, 'calls': 0}",
-        "settings['calls'] += 1; self.opinion = settings['rate']",
-    ),
-    "memo": ("memo = collections.defaultdict(float, {0: K})", "self.opinion = memo[self.node]"),
     "Settings.rate": (
         "@dataclasses.dataclass(slots=True)\nclass Settings: rate: int = K",
         "self.opinion = Settings().rate",
@@ -82,7 +83,23 @@ READ = {
 }
 
 
-@pytest.mark.filterwarnings("ignore:the runs have changed settings")
+CHANGED_BY_RUNS = {
+    "settings": (
+        "settings = {'rate': K, 'calls': 0}",
+        "settings['calls'] += 1; self.opinion = settings['rate']",
+    ),
+    "memo": ("memo = collections.defaultdict(float, {0: K})", "self.opinion = memo[self.node]"),
+}
+
+
+@pytest.mark.parametrize("name", CHANGED_BY_RUNS)
+def test_a_repeat_notices_an_edit_of_a_value_that_runs_change(script: Script, name: str) -> None:
+    swept(script(*CHANGED_BY_RUNS[name]))
+    assert swept(script(*CHANGED_BY_RUNS[name]), replicates=3).counts == {"ok": 3}
+    with pytest.raises(InputError, match=r"^Mover no longer gives the results in out: in run 0, "):
+        swept(script(*CHANGED_BY_RUNS[name], k=2), replicates=4)
+
+
 @pytest.mark.parametrize("name", READ)
 def test_a_changed_value_is_named(script: Script, name: str) -> None:
     swept(script(*READ[name]))
@@ -115,12 +132,12 @@ def test_logs_counts_and_unread_values_are_no_change(script: Script, cells: tupl
     assert swept(script(*cells, k=2), replicates=4).counts == {"ok": 4}
 
 
-def test_a_value_without_a_checksum_warns_whenever_the_folder_continues(script: Script) -> None:
-    module = script("lock = threading.Lock()", "lock.locked()")
+def test_a_value_without_a_checksum_is_left_to_the_repeats(script: Script) -> None:
+    module = script("lock = threading.Lock()", "self.opinion = float(lock.locked())")
     swept(module)
-    for _ in range(2):
-        with pytest.warns(SettingWarning, match="checksum of lock, which your code reads"):
-            swept(module)
+    swept(module)
+    with module.lock, pytest.raises(InputError, match="Mover no longer gives the results"):
+        swept(module)
 
 
 @pytest.mark.parametrize(
@@ -128,7 +145,7 @@ def test_a_value_without_a_checksum_warns_whenever_the_folder_continues(script: 
     [
         ("Mover.seen", ("", "self.opinion = len(self.seen); self.seen.add(self.opinion)", "seen = set()"), 1),
         ("rng", ("rng = np.random.default_rng(1)", "self.opinion = rng.random()"), 1),
-        ("Mover.seen", ("", "self.seen[len(self.seen)] = 1", "seen = {}"), 2),
+        ("Mover.seen", ("", "self.opinion = self.seen[len(self.seen)] = len(self.seen)", "seen = {}"), 2),
     ],
 )
 def test_a_state_that_carries_over_warns(script: Script, name: str, cells: Any, workers: int) -> None:
@@ -140,20 +157,23 @@ def test_a_state_that_carries_over_warns(script: Script, name: str, cells: Any, 
     assert f"the runs have changed {name}" in str(warned[-1].message)
 
 
-def test_an_edit_of_an_object_that_runs_have_changed_warns(script: Script) -> None:
-    module = script(*READ["env"])
+def test_an_edit_of_an_object_that_runs_have_changed_is_named(script: Script) -> None:
+    module = script(*READ["env.w"])
     swept(module)
     swept(module, replicates=3)
     module.env.w = 5
-    with pytest.warns(SettingWarning, match="checksum of env"):
+    with pytest.raises(InputError, match=r"^env\.w has changed"):
         swept(module, replicates=3)
 
 
-def test_a_changed_environment_variable_warns(script: Script, monkeypatch: pytest.MonkeyPatch) -> None:
-    module = script("", "self.opinion = float(os.environ.get('RATE', 1))")
+def test_a_changed_environment_variable_is_noticed(script: Script, monkeypatch: pytest.MonkeyPatch) -> None:
+    module = script("NAME = 'RATE'", "self.opinion = float(os.environ.get(NAME, 1)) // 2")
     swept(module)
-    monkeypatch.setenv("RATE", "2")
+    monkeypatch.setenv("RATE", "1.5")
     with pytest.warns(SettingWarning, match="the variable RATE has changed"):
+        swept(module)
+    monkeypatch.setenv("RATE", "2")
+    with pytest.raises(InputError, match="Mover no longer gives the results"):
         swept(module)
 
 
@@ -168,19 +188,15 @@ def test_replay_and_merge_name_a_changed_value(script: Script) -> None:
         merge("out")
 
 
-def test_a_folder_without_checksums_of_values_continues_with_a_warning(script: Script) -> None:
+def test_a_folder_without_comparable_checksums_continues_with_a_warning(script: Script) -> None:
     module, path = script(*READ["args.rate"]), Path("out/manifest.json")
-    manifest = swept(module).manifest
+    manifest = swept(module, replicates=3).manifest
     for origin in (manifest["identity"], *manifest["sessions"]):
-        origin["code"] = {
-            key: text for key, text in origin["code"].items() if key[:4] not in ("code", "valu")
-        }
+        origin["code"]["bytecode"] = "cpython-39"
     path.write_text(json.dumps(manifest))
-    for replicates in (3, 4):
-        with pytest.warns(
-            SettingWarning, match=r"args\.rate, which your code reads, because an earlier version"
-        ):
-            assert swept(module, replicates=replicates).counts == {"ok": replicates}
+    with pytest.warns(SettingWarning, match="cannot compare the checksums of Mover"):
+        swept(module, replicates=4)
+    assert swept(module, replicates=5).counts == {"ok": 5}
 
 
 PLAYER = """
@@ -193,8 +209,10 @@ class Player(accord.agents.Policy):
 """
 
 
-def played(tactic: Any, **more: Any) -> Result:
-    return sweep("negotiation", {"tactic": tactic, "deadline": 4, **more}, out="out", record=())
+def played(tactic: Any, replicates: int = 1, **more: Any) -> Result:
+    return sweep(
+        "negotiation", {"tactic": tactic, "deadline": 4, **more}, replicates=replicates, out="out", record=()
+    )
 
 
 def test_trained_objects_are_parameters(script: Script) -> None:
@@ -213,6 +231,7 @@ def test_a_file_in_a_parameter_counts(script: Script, is_factor: bool) -> None:
     player = script(PLAYER, "pass").Player
     tactic, more = (player(), {"tactic.weights": "w.bin"}) if is_factor else (player(weights="w.bin"), {})
     Path("w.bin").write_text("1")
+    more |= {"replicates": 3}
     played(tactic, **more)
     Path("w.bin").write_text("22")
     with pytest.raises(InputError, match=r"the file w\.bin has changed"):
@@ -220,7 +239,7 @@ def test_a_file_in_a_parameter_counts(script: Script, is_factor: bool) -> None:
 
 
 def test_a_changed_file_that_the_code_names_warns(script: Script) -> None:
-    module = script("FILES = {'w': 'w.txt'}", "self.opinion = np.loadtxt(FILES['w']).item()")
+    module = script("FILES = {'w': 'w.txt'}", "self.opinion = min(np.loadtxt(FILES['w']).item(), 1)")
     Path("w.txt").write_text("1")
     swept(module)
     Path("w.txt").write_text("22")

@@ -31,10 +31,11 @@ class Deaf(Mechanism):
         pass
 
 
-def test_the_first_own_mechanism_needs_a_new_folder(tmp_path):
+def test_a_sweep_can_gain_its_first_own_mechanism(tmp_path):
     sweep("price-ledger", {"mechanism": ["quorum"]}, seed=1, out=tmp_path)
-    with pytest.raises(InputError, match="cannot add your own classes to a sweep that began without any"):
-        sweep("price-ledger", {"mechanism": ["quorum", Deaf]}, seed=1, out=tmp_path)
+    result = sweep("price-ledger", {"mechanism": ["quorum", Deaf]}, seed=1, out=tmp_path)
+    assert [session["runs"] for session in result.sessions] == [[[0, 0]], [[1, 1]]]
+    result.replay(0)
 
 
 def test_a_race_along_a_path():

@@ -5,7 +5,7 @@ import pytest
 from accord import sweep
 from accord.agents import NoEffectWarning
 from accord.core.errors import InputError
-from accord.experiments.user_code.fingerprints import user_code
+from accord.experiments.user_code.read_values import ReadValues
 from accord.models import Averaging, observed
 from mesa.examples import BoltzmannWealth
 
@@ -51,7 +51,7 @@ def test_other_conditions_are_other_code() -> None:
     one, other = (
         observed(Silent, stop=stop) for stop in (lambda model: model.size > 5, lambda model: model.size > 6)
     )
-    assert user_code([one]) != user_code([other])
+    assert ReadValues(Averaging, [one]).checksums != ReadValues(Averaging, [other]).checksums
 
 
 def test_only_mesa_models_can_be_observed() -> None:

@@ -105,3 +105,15 @@ def test_a_sweep_names_the_columns_that_no_point_reads(caplog: pytest.LogCapture
 def test_refusals(kind: Any, settings: dict[str, Any], message: str) -> None:
     with pytest.raises(InputError, match=message):
         kind(**settings)
+
+
+def test_no_column_is_called_unread_if_agents_of_the_user_can_read_it(tmp_path, caplog) -> None:
+    class Holder(accord.Negotiator):
+        settles = True
+
+        def step(self):
+            self.opinion = self.data["stake"]
+
+    (tmp_path / "people.csv").write_text("name,stake\nA,5\nB,3\nC,2\n")
+    accord.sweep("averaging", {"rule": Holder, "parties": str(tmp_path / "people.csv"), "max_steps": 1})
+    assert "no parameter reads" not in caplog.text

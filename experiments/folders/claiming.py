@@ -1,0 +1,86 @@
+"""Claiming: a sweep gets a folder only if it is empty, or has runs of the same sweep."""
+
+import json
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+from ..designs.parts import Part
+from ..designs.plan import Plan
+from ..user_code.origins import with_current_code
+from ..user_code.stored_files import StoredFiles
+from .file_names import MANIFEST, shard_files
+from .identities import another_run, difference, fixed
+from .locking import LOCK_FILES
+from .manifest import FORMAT, files_of, read_manifest, without_manifest
+from .other_programs import is_left_over
+from .refusal import ANOTHER_FOLDER, CannotContinueError
+
+__all__ = ["check_files", "claimed", "with_recorded_meanings"]
+
+
+def claimed(folder: Path, plan: Plan) -> dict[str, Any]:
+    """Return the manifest for a sweep in a folder. The folder must be empty or contain runs of the same sweep.
+
+    The manifest gets the checksums of the present code, which `code_changes.check_code` must have accepted.
+    """
+    identity = json.loads(json.dumps(plan.identity()))
+    description = json.loads(json.dumps(plan.description(), default=str))
+    files = plan.files()
+    if (folder / MANIFEST).exists():
+        manifest, _ = read_manifest(folder)
+        recorded = manifest["plan"]
+        stored = files_of(folder, manifest)
+        # the plan of a moved folder reads the copies
+        identity, description, files = stored.original_text([identity, description, files])
+        identity = stored.with_recorded_checksums(identity)
+        files = {path: stored.recorded_checksum(path, each) for path, each in files.items()}
+        check_files(folder, stored, files)
+        before, after = (dict.fromkeys(each["factors"]) for each in (recorded, description))
+        other = (
+            another_run(*map(fixed, (manifest["identity"], identity)))
+            or difference(before, after, "factors")
+            or another_run(manifest["identity"], identity)
+            or difference(recorded["factors"], description["factors"], "factors")
+        )
+        if other:
+            raise CannotContinueError(f"{folder} contains another sweep: {other}", ANOTHER_FOLDER, folder)
+        manifest["files"] = files
+        recorded["model"] = description["model"]  # the file of the model can have moved
+        manifest["identity"]["code"] = with_current_code(manifest["identity"], identity)
+        # another version of accord may have more frames; further columns come with the first new runs
+        for frame, columns in with_recorded_meanings(description["columns"], recorded["columns"]).items():
+            known = recorded["columns"].setdefault(frame, columns)
+            known.update({name: each for name, each in columns.items() if name in known})
+        return manifest
+    if Part.in_folder(folder) or shard_files(folder):
+        raise without_manifest(folder)
+    names = [each.name for each in folder.iterdir() if not is_left_over(each.name)]
+    strangers = [each for each in names if each not in LOCK_FILES and not each.endswith(".tmp")]
+    if strangers:
+        raise CannotContinueError(f"{folder} contains {min(strangers)}, but no sweep", ANOTHER_FOLDER, folder)
+    return {
+        "format": FORMAT,
+        "identity": identity,
+        "files": files,
+        "plan": description,
+        "sessions": [],
+        "counts": {},
+    }
+
+
+def check_files(folder: Path, stored: StoredFiles, files: Mapping[str, str]) -> None:
+    """Refuse a folder if a file of the user has changed. `files` has the present checksums, by path."""
+    for path in sorted(files.keys() & stored.checksums.keys()):
+        if stored.recorded_checksum(path, files[path]) != stored.checksums[path]:
+            copy = stored.copy(path)
+            remedy = "restore the file" + (f" from {copy}" if copy.exists() else "")
+            raise CannotContinueError(f"{path} has changed since the first runs in {folder}", remedy, folder)
+
+
+def with_recorded_meanings(columns: Mapping[str, Any], recorded: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the columns of each frame, with the units and meanings that a manifest has recorded for them."""
+    return {
+        frame: {name: [each[0], *recorded.get(frame, {}).get(name, each)[1:]] for name, each in named.items()}
+        for frame, named in columns.items()
+    }

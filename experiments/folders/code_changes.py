@@ -1,0 +1,178 @@
+"""Code changes: decide whether the user's present code may continue a folder.
+
+Repeated runs are the first check. A change can affect only other runs, so the checksums are the second. If they differ,
+the folder continues only if all its runs can be repeated in time, and give the stored results.
+
+Logs, caches and other values that the runs change have no stable checksum. Only repeated runs show whether they matter.
+"""
+
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+from logging import getLogger
+from pathlib import Path
+from typing import Any
+from warnings import warn
+
+import numpy as np
+
+from ...core.errors import SettingWarning, shortened
+from ...core.parameters import is_of_accord
+from ..designs.plan import Plan
+from ..maintenance.growing import places_in_larger
+from ..user_code.loading import located
+from ..user_code.model_source import ModelSource, copies
+from ..user_code.origins import INPUT, LOADED, VALUE, changed, edited, has_loaded_code, told_apart
+from ..user_code.own_parts import origins as origins_of_parts
+from ..user_code.provenance import command
+from ..user_code.repeats import Repeat, repeated
+from .claiming import claimed
+from .manifest import first_defaults, read_manifest
+from .refusal import CannotContinueError
+
+__all__ = ["check_code", "warn_of_carried"]
+
+_LOG = getLogger(__name__)
+
+
+def check_code(folder: Path, plan: Plan, retry: Collection[str] = (), *, is_quiet: bool = False) -> set[str]:
+    """Refuse a folder whose runs come from other code of the user, and warn if this remains unclear.
+
+    Finished runs with a status in `retry` do not count. Return the names of the user's values that runs change.
+    """
+    own = [key.removeprefix(LOADED) for key in plan.code() if key.startswith(LOADED)]
+    if str(folder) in plan.opened or (is_of_accord(plan.model) and not own):
+        return set()
+    manifest, layout = read_manifest(folder)
+    places = places_in_larger(folder, plan)
+    if places is None:
+        claimed(folder, plan)  # refuses another sweep
+        places = np.arange(len(layout.design))
+    recorded, identity = manifest["identity"], plan.identity()
+    has_own_code = any(text for key, text in recorded["code"].items() if key != "accord")
+    if is_of_accord(plan.model) and not has_own_code:
+        return set()  # only the new levels have code of the user
+    plan = replace(plan, constants=first_defaults(manifest))
+    origins, names = [recorded, identity], _classes(plan, own)
+    is_comparable = has_loaded_code(*origins) or not own
+    edits = edited(origins) if is_comparable else _edited_files(folder, manifest, plan.layout.model)
+    every = bool(edits or changed(origins, VALUE) or not is_comparable)
+    repeat = repeated(folder, plan, places, retry, every=every)
+    values = [name for name in changed(origins, VALUE) if name not in repeat.changed]
+    doubts = [
+        f"{name} has changed since the first runs in {folder}; if your code reads it, use another folder"
+        for name in changed(origins, INPUT)
+    ]
+    if repeat.difference or not repeat.is_complete:
+        # earlier versions left logs out of their checksums in another way
+        causes = [
+            *(values if is_comparable or repeat.difference else ()),
+            *edits,
+        ]
+        if causes:
+            effect = f" ({repeat.difference})" if repeat.difference else ", and this can affect their results"
+            raise CannotContinueError(
+                f"{causes[0]} has changed since the first runs in {folder}{effect}"
+                + (f"; {names} uses it" if causes[0].partition(".")[0] not in names else ""),
+                "restore it" if causes[0] in values else _remedy(folder, manifest, is_comparable),
+                folder,
+            )
+        if not is_comparable:
+            doubts.append(
+                f"{folder} continues, but another version of accord or Python wrote it, so accord cannot compare "
+                f"the checksums of {', '.join([names, *values])}; if you have changed this code, use another folder"
+            )
+    if repeat.difference:
+        doubts = [_doubt(folder, manifest, identity, repeat, names)]
+    if not is_quiet:
+        for doubt in doubts:
+            warn(doubt, SettingWarning, stacklevel=2)
+        if repeat.left_out:
+            _LOG.warning(
+                "accord has not repeated runs of %s to check %s, because %s; it has compared only checksums",
+                *(folder, names, repeat.left_out),
+            )
+    return repeat.changed
+
+
+def warn_of_carried(folder: Path, plan: Plan, names: Collection[str]) -> bool:
+    """Warn if the runs in a folder may depend on the values that they have changed. Return whether they do."""
+    repeat = repeated(folder, plan, np.arange(len(plan.design)), (), every=False)
+    if repeat.difference or repeat.left_out:
+        effect = "which later runs read, so" if repeat.difference else "and if later runs read this,"
+        if not repeat.is_reproducible:
+            effect = "which later runs read, unless the model is not reproducible for another reason;"
+        warn(
+            f"the runs have changed {', '.join(sorted(names))}, {effect} results can depend on the number of "
+            "workers; create such a state in __init__, or use functools.cache for a cache",
+            SettingWarning,
+            stacklevel=2,
+        )
+    return bool(repeat.difference)
+
+
+def _doubt(
+    folder: Path, manifest: Mapping[str, Any], identity: Mapping[str, Any], repeat: Repeat, names: str
+) -> str:
+    """Return the warning for a difference that needs no change of the user's code. Otherwise, refuse the folder."""
+    start = f"{folder} continues, but a repeated run has other results ({repeat.difference})"
+    if carried := manifest.get("carried"):
+        return f"{start}, because {', '.join(carried)} carries over between runs; create such a state in __init__"
+    if not repeat.is_reproducible:
+        return (
+            f"{start}; {names} is not reproducible, so accord cannot see whether it has changed; draw all random "
+            "numbers from self.random or self.rng, and do not use the time or a state that outlasts a run"
+        )
+    here = {"versions": identity["versions"], "code": {"accord": identity["code"]["accord"]}}
+    for session in manifest["sessions"]:
+        if repeat.run < 0 or any(
+            first <= repeat.run <= last for first, last in session.get("runs", [[0, np.inf]])
+        ):
+            code = session.get("code", manifest["identity"]["code"])
+            then, now = told_apart([{**session, "code": {"accord": code["accord"]}}, here])
+            if then == now and session.get("platform") != command()["platform"]:
+                then, now = session.get("platform"), command()["platform"]
+            if then != now:
+                return (
+                    f"{start}; it was made with {then} and repeated with {now}, which can explain this (see "
+                    "docs/upgrading.md); for results of one version, use another folder"
+                )
+    raise CannotContinueError(
+        f"{names} no longer gives the results in {folder}: {repeat.difference}",
+        "restore your code and all that it reads",
+        folder,
+    )
+
+
+def _classes(plan: Plan, own: Collection[str]) -> str:
+    """Return the name of the user's model, or those of the user's classes and functions in the levels."""
+    if not is_of_accord(plan.model):
+        return plan.model.__name__
+    levels = [level for values in plan.design.levels.values() for level in values]
+    kinds = {getattr(level, "agent_class", type(level)).__name__ for level in levels}
+    outer = {name.partition(".")[0] for name in own}
+    return shortened(" or ".join(sorted(outer & kinds or outer)))
+
+
+def _edited_files(folder: Path, manifest: Mapping[str, Any], model: str) -> list[str]:
+    """Return the files with the user's code that differ from those which a manifest names."""
+    sources = {name: part["source"] for name, part in manifest.get("parts", {}).items()}
+    addresses = {
+        name: located(part["address"], folder) for name, part in origins_of_parts([*sources], folder).items()
+    }
+    if ":" in model and not model.startswith("__main__:"):  # in a script, other code can change
+        sources["model"] = manifest.get("source", {})
+        addresses["model"] = model
+    loaded = {name: ModelSource.of(address, loaded=True) for name, address in addresses.items()}
+    return [
+        file
+        for name, now in loaded.items()
+        if (file := now.changed_file(sources[name])) in now.files and file
+    ]
+
+
+def _remedy(folder: Path, manifest: Mapping[str, Any], is_comparable: bool) -> str:
+    """Return how to restore the code of a folder."""
+    sources = [manifest.get("source"), *(part["source"] for part in manifest.get("parts", {}).values())]
+    places = dict.fromkeys(str(copies(folder, source)) for source in sources if source)
+    comments = "" if is_comparable else " (including comments)"
+    return f"restore that code{comments}" + (f" from {' and '.join(places)}" if places else "")

@@ -1,0 +1,127 @@
+"""Identities: compare the settings of two sweeps, as their manifests record them."""
+
+import json
+from collections.abc import Mapping
+from typing import Any
+
+from ...core.catalogue import is_changed
+from ..designs.levels import label, without_addresses
+from ..user_code.origins import edited
+
+__all__ = ["another_run", "common", "difference", "fixed", "level_text", "with_former_defaults"]
+
+_LONG = 120  # a message shows an old and a new value only if they have at most this many characters together
+_ARCS_ARE_EDGES = ("undirected", "either")  # how versions without this parameter read the file of a network
+_FORMER_DEFAULTS = {"trade": {"low": 0.0, "high": 100.0}, "chatterjee-samuelson": {"k": 0.5}}  # now None
+
+
+def another_run(there: Mapping[str, Any], here: Mapping[str, Any]) -> str:
+    """Return a text with the first difference between two identities; empty if only code and versions differ.
+
+    If the model's code has changed too, the text says so, because this can be the cause of the difference.
+    """
+    factors, others = there["factors"], here["factors"]
+    apart = {"code": None, "versions": None}
+    found = difference(
+        {**there, "factors": common(factors, others), **apart},
+        {**here, "factors": common(others, factors), **apart},
+    )
+    if found and there.get("model") == here.get("model") and edited([there, here]):
+        return f"{found}, and the source code of the model has changed"
+    return found
+
+
+def fixed(identity: Mapping[str, Any]) -> dict[str, Any]:
+    """Return what must not change if a sweep gets more levels or replicates, in the form of an identity."""
+    changing = ("where", "side_by_side", "control", "replicates")
+    kept = {name: each for name, each in identity.items() if name not in changing}
+    return {**kept, "factors": {}}
+
+
+def common(level: Any, other: Any) -> Any:
+    """Return a level without the parameters that the other level lacks, if they have their defaults.
+
+    If only one of two recorded levels has a parameter, the other level comes from a version of accord without this
+    parameter. The parameter then had its default value there. The result has the former defaults, so only the labels
+    of two levels show whether the user gave these values.
+    """
+    if isinstance(level, Mapping) and isinstance(other, Mapping):
+        level = with_former_defaults(level)
+        return {
+            name: common(level[name], other.get(name))
+            for name in sorted(level)
+            if name in other or (is_changed(level, name) and (name, level[name]) != _ARCS_ARE_EDGES)
+        }
+    if isinstance(level, list) and isinstance(other, list) and len(level) == len(other):
+        return [common(*each) for each in zip(level, other, strict=True)]
+    return level
+
+
+def with_former_defaults(level: Any) -> Any:
+    """Return levels as released versions recorded them, with numbers for the parameters that are now derived."""
+    if not isinstance(level, Mapping):
+        return [*map(with_former_defaults, level)] if isinstance(level, list) else level
+    former = _FORMER_DEFAULTS.get(str(level.get("name")), {})
+    return {
+        name: former.get(name) if value is None else with_former_defaults(value)
+        for name, value in level.items()
+    }
+
+
+def difference(recorded: Any, current: Any, name: str = "") -> str:
+    """Return a text with the first difference between two identities. The text is empty if they are equal."""
+    if isinstance(recorded, Mapping) and isinstance(current, Mapping):
+        for key in dict.fromkeys([*current, *recorded]):
+            inner = f"{name}.{key}" if name else key
+            if key not in recorded or key not in current:
+                return (
+                    f"{inner} is set now, but not in the recorded runs"
+                    if key in current
+                    else f"{inner} is set in the recorded runs, but not now"
+                )
+            if found := difference(recorded[key], current[key], inner):
+                return found
+        return (
+            ""
+            if list(recorded) == list(current) or not name.startswith("factors")
+            else "the order of the factors differs"
+        )
+    if level_text(recorded) == level_text(current):
+        return ""
+    if name.startswith("code."):
+        return (
+            "the code of accord has changed" if name == "code.accord" else "the code of the model has changed"
+        )
+    before, now = _short(recorded), _short(current)
+    if name.startswith("level ") and len(before + now) > _LONG:  # a list inside a level has no levels
+        return f"{name} has changed"
+    if (
+        isinstance(recorded, list)
+        and isinstance(current, list)
+        and (before == now or " levels" in before + now or len(before + now) > _LONG)
+    ):
+        for place, (old, new) in enumerate(zip(recorded, current, strict=False)):
+            if level_text(common(old, new)) != level_text(common(new, old)):
+                sizes = "" if len(recorded) == len(current) else f" (of {len(recorded)}, now {len(current)})"
+                return difference(old, new, f"level {place + 1}{sizes} of {name}")
+    if before == now:
+        before, now = level_text(recorded), level_text(current)
+    if len(before + now) <= _LONG:
+        return f"{name} was {before} and is now {now}"
+    if isinstance(recorded, list) and isinstance(current, list) and len(recorded) != len(current):
+        return f"{name} had {len(recorded)} levels and now has {len(current)}"
+    return f"{name} has changed"
+
+
+def level_text(level: Any) -> str:
+    """Return a recorded level as a text for comparisons, in which 1 and 1.0 differ.
+
+    Earlier versions recorded the places of functions in the memory. The text leaves them out.
+    """
+    return without_addresses(json.dumps(level, sort_keys=True))
+
+
+def _short(value: Any) -> str:
+    if isinstance(value, list):
+        return f"[{', '.join(map(_short, value))}]" if len(value) <= 8 else f"{len(value)} levels"
+    return str(label(value))

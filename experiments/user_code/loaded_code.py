@@ -1,0 +1,111 @@
+"""Loaded code: checksums of the functions that this process runs, whatever their files contain now.
+
+A checksum covers the instructions of a function. Docstrings, comments, type hints, the layout and the names of local
+variables do not count. Only checksums of the same minor version of Python are comparable.
+"""
+
+import ast
+import dis
+import linecache
+from collections.abc import Iterator
+from contextlib import suppress
+from functools import lru_cache
+from hashlib import sha256
+from importlib.machinery import SourceFileLoader
+from types import CodeType, FunctionType, ModuleType
+from warnings import catch_warnings
+
+from .user_modules import loaded_source
+
+__all__ = ["function_checksum", "instructions", "is_edited", "nested_code"]
+
+# these instructions depend on the layout, or on whether a module was compiled at once or in the cells of a notebook
+_SKIPPED = {"NOP", "EXTENDED_ARG", "PUSH_NULL"}
+
+
+def function_checksum(code: CodeType) -> str:
+    """Return the checksum of the code of a function.
+
+    >>> def first(x):
+    ...     return 2 * x
+    >>> def second(x: float) -> float:
+    ...     "Double a number."
+    ...     return 2 * x
+    >>> function_checksum(first.__code__) == function_checksum(second.__code__)
+    True
+    """
+    found = _checksum(code)
+    linecache.checkcache(code.co_filename)
+    # a function evaluates the type hints of the functions inside it
+    has_inner = any(inner.co_name[0] != "<" for inner in nested_code(code)[1:])
+    source = "".join(linecache.getlines(code.co_filename)) if has_inner else ""
+    return _functions_in(source).get(code.co_name, {}).get(found, found)
+
+
+def is_edited(function: FunctionType, module: ModuleType) -> bool:
+    """Return whether the source of a module differs from one of its loaded functions.
+
+    IPython's ``%autoreload`` can replace single functions. The module then gets the present text of its file.
+    """
+    if type(module.__loader__) is not SourceFileLoader:  # other loaders can rewrite the code
+        return False
+    code = function.__code__
+    for _ in range(2):
+        known = _functions_in(loaded_source(module)).get(code.co_name)
+        if not known or _checksum(code) in known:
+            return False
+        del vars(module)["__accord_source__"]
+    return True
+
+
+def nested_code(code: CodeType) -> list[CodeType]:
+    """Return the code of a function, followed by that of all functions inside it."""
+    return [
+        code,
+        *(found for inner in code.co_consts if isinstance(inner, CodeType) for found in nested_code(inner)),
+    ]
+
+
+@lru_cache(maxsize=4096)
+def instructions(code: CodeType) -> list[dis.Instruction]:
+    """Return the instructions of a function that say what it does."""
+    return [step for step in dis.get_instructions(code) if step.opname not in _SKIPPED]
+
+
+@lru_cache(maxsize=4096)
+def _checksum(code: CodeType) -> str:
+    arguments = code.co_varnames[: code.co_argcount + code.co_kwonlyargcount]
+    return sha256(repr([arguments, *_described(code)]).encode()).hexdigest()[:16]
+
+
+def _described(code: CodeType) -> Iterator[tuple[str, object]]:
+    steps = instructions(code)
+    for step in steps:
+        value = step.argval
+        if step.opcode in dis.hasjrel:
+            value = sum(earlier.offset < value for earlier in steps)
+        elif step.opcode in dis.haslocal:
+            value = step.arg
+        elif step.opcode in dis.hasconst:
+            value = code.co_consts[step.arg or 0]
+            value = _checksum(value) if isinstance(value, CodeType) else value
+            value = sorted(map(repr, value)) if isinstance(value, frozenset) else value
+        yield step.opname.replace("LOAD_METHOD", "LOAD_ATTR"), value
+
+
+@lru_cache(maxsize=256)
+def _functions_in(source: str) -> dict[str, dict[str, str]]:
+    """Return the checksums of the functions with each name in a text: without type hints, by the one with them."""
+    found: dict[str, dict[str, str]] = {}
+    with suppress(SyntaxError, ValueError), catch_warnings(action="ignore"):
+        tree = ast.parse(source)
+        hinted = nested_code(compile(tree, "", "exec", dont_inherit=True))
+        for node in ast.walk(tree):
+            if isinstance(node, ast.arg | ast.FunctionDef):
+                setattr(node, "annotation" if isinstance(node, ast.arg) else "returns", None)
+        bare = nested_code(compile(tree, "", "exec", dont_inherit=True))
+        places = {(code.co_name, code.co_firstlineno): code for code in bare}
+        for code in hinted:
+            plain = places.get((code.co_name, code.co_firstlineno), code)
+            found.setdefault(code.co_name, {})[_checksum(code)] = _checksum(plain)
+    return found

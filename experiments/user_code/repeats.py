@@ -1,0 +1,177 @@
+"""Repeats: compute some stored runs again, to see whether the code that is loaded now gives their results.
+
+The repeats run in this process, and afterwards the user's logs and counters have their earlier contents. They never
+ask a language model.
+"""
+
+import signal
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+from math import isclose
+from pathlib import Path
+from threading import current_thread, main_thread
+from time import perf_counter
+from typing import Any
+
+import numpy as np
+import pyarrow as pa
+from numpy.typing import NDArray
+
+from ...agents.language.asking import only_records
+from ...core.errors import InputError, shortened
+from ..designs.levels import without_addresses
+from ..designs.plan import Plan
+from ..executors.block import Block
+from ..executors.in_process import in_process
+from ..folders.layout import Layout
+from ..folders.manifest import files_in, read_manifest
+from ..folders.shard_tables import Tables, tables_of
+from ..folders.shards import read_table
+
+__all__ = ["Repeat", "repeated"]
+
+_FEW, _MOST = 4, 500  # runs
+_SECONDS = 0.4  # for all repeated runs, according to their stored times
+_LONGEST = 2.0  # seconds of the only repeated run, if none is shorter than `_SECONDS`
+_STOP = 6.0  # seconds after which the repeats are interrupted, because edited code may never end
+_TRIES = 12  # two repeats of a coin toss often agree by chance
+
+
+@dataclass
+class Repeat:
+    """The outcome of repeating stored runs.
+
+    `left_out` says why no run was compared. `is_complete` is true if all runs were repeated. `difference` describes a
+    result of the stored run `run` that differs, and `is_reproducible` is false if the repeats also differ from each
+    other. `changed` has the names of the user's values that the repeats changed.
+    """
+
+    left_out: str = ""
+    is_complete: bool = False
+    difference: str = ""
+    run: int = -1
+    is_reproducible: bool = True
+    changed: set[str] = field(default_factory=set)
+
+
+def repeated(
+    folder: Path, plan: Plan, places: NDArray[np.int64], retry: Collection[str], *, every: bool
+) -> Repeat:
+    """Repeat a few successful runs of a folder from different settings, or with `every` all runs if time permits.
+
+    `places` has the number that each point of the folder has in the plan. Runs with a status in `retry` do not count.
+    """
+    layout = read_manifest(folder)[1]
+    try:
+        table = read_table(folder, "runs", layout, None, ("run", "status", "seconds"))
+        if not len(table):
+            return Repeat(is_complete=True)
+        runs, statuses, seconds = (table[name].to_numpy() for name in ("run", "status", "seconds"))
+        numbers = places[runs // layout.replicates] * plan.replicates + runs % layout.replicates
+        usable = (statuses == "ok") & ~np.isin(numbers // plan.replicates, [*plan.speaking])
+        chosen = _chosen(np.where(usable, seconds, np.inf), runs // layout.replicates, every=every)
+        found = Repeat(is_complete=len(chosen) == (~np.isin(statuses, [*retry])).sum())
+        if not chosen:
+            reason = "they take too long" if usable.any() else "they use a language model"
+            return replace(found, left_out=reason if "ok" in statuses else "")
+        frames = ("runs", *(detail.replace("trajectories", "parties") for detail in plan.record))
+        stored = {frame: read_table(folder, frame, layout, runs[chosen]) for frame in frames}
+        renamed = dict(zip(numbers[chosen].tolist(), runs[chosen].tolist(), strict=True))
+        restore = (before := plan.read_values()).snapshot()
+        try:
+            with only_records("a repeated run asks no server"), _time_limit():
+                _compare(found, stored, folder, plan, layout, renamed)
+        finally:
+            found.changed = before.changes(plan.read_values())
+            restore(found.changed)
+    except (InputError, _TooSlow) as error:
+        return Repeat(left_out=str(error).partition("; ")[0])
+    return found
+
+
+def _chosen(seconds: NDArray[np.float64], points: NDArray[np.int64], *, every: bool) -> list[int]:
+    """Return the places of the runs to repeat. A few runs include the first and the last one."""
+    short = np.flatnonzero(seconds <= _SECONDS)
+    if every and len(short) <= _MOST and 0 < seconds[short].sum() <= _SECONDS:
+        return [*short]
+    if not len(short):
+        return [int(seconds.argmin())] if seconds.min() <= _LONGEST else []
+    among = np.union1d(short[np.unique(points[short], return_index=True)[1]], short[-1:])
+    spread = np.unique(among[np.linspace(0, len(among) - 1, _FEW).round().astype(int)])
+    return [*spread[seconds[spread].cumsum() <= _SECONDS]]
+
+
+def _compare(
+    found: Repeat, stored: Tables, folder: Path, plan: Plan, layout: Layout, runs: Mapping[int, int]
+) -> None:
+    """Repeat runs, and note the outcome. `runs` has the number in the folder for each number in the plan."""
+    done = np.ones(plan.layout.total, dtype=np.bool_)
+    done[[*runs]] = False
+    files, end = files_in(str(folder)), perf_counter() + 2 * _SECONDS
+
+    def results() -> Tables:
+        blocks = (
+            Block(files.located(block.values), tuple(runs[run] for run in block.runs), block.seeds)
+            for block in plan.blocks(done, 1)
+        )
+        tables = tables_of([packet.payload for packet in in_process(plan.job, blocks)], layout, [*stored])
+        return {frame: table.sort_by("run") if len(table) else table for frame, table in tables.items()}
+
+    first, ignored = results(), {"seconds", "traceback", *layout.design.levels}
+    for error in filter(None, first["runs"]["error"].to_pylist()):  # the runs may need another machine
+        raise InputError(f"one of them now fails with {error}")
+    found.run, found.difference = _difference(stored, first, ignored)
+    for number in range(_TRIES):
+        if found.difference and found.is_reproducible and (number == 0 or perf_counter() < end):
+            found.is_reproducible = not _difference(first, results(), ignored)[1]
+
+
+def _difference(recorded: Tables, current: Tables, ignored: Collection[str]) -> tuple[int, str]:
+    """Return a run and a text for a value that differs by more than rounding; an empty text if there is none."""
+    for (frame, old), new in zip(recorded.items(), current.values(), strict=True):
+        if len(old) != len(new):
+            return -1, f"the runs had {len(old)} rows of {frame}, and now have {len(new)}"
+        columns = [dict(zip(table.column_names, table.columns, strict=True)) for table in (old, new)]
+        for name in (name for name in columns[0] | columns[1] if name not in ignored and len(old)):
+            earlier, later = (known.get(name, pa.chunked_array([pa.nulls(len(old))])) for known in columns)
+            parts = () if earlier == later else (old["run"], earlier, later)
+            for run, before, now in zip(*(part.to_pylist() for part in parts), strict=True):
+                if not _is_close(before, now):
+                    return run, f"in run {run}, {name} was {shortened(before)} and is now {shortened(now)}"
+    return -1, ""
+
+
+def _is_close(before: Any, now: Any) -> bool:
+    """Return whether two values are equal up to rounding. A column with mixed types stores its values as texts."""
+    if isinstance(before, list) and isinstance(now, list):
+        return len(before) == len(now) and all(map(_is_close, before, now))
+    if missing := [value for value in (before, now) if value is None or value != value]:
+        return len(missing) == 2
+    try:
+        return before == now or isclose(float(before), float(now), rel_tol=1e-9, abs_tol=1e-12)
+    except (TypeError, ValueError):
+        texts = {without_addresses(str(value)) for value in (before, now)}
+        return len(texts if type(before) is type(now) else {*map(str.lower, texts)}) == 1
+
+
+class _TooSlow(BaseException):
+    """Interrupts a repeat. A run would record an ordinary exception as its own failure."""
+
+
+@contextmanager
+def _time_limit() -> Iterator[None]:
+    """Interrupt the block after `_STOP` seconds. This needs the main thread, and is impossible on Windows."""
+
+    def stop(*_: object) -> None:
+        raise _TooSlow("they now take too long")
+
+    if not hasattr(signal, "setitimer") or current_thread() is not main_thread():
+        yield
+        return
+    handler, timer = signal.signal(signal.SIGALRM, stop), signal.setitimer(signal.ITIMER_REAL, _STOP)
+    try:
+        yield
+    finally:
+        signal.setitimer(signal.ITIMER_REAL, *timer)
+        signal.signal(signal.SIGALRM, handler or signal.SIG_DFL)

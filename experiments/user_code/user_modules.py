@@ -1,0 +1,62 @@
+"""The user's modules: which modules they are, what they import, and the text from which they were loaded."""
+
+import ast
+import sys
+import sysconfig
+from contextlib import suppress
+from importlib.util import resolve_name
+from pathlib import Path
+from types import ModuleType
+
+__all__ = ["OWN_PACKAGE", "imported_names", "is_users", "is_users_file", "loaded_source"]
+
+
+OWN_PACKAGE = "accord_model_"
+"""The beginning of the names of packages for the user's files; see `accord.experiments.user_code.own_modules`."""
+_STDLIB = sysconfig.get_path("stdlib")
+
+
+def loaded_source(module: ModuleType, source: str | None = None) -> str:
+    """Return the source code from which a module was loaded.
+
+    The first call stores `source`, or the current content of the module's file. Later calls return the stored text. If
+    the user edits the file later, the text still matches the code that runs in this process, until it is reloaded.
+    """
+    variables = vars(module)
+    spec = variables.setdefault("__accord_spec__", module.__spec__)
+    if spec is not module.__spec__:  # a reload replaces it
+        variables["__accord_spec__"] = module.__spec__
+        variables.pop("__accord_source__", None)
+    if source is None and "__accord_source__" not in variables:
+        source = Path(str(module.__file__)).read_text(encoding="utf-8", errors="replace")
+    return str(variables.setdefault("__accord_source__", source))
+
+
+def imported_names(tree: ast.Module, package: str) -> set[str]:
+    """Return the names that the code of a module imports: modules, and objects in modules.
+
+    >>> sorted(imported_names(ast.parse("import numpy; from .rules import W_MSR"), "mine"))
+    ['mine.rules', 'mine.rules.W_MSR', 'numpy']
+    """
+    names: set[str] = set()
+    for node in ast.walk(tree):
+        if isinstance(node, ast.Import):
+            names |= {each.name for each in node.names}
+        elif isinstance(node, ast.ImportFrom):
+            with suppress(ImportError):
+                base = resolve_name("." * node.level + (node.module or ""), package or None)
+                names |= {base, *(f"{base}.{each.name}" for each in node.names)}
+    return names
+
+
+def is_users(module: ModuleType) -> bool:
+    """Return whether a module is a script, a notebook or a file of the user."""
+    return module.__name__ == "__main__" or is_users_file(module.__name__, getattr(module, "__file__", None))
+
+
+def is_users_file(module: str, file: str | None) -> bool:
+    """Return whether a module is code of the user, not of accord, Python or an installed package."""
+    if file is None or module.partition(".")[0] in {"accord", *sys.stdlib_module_names}:
+        return False
+    path = Path(file)
+    return not ({"site-packages", "dist-packages"} & set(path.parts)) and not path.is_relative_to(_STDLIB)

@@ -1,0 +1,175 @@
+"""Ordinary edits in a notebook: a folder continues after harmless ones, and refuses those that change results."""
+
+import json
+import linecache
+import sys
+from collections.abc import Callable
+from pathlib import Path
+from types import ModuleType, SimpleNamespace
+from typing import Any
+
+import pytest
+from accord.agents import InputError, SettingWarning
+from accord.experiments import Result, sweep
+from accord.experiments.user_code import repeats
+
+CELL = """
+import math, time, mesa, numpy as np
+RATES = {"low": 10}
+TITLE = "Rents"
+log = []
+
+def surcharge(size):
+    return 3 if size in {5, 50} else 0
+
+class Town(mesa.Model):
+    def __init__(self, size=1, rng=None):
+        super().__init__(rng=rng)
+        self.size = size
+        self.datacollector = mesa.DataCollector({"rent": "rent"})
+
+    def step(self):
+        def total(base, extra=0):
+            return base + extra
+        amount = total(RATES["low"], surcharge(self.size))
+        self.rent = self.rounded(amount) + math.floor(self.random.random() * 0)
+        log.append(self.rent)
+        self.datacollector.collect(self)
+
+    def rounded(self, amount):
+        return amount
+"""
+Notebook = Callable[..., Any]
+
+
+@pytest.fixture
+def notebook(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Notebook:
+    """Return a function that runs the cell in a new notebook, after an edit."""
+    monkeypatch.chdir(tmp_path)
+
+    def run(old: str = "", new: str = "") -> ModuleType:
+        assert old in CELL
+        module, source = ModuleType("__main__"), CELL.replace(old, new, 1)
+        monkeypatch.setitem(sys.modules, "__main__", module)
+        monkeypatch.setitem(linecache.cache, "cell", (0, None, source.splitlines(keepends=True), "cell"))
+        exec(compile(source, "cell", "exec"), vars(module))
+        return module
+
+    return run
+
+
+def swept(module: Any, replicates: int = 1, **more: Any) -> Result:
+    return sweep(module.Town, size=range(1, 9), max_steps=1, replicates=replicates, out="out", **more)
+
+
+@pytest.fixture
+def large(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Treat folders as too large to repeat all their runs. The few repeats leave out the size 5."""
+    monkeypatch.setattr(repeats, "_MOST", 0)
+
+
+@pytest.mark.usefixtures("large")
+def test_harmless_edits_keep_the_checksums(notebook: Notebook) -> None:
+    swept(notebook())
+    for edit in [
+        ("def step(self):", 'def step(self) -> None:\n        """Collect the rent."""\n        # monthly\n'),
+        ("class Town(mesa.Model):", 'class Town(mesa.Model):\n    """A town."""\n    size: int'),
+        ("total(base, extra=0):", 'total(base: float, extra: "int" = 0) -> float:\n            "Add."'),
+        ("surcharge(size):", 'surcharge(size: int) -> int:\n    """Of large towns."""'),
+        ("self.size = size", "self.size: int = (\n            size\n        )"),
+        ("    def rounded", "    def plot(self):\n        print(TITLE)\n\n    def rounded"),
+        ('TITLE = "Rents"', 'import os\nTITLE = "Prices"\ndef draw(): pass'),
+        ("log = []", "log = [1, 2]"),
+    ]:
+        assert swept(notebook(*edit)).counts == {"ok": 8}
+
+
+@pytest.mark.usefixtures("large")
+def test_checksums_notice_edits_that_affect_only_other_runs(notebook: Notebook) -> None:
+    swept(notebook())
+    for name, *edit in [
+        ("surcharge", "return 3", "return 4"),
+        ("surcharge", "{5, 50}", "{50}"),
+        ("Town.step", "base + extra", "base - extra"),
+        ("Town.rounded", "return amount", "return min(amount, 10)"),
+        ("Town.rounded", "return amount", "return amount\nTown.rounded = lambda self, amount: 10"),
+        ("RATES", '"low": 10', '"low": 10, "high": 1'),
+    ]:
+        with pytest.raises(
+            InputError, match=f"^{name} has changed .* can affect their results.*overwrite=True"
+        ):
+            swept(notebook(*edit), replicates=2)
+
+
+def test_a_small_folder_continues_if_all_its_runs_keep_their_results(notebook: Notebook) -> None:
+    swept(notebook())
+    assert swept(notebook("{5, 50}", "{5, 60}"), replicates=2).counts == {"ok": 16}
+    with pytest.raises(InputError, match=r"^surcharge has changed .*in run 8, rent was 13 and is now 14"):
+        swept(notebook("return 3", "return 4"), replicates=2)
+
+
+def test_a_repeat_notices_what_no_checksum_covers(
+    notebook: Notebook, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    module = notebook('RATES["low"]', "np.rent")
+    monkeypatch.setattr("numpy.rent", 10, raising=False)
+    swept(module)
+    monkeypatch.setattr("numpy.rent", 10 + 1e-12)
+    swept(module)
+    monkeypatch.setattr("numpy.rent", 700)
+    with pytest.raises(InputError, match=r"^Town no longer .* rent was 10 and is now 700; .* overwrite=True"):
+        swept(module, replicates=2)
+    assert Result.open("out").runs["rent"].min() == 10
+    assert swept(module, overwrite=True).runs["rent"].min() == 700
+
+    manifest = json.loads(Path("out/manifest.json").read_text())
+    manifest["sessions"][0]["versions"]["numpy"] = "1.0"
+    Path("out/manifest.json").write_text(json.dumps(manifest))
+    monkeypatch.setattr("numpy.rent", 10)
+    with pytest.warns(SettingWarning, match=r"made with numpy 1\.0 and repeated with") as warned:
+        swept(module)
+    assert "Town" not in str(warned[0].message)
+
+
+def test_a_model_that_is_not_reproducible_continues_with_a_warning(notebook: Notebook) -> None:
+    module = notebook('RATES["low"]', "np.random.default_rng().random()")
+    module.log = SimpleNamespace(append=id)  # it would look like a state that carries over
+    swept(module)
+    with pytest.warns(SettingWarning, match="Town is not reproducible"):
+        assert swept(module, replicates=2).counts == {"ok": 16}
+
+
+@pytest.mark.parametrize("log", ["log = []", "from collections import deque; log = deque()"])
+def test_repeats_leave_no_entries_in_a_log(notebook: Notebook, log: str) -> None:
+    module = notebook("log = []", log)
+    swept(module)
+    swept(module, replicates=2)
+    assert sorted(module.log) == [10] * 14 + [13] * 2
+
+
+def test_long_runs_are_left_out_or_interrupted(
+    notebook: Notebook, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    swept(notebook())
+    if sys.platform != "win32":
+        monkeypatch.setattr(repeats, "_STOP", 0.05)
+        with pytest.raises(InputError, match=r"^Town\.rounded has changed"):
+            swept(notebook("return amount", "time.sleep(60)"))
+    monkeypatch.setattr(repeats, "_SECONDS", 0)
+    monkeypatch.setattr(repeats, "_LONGEST", 0)
+    swept(notebook())
+    assert "has not repeated runs of out to check Town, because they take too long" in caplog.text
+
+
+def test_a_repeat_asks_no_server(
+    notebook: Notebook, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    from accord.agents.language import asking
+
+    module = notebook('RATES["low"]', "np.rent()")
+    monkeypatch.setattr("numpy.rent", lambda: 10, raising=False)
+    swept(module)
+    monkeypatch.setattr("numpy.rent", lambda: asking.ask({"model": "paid", "messages": []}))
+    swept(module)
+    assert "MissingAnswerError" in caplog.text
+    assert "a repeated run asks no server" in caplog.text
