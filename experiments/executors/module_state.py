@@ -24,8 +24,8 @@ from typing import Any
 
 import numpy as np
 
-from ..user_code.user_modules import is_users, is_users_file
 from ..user_code.own_modules import FINDER
+from ..user_code.user_modules import is_users, is_users_file
 from ..user_code.value_checksums import value_checksum
 from .pickling import Pickler, is_importable
 

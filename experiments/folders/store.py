@@ -244,7 +244,8 @@ class Store:
             origin["code"] |= dict.fromkeys(
                 [*keys, *(f"{VALUE}{name}" for name in self._changed)], INCOMPLETE
             )
-        has_new_runs = self.done.sum() > max(self._session["found"], 1)
+        found: Any = self._session["found"]
+        has_new_runs = self.done.sum() > max(found, 1)
         if (
             is_finished
             and self._changed
