@@ -20,14 +20,18 @@ from weakref import ref
 import numpy as np
 from pydantic import Field
 
+from .named_objects import is_library, named_in
 from .parameters import Parameters, is_of_accord
 
-__all__ = ["field_with", "is_immutable", "own_copies", "with_own_copies"]
+__all__ = ["GLOBAL_GENERATORS", "field_with", "is_immutable", "own_copies", "with_own_copies"]
 
 _Part = TypeVar("_Part", bound=Parameters)
 _PLAIN = {bool, int, float, complex, str, bytes, range, object, EllipsisType, NoneType}
 _SHARED = type, FunctionType, ModuleType, Enum, MappingProxyType, ref
-_GLOBAL = {id(vars(random)["_inst"]), id(vars(np.random.mtrand)["_rand"])}  # each run seeds these generators
+GLOBAL_GENERATORS = {
+    id(vars(home)[name]): (home, name) for home, name in ((random, "_inst"), (np.random.mtrand, "_rand"))
+}
+"""The module and the name of each global generator, by its id. Each run seeds these generators."""
 _LONG, _MOST_LONG = 1000, 16
 _long: dict[int, object] = {}
 """Some long tuples and sets that are immutable, by id, so that runs need not examine them again."""
@@ -39,20 +43,29 @@ def is_immutable(value: Any) -> bool:
     >>> is_immutable((1, "a", None)), is_immutable((1, [])), is_immutable(np.broadcast_to(0.0, (9, 9)))
     (True, False, True)
     """
-    if type(value) in _PLAIN or isinstance(value, _SHARED) or id(value) in _GLOBAL:
+    if type(value) in _PLAIN or isinstance(value, _SHARED) or id(value) in GLOBAL_GENERATORS:
         return True
     if type(value) in (tuple, frozenset):
         return _has_immutable_items(value)
     if isinstance(value, np.ndarray):
         return not value.flags.writeable and not value.dtype.hasobject
     if not isinstance(value, Parameters):
-        return False
+        return _is_sentinel(value)
     fields = [vars(value)[name] for name in type(value).model_fields]
     if is_of_accord(type(value)):  # it changes none of its values, but can contain parts of the user
         return all(map(_has_immutable_parts, fields))
     if hasattr(value, "agent_class"):  # each agent gets its own copies
         return True
     return not (value.__pydantic_private__ or value.model_extra) and all(map(is_immutable, fields))
+
+
+def _is_sentinel(value: Any) -> bool:
+    """Return whether a value has nothing but its identity. The user's code can add attributes to its own objects."""
+    kind: Any = type(value)
+    if kind.__eq__ is not object.__eq__ or hasattr(kind, "__next__") or callable(value):
+        return False
+    is_closed = is_library(str(kind.__module__)) or not hasattr(value, "__dict__")
+    return is_closed and all(name.startswith("__") for name in dir(value))
 
 
 def _has_immutable_items(items: Collection[Any]) -> bool:
@@ -73,10 +86,11 @@ def _has_immutable_parts(value: Any) -> bool:
     return not isinstance(value, Parameters) or is_immutable(value)
 
 
-def own_copies(values: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
+def own_copies(values: Mapping[str, Any], model: type = object) -> tuple[dict[str, Any], list[str]]:
     """Return values with copies in place of the mutable ones, and the names of those that cannot be copied.
 
-    If several values contain the same object, their copies do too.
+    If several values contain the same object, their copies do too. Objects that the code of the class `model` or of
+    the values can refer to are not copied; see `accord.core.named_objects`.
 
     >>> given = {"stock": [[1]], "prices": (price for price in (2, 3))}
     >>> copies, shared = own_copies(given)
@@ -84,18 +98,24 @@ def own_copies(values: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
     (False, ['prices'])
     """
     mutable = {name: value for name, value in values.items() if not is_immutable(value)}
-    copies = _copied(mutable) if mutable else {}
+    if not mutable:
+        return {**values}, []
+    named = named_in(values.values(), model)
+    copies = _copied(mutable, named)
     if copies is None:
-        copies = _copied({name: value for name, value in mutable.items() if _copied({name: value})}) or {}
+        copies = (
+            _copied({name: value for name, value in mutable.items() if _copied({name: value}, named)}, named)
+            or {}
+        )
     return {**values, **copies}, [name for name in mutable if name not in copies]
 
 
-def with_own_copies(part: _Part) -> tuple[_Part, list[str]]:
+def with_own_copies(part: _Part, model: type) -> tuple[_Part, list[str]]:
     """Return an object with copies of its mutable parameters, and the names of those that cannot be copied."""
     if is_immutable(part):
         return part, []
     # cached properties can refer to the parameters, so they are copied together
-    copies, shared = own_copies(vars(part))
+    copies, shared = own_copies(vars(part), model)
     own = copy(part)
     vars(own).update(copies)
     return own, [name for name in shared if name in type(part).model_fields]
@@ -111,11 +131,11 @@ def field_with(default: Any, **options: Any) -> Any:
     return Field(default, **options)
 
 
-def _copied(values: dict[str, Any]) -> dict[str, Any] | None:
-    """Return a deep copy; None if there is none."""
+def _copied(values: dict[str, Any], named: Mapping[int, Any]) -> dict[str, Any] | None:
+    """Return a deep copy that shares the named objects; None if there is none."""
     with suppress(Exception):  # objects can raise any error if they are pickled
         content = BytesIO()
-        writer = _Writer(content)
+        writer = _Writer(content, named)
         writer.dump(values)
         content.seek(0)
         copies: dict[str, Any] = _Reader(content, writer.ready).load()
@@ -130,15 +150,16 @@ def _ready(place: int) -> Any:
 class _Writer(pickle.Pickler):
     """Pickles a value, but keeps the objects that need no copy, or copy themselves, in the list `ready`."""
 
-    def __init__(self, file: BytesIO) -> None:
+    def __init__(self, file: BytesIO, named: Mapping[int, Any]) -> None:
         super().__init__(file, protocol=4)
         self.ready: list[Any] = []
-        self._memo: dict[int, Any] = {}
+        self._named = named
+        self._memo = {**named}
 
     def reducer_override(self, value: Any) -> Any:
         if value is _ready:
             return NotImplemented
-        if is_immutable(value):
+        if id(value) in self._named or is_immutable(value):
             self.ready.append(value)
         elif _copies_on_write(value):
             self.ready.append(value.copy(deep=False))

@@ -178,7 +178,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario]):
         self.seed = Seed.of(rng, replicate)
         has_code = self.uses_own_code(scenario)
         if isinstance(rng, Seed) and (has_code or hasattr(self, "mesa_class")):
-            scenario, shared = with_own_copies(scenario)
+            scenario, shared = with_own_copies(scenario, type(self))
             self._uncopied = frozenset(shared)
         self._scenario_of_accord: _Scenario = scenario  # type: ignore[assignment]  # checked above
         super().__init__()

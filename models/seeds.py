@@ -23,6 +23,7 @@ from numpy.random.bit_generator import ISpawnableSeedSequence
 from numpy.typing import NDArray
 
 from ..core.errors import InputError, quoted
+from ..core.named_objects import remembering
 from ..core.parameters import has_own_code
 
 __all__ = [
@@ -292,7 +293,8 @@ def many_runs() -> Iterator[None]:
     """Return to the program's own numbers only at the end of the block, because each change takes a third of a ms."""
     _users.append(None)
     try:
-        yield
+        with remembering():
+            yield
     finally:
         _leave_block()
 

@@ -123,7 +123,7 @@ class Stage:
     def initialise(self, agent: Any) -> None:
         """Call the ``__init__`` of an agent. Each agent gets its own copies of the parameters."""
         init, node = type(agent).__init__, agent.node
-        keywords, shared = own_copies(agent._part_of_accord.keywords)
+        keywords, shared = own_copies(agent._part_of_accord.keywords, type(agent))
         if shared:
             self.model._uncopied |= {f"{type(agent).__name__}.{name}" for name in shared}
         if "node" in signature(init).parameters:

@@ -6,7 +6,7 @@ lost, Dask repeats its tasks on another one.
 """
 
 from collections import deque
-from collections.abc import Generator, Iterable, Iterator, Mapping
+from collections.abc import Collection, Generator, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import replace
 from logging import CRITICAL, getLogger
@@ -16,6 +16,7 @@ from time import monotonic
 from typing import TYPE_CHECKING, Any
 
 from ...core.errors import InputError, optional
+from ...core.named_objects import named_in
 from ...models.files import digest
 from .block import Block, Job
 from .packet import Outcome, Packet, RunStatus
@@ -110,7 +111,7 @@ def on_cluster(
     time_limit: float | None,
     manifest: Path,
     files: Mapping[str, str],
-    levels: Iterable[Any] = (),
+    levels: Collection[Any] = (),
 ) -> Generator[Packet, None, None]:
     """Yield the packet of each block when its task is finished. The order can vary.
 
@@ -127,8 +128,9 @@ def on_cluster(
     from .cluster_task import DRAFTS, Order, software
 
     folder = manifest.absolute().parent
+    named = named_in(levels, job.model)
     order = Order(
-        job=packed(job, levels, _LARGE),
+        job=packed(job, levels, named, _LARGE),
         path=tuple(search_path()),
         software=software(),
         current=str(Path.cwd()),
@@ -136,7 +138,7 @@ def on_cluster(
         results=(str(folder / manifest.name), digest(manifest)),
         large=_LARGE,
     )
-    tasks = _Tasks(client, order, iter(blocks), time_limit)
+    tasks = _Tasks(client, order, iter(blocks), time_limit, named)
     for draft in folder.glob(DRAFTS):  # from a session that was killed
         draft.unlink()
     warned = False
@@ -164,11 +166,17 @@ class _Tasks:
     """The tasks that Dask has not finished yet, and the blocks that are in no task."""
 
     def __init__(
-        self, client: "Client", order: "Order", blocks: Iterator[Block], time_limit: float | None
+        self,
+        client: "Client",
+        order: "Order",
+        blocks: Iterator[Block],
+        time_limit: float | None,
+        named: Collection[int],
     ) -> None:
         self._client = client
         self._order = order
         self._blocks = blocks
+        self._named = named
         self._time_limit = time_limit
         self._again: deque[Block] = deque()
         self._alone: deque[Block] = deque()  # single runs that may have ended a Dask worker
@@ -209,7 +217,12 @@ class _Tasks:
         self._count_slots()
         while len(self._tasks) < max(_AHEAD * self._slots, 1) and (blocks := self._group()):
             future = self._client.submit(
-                compute, self._order, list(parcels(blocks)), self._time_limit, 2 * self._seconds, pure=False
+                compute,
+                self._order,
+                list(parcels(blocks, self._named)),
+                self._time_limit,
+                2 * self._seconds,
+                pure=False,
             )
             self._tasks[future.key] = future, blocks
             future.add_done_callback(self._ended.put)

@@ -11,7 +11,7 @@ The modules are those of the model and the levels, and those that their members 
 import os
 import pickle
 import sys
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from importlib import import_module
@@ -53,6 +53,8 @@ class ModuleState:
         The checksum of each member.
     pickles
         The members that can be sent. They refer to other members by their keys, so shared objects stay shared.
+    holders
+        The members that contain a named object of a level. A worker always replaces them, so that it has only one.
     variables
         The checksums of the environment variables that the code names. Their values can be secret, and are not sent.
     finder
@@ -62,11 +64,12 @@ class ModuleState:
     modules: tuple[str, ...]
     checksums: Mapping[Key, str]
     pickles: Mapping[Key, bytes]
+    holders: tuple[Key, ...]
     variables: Mapping[str, str]
     finder: object = FINDER
 
     @classmethod
-    def of(cls, roots: Iterable[Any], largest: int) -> "ModuleState":
+    def of(cls, roots: Iterable[Any], largest: int, named: Collection[int] = ()) -> "ModuleState":
         """Return the state that some objects need. Members of more than `largest` bytes are only compared."""
         search = Search()
         for root in roots:
@@ -83,13 +86,13 @@ class ModuleState:
             shared = {id(value): key for key, value in reversed(members.items())}
             pickles = {}
             for key, value in members.items():
+                pickler = _MemberPickler(search, shared, key, named)
                 with suppress(Exception):  # objects can raise any error if they are pickled
-                    if (
-                        key[-1] != DEFINITION
-                        and len(sent := _MemberPickler(search, shared, key).dumps(value)) <= largest
-                    ):
+                    if key[-1] != DEFINITION and len(sent := pickler.dumps(value)) <= largest:
                         pickles[key] = sent
-        return cls(tuple(modules), checksums, pickles, {name: _variable(name) for name in search.variables()})
+        holders = tuple(key for key, value in members.items() if named and _holds(value, named, key))
+        variables = {name: _variable(name) for name in search.variables()}
+        return cls(tuple(modules), checksums, pickles, holders, variables)
 
     def adopt(self) -> tuple[str, ...]:
         """Give the modules of this worker the state. Return the names of the members that still differ."""
@@ -108,6 +111,7 @@ class ModuleState:
             for key, checksum in self.checksums.items()
             if key in own and (isinstance(own[key], _GENERATORS) or member_checksum(own[key]) == checksum)
         }
+        equal -= {*self.holders}
         values = {key: own[key] for key in equal}
 
         def loaded(key: Key) -> Any:
@@ -136,8 +140,8 @@ class ModuleState:
 class _NotingPickler(Pickler):
     """Tells a search about the code in a value."""
 
-    def __init__(self, search: Search) -> None:
-        super().__init__()
+    def __init__(self, search: Search, named: Collection[int] = ()) -> None:
+        super().__init__(named)
         self._search = search
 
     def reducer_override(self, value: Any) -> Any:
@@ -151,8 +155,8 @@ class _NotingPickler(Pickler):
 class _MemberPickler(_NotingPickler):
     """Pickles a member with the code of its functions, because their files may have changed."""
 
-    def __init__(self, search: Search, shared: Mapping[int, Key], key: Key) -> None:
-        super().__init__(search)
+    def __init__(self, search: Search, shared: Mapping[int, Key], key: Key, named: Collection[int]) -> None:
+        super().__init__(search, named)
         self._shared = shared
         self._key = key
 
@@ -179,6 +183,14 @@ class _MemberUnpickler(pickle.Unpickler):
 
     def persistent_load(self, key: Key) -> Any:
         return self._loaded(key)
+
+
+def _holds(member: Any, named: Collection[int], key: Key) -> bool:
+    """Return whether a member contains a named object, perhaps inside another member."""
+    pickler = _MemberPickler(Search(), {}, key, named)
+    with suppress(Exception):  # objects can raise any error if they are pickled
+        pickler.dumps(member)
+    return pickler.has_named and key[-1] != DEFINITION
 
 
 def _function(code: CodeType, module: str, closure: Any) -> FunctionType:

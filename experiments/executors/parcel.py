@@ -3,7 +3,7 @@
 Only the process that runs the model unpacks the values.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
@@ -29,10 +29,13 @@ class Parcel:
         return [Parcel(self.values, (run,), (seed,)) for run, seed in zip(self.runs, self.seeds, strict=True)]
 
 
-def parcels(blocks: "Iterable[Block]") -> Iterator[Parcel]:
-    """Pack blocks. Neighbouring parcels share their values, if those of the blocks are the same object."""
+def parcels(blocks: "Iterable[Block]", named: Collection[int] = ()) -> Iterator[Parcel]:
+    """Pack blocks. Neighbouring parcels share their values, if those of the blocks are the same object.
+
+    `named` has the ids of the objects in the levels that the code of the model can refer to.
+    """
     last, values = None, b""
     for block in blocks:
         if block.values is not last:
-            last, values = block.values, Pickler().dumps(block.values)
+            last, values = block.values, Pickler(named).dumps(block.values)
         yield Parcel(values, block.runs, block.seeds)

@@ -1,21 +1,30 @@
 """Pickles for worker processes. They contain the code that a worker cannot import, such as that of a notebook."""
 
 import sys
+from collections.abc import Collection
 from functools import cache, cached_property, lru_cache
 from io import BytesIO
 from typing import Any
 
 import cloudpickle
 
-__all__ = ["Pickler", "is_importable"]
+from ...core.copies import GLOBAL_GENERATORS
 
-_CACHED = type(cache(len))
+__all__ = ["CACHED", "Pickler", "is_importable"]
+
+CACHED = type(cache(len))
+_named: dict[int, Any] = {}  # the named objects of a worker, by their ids in the main process
 
 
 class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
-    """A pickler of cloudpickle that also accepts cached functions and properties. Their copies have empty caches."""
+    """A pickler of cloudpickle that also accepts cached functions and properties. Their copies have empty caches.
 
-    def __init__(self) -> None:
+    `named` has the ids of objects that a worker creates only once, even if several pickles contain them.
+    """
+
+    def __init__(self, named: Collection[int] = ()) -> None:
+        self.has_named = False
+        self._named = named
         self._file = BytesIO()
         super().__init__(self._file)
 
@@ -26,7 +35,14 @@ class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
 
     def reducer_override(self, value: Any) -> Any:
         """Return how to rebuild a value; NotImplemented if `pickle` knows it."""
-        if type(value) is _CACHED and not self.imports(value):
+        if id(value) in GLOBAL_GENERATORS:  # as in a distribution of SciPy
+            return getattr, GLOBAL_GENERATORS[id(value)]
+        if id(value) in self._named and type(value) not in self.dispatch_table:
+            reduced = value.__reduce_ex__(4)
+            if not isinstance(reduced, str):  # otherwise, the worker imports it
+                self.has_named = True
+                return _once, (id(value), *reduced[:2]), *reduced[2:]
+        if type(value) is CACHED and not self.imports(value):
             return _cached, (value.__wrapped__, value.cache_parameters())
         if type(value) is cached_property:  # in Python 3.11, it has a lock
             return cached_property, (value.func,), {"attrname": value.attrname}
@@ -44,6 +60,12 @@ def is_importable(module: str) -> bool:
     """Return whether pickles name the functions and classes of a module, and do not contain their code."""
     by_value = cloudpickle.list_registry_pickle_by_value()
     return module != "__main__" and not any(f"{module}.".startswith(f"{name}.") for name in by_value)
+
+
+def _once(key: int, create: Any, arguments: tuple[Any, ...]) -> Any:
+    if key not in _named:
+        _named[key] = create(*arguments)
+    return _named[key]
 
 
 def _cached(function: Any, parameters: dict[str, Any]) -> Any:

@@ -25,6 +25,7 @@ from threadpoolctl import threadpool_limits
 
 from ...core.compiled import QUIET
 from ...core.errors import InputError, SettingWarning, shortened
+from ...core.named_objects import named_in
 from ..user_code.own_modules import is_own_module
 from .forks import Fork, can_fork, postponed_interrupts
 from .packet import Outcome, Packet, RunStatus
@@ -50,7 +51,7 @@ def processes(
     *,
     workers: int,
     time_limit: float | None,
-    levels: Iterable[Any] = (),
+    levels: Collection[Any] = (),
 ) -> Generator[Packet, None, None]:
     """Yield the packet of each block as soon as the block is finished. The order can vary.
 
@@ -61,10 +62,11 @@ def processes(
     The `time_limit` of a run is in seconds. The workers get the state of the user's modules that the model and the
     `levels` need. Raises InputError if a worker cannot load the model.
     """
-    pool = Pool(_hello(job, levels), workers, report=warn_of_differing)
+    named = named_in(levels, job.model)
+    pool = Pool(_hello(job, levels, named), workers, report=warn_of_differing)
     if can_fork() and job.is_of_accord:  # other models may use CUDA or threads
         pool.fork()  # now, because the thread of the progress bar starts later
-    return _computed(pool, parcels(blocks), time_limit)
+    return _computed(pool, parcels(blocks, named), time_limit)
 
 
 def _computed(
@@ -328,14 +330,17 @@ def warn_of_differing(names: Collection[str]) -> None:
         )
 
 
-def _hello(job: "Job", levels: Iterable[Any] = ()) -> bytes:
-    return pickle.dumps(search_path()) + packed(job, levels)
+def _hello(job: "Job", levels: Iterable[Any] = (), named: Collection[int] = ()) -> bytes:
+    return pickle.dumps(search_path()) + packed(job, levels, named)
 
 
-def packed(job: "Job", levels: Iterable[Any] = (), largest: int = _LARGEST) -> bytes:
+def packed(
+    job: "Job", levels: Iterable[Any] = (), named: Collection[int] = (), largest: int = _LARGEST
+) -> bytes:
     """Return the `ModuleState` and the job as bytes. They contain the code of a model that a worker cannot import.
 
-    Values of modules with more than `largest` bytes are only compared. Raises InputError if the model cannot be sent.
+    Values of modules with more than `largest` bytes are only compared. `named` is as in `parcels`.
+    Raises InputError if the model cannot be sent.
     """
     from .module_state import ModuleState  # a Dask worker starts faster without it
 
@@ -346,13 +351,13 @@ def packed(job: "Job", levels: Iterable[Any] = (), largest: int = _LARGEST) -> b
         # the module was loaded from a path or by a test runner, so the worker cannot import it
         cloudpickle.register_pickle_by_value(module)
     try:
-        sent = Pickler().dumps(job)
+        sent = Pickler(named).dumps(job)
     except Exception as error:
         raise InputError(
             f"{job.model.__name__} cannot be sent to worker processes ({error}); use workers=1, or move "
             "the model to a separate file"
         ) from error
-    return pickle.dumps(ModuleState.of([job, *levels], largest)) + sent
+    return pickle.dumps(ModuleState.of([job, *levels], largest, named)) + sent
 
 
 def search_path() -> list[str]:

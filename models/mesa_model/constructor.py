@@ -56,8 +56,7 @@ class Constructor:
         return [
             name
             for name, setting in self.settings.items()
-            if setting.kind is not setting.POSITIONAL_ONLY
-            and not (is_immutable(setting.default) or _is_sentinel(setting.default))
+            if setting.kind is not setting.POSITIONAL_ONLY and not is_immutable(setting.default)
         ]
 
     def accepts(self, name: str) -> bool:
@@ -129,12 +128,6 @@ def constructor(kind: Any) -> Constructor:
             break
         given = use.given
     return Constructor(kind, found, scenario, is_open)
-
-
-def _is_sentinel(default: Any) -> bool:
-    """Return whether a default has nothing but its identity, which the constructor can test with `is`."""
-    compares: Any = type(default).__eq__
-    return compares is object.__eq__ and all(name.startswith("__") for name in dir(default))
 
 
 def _parameter(name: str, default: Any, annotation: Any = inspect.Parameter.empty) -> inspect.Parameter:

@@ -5,6 +5,7 @@ import os
 import pickle
 import sys
 import threading
+import warnings
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
@@ -59,7 +60,30 @@ class Town(mesa.Model):
         self.rent += self.rule() + int(os.environ.get("TOWN_TOLL", "0"))
         self.datacollector.collect(self)
 """
+POLICIES = """
+import mesa
+class Policy:
+    def __init__(self, name):
+        self.name, self.uses = name, 0
+    def __repr__(self):
+        return self.name
+LOW, HIGH, Policy.FREE, market = Policy("low"), Policy("high"), Policy("free"), Policy("market")
+RENTS = {LOW: 10, HIGH: 700, Policy.FREE: 0}
+TABLES = [RENTS]
+
+class City(mesa.Model):
+    def __init__(self, policy=None, market=market, counts=False, rng=None):
+        super().__init__(rng=rng)
+        self.market, policy = market, policy["of"]
+        market.uses += 1
+        policy.uses += counts
+        self.rent = TABLES[0][policy] + (policy is LOW) + 3 * (policy == Policy.FREE) + market.uses + policy.uses
+        self.datacollector = mesa.DataCollector({"rent": "rent"})
+    def step(self):
+        self.datacollector.collect(self)
+"""
 FILES = {
+    "town_policies": POLICIES,
     "town_config": CONFIG,
     "town": TOWN,
     "town_late": "EXTRA = 0",
@@ -143,7 +167,9 @@ CHANGES: dict[str, tuple[Callable[[Any], object], int]] = {
 def test_workers_compute_what_one_process_computes(town: Any, name: str) -> None:
     change, rent = CHANGES[name]
     change(town)
-    assert rents(town.Town, 2) == [rent, rent] == rents(town.Town, 1)
+    with warnings.catch_warnings():
+        warnings.filterwarnings("ignore", ".* has changed since Python loaded it")
+        assert rents(town.Town, 2) == [rent, rent] == rents(town.Town, 1)
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="other workers inherit the environment")
@@ -167,3 +193,25 @@ def test_a_worker_reports_large_values_and_edited_fields_and_keeps_its_own_objec
     assert pickle.loads(sent).adopt() == ("town_config.RENT", "town_config.Limits")
     assert sys.modules["town_config"].GENERATOR.getstate() != first
     assert sys.modules["town_config"].environ is os.environ
+
+
+@pytest.mark.usefixtures("town", "new_imports")
+@pytest.mark.parametrize("workers", [1, 2])
+@pytest.mark.parametrize("home", ["town_policies", "__main__"])
+def test_runs_share_only_the_objects_that_the_model_names(home: str, workers: int) -> None:
+    names = vars(sys.modules["town_policies"])
+    if home == "__main__":
+        exec(POLICIES, names := {"__name__": home})
+    factors = {"policy": [{"of": policy} for policy in names["RENTS"]], "market": [names["market"]]}
+    runs = sweep(names["City"], factors, max_steps=1, replicates=2, workers=workers).runs
+    assert runs["rent"].tolist() == [12, 12, 701, 701, 4, 4]
+    assert names["market"].uses == 0
+
+
+@pytest.mark.usefixtures("town", "new_imports")
+@pytest.mark.parametrize("workers", [1, 2])
+def test_a_warning_names_a_shared_object_that_runs_change(workers: int) -> None:
+    module = sys.modules["town_policies"]
+    factors = {"policy": [{"of": module.LOW}], "counts": True, "max_steps": 1}
+    with pytest.warns(SettingWarning, match="the runs have changed LOW"):
+        sweep(module.City, factors, replicates=4, workers=workers)

@@ -1,6 +1,7 @@
 """Pickles for workers contain cached functions and properties that a worker cannot import."""
 
 import pickle
+import random
 from functools import cached_property, lru_cache
 
 from accord.experiments.executors.pickling import Pickler
@@ -32,3 +33,8 @@ def test_a_class_can_have_a_cached_property() -> None:
     flat = pickle.loads(Pickler().dumps(Flat))()
     assert flat.rooms == [3]
     assert flat.rooms is flat.rooms
+
+
+def test_a_level_keeps_the_global_generator() -> None:
+    generator = vars(random)["_inst"]
+    assert pickle.loads(Pickler().dumps([generator]))[0] is generator

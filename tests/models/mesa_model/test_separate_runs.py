@@ -1,6 +1,7 @@
 """Each run gets its own copies of mutable levels, and its own global random numbers."""
 
 import random
+from dataclasses import MISSING
 from threading import Lock
 from typing import Any
 
@@ -90,6 +91,14 @@ def test_read_only_values_are_shared_and_common_parts_stay_common() -> None:
     assert copies["fixed"] is copies["nested"]["fixed"] is fixed
     assert copies["common"] is copies["nested"]["common"] is not common
     assert not shared
+
+
+def test_sentinels_are_shared_but_iterators_and_empty_objects_are_copied() -> None:
+    given = {"nested": [MISSING], "numbers": iter([4, 9]), "empty": type(UNSET)()}
+    copies, _ = own_copies(given)
+    assert copies["nested"][0] is MISSING
+    assert (next(copies["numbers"]), next(given["numbers"])) == (4, 4)
+    assert copies["empty"] is not given["empty"]
 
 
 class Counting(Rule):
