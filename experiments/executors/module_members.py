@@ -33,9 +33,10 @@ IMMUTABLE = (str, bytes, int, float, complex, tuple, frozenset, type(None), type
 
 
 class Search:
-    """Collects the modules that some code needs."""
+    """Collects the modules that some code needs. `caches` has the names of its cached functions with entries."""
 
     def __init__(self) -> None:
+        self.caches: set[str] = set()
         self._modules: set[str] = set()
         self._names: set[str] = set()
         self._texts: set[str] = set()

@@ -22,6 +22,7 @@ from typing import Any
 
 import numpy as np
 
+from ...core.named_objects import is_library
 from ..user_code.own_modules import FINDER
 from ..user_code.value_checksums import value_checksum
 from .module_members import (
@@ -34,7 +35,7 @@ from .module_members import (
     members_of,
     owner_of,
 )
-from .pickling import Pickler
+from .pickling import CACHED, Pickler
 
 __all__ = ["ModuleState"]
 
@@ -57,6 +58,8 @@ class ModuleState:
         The members that contain a named object of a level. A worker always replaces them, so that it has only one.
     variables
         The checksums of the environment variables that the code names. Their values can be secret, and are not sent.
+    caches
+        The cached functions that have entries. These can be older than a value that a worker replaces.
     finder
         It lets the worker find the modules beside a user's file.
     """
@@ -66,6 +69,7 @@ class ModuleState:
     pickles: Mapping[Key, bytes]
     holders: tuple[Key, ...]
     variables: Mapping[str, str]
+    caches: tuple[str, ...]
     finder: object = FINDER
 
     @classmethod
@@ -92,7 +96,7 @@ class ModuleState:
                         pickles[key] = sent
         holders = tuple(key for key, value in members.items() if named and _holds(value, named, key))
         variables = {name: _variable(name) for name in search.variables()}
-        return cls(tuple(modules), checksums, pickles, holders, variables)
+        return cls(tuple(modules), checksums, pickles, holders, variables, tuple(sorted(search.caches)))
 
     def adopt(self) -> tuple[str, ...]:
         """Give the modules of this worker the state. Return the names of the members that still differ."""
@@ -105,13 +109,14 @@ class ModuleState:
             if name in sys.modules
             for key, value in members_of(sys.modules[name], (name,))
         }
-        # a worker keeps its generators, because all workers would otherwise draw the same numbers
-        equal = {
+        changed = {
             key
             for key, checksum in self.checksums.items()
-            if key in own and (isinstance(own[key], _GENERATORS) or member_checksum(own[key]) == checksum)
+            if key not in own or member_checksum(own[key]) != checksum
         }
-        equal -= {*self.holders}
+        # a worker keeps its generators, because all workers would otherwise draw the same numbers
+        kept = {key for key in changed if isinstance(own.get(key), _GENERATORS)}
+        equal = self.checksums.keys() - (changed - kept) - {*self.holders}
         values = {key: own[key] for key in equal}
 
         def loaded(key: Key) -> Any:
@@ -124,6 +129,8 @@ class ModuleState:
             for name, sent in self.variables.items()
             if _variable(name) != sent
         ]
+        if any(key[0] in sys.modules for key in changed - kept):
+            differing += [f"the cache of {name} (call {name}.cache_clear())" for name in self.caches]
         for key in own.keys() - self.checksums.keys():
             with suppress(Exception):  # its class is gone already
                 if not isinstance(own[key], ModuleType):  # such as a module of a package
@@ -145,6 +152,8 @@ class _NotingPickler(Pickler):
         self._search = search
 
     def reducer_override(self, value: Any) -> Any:
+        if type(value) is CACHED and value.cache_info().currsize and not is_library(str(value.__module__)):
+            self._search.caches.add(getattr(value, "__qualname__", "a function"))
         reduced = super().reducer_override(value)
         if reduced is NotImplemented:  # otherwise, the pickle has the code, and the worker needs no module
             self._search.add(getattr(value, "__wrapped__", value) if callable(value) else value)

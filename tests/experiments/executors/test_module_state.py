@@ -215,3 +215,16 @@ def test_a_warning_names_a_shared_object_that_runs_change(workers: int) -> None:
     factors = {"policy": [{"of": module.LOW}], "counts": True, "max_steps": 1}
     with pytest.warns(SettingWarning, match="the runs have changed LOW"):
         sweep(module.City, factors, replicates=4, workers=workers)
+
+
+@pytest.mark.usefixtures("new_imports")
+def test_a_warning_names_a_cache_that_can_be_older_than_a_value(town: Any) -> None:
+    town.tax()
+    town.town_config.RENT = 700
+    with pytest.warns(SettingWarning, match=r"in the cache of tax \(call tax.cache_clear\(\)\), so"):
+        rents(town.Town, 2)
+
+
+def test_a_cache_is_not_reported_if_no_value_differs(town: Any) -> None:
+    town.tax()
+    assert ModuleState.of([town.Town], largest=4000).adopt() == ()
