@@ -129,6 +129,7 @@ class ModuleState:
             for name, sent in self.variables.items()
             if _variable(name) != sent
         ]
+        differing += [".".join(key) for key in sorted(kept)]
         if any(key[0] in sys.modules for key in changed - kept):
             differing += [f"the cache of {name} (call {name}.cache_clear())" for name in self.caches]
         for key in own.keys() - self.checksums.keys():

@@ -23,7 +23,7 @@ from os import environ
 import pydantic
 
 RENT, FEES, LOCK, LOG, STARTED = 10, {"water": 0}, threading.Lock(), logging.getLogger("town"), time.time()
-GENERATOR = random.Random()
+GENERATOR = random.Random(3)
 
 class Colour(enum.Enum):
     RED = 1
@@ -186,11 +186,12 @@ def test_a_warning_names_what_workers_cannot_get(town: Any, monkeypatch: pytest.
 
 def test_a_worker_reports_large_values_and_edited_fields_and_keeps_its_own_objects(town: Any) -> None:
     town.town_config.RENT = "x" * 5000
+    town.town_config.GENERATOR.seed(5)
     first = town.town_config.GENERATOR.getstate()
     sent = pickle.dumps(ModuleState.of([town.Town], largest=4000))
     edit(town.town_config, "5000", "7")
     forget()
-    assert pickle.loads(sent).adopt() == ("town_config.RENT", "town_config.Limits")
+    assert pickle.loads(sent).adopt() == ("town_config.GENERATOR", "town_config.RENT", "town_config.Limits")
     assert sys.modules["town_config"].GENERATOR.getstate() != first
     assert sys.modules["town_config"].environ is os.environ
 
