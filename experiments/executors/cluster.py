@@ -194,6 +194,7 @@ class _Tasks:
 
     def packets(self) -> "Iterator[Packet | StoredPacket]":
         """Yield packets until all blocks are finished."""
+        self._submit_task([], priority=1)  # it reports what differs in a worker, without waiting for a run
         self._submit()
         while self._tasks:
             try:
@@ -212,20 +213,19 @@ class _Tasks:
 
     def _submit(self) -> None:
         """Submit tasks until each worker has enough of them."""
-        from .cluster_task import compute
-
         self._count_slots()
         while len(self._tasks) < max(_AHEAD * self._slots, 1) and (blocks := self._group()):
-            future = self._client.submit(
-                compute,
-                self._order,
-                list(parcels(blocks, self._named)),
-                self._time_limit,
-                2 * self._seconds,
-                pure=False,
-            )
-            self._tasks[future.key] = future, blocks
-            future.add_done_callback(self._ended.put)
+            self._submit_task(blocks)
+
+    def _submit_task(self, blocks: list[Block], priority: int = 0) -> None:
+        from .cluster_task import compute
+
+        sent = list(parcels(blocks, self._named))
+        future = self._client.submit(
+            compute, self._order, sent, self._time_limit, 2 * self._seconds, pure=False, priority=priority
+        )
+        self._tasks[future.key] = future, blocks
+        future.add_done_callback(self._ended.put)
 
     def _group(self) -> list[Block]:
         """Return the blocks of the next task."""
@@ -255,7 +255,7 @@ class _Tasks:
         except KilledWorker as error:
             if sum(len(block.runs) for block in blocks) > 1:
                 self._alone.extend(single for block in blocks for single in block.split())
-            else:
+            elif blocks:
                 text = f"each Dask worker that computed it died, the last one at {error.last_worker.address}"
                 yield Packet.of([Outcome(blocks[0].runs[0], RunStatus.CRASHED, 0.0, error=text)])
             return

@@ -119,6 +119,7 @@ def compute(
     pool = _take(order)
     start = perf_counter()
     try:
+        pool.prepare()
         packets = [stored(each, order) for each in pool.packets(_within(patience, blocks), time_limit)]
     except _Cancelled:
         pool.close()

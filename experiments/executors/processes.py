@@ -127,6 +127,14 @@ class Pool:
             self.close()
             raise
 
+    def prepare(self) -> None:
+        """Start a worker if there is none, and wait until it has said what differs."""
+        if not self._workers:
+            self._workers.append(_Worker(_new_process(self._folder, quiet=False), self._hello, self._events))
+            while not self._workers[0].ready:
+                if event := self.wait():
+                    self._handle(*event)
+
     def packets(self, blocks: Iterable[Parcel], time_limit: float | None) -> Iterator[Packet]:
         """Yield packets until all blocks are finished. The workers then wait for the next call."""
         self._blocks, self._time_limit = iter(blocks), time_limit

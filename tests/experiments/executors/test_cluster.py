@@ -13,10 +13,11 @@ from types import SimpleNamespace
 from typing import Any
 
 import dask
+import mesa
 import numpy as np
 import psutil
 import pytest
-from accord.core.errors import InputError
+from accord.core.errors import InputError, SettingWarning
 from accord.experiments import Result, sweep
 from accord.experiments.designs.plan import Plan
 from accord.experiments.executors import cluster, cluster_task
@@ -145,6 +146,18 @@ def test_a_time_limit_affects_one_run(machines: Machines, walks: Any) -> None:
     with_enough_time(check)
 
 
+def test_the_warning_about_differing_values_waits_for_no_run(
+    machines: Machines, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    source = (
+        "import os, time\nclass Slow(Model):\n def step(self): time.sleep(int(os.getenv('PAUSE', '600')))"
+    )
+    exec(source, names := {"__name__": "__main__", "Model": mesa.Model})
+    monkeypatch.setenv("PAUSE", "0")
+    with pytest.raises(SettingWarning, match="in the environment variable PAUSE"):  # warnings are errors
+        sweep(names["Slow"], max_steps=1, replicates=1, cluster=machines.address)
+
+
 def test_a_stopped_sweep_leaves_no_process(
     walks: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -260,7 +273,7 @@ def test_a_run_that_ends_every_dask_worker_has_crashed(walks: Any, tmp_path: Pat
     client = SimpleNamespace(
         status="running",
         nthreads=lambda: {"tcp://10.0.0.7:1": 1},
-        submit=lambda compute, order, blocks, *_, pure: Future(order, blocks),
+        submit=lambda compute, order, blocks, *_, pure, priority: Future(order, blocks),
     )
     packets = start(walks, {}, client, tmp_path, replicates=3)
     statuses = {
