@@ -46,8 +46,8 @@ def attach(
     Examples
     --------
     >>> import accord
-    >>> accord.agents.Rule, "Averaging" in dir(accord.models)
-    (<class 'accord.agents.opinions.rules.Rule'>, True)
+    >>> accord.agents.Server, "Averaging" in dir(accord.models)
+    (<class 'accord.agents.server.Server'>, True)
     """
     module = sys.modules[package]
 

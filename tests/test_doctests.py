@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 LAYERS = ("core", "agents", "models", "experiments", "analysis", "commands")
-MODULES = ["accord", "accord.core.lazy", "accord.compat.moved"] + [
+MODULES = ["accord", "accord.compat.moved"] + [
     module.name
     for layer in LAYERS
     for module in pkgutil.walk_packages(import_module(f"accord.{layer}").__path__, f"accord.{layer}.")

@@ -15,9 +15,10 @@ from pydantic_core import PydanticSerializationError
 
 from ...core.errors import InputError, quoted, shortened
 from ...core.parameters import Parameters, name_of
+from ...core.recorded_paths import with_recorded_paths
 from ...core.shell import command
 from ...core.text_form import LONGEST_ADVICE, names_files, parse, read, split
-from ..user_code.level_contents import checksum, with_recorded_paths
+from ..user_code.level_contents import checksum
 from ..user_code.value_checksums import value_checksum
 
 __all__ = [

@@ -7,7 +7,6 @@ lambdas.
 
 import io
 import pickle
-import re
 import sys
 from contextlib import suppress
 from hashlib import sha256
@@ -17,24 +16,11 @@ from typing import Any
 import numpy as np
 
 from ...core.errors import InputError, shortened
+from ...core.recorded_paths import RecordingPickler, recorded_module
 
-__all__ = ["checksum", "code_in", "enclosed", "with_recorded_paths"]
+__all__ = ["checksum", "code_in", "enclosed"]
 
-_AGENT_FILES = re.compile(r"\baccord\.agents\.(?:negotiator|server|trader|traitor|party\.base)\b")
-_BASE_FILES = re.compile(r"\b(accord[\w.]*)\._base\b")
 _PLAIN = (bool, int, float, complex, str, bytes, tuple, type(None))
-
-
-def with_recorded_paths(text: str) -> str:
-    """Return a text in which accord's agents and base classes have the import paths of version 0.3.0.
-
-    Results folders identify a level by these paths, so they do not depend on the file that defines a class.
-
-    >>> with_recorded_paths("<class 'accord.agents.trader.Buyer'>"), with_recorded_paths("accord.agents.conducts._base")
-    ("<class 'accord.agents.party.Buyer'>", 'accord.agents.conducts')
-    """
-    text = text.replace("accord.agents.quorum", "accord.agents.party.votes")
-    return _BASE_FILES.sub(r"\1", _AGENT_FILES.sub("accord.agents.party", text))
 
 
 def checksum(thing: Any) -> str:
@@ -58,10 +44,8 @@ def checksum(thing: Any) -> str:
             ) from None
         content = visitor.file.getvalue()
     else:
-        if b"accord." in content and any(
-            _recorded_module(each) != each.__module__ for each in code_in(thing)
-        ):
-            _Recorder(file := io.BytesIO()).dump(thing)
+        if b"accord." in content and any(recorded_module(each) != each.__module__ for each in code_in(thing)):
+            RecordingPickler(file := io.BytesIO()).dump(thing)
             content = file.getvalue()
     return sha256(content).hexdigest()[:16]
 
@@ -77,25 +61,6 @@ def code_in(thing: Any) -> list[type | FunctionType]:
     with suppress(Exception):  # `checksum` refuses such an object
         visitor.dump(thing)
     return visitor.code
-
-
-def _recorded_module(thing: type | FunctionType) -> str:
-    module = thing.__module__
-    # pickle refers back to a text that it has written, if it is the same object
-    return module if (path := with_recorded_paths(str(module))) == str(module) else sys.intern(path)
-
-
-class _Recorder(pickle._Pickler):
-    """A pickler that names classes as `with_recorded_paths` does. Only the slower pickler in Python permits this."""
-
-    def save_global(self: Any, thing: Any, name: Any = None) -> None:
-        if not isinstance(thing, type) or _recorded_module(thing) == thing.__module__:
-            return super().save_global(thing, name)  # type: ignore[misc,no-any-return]
-        self.save(_recorded_module(thing))
-        self.save(thing.__qualname__)
-        self.write(pickle.STACK_GLOBAL)
-        self.memoize(thing)
-        return None
 
 
 class _Visitor(pickle.Pickler):
@@ -126,7 +91,7 @@ class _Visitor(pickle.Pickler):
         if thing in self.code:
             return self.code.index(thing)
         self.code.append(thing)
-        return [thing.__qualname__, _recorded_module(thing) if _has_name(thing) else _parts(thing)]
+        return [thing.__qualname__, recorded_module(thing) if _has_name(thing) else _parts(thing)]
 
 
 def _has_name(thing: type | FunctionType) -> bool:

@@ -5,13 +5,12 @@ A model that runs by itself is noticed when it reads the first links of such a n
 """
 
 import inspect
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import Literal
 from warnings import warn
-
-import mesa
 
 from ...core.errors import NoEffectWarning
 
@@ -56,7 +55,8 @@ def note_advanced(name: str) -> None:
 def note_read(name: str) -> None:
     """Note that the first links of a network are read. Warn if the reader is a Mesa model after its first step."""
     frame, level = inspect.currentframe(), 1
-    while frame is not None and not isinstance(frame.f_locals.get("self"), mesa.Model):
+    model_class = getattr(sys.modules.get("mesa"), "Model", ())  # networks work without Mesa
+    while frame is not None and not isinstance(frame.f_locals.get("self"), model_class):
         frame, level = frame.f_back, level + 1
     if frame is None or getattr(frame.f_locals["self"], "steps", 0) < 2:
         return

@@ -52,6 +52,7 @@ CLIENTS = {
     "warmup": (0.0, 9.0),
     "rate": (None, 1.0),
     "service": (0.0, 0.5),
+    "relay": (False, True),
 }
 FACTORS: dict[str, dict[str, tuple[Any, Any]]] = {
     "averaging": {
@@ -231,6 +232,7 @@ FACTORS: dict[str, dict[str, tuple[Any, Any]]] = {
         "domain": ("random(parties=4, issues=1)", "random(parties=4, issues=2)"),
         "protocol": ("ratification", "ratification(quorum=2)"),
         "draft": ("passable", "selfish"),
+        "relay": (False, True),
     },
     "biased-averaging": {
         "controller": ("integral", "integral(integral=0.01)"),

@@ -179,6 +179,7 @@ class Rule(Parameters, ABC):
     def needs(cls) -> frozenset[str]:
         """Return which of the arguments `first`, `previous`, `luck` and `node` the rule names.
 
+        >>> from accord.agents.opinions.rules import rules
         >>> sorted(rules["friedkin-johnsen"].needs())
         ['first', 'node']
         """
@@ -188,6 +189,7 @@ class Rule(Parameters, ABC):
     def requires(cls) -> frozenset[str]:
         """Return those arguments of `needs` that have no default.
 
+        >>> from accord.agents.opinions.rules import rules
         >>> sorted(rules["friedkin-johnsen"].requires())
         ['first']
         """

@@ -85,6 +85,7 @@ class Topology(Parameters, ABC):
 
     A topology without a parameter `n` still accepts it, and converts it to its own parameters:
 
+    >>> from accord.models.networks.topologies import topologies
     >>> topologies.choose("grid(n=12)"), topologies.choose("failing(of=hypercube, n=8)")
     (<grid(rows=3, columns=4)>, <failing(of=hypercube(d=3))>)
     """
@@ -159,6 +160,7 @@ class Topology(Parameters, ABC):
 
         A random topology that shrinks keeps the mean number of neighbours of its default, so that it stays connected.
 
+        >>> from accord.models.networks.topologies import topologies
         >>> [topologies.choose(each).sized(12) for each in ("grid", "grid(rows=2)", "ring(n=20)", "karate")]
         [<grid(rows=3, columns=4)>, <grid(rows=2, columns=6)>, None, None]
         """

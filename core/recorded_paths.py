@@ -1,0 +1,50 @@
+"""The paths by which results folders name the classes of accord, whichever file defines them today."""
+
+import pickle
+import re
+import sys
+from types import FunctionType
+from typing import Any, ClassVar
+
+__all__ = ["RecordingPickler", "recorded_module", "with_recorded_paths"]
+
+
+_BASE: Any = pickle._Pickler
+_AGENT_FILES = re.compile(r"\baccord\.agents\.(?:negotiator|server|trader|traitor|party\.base)\b")
+_BASE_FILES = re.compile(r"\b(accord[\w.]*)\._base\b")
+
+
+def with_recorded_paths(text: str) -> str:
+    """Return a text in which accord's agents and base classes have the import paths of version 0.3.0.
+
+    >>> with_recorded_paths("<class 'accord.agents.trader.Buyer'>"), with_recorded_paths("accord.agents.conducts._base")
+    ("<class 'accord.agents.party.Buyer'>", 'accord.agents.conducts')
+    """
+    text = text.replace("accord.agents.quorum", "accord.agents.party.votes")
+    return _BASE_FILES.sub(r"\1", _AGENT_FILES.sub("accord.agents.party", text))
+
+
+def recorded_module(thing: type | FunctionType) -> str:
+    """Return the module of a class or a function, as `with_recorded_paths` writes it."""
+    module = thing.__module__
+    # pickle refers back to a text that it has written, if it is the same object
+    return module if (path := with_recorded_paths(str(module))) == str(module) else sys.intern(path)
+
+
+class RecordingPickler(pickle._Pickler):
+    """A pickler that names classes as `with_recorded_paths` does. Only the slower pickler in Python permits this."""
+
+    # NegMAS imports dill, which replaces entries in the table of the base class
+    dispatch: ClassVar[dict[type, Any]] = {  # type: ignore[misc]
+        **{kind: save for kind, save in _BASE.dispatch.items() if save.__module__ == "pickle"},
+        **{dict: _BASE.save_dict, type: _BASE.save_type, FunctionType: _BASE.save_global},
+    }
+
+    def save_global(self: Any, thing: Any, name: Any = None) -> None:
+        if not isinstance(thing, type) or recorded_module(thing) == thing.__module__:
+            return super().save_global(thing, name)  # type: ignore[misc,no-any-return]
+        self.save(recorded_module(thing))
+        self.save(thing.__qualname__)
+        self.write(pickle.STACK_GLOBAL)
+        self.memoize(thing)
+        return None
