@@ -41,8 +41,7 @@ def attributed(manifest: Mapping[str, Any], runs: NDArray[np.int64]) -> list[dic
 def begin_alike(earlier: Mapping[str, Any], later: Mapping[str, Any]) -> bool:
     """Return whether two manifests have the same first session, as they do if a sweep has only continued or grown."""
     then, now = (next(iter(manifest["sessions"]), dict[str, Any]()) for manifest in (earlier, later))
-    keys = ("started", "code") if then.get("finished") else ("started",)
-    return all(then[key] == now.get(key) for key in keys if key in then)
+    return "started" not in then or then["started"] == now.get("started")
 
 
 def count_finished(manifest: Mapping[str, Any]) -> int:
@@ -53,8 +52,8 @@ def count_finished(manifest: Mapping[str, Any]) -> int:
 
 
 def now() -> str:
-    """Return the current time as text, in UTC."""
-    return datetime.now(UTC).isoformat(timespec="seconds")
+    """Return the current time as text, in UTC. Its microseconds tell a sweep from the one that it has replaced."""
+    return datetime.now(UTC).isoformat(timespec="microseconds")
 
 
 def renumbered(ranges: Sequence[Sequence[int]], numbers: NDArray[np.int64]) -> list[list[int]]:

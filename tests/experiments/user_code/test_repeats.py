@@ -173,3 +173,13 @@ def test_a_repeat_asks_no_server(
     swept(module)
     assert "MissingAnswerError" in caplog.text
     assert "a repeated run asks no server" in caplog.text
+
+
+def test_a_result_keeps_its_data_until_another_sweep_replaces_it(notebook: Notebook) -> None:
+    module = notebook("log.append(self.rent)", "self.size > 2 and log.append(self.rent)")
+    first, second = (sweep(module.Town, size=[1, 2], max_steps=1, replicates=1, out="out") for _ in range(2))
+    swept(module)
+    assert first.runs["rent"].tolist()[:2] == [10, 10]
+    sweep(module.Town, size=[5], max_steps=1, replicates=1, out="out", overwrite=True)
+    with pytest.raises(InputError, match="another sweep has replaced the results"):
+        len(second.runs)
