@@ -78,8 +78,9 @@ def _checksum(code: CodeType) -> str:
     return sha256(repr([arguments, *_described(code)]).encode()).hexdigest()[:16]
 
 
-def _described(code: CodeType) -> Iterator[tuple[str, object]]:
-    steps = instructions(code)
+def _described(code: CodeType) -> Iterator[tuple[str, object, list[int]]]:
+    """Yield the name, the argument and the exception handler of each instruction. Places count only these steps."""
+    steps, handlers = instructions(code), vars(dis.Bytecode(code))["exception_entries"]
     for step in steps:
         value = step.argval
         if step.opcode in dis.hasjrel:
@@ -90,7 +91,9 @@ def _described(code: CodeType) -> Iterator[tuple[str, object]]:
             value = code.co_consts[step.arg or 0]
             value = _checksum(value) if isinstance(value, CodeType) else value
             value = sorted(map(repr, value)) if isinstance(value, frozenset) else value
-        yield step.opname.replace("LOAD_METHOD", "LOAD_ATTR"), value
+        targets = [handler.target for handler in handlers if handler.start <= step.offset < handler.end]
+        places = [sum(earlier.offset < target for earlier in steps) for target in targets]
+        yield step.opname.replace("LOAD_METHOD", "LOAD_ATTR"), value, places
 
 
 @lru_cache(maxsize=256)

@@ -12,6 +12,7 @@ import pytest
 from accord.agents import InputError, SettingWarning
 from accord.experiments import Result, sweep
 from accord.experiments.user_code import repeats
+from accord.experiments.user_code.loaded_code import function_checksum
 
 CELL = """
 import math, time, mesa, numpy as np
@@ -183,3 +184,10 @@ def test_a_result_keeps_its_data_until_another_sweep_replaces_it(notebook: Noteb
     sweep(module.Town, size=[5], max_steps=1, replicates=1, out="out", overwrite=True)
     with pytest.raises(InputError, match="another sweep has replaced the results"):
         len(second.runs)
+
+
+def test_the_extent_of_a_try_block_counts_but_not_its_layout() -> None:
+    def checksum(body: str) -> str:
+        return function_checksum(compile(f"def f():\n {body}\n except E: pass", "", "exec").co_consts[0])
+
+    assert checksum("a()\n try:\n  b()") == checksum("a()\n try: b()") != checksum("try:\n  a()\n  b()")
