@@ -88,8 +88,8 @@ def check_code(folder: Path, plan: Plan, retry: Collection[str] = (), *, is_quie
             warn(doubt, SettingWarning, stacklevel=2)
         if repeat.left_out:
             _LOG.warning(
-                "accord has not repeated runs of %s to check %s, because %s; it has compared only checksums",
-                *(folder, names, repeat.left_out),
+                "accord compared only the checksums of %s, and repeated no runs of %s because %s",
+                *(names, folder, repeat.left_out),
             )
     return repeat.changed
 
@@ -98,12 +98,11 @@ def warn_of_carried(folder: Path, plan: Plan, names: Collection[str]) -> bool:
     """Warn if the runs in a folder may depend on the values that they have changed. Return whether they do."""
     repeat = repeated(folder, plan, np.arange(len(plan.design)), (), every=False)
     if repeat.difference or repeat.left_out:
-        effect = "which later runs read, so" if repeat.difference else "and if later runs read this,"
-        if not repeat.is_reproducible:
-            effect = "which later runs read, unless the model is not reproducible for another reason;"
+        changing = ", ".join(sorted(names))
+        effect = ", and repeated runs give different results" if repeat.difference else ""
         warn(
-            f"the runs have changed {', '.join(sorted(names))}, {effect} results can depend on the number of "
-            "workers; create such a state in __init__, or use functools.cache for a cache",
+            f"the runs change {changing}{effect}; if later runs read {changing}, results depend on the number of "
+            "workers; create this state in __init__, or use functools.cache for a cache",
             SettingWarning,
             stacklevel=2,
         )
@@ -113,10 +112,12 @@ def warn_of_carried(folder: Path, plan: Plan, names: Collection[str]) -> bool:
 def _doubt(
     folder: Path, manifest: Mapping[str, Any], identity: Mapping[str, Any], repeat: Repeat, names: str
 ) -> str:
-    """Return the warning for a difference that needs no change of the user's code. Otherwise, refuse the folder."""
-    start = f"{folder} continues, but a repeated run has other results ({repeat.difference})"
+    """Return a warning if something other than an edit can explain the difference. Otherwise, refuse the folder."""
+    start = f"{folder} continues, but a repeated run gives different results ({repeat.difference})"
     if carried := manifest.get("carried"):
-        return f"{start}, because {', '.join(carried)} carries over between runs; create such a state in __init__"
+        return (
+            f"{start}, because {', '.join(carried)} carries over between runs; create this state in __init__"
+        )
     if not repeat.is_reproducible:
         return (
             f"{start}; {names} is not reproducible, so accord cannot see whether it has changed; draw all random "

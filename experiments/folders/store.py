@@ -101,8 +101,8 @@ class Store:
             self._values = plan.read_values()
             for file in sorted(self._values.edited) if str(folder) not in plan.opened else ():
                 warn(
-                    f"{file} has changed since Python loaded it, so the runs use other code than this file and its "
-                    "copy in the results; load it again with importlib.reload, or restart Python",
+                    f"{file} has changed since Python loaded it, so the runs use the loaded code, which differs from this "
+                    "file and its copy in the results; load it again with importlib.reload, or restart Python",
                     SettingWarning,
                     stacklevel=2,
                 )

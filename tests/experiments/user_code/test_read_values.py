@@ -150,11 +150,11 @@ def test_a_value_without_a_checksum_is_left_to_the_repeats(script: Script) -> No
 )
 def test_a_state_that_carries_over_warns(script: Script, name: str, cells: Any, workers: int) -> None:
     module = script(*cells)
-    with pytest.warns(SettingWarning, match=f"the runs have changed {name}, which later runs read"):
+    with pytest.warns(SettingWarning, match=f"the runs change {name}, and repeated runs give different"):
         swept(module, workers=workers)
     with pytest.warns(SettingWarning) as warned:
         swept(module, workers=workers, replicates=4)
-    assert f"the runs have changed {name}" in str(warned[-1].message)
+    assert f"the runs change {name}" in str(warned[-1].message)
 
 
 def test_an_edit_of_an_object_that_runs_have_changed_is_named(script: Script) -> None:

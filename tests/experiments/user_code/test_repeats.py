@@ -159,7 +159,7 @@ def test_long_runs_are_left_out_or_interrupted(
     monkeypatch.setattr(repeats, "_SECONDS", 0)
     monkeypatch.setattr(repeats, "_LONGEST", 0)
     swept(notebook())
-    assert "has not repeated runs of out to check Town, because they take too long" in caplog.text
+    assert "checksums of Town, and repeated no runs of out because they take too long" in caplog.text
 
 
 def test_a_repeat_asks_no_server(
