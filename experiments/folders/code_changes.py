@@ -29,7 +29,7 @@ from .claiming import claimed
 from .manifest import first_defaults, read_manifest
 from .refusal import CannotContinueError
 
-__all__ = ["check_code", "warn_of_carried"]
+__all__ = ["check_code", "edited_files", "warn_of_carried"]
 
 _LOG = getLogger(__name__)
 
@@ -54,7 +54,7 @@ def check_code(folder: Path, plan: Plan, retry: Collection[str] = (), *, is_quie
     plan = replace(plan, constants=first_defaults(manifest))
     origins, names = [recorded, identity], _classes(plan, own)
     is_comparable = has_loaded_code(*origins) or not own
-    edits = edited(origins) if is_comparable else _edited_files(folder, manifest, plan.layout.model)
+    edits = edited(origins) if is_comparable else edited_files(folder, manifest, plan.layout.model)
     every = bool(edits or changed(origins, VALUE) or not is_comparable)
     repeat = repeated(folder, plan, places, retry, every=every)
     values = [name for name in changed(origins, VALUE) if name not in repeat.changed]
@@ -154,7 +154,7 @@ def _classes(plan: Plan, own: Collection[str]) -> str:
     return shortened(" or ".join(sorted(outer & kinds or outer)))
 
 
-def _edited_files(folder: Path, manifest: Mapping[str, Any], model: str) -> list[str]:
+def edited_files(folder: Path, manifest: Mapping[str, Any], model: str) -> list[str]:
     """Return the files with the user's code that differ from those which a manifest names."""
     sources = {name: part["source"] for name, part in manifest.get("parts", {}).items()}
     addresses = {

@@ -8,14 +8,18 @@ from contextlib import suppress
 from logging import getLogger
 from pathlib import Path
 from random import Random
-from time import perf_counter
 from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
 
 from ...core.copies import is_immutable
 from ...core.errors import InputError
 from ..designs.plan import Plan
+from ..folders.code_changes import edited_files
 from ..folders.layout import Layout
-from ..folders.shards import read_frame
+from ..folders.manifest import read_manifest
+from ..user_code.repeats import chosen_runs, guarded
 from ..user_code.value_checksums import value_checksum
 from .growing import places_in_larger
 
@@ -25,9 +29,7 @@ LEVELS, STREAMS = "own-levels", "own-streams"
 _OTHER_NUMBERS = "other numbers"
 """The finding for runs that were right, but whose global random numbers have changed."""
 
-_MOST = 20  # largest number of points that are examined
-_SECONDS = 0.5  # no further point is examined after this time
-_LONGEST = 2.0  # seconds of the longest run that is repeated
+_POINTS = 20  # largest number of points that are examined
 _LOG = getLogger(__name__)
 
 
@@ -39,22 +41,24 @@ def shared_state(folder: Path, layout: Layout, plan: Plan, names: Collection[str
         or str(folder) in plan.opened
     ):
         return set()
-    runs, found, start = _own_runs(folder, layout, plan), set(), perf_counter()
-    short = [run for run, seconds in runs.items() if seconds <= _LONGEST]
-    for run in short:
-        with suppress(Exception, SystemExit):  # the sweep reports failed runs itself
-            model = plan.start(run).run()
-            if STREAMS in names:
-                found |= _streams(model)
-            if LEVELS in names and _carries_over(model, plan.scenario(run // plan.replicates)):
-                found.add(LEVELS)
-        if perf_counter() - start > _SECONDS:
-            break
-    if runs and not short:
+    if edited_files(folder, read_manifest(folder)[0], plan.layout.model):
+        return set()  # `check_code` refuses the folder, unless all its runs still give their results
+    found: set[str] = set()
+    try:
+        runs = chosen_runs(folder, plan, _own_places(folder, layout, plan), few=_POINTS)
+        with guarded(plan, set()):
+            for run in runs:
+                with suppress(Exception, SystemExit):  # the sweep reports failed runs itself
+                    model = plan.start(run).run()
+                    if STREAMS in names:
+                        found |= _streams(model)
+                    if LEVELS in names and _carries_over(model, plan.scenario(run // plan.replicates)):
+                        found.add(LEVELS)
+    except InputError as error:
         _LOG.warning(
-            "%s has runs from before the corrections %s and %s, which take too long to repeat; docs/upgrading.md "
-            "says whether they concern your code",
-            *(folder, LEVELS, STREAMS),
+            "%s has runs from before the corrections %s and %s, which accord cannot repeat because %s; "
+            "docs/upgrading.md says whether the corrections concern your code",
+            *(folder, LEVELS, STREAMS, str(error).partition("; ")[0]),
         )
     if found == {_OTHER_NUMBERS}:
         _LOG.warning(
@@ -65,21 +69,13 @@ def shared_state(folder: Path, layout: Layout, plan: Plan, names: Collection[str
     return found - {_OTHER_NUMBERS}
 
 
-def _own_runs(folder: Path, layout: Layout, plan: Plan) -> dict[int, float]:
-    """Return the seconds of successful runs with the user's code at some points, by their numbers in the plan."""
+def _own_places(folder: Path, layout: Layout, plan: Plan) -> NDArray[np.int64]:
+    """Return the number that each point of a folder has in the plan; -1 if it has no code of the user."""
     places = places_in_larger(folder, plan)
     if places is None and len(plan.design) != len(layout.design):  # the folder has another sweep
-        return {}
-    try:
-        runs = read_frame(folder, "runs", layout).query("status == 'ok'")
-    except InputError:  # the session reports damaged shards later, and repeats their runs
-        return {}
-    points = runs["run"].to_numpy() // layout.replicates
-    points = points if places is None else places[points]
-    seconds = dict(zip(points.tolist(), runs["seconds"], strict=True))
-    own = [point for point in seconds if point not in plan.checked and point not in plan.speaking]
-    spread = own[:: len(own) // _MOST + 1]
-    return {point * plan.replicates: seconds[point] for point in (*own[-1:], *spread)}
+        return np.full(len(layout.design), -1)
+    places = np.arange(len(layout.design)) if places is None else places
+    return np.where(np.isin(places, [*plan.checked]), -1, places)
 
 
 def _streams(model: Any) -> set[str]:

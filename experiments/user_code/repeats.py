@@ -4,13 +4,11 @@ The repeats run in this process, and afterwards the user's logs and counters hav
 ask a language model.
 """
 
-import signal
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from math import isclose
 from pathlib import Path
-from threading import current_thread, main_thread
 from time import perf_counter
 from typing import Any
 
@@ -24,12 +22,13 @@ from ..designs.levels import without_addresses
 from ..designs.plan import Plan
 from ..executors.block import Block
 from ..executors.in_process import in_process
+from ..executors.interrupting import interrupted_after
 from ..folders.layout import Layout
 from ..folders.manifest import files_in, read_manifest
 from ..folders.shard_tables import Tables, tables_of
-from ..folders.shards import read_table
+from ..folders.shards import read_statuses, read_table
 
-__all__ = ["Repeat", "repeated"]
+__all__ = ["Repeat", "chosen_runs", "guarded", "repeated"]
 
 _FEW, _MOST = 4, 500  # runs
 _SECONDS = 0.4  # for all repeated runs, according to their stored times
@@ -64,33 +63,57 @@ def repeated(
     """
     layout = read_manifest(folder)[1]
     try:
-        table = read_table(folder, "runs", layout, None, ("run", "status", "seconds"))
-        if not len(table):
-            return Repeat(is_complete=True)
-        runs, statuses, seconds = (table[name].to_numpy() for name in ("run", "status", "seconds"))
-        numbers = places[runs // layout.replicates] * plan.replicates + runs % layout.replicates
-        usable = (statuses == "ok") & ~np.isin(numbers // plan.replicates, [*plan.speaking])
-        chosen = _chosen(np.where(usable, seconds, np.inf), runs // layout.replicates, every=every)
-        found = Repeat(is_complete=len(chosen) == (~np.isin(statuses, [*retry])).sum())
-        if not chosen:
-            reason = "they take too long" if usable.any() else "they use a language model"
-            return replace(found, left_out=reason if "ok" in statuses else "")
+        runs, statuses = chosen_runs(folder, plan, places, every=every), read_statuses(folder, layout)[1]
+        found = Repeat(is_complete=len(runs) == sum(status not in retry for status in statuses))
+        if not runs:
+            return Repeat("they use a language model") if "ok" in statuses else found
         frames = ("runs", *(detail.replace("trajectories", "parties") for detail in plan.record))
-        stored = {frame: read_table(folder, frame, layout, runs[chosen]) for frame in frames}
-        renamed = dict(zip(numbers[chosen].tolist(), runs[chosen].tolist(), strict=True))
-        restore = (before := plan.read_values()).snapshot()
-        try:
-            with only_records("a repeated run asks no server"), _time_limit():
-                _compare(found, stored, folder, plan, layout, renamed)
-        finally:
-            found.changed = before.changes(plan.read_values())
-            restore(found.changed)
-    except (InputError, _TooSlow) as error:
+        stored = {frame: read_table(folder, frame, layout, np.array([*runs.values()])) for frame in frames}
+        with guarded(plan, found.changed):
+            _compare(found, stored, folder, plan, layout, runs)
+    except InputError as error:
         return Repeat(left_out=str(error).partition("; ")[0])
     return found
 
 
-def _chosen(seconds: NDArray[np.float64], points: NDArray[np.int64], *, every: bool) -> list[int]:
+@contextmanager
+def guarded(plan: Plan, changed: set[str]) -> Iterator[None]:
+    """Let the block ask no server, and raise InputError if it takes too long.
+
+    Afterwards, the user's values have their earlier contents, and `changed` has the names of the restored ones.
+    """
+    restore = (before := plan.read_values()).snapshot()
+    try:
+        with (
+            only_records("a repeated run asks no server"),
+            interrupted_after(_STOP, "they now take too long"),
+        ):
+            yield
+    finally:
+        changed |= before.changes(plan.read_values())
+        restore(changed)
+
+
+def chosen_runs(
+    folder: Path, plan: Plan, places: NDArray[np.int64], *, every: bool = False, few: int = _FEW
+) -> dict[int, int]:
+    """Return successful runs without speakers: the number in the folder for each number in the plan.
+
+    Points with a negative number in `places` are left out. Raises InputError if the runs must not be repeated.
+    """
+    layout = read_manifest(folder)[1]
+    if not len(table := read_table(folder, "runs", layout, None, ("run", "status", "seconds"))):
+        return {}
+    runs, statuses, seconds = (table[name].to_numpy() for name in ("run", "status", "seconds"))
+    points = places[runs // layout.replicates]
+    usable = (statuses == "ok") & (points >= 0) & ~np.isin(points, [*plan.speaking])
+    chosen = _chosen(np.where(usable, seconds, np.inf), points, few, every=every)
+    if usable.any() and not chosen:
+        raise InputError("they take too long")
+    return {int(points[k] * plan.replicates + runs[k] % layout.replicates): int(runs[k]) for k in chosen}
+
+
+def _chosen(seconds: NDArray[np.float64], points: NDArray[np.int64], few: int, *, every: bool) -> list[int]:
     """Return the places of the runs to repeat. A few runs include the first and the last one."""
     short = np.flatnonzero(seconds <= _SECONDS)
     if every and len(short) <= _MOST and 0 < seconds[short].sum() <= _SECONDS:
@@ -98,7 +121,7 @@ def _chosen(seconds: NDArray[np.float64], points: NDArray[np.int64], *, every: b
     if not len(short):
         return [int(seconds.argmin())] if seconds.min() <= _LONGEST else []
     among = np.union1d(short[np.unique(points[short], return_index=True)[1]], short[-1:])
-    spread = np.unique(among[np.linspace(0, len(among) - 1, _FEW).round().astype(int)])
+    spread = np.unique(among[np.linspace(0, len(among) - 1, few).round().astype(int)])
     return [*spread[seconds[spread].cumsum() <= _SECONDS]]
 
 
@@ -153,25 +176,3 @@ def _is_close(before: Any, now: Any) -> bool:
     except (TypeError, ValueError):
         texts = {without_addresses(str(value)) for value in (before, now)}
         return len(texts if type(before) is type(now) else {*map(str.lower, texts)}) == 1
-
-
-class _TooSlow(BaseException):
-    """Interrupts a repeat. A run would record an ordinary exception as its own failure."""
-
-
-@contextmanager
-def _time_limit() -> Iterator[None]:
-    """Interrupt the block after `_STOP` seconds. This needs the main thread, and is impossible on Windows."""
-
-    def stop(*_: object) -> None:
-        raise _TooSlow("they now take too long")
-
-    if not hasattr(signal, "setitimer") or current_thread() is not main_thread():
-        yield
-        return
-    handler, timer = signal.signal(signal.SIGALRM, stop), signal.setitimer(signal.ITIMER_REAL, _STOP)
-    try:
-        yield
-    finally:
-        signal.setitimer(signal.ITIMER_REAL, *timer)
-        signal.signal(signal.SIGALRM, handler or signal.SIG_DFL)

@@ -1,7 +1,9 @@
 """Folders of 0.3.0 whose runs shared a level, or drew the same numbers from `random` and `self.random`."""
 
 import shutil
+import sys
 import tarfile
+import time
 from pathlib import Path
 from typing import Any
 
@@ -49,3 +51,20 @@ def test_a_released_folder_grows_unless_its_runs_were_wrong(
     else:
         assert town_sweep(name, 3, code, folder).runs["x"][:2].equals(old)
         assert ("own-streams" in caplog.text) == (name == "draws-global")
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows cannot interrupt a run")
+def test_the_examination_is_interrupted_and_leaves_out_edited_code(
+    released: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    folder = shutil.copytree(released / "own-levels", tmp_path / "out")
+    code = Path(shutil.copy(released / "towns.py", tmp_path))
+    monkeypatch.setattr("accord.experiments.user_code.repeats._STOP", 0.05)
+    monkeypatch.setattr("accord.experiments.designs.plan.Plan.start", lambda *_: time.sleep(60))
+    monkeypatch.setattr("accord.experiments.folders.store.check_code", lambda *_, **__: sys.exit())
+    for edit in ("", "# edited\n"):
+        caplog.clear()
+        code.write_text(code.read_text() + edit)
+        with pytest.raises(SystemExit):
+            town_sweep("own-levels", 3, code, folder)
+        assert ("cannot repeat because they now take too long" in caplog.text) == (not edit)
