@@ -93,12 +93,12 @@ class Store:
                 if not is_new:
                     complete(folder)
                     restore_manifest(folder)
+                self._values = plan.read_values()  # before the repeats, which can also write files
                 if (folder / MANIFEST).exists():
                     check_mixture(folder, plan, retry, overwrite)
                     self._changed = check_code(folder, plan, retry)
                 is_mended = (folder / MANIFEST).exists() and grow(folder, plan)
             self._manifest = claimed(folder, plan)
-            self._values = plan.read_values()
             for file in sorted(self._values.edited) if str(folder) not in plan.opened else ():
                 warn(
                     f"{file} has changed since Python loaded it, so the runs use the loaded code, which differs from this "
@@ -246,13 +246,11 @@ class Store:
             )
         found: Any = self._session["found"]
         has_new_runs = self.done.sum() > max(found, 1)
-        if (
-            is_finished
-            and self._changed
-            and has_new_runs
-            and warn_of_carried(self.folder, self.plan, self._changed)
-        ):
-            self._manifest["carried"] = sorted(self._changed)
+        if is_finished and self._changed and has_new_runs:
+            with self._writing():
+                write_manifest(self.folder, self._manifest)  # it tells the repeats which files the runs write
+            if warn_of_carried(self.folder, self.plan, self._changed):
+                self._manifest["carried"] = sorted(self._changed)
 
     def _pack_answers(self) -> None:
         self._manifest.pop("answers", None)

@@ -14,6 +14,7 @@ __all__ = [
     "edited",
     "has_loaded_code",
     "told_apart",
+    "unstable",
     "with_current_code",
 ]
 
@@ -42,6 +43,11 @@ def changed(origins: Sequence[Mapping[str, Any]], *prefixes: str) -> list[str]:
         if not all(found <= sums[-1] for found in sums):
             names.append(key.partition(" ")[2])
     return names
+
+
+def unstable(origin: Mapping[str, Any]) -> list[str]:
+    """Return the names of the values and files without a complete checksum, such as those that runs change."""
+    return [key.partition(" ")[2] for key, text in origin["code"].items() if INCOMPLETE in str(text)]
 
 
 def has_loaded_code(*origins: Mapping[str, Any]) -> bool:

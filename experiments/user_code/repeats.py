@@ -1,7 +1,8 @@
 """Repeats: compute some stored runs again, to see whether the code that is loaded now gives their results.
 
 The repeats run in this process, and afterwards the user's logs and counters have their earlier contents. They never
-ask a language model.
+ask a language model. Runs are not repeated if the store has seen them write a file. It sees only files that the code or
+a parameter names, so a repeat writes again to a file with a computed path.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -27,6 +28,7 @@ from ..folders.layout import Layout
 from ..folders.manifest import files_in, read_manifest
 from ..folders.shard_tables import Tables, tables_of
 from ..folders.shards import read_statuses, read_table
+from .origins import unstable
 
 __all__ = ["Repeat", "chosen_runs", "guarded", "repeated"]
 
@@ -101,15 +103,16 @@ def chosen_runs(
 
     Points with a negative number in `places` are left out. Raises InputError if the runs must not be repeated.
     """
-    layout = read_manifest(folder)[1]
+    manifest, layout = read_manifest(folder)
     if not len(table := read_table(folder, "runs", layout, None, ("run", "status", "seconds"))):
         return {}
     runs, statuses, seconds = (table[name].to_numpy() for name in ("run", "status", "seconds"))
     points = places[runs // layout.replicates]
     usable = (statuses == "ok") & (points >= 0) & ~np.isin(points, [*plan.speaking])
     chosen = _chosen(np.where(usable, seconds, np.inf), points, few, every=every)
-    if usable.any() and not chosen:
-        raise InputError("they take too long")
+    written = [name for name in unstable(manifest["identity"]) if name.startswith("the file ")]
+    if usable.any() and (written or not chosen):
+        raise InputError(f"they write {written[0]}" if written else "they take too long")
     return {int(points[k] * plan.replicates + runs[k] % layout.replicates): int(runs[k]) for k in chosen}
 
 

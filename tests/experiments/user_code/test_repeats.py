@@ -191,3 +191,15 @@ def test_the_extent_of_a_try_block_counts_but_not_its_layout() -> None:
         return function_checksum(compile(f"def f():\n {body}\n except E: pass", "", "exec").co_consts[0])
 
     assert checksum("a()\n try:\n  b()") == checksum("a()\n try: b()") != checksum("try:\n  a()\n  b()")
+
+
+def test_runs_that_write_a_file_are_not_repeated(
+    notebook: Notebook, caplog: pytest.LogCaptureFixture
+) -> None:
+    write = "with open('rows.csv', 'a') as rows: rows.write(str(self.size))"
+    module = notebook("log.append(self.rent)", f"log.append(self.rent)\n        {write}")
+    with pytest.warns(SettingWarning, match="the runs change log; if later runs read log"):
+        swept(module)
+    swept(module)
+    assert Path("rows.csv").read_text() == "12345678"
+    assert "repeated no runs of out because they write the file rows.csv" in caplog.text
