@@ -3,7 +3,8 @@
 Repeated runs are the first check. A change can affect only other runs, so the checksums are the second. If they differ,
 the folder continues only if all its runs can be repeated in time, and give the stored results.
 
-Logs, caches and other values that the runs change have no stable checksum. Only repeated runs show whether they matter.
+Logs, caches and other values that the runs change have no stable checksum. Only repeated runs show whether they matter,
+so all runs are then repeated if time permits.
 """
 
 from collections.abc import Collection, Mapping
@@ -21,7 +22,7 @@ from ..designs.plan import Plan
 from ..maintenance.growing import places_in_larger
 from ..user_code.loading import located
 from ..user_code.model_source import ModelSource, copies
-from ..user_code.origins import INPUT, LOADED, VALUE, changed, edited, has_loaded_code, told_apart
+from ..user_code.origins import INPUT, LOADED, VALUE, changed, edited, has_loaded_code, told_apart, unstable
 from ..user_code.own_parts import origins as origins_of_parts
 from ..user_code.provenance import command
 from ..user_code.repeats import Repeat, repeated
@@ -55,7 +56,7 @@ def check_code(folder: Path, plan: Plan, retry: Collection[str] = (), *, is_quie
     origins, names = [recorded, identity], _classes(plan, own)
     is_comparable = has_loaded_code(*origins) or not own
     edits = edited(origins) if is_comparable else edited_files(folder, manifest, plan.layout.model)
-    every = bool(edits or changed(origins, VALUE) or not is_comparable)
+    every = bool(edits or changed(origins, VALUE) or unstable(recorded) or not is_comparable)
     repeat = repeated(folder, plan, places, retry, every=every)
     values = [name for name in changed(origins, VALUE) if name not in repeat.changed]
     doubts = [
@@ -90,6 +91,15 @@ def check_code(folder: Path, plan: Plan, retry: Collection[str] = (), *, is_quie
             _LOG.warning(
                 "accord compared only the checksums of %s, and repeated no runs of %s because %s",
                 *(names, folder, repeat.left_out),
+            )
+        unchecked = [
+            name for name in {*unstable(recorded), *repeat.changed} if not name.startswith("the file ")
+        ]
+        if unchecked and not (repeat.is_complete or repeat.difference):
+            _LOG.warning(
+                "accord cannot see whether you have changed %s, because there is no stable checksum and not all runs "
+                "of %s were repeated; if you have, use another folder",
+                *(shortened(", ".join(sorted(unchecked))), folder),
             )
     return repeat.changed
 

@@ -203,3 +203,19 @@ def test_runs_that_write_a_file_are_not_repeated(
     swept(module)
     assert Path("rows.csv").read_text() == "12345678"
     assert "repeated no runs of out because they write the file rows.csv" in caplog.text
+
+
+def test_a_value_that_runs_change_is_checked_in_all_runs_or_named(
+    notebook: Notebook, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    module = notebook("log.append(self.rent)", "RATES['calls'] += 1; self.rent += RATES.get(self.size, 0)")
+    module.RATES["calls"] = 0
+    swept(module)
+    swept(module)
+    assert "RATES" not in caplog.text
+    module.RATES[5] = 700
+    with pytest.raises(InputError, match="in run 4, rent was 13 and is now 713"):
+        swept(module)
+    monkeypatch.setattr(repeats, "_MOST", 0)
+    swept(module)
+    assert "cannot see whether you have changed RATES" in caplog.text
