@@ -110,7 +110,7 @@ def run_plan(
     plan.warn_of_settings()
     if note := plan.model.note_on(plan.record):
         _LOG.warning(note)
-    end_if_dry(partial(_preview, plan, out, bool(overwrite)))
+    end_if_dry(partial(_preview, plan, out, bool(overwrite), _limit_of_repeats(workers, cluster, time_limit)))
     run_rounds = partial(_run_metered, budget)
     shown = partial(bar, shown=progress, clock=Clock())
     if out is not None:
@@ -161,11 +161,16 @@ def _shared(folder: Path, plan: Plan) -> Path | None:
     return folder.parent if isinstance(plan.part, Part) and folder.name == plan.part.folder else None
 
 
-def _preview(plan: Plan, out: Path | str | None, overwrite: bool) -> str:
+def _limit_of_repeats(workers: int, cluster: Any, time_limit: float | None) -> float | None:
+    """Return the time limit for `check_code`, which is None only if this process computes the runs."""
+    return time_limit or (None if workers == 1 and cluster is None else np.inf)
+
+
+def _preview(plan: Plan, out: Path | str | None, overwrite: bool, limit: float | None = None) -> str:
     """Return the text of a dry run."""
     if out is not None and overwrite:
         try:
-            _check_continuable(Path(out), plan, ())
+            _check_continuable(Path(out), plan, (), limit)
         except CannotContinueError as error:
             return f"{error.reason}, so its runs and answers do not count.\n{_preview(plan, None, False)}"
     if out is None:
@@ -174,13 +179,13 @@ def _preview(plan: Plan, out: Path | str | None, overwrite: bool) -> str:
     return preview(plan, _to_do(Path(out), plan, ())[0], folders)
 
 
-def _check_continuable(folder: Path, plan: Plan, retry: Collection[str]) -> None:
+def _check_continuable(folder: Path, plan: Plan, retry: Collection[str], limit: float | None) -> None:
     """Raise the CannotContinueError that the store would raise with `overwrite`, but do not change the folder."""
     if (folder / MANIFEST).exists():
         if plan.until is not None:
             plan = replace(plan, replicates=max(plan.replicates, read_manifest(folder)[1].replicates))
         check_mixture(folder, plan, retry, overwrite=True)
-        check_code(folder, plan, retry, is_quiet=True)  # the store gives the warnings
+        check_code(folder, plan, retry, limit, is_quiet=True)  # the store gives the warnings
         if places_in_larger(folder, plan) is None:
             claimed(folder, plan)
 
@@ -281,12 +286,13 @@ def _run_into(
     overwrite: bool = False,
 ) -> Result:
     meanings, job, threads = recorded_meanings(folder), plan.job, 1
+    limit = _limit_of_repeats(workers, cluster, time_limit)
     tested: dict[str, Answer] = {}
     cautions: dict[int, tuple[str, ...]] = {}
     if plan.speaking:
         if overwrite and folder.is_dir():  # so that the user pays for the test request only once
             recover(folder)
-            _check_continuable(folder, plan, retry)
+            _check_continuable(folder, plan, retry, limit)
         shared = _shared(folder, plan)
         job = replace(job, answers=AnswerFiles(folder, shared), meter=meter)
         threads = most_requests()
@@ -298,7 +304,7 @@ def _run_into(
         with (
             _stopped_by_sigterm(),
             _connected(cluster) as client,
-            Store(folder, plan, study, retry, overwrite) as store,
+            Store(folder, plan, study, retry, overwrite, limit) as store,
         ):
             _store_networks(folder / NETWORKS, plan)
             store.add_answers(tested, job.answers)

@@ -25,7 +25,7 @@ from ..user_code.model_source import ModelSource, copies
 from ..user_code.origins import INPUT, LOADED, VALUE, changed, edited, has_loaded_code, told_apart, unstable
 from ..user_code.own_parts import origins as origins_of_parts
 from ..user_code.provenance import command
-from ..user_code.repeats import Repeat, repeated
+from ..user_code.repeats import Amount, Repeat, repeated
 from .claiming import claimed
 from .manifest import first_defaults, read_manifest
 from .refusal import CannotContinueError
@@ -35,10 +35,20 @@ __all__ = ["check_code", "edited_files", "warn_of_carried"]
 _LOG = getLogger(__name__)
 
 
-def check_code(folder: Path, plan: Plan, retry: Collection[str] = (), *, is_quiet: bool = False) -> set[str]:
+def check_code(
+    folder: Path,
+    plan: Plan,
+    retry: Collection[str] = (),
+    time_limit: float | None = None,
+    *,
+    is_quiet: bool = False,
+) -> set[str]:
     """Refuse a folder whose runs come from other code of the user, and warn if this remains unclear.
 
     Finished runs with a status in `retry` do not count. Return the names of the user's values that runs change.
+
+    If the sweep has a `time_limit`, a worker computes the repeats, so that a crash does not end this process. The limit
+    is infinite for a sweep with workers but no limit. A worker starts slowly, so it is then used only after a change.
     """
     own = [key.removeprefix(LOADED) for key in plan.code() if key.startswith(LOADED)]
     if str(folder) in plan.opened or (is_of_accord(plan.model) and not own):
@@ -56,8 +66,11 @@ def check_code(folder: Path, plan: Plan, retry: Collection[str] = (), *, is_quie
     origins, names = [recorded, identity], _classes(plan, own)
     is_comparable = has_loaded_code(*origins) or not own
     edits = edited(origins) if is_comparable else edited_files(folder, manifest, plan.layout.model)
-    every = bool(edits or changed(origins, VALUE) or unstable(recorded) or not is_comparable)
-    repeat = repeated(folder, plan, places, retry, every=every)
+    is_changed = bool(edits or changed(origins, VALUE))
+    amount: Amount = "all or few" if is_changed or unstable(recorded) or not is_comparable else "few"
+    limit = time_limit if is_changed else _finite(time_limit)
+    # a changed value can be a cache, which only a repeat shows, but a few repeats cannot excuse an edit
+    repeat = repeated(folder, plan, places, retry, limit, "all or none" if edits else amount)
     values = [name for name in changed(origins, VALUE) if name not in repeat.changed]
     doubts = [
         f"{name} has changed since the first runs in {folder}; if your code reads it, use another folder"
@@ -104,9 +117,9 @@ def check_code(folder: Path, plan: Plan, retry: Collection[str] = (), *, is_quie
     return repeat.changed
 
 
-def warn_of_carried(folder: Path, plan: Plan, names: Collection[str]) -> bool:
+def warn_of_carried(folder: Path, plan: Plan, names: Collection[str], time_limit: float | None) -> bool:
     """Warn if the runs in a folder may depend on the values that they have changed. Return whether they do."""
-    repeat = repeated(folder, plan, np.arange(len(plan.design)), (), every=False)
+    repeat = repeated(folder, plan, np.arange(len(plan.design)), (), _finite(time_limit), "few")
     if repeat.difference or repeat.left_out:
         changing = ", ".join(sorted(names))
         effect = ", and repeated runs give different results" if repeat.difference else ""
@@ -117,6 +130,10 @@ def warn_of_carried(folder: Path, plan: Plan, names: Collection[str]) -> bool:
             stacklevel=2,
         )
     return bool(repeat.difference)
+
+
+def _finite(time_limit: float | None) -> float | None:
+    return None if time_limit == np.inf else time_limit
 
 
 def _doubt(

@@ -39,7 +39,10 @@ def attributed(manifest: Mapping[str, Any], runs: NDArray[np.int64]) -> list[dic
 
 
 def begin_alike(earlier: Mapping[str, Any], later: Mapping[str, Any]) -> bool:
-    """Return whether two manifests have the same first session, as they do if a sweep has only continued or grown."""
+    """Return whether two manifests have the same first session, as they do if a sweep has only continued or grown.
+
+    The start of a session never changes, and its microseconds tell a sweep from the one that it has replaced.
+    """
     then, now = (next(iter(manifest["sessions"]), dict[str, Any]()) for manifest in (earlier, later))
     return "started" not in then or then["started"] == now.get("started")
 
@@ -51,9 +54,9 @@ def count_finished(manifest: Mapping[str, Any]) -> int:
     return max(listed, sum(map(int, manifest.get("counts", {}).values())))
 
 
-def now() -> str:
-    """Return the current time as text, in UTC. Its microseconds tell a sweep from the one that it has replaced."""
-    return datetime.now(UTC).isoformat(timespec="microseconds")
+def now(precision: str = "seconds") -> str:
+    """Return the current time as text, in UTC."""
+    return datetime.now(UTC).isoformat(timespec=precision)
 
 
 def renumbered(ranges: Sequence[Sequence[int]], numbers: NDArray[np.int64]) -> list[list[int]]:

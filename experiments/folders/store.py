@@ -58,7 +58,7 @@ _BESIDE_STUDY = ("answer", "preview")
 
 
 class Store:
-    """A folder of results that is open for writing.
+    """A folder of results that is open for writing. `check_code` explains the argument `time_limit`.
 
     Attributes
     ----------
@@ -80,7 +80,9 @@ class Store:
         study: Mapping[str, Any] | None = None,
         retry: Collection[str] = (),
         overwrite: bool = False,
+        time_limit: float | None = None,
     ) -> None:
+        self._time_limit = time_limit
         self.folder = folder
         self._layout = plan.layout
         self._changed: set[str] = set()  # the names of the user's values that runs change
@@ -96,13 +98,13 @@ class Store:
                 self._values = plan.read_values()  # before the repeats, which can also write files
                 if (folder / MANIFEST).exists():
                     check_mixture(folder, plan, retry, overwrite)
-                    self._changed = check_code(folder, plan, retry)
+                    self._changed = check_code(folder, plan, retry, time_limit)
                 is_mended = (folder / MANIFEST).exists() and grow(folder, plan)
             self._manifest = claimed(folder, plan)
             for file in sorted(self._values.edited) if str(folder) not in plan.opened else ():
                 warn(
-                    f"{file} has changed since Python loaded it, so the runs use the loaded code, which differs from this "
-                    "file and its copy in the results; load it again with importlib.reload, or restart Python",
+                    f"{file} has changed since Python loaded it, so the runs use the loaded code, which differs "
+                    "from this file and its copy in the results; load it again with importlib.reload, or restart Python",
                     SettingWarning,
                     stacklevel=2,
                 )
@@ -136,7 +138,7 @@ class Store:
                 for frame, columns in self._layout.described.items():
                     self._manifest["plan"]["columns"][frame].update(columns)
             self._session = {
-                "started": now(),
+                "started": now("microseconds"),
                 "finished": None,
                 "found": int(self.done.sum()),
                 **command(),
@@ -205,7 +207,7 @@ class Store:
                 if self._journal.size:
                     self._roll()
                 self._journal.close()
-                self._session["finished"] = now()
+                self._session["finished"] = now("microseconds")
                 self._manifest["sessions"] = attributed(self._manifest, np.flatnonzero(self.done))
                 self._manifest["counts"] = self.counts
                 if not lost_answers(self.folder, self._manifest):  # the next session repairs new damage
@@ -249,7 +251,7 @@ class Store:
         if is_finished and self._changed and has_new_runs:
             with self._writing():
                 write_manifest(self.folder, self._manifest)  # it tells the repeats which files the runs write
-            if warn_of_carried(self.folder, self.plan, self._changed):
+            if warn_of_carried(self.folder, self.plan, self._changed, self._time_limit):
                 self._manifest["carried"] = sorted(self._changed)
 
     def _pack_answers(self) -> None:

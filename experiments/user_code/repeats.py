@@ -1,17 +1,17 @@
 """Repeats: compute some stored runs again, to see whether the code that is loaded now gives their results.
 
-The repeats run in this process, and afterwards the user's logs and counters have their earlier contents. They never
-ask a language model. Runs are not repeated if the store has seen them write a file. It sees only files that the code or
-a parameter names, so a repeat writes again to a file with a computed path.
+The repeats run in this process or in a worker, and afterwards the user's logs and counters have their earlier
+contents. They never ask a language model. Runs are not repeated if the store has seen them write a file. It sees only
+files that the code or a parameter names, so a repeat writes again to a file with a computed path.
 """
 
-from collections.abc import Collection, Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Collection, Iterator
+from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
 from math import isclose
 from pathlib import Path
 from time import perf_counter
-from typing import Any
+from typing import Any, Literal
 
 import numpy as np
 import pyarrow as pa
@@ -21,16 +21,19 @@ from ...agents.language.asking import only_records
 from ...core.errors import InputError, shortened
 from ..designs.levels import without_addresses
 from ..designs.plan import Plan
-from ..executors.block import Block
-from ..executors.in_process import in_process
 from ..executors.interrupting import interrupted_after
+from ..executors.packet import Packet
+from ..executors.rounds import NO_SERVER, rounds
 from ..folders.layout import Layout
-from ..folders.manifest import files_in, read_manifest
+from ..folders.manifest import read_manifest
 from ..folders.shard_tables import Tables, tables_of
 from ..folders.shards import read_statuses, read_table
 from .origins import unstable
 
 __all__ = ["Repeat", "chosen_runs", "guarded", "repeated"]
+
+Numbers = NDArray[np.int64]
+Amount = Literal["few", "all or few", "all or none"]
 
 _FEW, _MOST = 4, 500  # runs
 _SECONDS = 0.4  # for all repeated runs, according to their stored times
@@ -57,22 +60,25 @@ class Repeat:
 
 
 def repeated(
-    folder: Path, plan: Plan, places: NDArray[np.int64], retry: Collection[str], *, every: bool
+    folder: Path, plan: Plan, places: Numbers, retry: Collection[str], limit: float | None, amount: Amount
 ) -> Repeat:
-    """Repeat a few successful runs of a folder from different settings, or with `every` all runs if time permits.
+    """Repeat successful runs of a folder from different settings; in a worker if they have a time `limit`.
 
     `places` has the number that each point of the folder has in the plan. Runs with a status in `retry` do not count.
+    If there is no time for all runs, the `amount` "all or few" repeats a few, and "all or none" repeats none.
     """
     layout = read_manifest(folder)[1]
     try:
-        runs, statuses = chosen_runs(folder, plan, places, every=every), read_statuses(folder, layout)[1]
+        runs = chosen_runs(folder, plan, places, every=amount != "few")
+        statuses = read_statuses(folder, layout)[1]
         found = Repeat(is_complete=len(runs) == sum(status not in retry for status in statuses))
-        if not runs:
-            return Repeat("they use a language model") if "ok" in statuses else found
+        if not runs or (amount == "all or none" and not found.is_complete):
+            return Repeat("they use a language model") if "ok" in statuses and not runs else found
         frames = ("runs", *(detail.replace("trajectories", "parties") for detail in plan.record))
         stored = {frame: read_table(folder, frame, layout, np.array([*runs.values()])) for frame in frames}
-        with guarded(plan, found.changed):
-            _compare(found, stored, folder, plan, layout, runs)
+        packets = rounds(folder, plan, runs, limit and min(limit, _STOP))
+        with guarded(plan, found.changed), closing(packets):
+            _compare(found, stored, layout, packets)
     except InputError as error:
         return Repeat(left_out=str(error).partition("; ")[0])
     return found
@@ -87,7 +93,7 @@ def guarded(plan: Plan, changed: set[str]) -> Iterator[None]:
     restore = (before := plan.read_values()).snapshot()
     try:
         with (
-            only_records("a repeated run asks no server"),
+            only_records(NO_SERVER),
             interrupted_after(_STOP, "they now take too long"),
         ):
             yield
@@ -97,7 +103,7 @@ def guarded(plan: Plan, changed: set[str]) -> Iterator[None]:
 
 
 def chosen_runs(
-    folder: Path, plan: Plan, places: NDArray[np.int64], *, every: bool = False, few: int = _FEW
+    folder: Path, plan: Plan, places: Numbers, *, every: bool = False, few: int = _FEW
 ) -> dict[int, int]:
     """Return successful runs without speakers: the number in the folder for each number in the plan.
 
@@ -116,7 +122,7 @@ def chosen_runs(
     return {int(points[k] * plan.replicates + runs[k] % layout.replicates): int(runs[k]) for k in chosen}
 
 
-def _chosen(seconds: NDArray[np.float64], points: NDArray[np.int64], few: int, *, every: bool) -> list[int]:
+def _chosen(seconds: NDArray[np.float64], points: Numbers, few: int, *, every: bool) -> list[int]:
     """Return the places of the runs to repeat. A few runs include the first and the last one."""
     short = np.flatnonzero(seconds <= _SECONDS)
     if every and len(short) <= _MOST and 0 < seconds[short].sum() <= _SECONDS:
@@ -128,25 +134,17 @@ def _chosen(seconds: NDArray[np.float64], points: NDArray[np.int64], few: int, *
     return [*spread[seconds[spread].cumsum() <= _SECONDS]]
 
 
-def _compare(
-    found: Repeat, stored: Tables, folder: Path, plan: Plan, layout: Layout, runs: Mapping[int, int]
-) -> None:
-    """Repeat runs, and note the outcome. `runs` has the number in the folder for each number in the plan."""
-    done = np.ones(plan.layout.total, dtype=np.bool_)
-    done[[*runs]] = False
-    files, end = files_in(str(folder)), perf_counter() + 2 * _SECONDS
+def _compare(found: Repeat, stored: Tables, layout: Layout, repeats: Iterator[list[Packet]]) -> None:
+    """Compare the stored tables with the packets of one or more repeats, and note the outcome."""
 
     def results() -> Tables:
-        blocks = (
-            Block(files.located(block.values), tuple(runs[run] for run in block.runs), block.seeds)
-            for block in plan.blocks(done, 1)
-        )
-        tables = tables_of([packet.payload for packet in in_process(plan.job, blocks)], layout, [*stored])
+        packets = next(repeats)
+        found.changed.update(*(packet.carried for packet in packets))
+        tables = tables_of([packet.payload for packet in packets], layout, [*stored])
         return {frame: table.sort_by("run") if len(table) else table for frame, table in tables.items()}
 
     first, ignored = results(), {"seconds", "traceback", *layout.design.levels}
-    for error in filter(None, first["runs"]["error"].to_pylist()):  # the runs may need another machine
-        raise InputError(f"one of them now fails with {error}")
+    end = perf_counter() + _SECONDS
     found.run, found.difference = _difference(stored, first, ignored)
     for number in range(_TRIES):
         if found.difference and found.is_reproducible and (number == 0 or perf_counter() < end):

@@ -2,6 +2,7 @@
 
 import json
 import linecache
+import pickle
 import sys
 from collections.abc import Callable
 from pathlib import Path
@@ -219,3 +220,29 @@ def test_a_value_that_runs_change_is_checked_in_all_runs_or_named(
     monkeypatch.setattr(repeats, "_MOST", 0)
     swept(module)
     assert "cannot see whether you have changed RATES" in caplog.text
+
+
+@pytest.mark.usefixtures("copied_workers")
+def test_an_edit_that_crashes_does_not_end_the_main_process(
+    notebook: Notebook, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    swept(notebook())
+    assert swept(notebook("{5, 50}", "{5, 60}"), time_limit=30).counts == {"ok": 8}
+    module = notebook("return amount", "import os; return os._exit(7) if self.size == 5 else amount")
+    with pytest.raises(InputError, match=r"^Town\.rounded has changed"):
+        swept(module, workers=2)
+    with monkeypatch.context() as patch:
+        patch.setattr(repeats, "_MOST", 0)
+        with pytest.raises(InputError, match=r"^Town\.rounded has changed"):
+            swept(notebook("return amount", "import os; os._exit(7)"))
+    assert swept(module, time_limit=30, overwrite=True).counts == {"ok": 7, "crashed": 1}
+
+
+def test_the_job_of_a_repeat_keeps_its_worker_from_asking_a_server() -> None:
+    from accord.agents.language.asking import MissingAnswerError, ask
+    from accord.experiments.executors import rounds
+    from accord.models import Averaging
+
+    with rounds._UNTIL_EXIT, pytest.raises(MissingAnswerError, match=rounds.NO_SERVER):  # noqa: PT012
+        pickle.loads(pickle.dumps(rounds._OfflineJob(Averaging, ())))
+        ask({"model": "paid", "messages": []})
