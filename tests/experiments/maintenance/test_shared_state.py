@@ -4,11 +4,13 @@ import shutil
 import sys
 import tarfile
 import time
+from contextlib import nullcontext
 from pathlib import Path
 from typing import Any
 
 import pytest
 from accord import InputError, sweep
+from accord.agents import SettingWarning
 from accord.experiments import Result
 from accord.experiments.maintenance.corrections import CORRECTIONS
 
@@ -49,7 +51,9 @@ def test_a_released_folder_grows_unless_its_runs_were_wrong(
         with pytest.raises(InputError, match=CORRECTIONS[name].meaning):
             town_sweep(name, 3, code, folder)
     else:
-        assert town_sweep(name, 3, code, folder).runs["x"][:2].equals(old)
+        differs = pytest.warns(SettingWarning, match="a repeated run gives different results")
+        with differs if name == "draws-global" else nullcontext():
+            assert town_sweep(name, 3, code, folder).runs["x"][:2].equals(old)
         assert ("own-streams" in caplog.text) == (name == "draws-global")
 
 
