@@ -16,6 +16,7 @@ import re
 import runpy
 import shutil
 import tarfile
+from contextlib import nullcontext
 from pathlib import Path
 from typing import Any
 
@@ -349,7 +350,9 @@ def test_runs_of_c6e0ccd0_with_own_code_grow_unless_their_results_have_changed(
         with pytest.raises(InputError, match=CORRECTIONS[name].meaning):
             own_sweep(name, 3, folder)
     else:
-        assert len(own_sweep(name, 3, folder).runs) == 3
+        differs = pytest.warns(SettingWarning, match="a repeated run gives different results")
+        with differs if name == "seeded" else nullcontext():
+            assert len(own_sweep(name, 3, folder).runs) == 3
         assert ("before the correction own-streams" in caplog.text) == draws_globally
 
 
