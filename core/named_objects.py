@@ -96,7 +96,7 @@ def _reached(roots: list[Any]) -> dict[int, Any]:
     def is_followed(module: Any) -> bool:
         return str(module).partition(".")[0] in home or not is_library(str(module))
 
-    reached, seen, names, modules, values = {}, dict[int, Any](), set[str](), [], roots
+    reached, seen, names, modules, values = dict[int, Any](), dict[int, Any](), set[str](), [], roots
     while True:
         objects, code = _contents(values, seen)
         reached |= objects

@@ -35,7 +35,7 @@ class RecordingPickler(pickle._Pickler):
     """A pickler that names classes as `with_recorded_paths` does. Only the slower pickler in Python permits this."""
 
     # NegMAS imports dill, which replaces entries in the table of the base class
-    dispatch: ClassVar[dict[type, Any]] = {  # type: ignore[misc]
+    dispatch: ClassVar[dict[type, Any]] = {
         **{kind: save for kind, save in _BASE.dispatch.items() if save.__module__ == "pickle"},
         **{dict: _BASE.save_dict, type: _BASE.save_type, FunctionType: _BASE.save_global},
     }

@@ -22,55 +22,55 @@ from ..agents.party.base import Party
 from ..agents.regulation.controllers import Controller
 from ..agents.reputation.rules import Reputation
 from ..agents.swarm.behaviours import Behaviour
-from .bargaining.domains import Domain
-from .bargaining.legislature.per_member import PerMember
-from .bargaining.procedures import Procedure
-from .bargaining.roles import GivenRoles
-from .bargaining.roles import RoleAttribute
-from .bargaining.tactics import OwnTactics
-from .catalogue.averaging import Averaging as _Averaging
-from .catalogue.biased_averaging import BiasedAveraging as _BiasedAveraging
-from .catalogue.chain import Chain as _Chain
-from .catalogue.coalition import Coalition as _Coalition
-from .catalogue.deadlock import Deadlock as _Deadlock
-from .catalogue.disks import Disks as _Disks
-from .catalogue.dispatch import Dispatch as _Dispatch
-from .catalogue.exchange import Exchange as _Exchange
-from .catalogue.generals import Generals as _Generals
-from .catalogue.ledgers import Ledgers as _Ledgers
-from .catalogue.legislature import Legislature as _Legislature
-from .catalogue.locks import Locks as _Locks
-from .catalogue.market import Market as _Market
-from .catalogue.matching import Matching as _Matching
-from .catalogue.negotiation import Negotiation as _Negotiation
-from .catalogue.optimisation import Optimisation as _Optimisation
-from .catalogue.price_ledger import PriceLedger as _PriceLedger
-from .catalogue.registers import Registers as _Registers
-from .catalogue.sampling import Sampling as _Sampling
-from .catalogue.servers import Servers as _Servers
-from .catalogue.settlement import Settlement as _Settlement
-from .catalogue.shards import Shards as _Shards
-from .catalogue.swarm import Swarm as _Swarm
-from .catalogue.treaty import Treaty as _Treaty
-from .catalogue.two_generals import TwoGenerals as _TwoGenerals
-from .catalogue.vectors import Vectors as _Vectors
-from .dispatch.cases import Case
-from .exchange.endowments import Endowment
-from .market.institutions import Institution
-from .market.strategies import Mix
-from .market.strategies import OwnStrategies
-from .market.valuations import Valuation
-from .matching.matchings import Institution as MatchingInstitution
-from .messages.channels import Channel
-from .messages.schedulers import Scheduler
-from .messages.trace import Schedule
-from .networks.schemes import Scheme
-from .networks.topologies import Topology
-from .openings import Opening
-from .optimisation.data_sets import DataSet
-from .parties.tables import Table
-from .placements import Placement
-from .scenario import Scenario as AnyScenario
+from ..models.bargaining.domains import Domain
+from ..models.bargaining.legislature.per_member import PerMember
+from ..models.bargaining.procedures import Procedure
+from ..models.bargaining.roles import GivenRoles
+from ..models.bargaining.roles import RoleAttribute
+from ..models.bargaining.tactics import OwnTactics
+from ..models.catalogue.averaging import Averaging as _Averaging
+from ..models.catalogue.biased_averaging import BiasedAveraging as _BiasedAveraging
+from ..models.catalogue.chain import Chain as _Chain
+from ..models.catalogue.coalition import Coalition as _Coalition
+from ..models.catalogue.deadlock import Deadlock as _Deadlock
+from ..models.catalogue.disks import Disks as _Disks
+from ..models.catalogue.dispatch import Dispatch as _Dispatch
+from ..models.catalogue.exchange import Exchange as _Exchange
+from ..models.catalogue.generals import Generals as _Generals
+from ..models.catalogue.ledgers import Ledgers as _Ledgers
+from ..models.catalogue.legislature import Legislature as _Legislature
+from ..models.catalogue.locks import Locks as _Locks
+from ..models.catalogue.market import Market as _Market
+from ..models.catalogue.matching import Matching as _Matching
+from ..models.catalogue.negotiation import Negotiation as _Negotiation
+from ..models.catalogue.optimisation import Optimisation as _Optimisation
+from ..models.catalogue.price_ledger import PriceLedger as _PriceLedger
+from ..models.catalogue.registers import Registers as _Registers
+from ..models.catalogue.sampling import Sampling as _Sampling
+from ..models.catalogue.servers import Servers as _Servers
+from ..models.catalogue.settlement import Settlement as _Settlement
+from ..models.catalogue.shards import Shards as _Shards
+from ..models.catalogue.swarm import Swarm as _Swarm
+from ..models.catalogue.treaty import Treaty as _Treaty
+from ..models.catalogue.two_generals import TwoGenerals as _TwoGenerals
+from ..models.catalogue.vectors import Vectors as _Vectors
+from ..models.dispatch.cases import Case
+from ..models.exchange.endowments import Endowment
+from ..models.market.institutions import Institution
+from ..models.market.strategies import Mix
+from ..models.market.strategies import OwnStrategies
+from ..models.market.valuations import Valuation
+from ..models.matching.matchings import Institution as MatchingInstitution
+from ..models.messages.channels import Channel
+from ..models.messages.schedulers import Scheduler
+from ..models.messages.trace import Schedule
+from ..models.networks.schemes import Scheme
+from ..models.networks.topologies import Topology
+from ..models.openings import Opening
+from ..models.optimisation.data_sets import DataSet
+from ..models.parties.tables import Table
+from ..models.placements import Placement
+from ..models.scenario import Scenario as AnyScenario
 
 __all__ = [
     'Averaging',

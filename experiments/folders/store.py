@@ -104,8 +104,8 @@ class Store:
             for file in sorted(self._values.edited) if str(folder) not in plan.opened else ():
                 warn(
                     f"{file} has changed since Python loaded it, so the runs use the loaded code, which differs "
-                    "from this file and its copy in the results; load it again with importlib.reload, or restart "
-                    "Python",
+                    "from this file and its copy in the results; use importlib.reload on this module and then on "
+                    "those that import from it, or restart Python",
                     SettingWarning,
                     stacklevel=2,
                 )

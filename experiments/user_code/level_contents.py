@@ -9,6 +9,7 @@ import io
 import pickle
 import sys
 from contextlib import suppress
+from functools import partial
 from hashlib import sha256
 from types import CodeType, FunctionType, ModuleType
 from typing import Any
@@ -32,7 +33,8 @@ def checksum(thing: Any) -> str:
     2
     """
     try:
-        content = pickle.dumps(thing)
+        _Stable(file := io.BytesIO()).dump(thing)
+        content = file.getvalue()
     except Exception:  # objects can raise any error if they are pickled
         visitor = _Visitor()
         try:
@@ -63,7 +65,16 @@ def code_in(thing: Any) -> list[type | FunctionType]:
     return visitor.code
 
 
-class _Visitor(pickle.Pickler):
+class _Stable(pickle.Pickler):
+    """A pickler for which a `partial` stays the same if its attributes are read, although this gives it a dict."""
+
+    def reducer_override(self, thing: Any) -> Any:
+        if type(thing) is not partial:
+            return NotImplemented
+        return partial, (thing.func,), (thing.func, thing.args, thing.keywords, vars(thing) or None)
+
+
+class _Visitor(_Stable):
     """A pickler that lists classes and functions, and describes those that cannot be imported."""
 
     def __init__(self, *, skips_numbers: bool = False) -> None:

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from importlib import import_module, util
 from importlib.machinery import PathFinder
 from pathlib import Path
+from types import ModuleType
 from typing import Any
 
 from ...core.errors import InputError, UnknownNameError
@@ -16,7 +17,7 @@ from ...models.catalogue import models
 from ...models.mesa_model import adapted
 from .model_source import ModelSource, copies
 from .own_modules import compiled, is_own_module, module_name, offer
-from .user_modules import OWN_PACKAGE, loaded_source
+from .user_modules import OWN_PACKAGE, is_outdated, is_users, loaded_source
 
 __all__ = [
     "address",
@@ -247,15 +248,23 @@ def imported(text: str, folder: Path | None = None) -> Any:
     return found
 
 
+_loaded_with: dict[str, list[ModuleType]] = {}
+"""For each file that was named, the user's modules that were first imported by this file."""
+
+
 def _read(path: Path) -> Any:
-    """Return a file as a module with a unique name. Read the file again if it has changed."""
+    """Return a file as a module with a unique name. Read it again if it has changed, or a file that it loaded."""
     path = path.resolve()
     if not path.is_file():
         raise InputError(f"there is no file {path}; write the model as path/to/file.py:Class")
     source = path.read_text(encoding="utf-8", errors="replace")
     name = module_name(path)
-    if name in sys.modules and loaded_source(sys.modules[name]) == source:
+    if any(map(is_outdated, _loaded_with.get(name, ()))):
+        for outdated in _loaded_with.pop(name):
+            sys.modules.pop(outdated.__name__, None)
+    elif name in sys.modules and loaded_source(sys.modules[name]) == source:
         return sys.modules[name]
+    before = {name, *sys.modules}
     offer(path.parent, ModelSource.of(f"{path}:").local)
     spec = util.spec_from_file_location(name, path)
     assert spec is not None
@@ -274,6 +283,9 @@ def _read(path: Path) -> Any:
         )
         raise InputError(f"{path}, line {line}: {type(error).__name__}: {error}{way_out}") from error
     loaded_source(module, source)
+    new = [sys.modules[key] for key in sys.modules.keys() - before]
+    own = [each for each in new if type(each) is ModuleType and is_users(each) and not is_outdated(each)]
+    _loaded_with.setdefault(name, []).extend(own)
     return module
 
 

@@ -79,7 +79,7 @@ class ModelSource:
                 if key not in files:
                     files[key] = path
                     waiting += _imports(path, module if package else module.rpartition(".")[0])
-        texts = _loaded() if loaded else {}
+        texts = _loaded({*files.values()}) if loaded else {}
         contents = {key: _content(path, texts.get(path)) for key, path in files.items()}
         return cls(address, files, contents, frozenset(local))
 
@@ -189,10 +189,11 @@ def _places(spec: ModuleSpec) -> list[str | None]:
     return [spec.origin, *(spec.submodule_search_locations or ())]
 
 
-def _loaded() -> dict[Path, str]:
-    """Return the source code of the user's modules that this process has loaded, by path."""
+def _loaded(files: set[Path]) -> dict[Path, str]:
+    """Return the source code from which this process has loaded some of the user's files, by path."""
     modules = [module for module in list(sys.modules.values()) if type(module) is ModuleType]
-    known = [module for module in modules if "__accord_source__" in vars(module)]
+    paths = {*map(str, files)}
+    known = [module for module in modules if vars(module).get("__file__") in paths]
     return {Path(str(module.__file__)): loaded_source(module) for module in known}
 
 

@@ -130,6 +130,8 @@ def _chosen(seconds: NDArray[np.float64], points: Numbers, few: int, *, every: b
     if not len(short):
         return [int(seconds.argmin())] if seconds.min() <= _LONGEST else []
     among = np.union1d(short[np.unique(points[short], return_index=True)[1]], short[-1:])
+    if len(among) <= _MOST // 5 and seconds[among].sum() <= _SECONDS:  # one run of each setting
+        return [*among]
     spread = np.unique(among[np.linspace(0, len(among) - 1, few).round().astype(int)])
     return [*spread[seconds[spread].cumsum() <= _SECONDS]]
 

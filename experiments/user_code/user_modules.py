@@ -8,7 +8,7 @@ from importlib.util import resolve_name
 from pathlib import Path
 from types import ModuleType
 
-__all__ = ["OWN_PACKAGE", "imported_names", "is_users", "is_users_file", "loaded_source"]
+__all__ = ["OWN_PACKAGE", "imported_names", "is_outdated", "is_users", "is_users_file", "loaded_source"]
 
 
 OWN_PACKAGE = "accord_model_"
@@ -30,6 +30,12 @@ def loaded_source(module: ModuleType, source: str | None = None) -> str:
     if source is None and "__accord_source__" not in variables:
         source = Path(str(module.__file__)).read_text(encoding="utf-8", errors="replace")
     return str(variables.setdefault("__accord_source__", source))
+
+
+def is_outdated(module: ModuleType) -> bool:
+    """Return whether the file of a module has changed since the first call of `loaded_source` or of this function."""
+    file = Path(str(module.__file__))
+    return file.is_file() and loaded_source(module) != file.read_text(encoding="utf-8", errors="replace")
 
 
 def imported_names(tree: ast.Module, package: str) -> set[str]:

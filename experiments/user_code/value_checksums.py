@@ -5,7 +5,6 @@ A pickle is no such checksum. It depends on the order of sets, on which objects 
 
 import copyreg
 import logging
-import random
 import sys
 from collections.abc import Callable, Iterator
 from functools import cached_property
@@ -16,6 +15,7 @@ from typing import Any
 
 import numpy as np
 
+from ...core.copies import GLOBAL_GENERATORS
 from ...core.parameters import Parameters, is_of_accord
 from .level_contents import checksum, enclosed
 from .origins import INCOMPLETE
@@ -24,7 +24,6 @@ from .user_modules import is_users
 __all__ = ["value_checksum"]
 
 _PLAIN = {bool, int, float, complex, bytes, type(None)}
-_SEEDED = {id(vars(random)["_inst"]), id(vars(np.random.mtrand)["_rand"])}  # each run seeds these generators
 
 
 def value_checksum(value: Any, found: Callable[[Any], object] = id, home: str = "") -> str:
@@ -69,7 +68,7 @@ def _parts(value: Any) -> Any:
         return [*value, getattr(value, "__dict__", None)]
     if kind in (dict, MappingProxyType):
         return [part for entry in value.items() for part in entry]
-    if id(value) in _SEEDED or isinstance(value, logging.Logger):
+    if id(value) in GLOBAL_GENERATORS or isinstance(value, logging.Logger):
         return ()
     if isinstance(value, type | FunctionType | ModuleType):
         if isinstance(value, FunctionType) and "<" in value.__qualname__:  # several can have this name

@@ -1,9 +1,9 @@
 """Levels that are objects of the user: they differ by their content, and an edit of their code is noticed."""
 
 import json
+import pickle
 import sys
 from collections.abc import Callable, Iterator
-from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from importlib import import_module, invalidate_caches
@@ -213,10 +213,9 @@ def test_an_object_that_cannot_be_stored_is_refused() -> None:
         checksum([Lock()])
 
 
-def test_classes_of_accord_have_the_checksums_and_labels_of_version_0_3() -> None:
+def test_classes_of_accord_have_the_checksums_and_labels_of_version_0_3(monkeypatch) -> None:
     """The commit 49274ff7 computed these values. Its folders with such levels therefore continue."""
-    with suppress(ImportError):
-        import_module("dill")  # it changes the pickler
+    monkeypatch.setitem(pickle._Pickler.dispatch, type, None)  # the import of dill replaces this entry
     levels = accord.Buyer, [accord.Buyer, accord.Traitor, accord.agents.Rule], accord.Votes
     assert [checksum(each) for each in levels] == ["98815e9b7e868b19", "743ccd4a7b0269a0", "569630fec661defc"]
     assert exactly(accord.Buyer) == "<class 'accord.agents.party.Buyer'> #98815e9b7e868b19"

@@ -108,3 +108,39 @@ def test_other_objects_than_models_are_rejected(thing: Any) -> None:
 def test_a_model_needs_a_scenario() -> None:
     with pytest.raises(InputError, match="has no Scenario"):
         load_model(type("Bare", (AgreementModel,), {}))
+
+
+RENTING = """
+import mesa, {settings}
+
+class Town(mesa.Model):
+    def __init__(self, street=0, rng=None):
+        super().__init__(rng=rng)
+        self.rent = {rent}
+        self.datacollector = mesa.DataCollector({{"rent": "rent"}})
+
+    def step(self):
+        self.datacollector.collect(self)
+"""
+
+
+def test_a_named_file_is_loaded_again_with_the_edited_files_that_it_imports(tmp_path: Path) -> None:
+    (tmp_path / "town.py").write_text(RENTING.format(settings="rent_settings", rent="rent_settings.RENT"))
+    for rent in (10, 700):
+        (tmp_path / "rent_settings.py").write_text(f"RENT = {rent}")
+        result = sweep(f"{tmp_path / 'town.py'}:Town", max_steps=1, workers=1, out=tmp_path / str(rent))
+        assert result.runs["rent"].tolist() == [rent]
+        assert [copy.read_text() for copy in result.folder.glob("files/*/rent_settings.py")] == [
+            f"RENT = {rent}"
+        ]
+
+
+def test_a_change_of_one_setting_in_a_file_with_a_computed_path_is_noticed(tmp_path: Path) -> None:
+    rent = 'int(pathlib.Path(__file__).with_suffix(".txt").read_text()[street])'
+    (tmp_path / "town.py").write_text(RENTING.format(settings="pathlib", rent=rent))
+    given = {"street": range(10), "max_steps": 1}
+    (tmp_path / "town.txt").write_text("1" * 10)
+    sweep(f"{tmp_path / 'town.py'}:Town", given, workers=1, out=tmp_path / "runs")
+    (tmp_path / "town.txt").write_text("1111711111")
+    with pytest.raises(InputError, match="in run 4, rent was 1 and is now 7"):
+        sweep(f"{tmp_path / 'town.py'}:Town", given, replicates=2, workers=1, out=tmp_path / "runs")

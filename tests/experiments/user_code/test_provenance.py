@@ -82,11 +82,10 @@ def test_the_fingerprint_of_a_file_includes_imported_user_files(tmp_path: Path, 
     mine.write_text(mine.read_text() + "# a word")
     assert user_code([load_model(f"{mine}:Walk")]) == first
 
-    # an imported module does not change when its file changes
+    # a loaded class does not change with its files, but naming the file loads them again
+    loaded = load_model(f"{mine}:Walk")
     neighbour.write_text("X = 2\ndef f(): return X\n")
-    assert user_code([load_model(f"{mine}:Walk")]) == first
-    del sys.modules["a_neighbour"]
-    mine.write_text(mine.read_text() + "# another")
+    assert user_code([loaded]) == first
     assert user_code([load_model(f"{mine}:Walk")]) != first
 
 
