@@ -69,9 +69,8 @@ class _Stable(pickle.Pickler):
     """A pickler for which a `partial` stays the same if its attributes are read, although this gives it a dict."""
 
     def reducer_override(self, thing: Any) -> Any:
-        if type(thing) is not partial:
-            return NotImplemented
-        return partial, (thing.func,), (thing.func, thing.args, thing.keywords, vars(thing) or None)
+        state: Any = thing.__reduce__()[2] if type(thing) is partial else None
+        return (partial, state[:1], (*state[:3], state[3] or None)) if state else NotImplemented
 
 
 class _Visitor(_Stable):
