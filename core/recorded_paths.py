@@ -41,6 +41,7 @@ class RecordingPickler(pickle._Pickler):
     }
 
     def save_global(self: Any, thing: Any, name: Any = None) -> None:
+        """Write the module and the name of a class or a function."""
         if not isinstance(thing, type) or recorded_module(thing) == thing.__module__:
             return super().save_global(thing, name)  # type: ignore[misc,no-any-return]
         self.save(recorded_module(thing))

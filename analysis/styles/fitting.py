@@ -273,10 +273,8 @@ def _separate_ticks(ax: Axes) -> None:
         kept = _apart([], labels)
         ax.set_xticks([each.get_position()[0] for each in kept], [each.get_text() for each in kept])
         return
-    gap = min(
-        right - left
-        for left, right in pairwise(sorted(ax.transData.transform([(x, 1) for x in places])[:, 0]))
-    )
+    ticks = sorted(ax.transData.transform([(x, 1) for x in places])[:, 0])
+    gap = min((right - left for left, right in pairwise(ticks)), default=ax.bbox.width)
     broken = [_wrapped(labels[0], each, 0.85 * gap) for each in words]
     ax.set_xticks(places, broken, rotation=0, ha="center")
     if not _overprint(_shown_ticks(ax)) and max(each.count("\n") for each in broken) < 4:

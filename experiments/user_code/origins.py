@@ -86,11 +86,11 @@ def told_apart(origins: Sequence[Mapping[str, Any]]) -> list[str]:
     (['numpy 2.4.6', 'numpy 2.5.0'], ['', ''])
     """
     keys = {name: f"{VALUE}{name}" for name in changed(origins, VALUE)}
-    keys |= {"model source": "model"} if edited(origins) else {}
-    known = [
-        _versions_of(each) | {name: str(each["code"].get(keys[name]))[:8] for name in keys}
-        for each in origins
-    ]
+    codes = [origin["code"] for origin in origins]
+    if edited(origins) or not any(BYTECODE in code for code in codes):  # or all are from earlier versions
+        keys["model source"] = "model_source" if all("model_source" in code for code in codes) else "model"
+    sums = [{name: str(code.get(key)).lower()[:8] for name, key in keys.items()} for code in codes]
+    known = [_versions_of(origin) | own for origin, own in zip(origins, sums, strict=True)]
     shared = [name for name in known[0] if all(name in each for each in known)]
     differing = [name for name in shared if len({each[name] for each in known}) > 1]
     texts = [", ".join(f"{name} {each[name]}" for name in differing) for each in known]

@@ -183,8 +183,10 @@ def test_a_class_in_a_file_works_in_the_shell_and_in_a_reopened_folder(mine, cap
     assert "speed" in capsys.readouterr().out
     assert type(accord.Result.open("r").replay(4).party(0)).__name__ == "Hard"
     mine.write_text(CODE.replace("0.5", "0.6"))
-    with pytest.raises(InputError, match="code"):
-        accord.sweep("averaging", {"rule": "mine.py:Haggler(speed=0.3)"}, out="r")
+    with pytest.raises(SystemExit) as end:
+        main(["sweep", "averaging", rules, *settings, "--workers", "1", "--out", "r"])
+    assert end.value.code == 2
+    assert "has changed" in capsys.readouterr().err
 
 
 def test_a_class_in_a_file_works_in_a_study(mine):

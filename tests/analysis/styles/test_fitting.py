@@ -49,3 +49,12 @@ def test_long_texts_get_room(ticks: list[str], flaws: Callable[[Any], list[str]]
 def test_wrong_places_are_refused(ax: Any, width: Any, told: str) -> None:
     with pytest.raises(InputError, match=told):
         check_place(ax, width)
+
+
+def test_a_single_name_that_is_wider_than_its_panel_is_broken():
+    with style():
+        page = Page(figsize=(3, 2), layout="constrained")
+        ax = page.subplots()
+        ax.set_xticks([0.5], ["the only level has a long name that is a good deal wider than its panel"])
+        fit(page, [ax], 0.7)
+    assert "\n" in ax.get_xticklabels()[0].get_text()

@@ -214,7 +214,7 @@ def test_runs_share_only_the_objects_that_the_model_names(home: str, workers: in
 def test_a_warning_names_a_shared_object_that_runs_change(workers: int) -> None:
     module = sys.modules["town_policies"]
     factors = {"policy": [{"of": module.LOW}], "counts": True, "max_steps": 1}
-    with pytest.warns(SettingWarning, match="the runs have changed LOW"):
+    with pytest.warns(SettingWarning, match="the runs change LOW"):
         sweep(module.City, factors, replicates=4, workers=workers)
 
 

@@ -23,8 +23,8 @@ UNSET = type("Unset", (), {})()
 
 
 class Town(mesa.Model):
-    def __init__(self, given=None, use=None, roads=nx.path_graph(3), mode=UNSET, seed=None):  # noqa: B008
-        super().__init__(seed=seed)
+    def __init__(self, given=None, use=None, roads=nx.path_graph(3), mode=UNSET, rng=None):  # noqa: B008
+        super().__init__(rng=rng)
         assert mode is UNSET
         roads.add_node(len(roads))
         self.size, self.x = len(roads), use(given) if use else 0
@@ -77,8 +77,8 @@ def test_defaults_can_contain_a_lock_or_a_distribution() -> None:
     lock, nested = Lock(), {"normal": stats.norm(2, 3)}
 
     class Guarded(Town):
-        def __init__(self, lock=lock, nested=nested, seed=None):
-            super().__init__(nested["normal"], lambda normal: normal.rvs(), nx.Graph(), seed=seed)
+        def __init__(self, lock=lock, nested=nested, rng=None):
+            super().__init__(nested["normal"], lambda normal: normal.rvs(), nx.Graph(), rng=rng)
 
     with pytest.warns(SettingWarning, match="the value of lock cannot be copied"):
         assert sweep(Guarded, max_steps=1, replicates=3).runs["x"].nunique() == 3
@@ -135,9 +135,9 @@ def test_agents_share_only_the_keyword_that_cannot_be_copied() -> None:
 
 
 class Lottery(mesa.Model):
-    def __init__(self, seed=None):
-        super().__init__(seed=seed)
-        self.own = self.random.random(), self.rng.random(), np.random.RandomState(seed).random()
+    def __init__(self, rng=None):
+        super().__init__(rng=rng)
+        self.own = self.random.random(), self.rng.random(), np.random.RandomState(rng).random()
         self.others = random.random(), np.random.random()
 
 
