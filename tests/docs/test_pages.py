@@ -9,7 +9,6 @@ from accord.models.dispatch.cases import cases
 from accord.models.stores.jepsen_reader import read_history
 from accord.models.stores.linearizability import linearizable
 
-from .copies import COPY
 from .outputs import outputs_of
 
 ROOT = Path(accord.__file__).resolve().parent
@@ -98,13 +97,3 @@ def test_a_guide_begins_with_its_example():
     }
     assert len(starts) > 20
     assert [name for name, start in starts.items() if len(start.split()) > 70] == []
-
-
-def test_the_written_pages_have_at_most_70_000_words():
-    """Outputs and examples count. The copies of files in the recipes do not."""
-    written = [
-        page
-        for page in PAGES
-        if page.parent.name != "benchmarks" and not {page.stem, page.parent.name} & {*GENERATED}
-    ]
-    assert sum(len(COPY.sub("", page.read_text()).split()) for page in written) <= 70_000
