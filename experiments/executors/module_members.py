@@ -33,10 +33,13 @@ IMMUTABLE = (str, bytes, int, float, complex, tuple, frozenset, type(None), type
 
 
 class Search:
-    """Collects the modules that some code needs. `caches` has the names of its cached functions with entries."""
+    """Collects the modules that some code needs.
+
+    `caches` has the names of its cached functions with entries, and says whether each reads variables of a script.
+    """
 
     def __init__(self) -> None:
-        self.caches: set[str] = set()
+        self.caches: dict[str, bool] = {}
         self._modules: set[str] = set()
         self._names: set[str] = set()
         self._texts: set[str] = set()

@@ -23,6 +23,7 @@ from typing import Any
 import numpy as np
 
 from ...core.named_objects import is_library
+from ..user_code.loaded_code import nested_code
 from ..user_code.own_modules import FINDER
 from ..user_code.value_checksums import value_checksum
 from .module_members import (
@@ -35,7 +36,7 @@ from .module_members import (
     members_of,
     owner_of,
 )
-from .pickling import CACHED, Pickler
+from .pickling import CACHED, Pickler, is_importable
 
 __all__ = ["ModuleState"]
 
@@ -59,7 +60,8 @@ class ModuleState:
     variables
         The checksums of the environment variables that the code names. Their values can be secret, and are not sent.
     caches
-        The cached functions that have entries. These can be older than a value that a worker replaces.
+        The cached functions that have entries. These can be older than a value that a worker replaces. A function is
+        marked as true if it reads variables of a script or a notebook, because their changes leave no trace.
     finder
         It lets the worker find the modules beside a user's file.
     """
@@ -69,7 +71,7 @@ class ModuleState:
     pickles: Mapping[Key, bytes]
     holders: tuple[Key, ...]
     variables: Mapping[str, str]
-    caches: tuple[str, ...]
+    caches: Mapping[str, bool]
     finder: object = FINDER
 
     @classmethod
@@ -96,7 +98,7 @@ class ModuleState:
                         pickles[key] = sent
         holders = tuple(key for key, value in members.items() if named and _holds(value, named, key))
         variables = {name: _variable(name) for name in search.variables()}
-        return cls(tuple(modules), checksums, pickles, holders, variables, tuple(sorted(search.caches)))
+        return cls(tuple(modules), checksums, pickles, holders, variables, search.caches)
 
     def adopt(self) -> tuple[str, ...]:
         """Give the modules of this worker the state. Return the names of the members that still differ."""
@@ -130,8 +132,9 @@ class ModuleState:
             if _variable(name) != sent
         ]
         differing += [".".join(key) for key in sorted(kept)]
-        if any(key[0] in sys.modules for key in changed - kept):
-            differing += [f"the cache of {name} (call {name}.cache_clear())" for name in self.caches]
+        has_changed = any(key[0] in sys.modules for key in changed - kept)
+        stale = sorted(name for name, reads_script in self.caches.items() if reads_script or has_changed)
+        differing += [f"the cache of {name} (call {name}.cache_clear())" for name in stale]
         for key in own.keys() - self.checksums.keys():
             with suppress(Exception):  # its class is gone already
                 if not isinstance(own[key], ModuleType):  # such as a module of a package
@@ -154,7 +157,7 @@ class _NotingPickler(Pickler):
 
     def reducer_override(self, value: Any) -> Any:
         if type(value) is CACHED and value.cache_info().currsize and not is_library(str(value.__module__)):
-            self._search.caches.add(getattr(value, "__qualname__", "a function"))
+            self._search.caches[getattr(value, "__qualname__", "a function")] = _reads_script(value)
         reduced = super().reducer_override(value)
         if reduced is NotImplemented:  # otherwise, the pickle has the code, and the worker needs no module
             self._search.add(getattr(value, "__wrapped__", value) if callable(value) else value)
@@ -201,6 +204,16 @@ def _holds(member: Any, named: Collection[int], key: Key) -> bool:
     with suppress(Exception):  # objects can raise any error if they are pickled
         pickler.dumps(member)
     return pickler.has_named and key[-1] != DEFINITION
+
+
+def _reads_script(cached: Any) -> bool:
+    """Return whether a cached function uses other variables or functions of a script or a notebook."""
+    function = cached.__wrapped__
+    if not isinstance(function, FunctionType) or is_importable(function.__module__):
+        return False
+    names = {name for code in nested_code(function.__code__) for name in code.co_names}
+    used = [function.__globals__[name] for name in names & function.__globals__.keys()]
+    return any(each is not cached and not isinstance(each, ModuleType) for each in used)
 
 
 def _function(code: CodeType, module: str, closure: Any) -> FunctionType:

@@ -229,3 +229,17 @@ def test_a_warning_names_a_cache_that_can_be_older_than_a_value(town: Any) -> No
 def test_a_cache_is_not_reported_if_no_value_differs(town: Any) -> None:
     town.tax()
     assert ModuleState.of([town.Town], largest=4000).adopt() == ()
+
+
+@pytest.mark.parametrize(
+    ("formula", "is_reported"), [("sum(RENT for _ in 'a')", True), ("math.sqrt(rooms)", False)]
+)
+def test_a_filled_cache_of_a_notebook_is_reported_if_it_reads_a_setting(
+    formula: str, is_reported: bool
+) -> None:
+    notebook: dict[str, Any] = {"__name__": "__main__"}
+    exec(f"import functools, math\nRENT = 10\n@functools.cache\ndef tax(rooms): return {formula}", notebook)
+    assert ModuleState.of([notebook["tax"]], largest=4000).adopt() == ()
+    notebook["tax"](2)
+    told = ModuleState.of([notebook["tax"]], largest=4000).adopt()
+    assert told == ("the cache of tax (call tax.cache_clear())",) * is_reported
