@@ -129,7 +129,8 @@ def sweep(
         For one or several factors, the level of the control, such as ``{"conduct": "honest"}``. The sweep then also
         runs each point with these levels, once, as a control. The column `control` has the number of each run's control
         run, and `Result.changes` returns the differences. The two runs have the same random numbers and the same
-        traitors, unless the placement is `worst`. `where` does not apply to control runs.
+        traitors, unless the placement is `worst`. A conduct by name, role or column therefore adds the factors
+        `traitors` and `placement`. `where` does not apply to control runs.
     replicates
         Number of runs at each point. Replicate k uses the same random numbers at every point (common random numbers).
         Only the points of a sample have their own random numbers.

@@ -25,8 +25,9 @@ def honest_settings(model: Any) -> dict[str, Any]:
     scenario, changes = model.scenario, dict[str, Any]()
     if "traitor_due" in model.outcomes and len(model.traitors) and scenario.conduct.lies:
         # the traitors remain, because their number also sets the defences
-        seats = Given.at(map(int, model.traitors), model.network)
-        changes = {"conduct": "honest", "traitors": len(model.traitors), "placement": seats}
+        changes = {"conduct": "honest", **scenario.seats()}
+        if scenario.placement.tried > 1:  # without lies, another candidate could be the worst
+            changes["placement"] = Given.at(map(int, model.traitors), model.network)
     if hasattr(scenario, "server_conduct") and scenario.voting.traitors and scenario.server_conduct.lies:
         changes["server_conduct"] = "honest"
     is_steered = getattr(model, "_awaited", None) or getattr(model, "schedule", None) or speakers(scenario)

@@ -40,6 +40,7 @@ from .levels import PLAIN, exactly, label, labels
 from .parts import Needed, Part
 from .precision import Precision
 from .reach import Reach
+from .seats import seating_notes, with_seats
 from .setting_warnings import SettingWarnings, unmatched_texts
 
 __all__ = ["MOST_RUNS", "Plan", "check_integer", "check_seed"]
@@ -167,6 +168,7 @@ class Plan:
         plan = cls(kind, design, int(replicates), Seed.of(seed).number, details)
         plan._check_columns()
         with many_runs():
+            plan = replace(plan, design=with_seats(design, plan.scenario))
             plan._check_points()
         return plan
 
@@ -348,7 +350,7 @@ class Plan:
                     f"{factor} has {shortened(twice)} as a text and as another value, but the results show both as one "
                     "level; change the text"
                 )
-        return [*self.reach.notes, *notes.values()]
+        return [*self.reach.notes, *notes.values(), *seating_notes(self.design)]
 
     def warn_of_settings(self) -> None:
         """Issue a warning for each setting that cannot change the runs, or that decides them unnoticed."""

@@ -29,13 +29,15 @@ from ...models.networks.changing import ChangingTopology
 from ...models.networks.laplacian import own_weights
 from ...models.networks.schemes.trust import Trust
 from ...models.opinions.setup import same_in_all_runs
+from ..designs.seats import SEATS
 
-__all__ = ["ANY", "CORRECTIONS", "MESA", "NESTED", "OWN_CODE"]
+__all__ = ["ANY", "CONTROLLED", "CORRECTIONS", "MESA", "NESTED", "OWN_CODE", "lost_the_seats"]
 
 MESA = "any Mesa model"
 ANY = "any model of accord"
 NESTED = "any model that was observed twice"
 OWN_CODE = "any model with code of the user"
+CONTROLLED = "any sweep with control runs"
 _DRAWS = 5  # of a random domain, to find ties
 
 
@@ -50,6 +52,22 @@ class Correction(NamedTuple):
     meaning: str
     concerns: Callable[[Any], bool]
     frame: str = ""
+
+
+def lost_the_seats(manifest: Mapping[str, Any]) -> bool:
+    """Return whether the control runs of a folder lack the traitors that a conduct by name, role or column chose."""
+    factors, control = manifest["identity"]["factors"], manifest["plan"].get("control", ())
+    if (
+        "control-seats" in manifest.get("corrections", ())
+        or "conduct" not in control
+        or {*SEATS} & {*control}
+    ):
+        return False
+    *treated, untreated = (
+        isinstance(level, Mapping) and level.get("name") in ("conduct", "attribute")
+        for level in factors["conduct"]
+    )
+    return any(treated) and not untreated and not {*SEATS} <= {name.partition(".")[0] for name in factors}
 
 
 def _has_weights(scenario: Any) -> bool:
@@ -356,6 +374,11 @@ CORRECTIONS: Mapping[str, Correction] = {
     "cut-ledgers": Correction("ledgers", "liars can divide the nodes of a sparse network", _may_be_cut),
     "separate-miners": Correction(
         "chain", "with delay=0, blocks no longer reach other components of the network", _joined_components
+    ),
+    "control-seats": Correction(
+        CONTROLLED,
+        "a control run has the traitors that a conduct by name, role or column chooses",
+        lambda scenario: False,  # it concerns a design: see `lost_the_seats`
     ),
     "own-levels": Correction(
         OWN_CODE,

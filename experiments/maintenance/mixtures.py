@@ -23,7 +23,7 @@ from ..folders.layout import Layout
 from ..folders.manifest import read_manifest
 from ..folders.refusal import CannotContinueError
 from ..folders.shards import read_shards, read_statuses
-from .corrections import ANY, CORRECTIONS, MESA, NESTED, OWN_CODE, Correction
+from .corrections import ANY, CORRECTIONS, MESA, NESTED, OWN_CODE, Correction, lost_the_seats
 from .inputs import are_read_differently
 from .shared_state import shared_state
 
@@ -42,6 +42,8 @@ def check_mixture(folder: Path, plan: Plan, retry: Collection[str] = (), overwri
     complete folder needs no new runs. It is refused only with `overwrite`, so that its wrong runs are replaced.
     """
     manifest, layout = read_manifest(folder)
+    if lost_the_seats(manifest):  # even a complete folder, because its design differs
+        raise _refusal(folder, CORRECTIONS["control-seats"])
     is_mesa = issubclass(plan.model, MesaModel)
     missing = _missing(manifest, plan)
     try:

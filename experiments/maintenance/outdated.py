@@ -16,7 +16,7 @@ from ..designs.levels import restored
 from ..designs.plan import Plan
 from ..folders.layout import Layout
 from ..folders.manifest import files_of
-from .corrections import ANY, CORRECTIONS, MESA
+from .corrections import ANY, CORRECTIONS, MESA, lost_the_seats
 from .mixtures import collections_in, scenarios_of
 
 __all__ = ["report_corrections"]
@@ -40,6 +40,8 @@ def report_corrections(folder: Path, manifest: Mapping[str, Any], layout: Layout
             certain, possible = [name for name, fix in own.items() if any(map(fix.concerns, scenarios))], []
     except InputError:
         certain, possible = [], [*own]
+    if lost_the_seats(manifest):
+        certain.append("control-seats")
     if layout.model not in models:
         certain += [
             name for name, fix in missing.items() if fix.model == MESA and collections_in(folder, layout)

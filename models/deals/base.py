@@ -31,6 +31,7 @@ from ..networks.network import Network
 from ..parties.scenario import PartyScenario
 from ..placements import Placement, placements
 from ..placements.given import Given
+from ..placements.named import Named as NamedPlacement
 from ..records import TRAITOR_NODES, Column, free_names
 from ..seeds import Purpose
 from .deal import Catch, Deal, Ending
@@ -73,6 +74,25 @@ class DealingScenario(PartyScenario):
             self.conduct.check_dealing()
         return self
 
+    @model_validator(mode="after")
+    def _has_the_named_parties(self) -> Self:
+        if isinstance(self.placement, NamedPlacement):
+            network, roles = self._cast()
+            if (named := len(self.placement.among(network.node_labels, roles))) < self.traitors:
+                raise InputError(
+                    f"traitors={self.traitors}, but placement={self.placement} has only {named} of the parties; check "
+                    "the names, or use fewer traitors"
+                )
+        return self
+
+    def _named_placement(self) -> NamedPlacement | None:
+        if not isinstance(self.conduct, Named):
+            return self.placement if isinstance(self.placement, NamedPlacement) else None
+        given = self.conduct.by_name
+        liars = tuple(name for name in given if given[name].lies)
+        honest = tuple(name for name in given if name not in liars)
+        return NamedPlacement(parties=liars, honest=honest) if honest else NamedPlacement(parties=liars)
+
     def _classes_among(self, honest: Iterable[Any]) -> list[Any]:
         """Return the classes of agents among the conducts and these traders or tactics."""
         liars: list[Any] = [part for part in self.conduct.singles if Agents in type(part).__mro__]
@@ -86,7 +106,7 @@ class DealingScenario(PartyScenario):
     def check_seats(self, network: Network) -> None:
         """Raise InputError unless the network has a node for each traitor, and the placement works on it."""
         check_traitors(self.traitors, network.name, network.n, honest=0)
-        if self.traitors:
+        if self.traitors and not isinstance(self.placement, NamedPlacement):
             self.placement.check_fit(network, self.traitors)
 
     def idle_settings(self) -> list[str]:
@@ -236,10 +256,11 @@ class DealingModel(AgreementModel[_Scenario]):
 
     def _placed(self) -> NDArray[np.intp]:
         """Return the traitors' nodes."""
-        if isinstance(self.conduct, Named):  # the nodes of a role can differ between runs
-            return np.flatnonzero([own is not None for own in self.conduct.by_node])[: self.scenario.traitors]
+        placement = self.scenario.seats()["placement"]
+        if isinstance(placement, NamedPlacement):
+            return placement.among(self.network.node_labels, self.node_roles)[: self.scenario.traitors]
         luck = self.seed.stream(Purpose.PLACEMENT)
-        candidates = self.scenario.placement.candidates(self.network, self.scenario.traitors, luck)
+        candidates = placement.candidates(self.network, self.scenario.traitors, luck)
         chosen = candidates[0] if len(candidates) == 1 else min(candidates, key=self._left_to_honest)
         return np.sort(chosen)
 

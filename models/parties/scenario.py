@@ -245,13 +245,23 @@ class PartyScenario(Scenario):
         placement = Given.at(nodes, network)
         self._set_default("traitors", len(nodes))
         self._set_default("placement", placement)
-        if self.__dict__["placement"] != placement:
+        if self.__dict__["placement"] not in (placement, self._named_placement()):
             raise InputError(f"conduct={conduct} already says who the traitors are; omit placement")
+        self.__dict__["placement"] = placement
         if self.__dict__["traitors"] > len(nodes):
             raise InputError(
                 f"traitors={self.__dict__['traitors']}, but conduct={conduct} marks {len(nodes)} of the parties; omit "
                 "traitors"
             )
+
+    def _named_placement(self) -> Placement | None:
+        """Return the placement that a conduct by name or role implies, if its nodes can differ between runs."""
+        return None
+
+    def seats(self) -> dict[str, Any]:
+        """Return the `traitors` and the `placement` with which any other conduct has the same traitors in each run."""
+        placement = self._named_placement() or self.__dict__["placement"]
+        return {"traitors": self.__dict__["traitors"], "placement": placement}
 
     # Notes ----------------------------------------------------------------------------------------
 

@@ -1,0 +1,69 @@
+"""Seats: a control run has the same traitors as its run, also if a conduct by name, role or column chooses them.
+
+Such a conduct implies the number of traitors and their placement. The design then states both as factors, so that they
+remain if the control replaces the conduct.
+"""
+
+from collections.abc import Callable
+from dataclasses import replace
+from typing import Any
+
+import numpy as np
+
+from ...agents.conducts._several import Several
+from .design import Design, paired
+from .levels import same_level
+
+__all__ = ["SEATS", "seating_notes", "with_seats"]
+
+SEATS = ("traitors", "placement")
+
+
+def with_seats(design: Design, scenario_at: Callable[[int], Any]) -> Design:
+    """Return a design whose control points have the traitors of their points. `scenario_at` takes a point's number.
+
+    Conducts that choose different traitors get different control points.
+    """
+    missing = [name for name in SEATS if name not in {factor.partition(".")[0] for factor in design.levels}]
+    if not (missing and _controls_conducts(design) and _seating(design)):
+        return design
+    numbers = np.arange(len(design))
+    points = np.setdiff1d(numbers, design.controls(numbers)).tolist()
+    seats = [scenario_at(point).seats() for point in points]
+    added = {name: tuple(own[name] for own in seats) for name in missing}
+    added = {name: own if len({*map(same_level, own)}) > 1 else own[:1] for name, own in added.items()}
+    if design.chosen is None and all(len(own) == 1 for own in added.values()):
+        return replace(design, levels={**design.levels, **added})
+    places = design.places(points)
+    levels = {
+        factor: [own[place] for place in places[factor]] if len(own) > 1 else [*own]
+        for factor, own in design.levels.items()
+    }
+    last = design.point(int(design.controls(points)[0]))
+    whole = paired(levels | added, control={factor: [last[factor]] for factor in design.control})
+    return replace(design, levels=whole.levels, side_by_side=True, where=None, chosen=None)
+
+
+def seating_notes(design: Design) -> list[str]:
+    """Return a note if honest runs are no control for a conduct that chooses its traitors."""
+    seating = _seating(design)
+    is_stated = {*SEATS} <= design.levels.keys()
+    has_baseline = any(not getattr(level, "lies", True) for level in design.levels.get("conduct", ()))
+    if not seating or is_stated or not (has_baseline or "conduct" in design.control):
+        return []
+    return [
+        f"conduct={seating[0]} chooses its own traitors, so runs with another conduct can have other traitors; to "
+        "compare the same parties, use the control conduct=honest"
+    ]
+
+
+def _seating(design: Design) -> list[Several]:
+    """Return the conducts that choose their traitors."""
+    return [level for level in design.levels.get("conduct", ()) if isinstance(level, Several)]
+
+
+def _controls_conducts(design: Design) -> bool:
+    """Return whether the control replaces the conduct, and leaves the choice of the traitors to the other runs."""
+    if "conduct" not in design.control or {*SEATS} & {*design.control}:
+        return False
+    return not isinstance(design.point(int(design.controls([0])[0]))["conduct"], Several)
