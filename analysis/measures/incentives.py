@@ -5,7 +5,7 @@ from pandas import DataFrame
 from ..runs.frames import group_numbers
 from ..statistics.digests import digest_of
 from ..statistics.summary import keys
-from ..subjects.incentives import by_role, equilibria, estimate, pairs_of, settings_of
+from ..subjects.incentives import by_role, equilibria, estimate, pairs_of, settings_of, too_few
 from . import measure
 
 __all__ = ["incentives"]
@@ -20,7 +20,8 @@ def _digest(table: DataFrame) -> DataFrame:
     has_no_equilibria = is_measured.groupby(group_numbers(table, keys(table)[:-2])).transform("all")
     rows = table[~is_measured | has_no_equilibria | (table["others"] == 0)]
     gains = [name.removesuffix("_low") for name in table.filter(regex="^temptation.*_low$").columns]
-    return digest_of(rows, *gains, "share", "welfare", "certainty", keep="others").dropna(axis=1, how="all")
+    shown = digest_of(rows, *gains, "temptation_note", "share", "welfare", "certainty", keep="others")
+    return shown.dropna(axis=1, how="all")
 
 
 @measure(
@@ -45,8 +46,9 @@ def incentives(runs: DataFrame, parties: DataFrame) -> DataFrame:
         The table has rows for each `conduct` and the other settings that vary. Their `kind` is "one more liar", with a
         row for each number of `others`, or that of an equilibrium: "stable", "tipping point" or "no effect". `runs` and
         `failed` count pairs of runs. `temptation` is a mean with an interval, and columns such as
-        "temptation_of_buyer" have it for each role. An equilibrium has the `share` of liars and the `welfare` with
-        intervals, the `certainty`, and the expected number of `others`.
+        "temptation_of_buyer" have it for each role. Equal values have no interval, and a column "temptation_note" says
+        where too few replicates differ for a reliable one. An equilibrium has the `share` of liars and the `welfare`
+        with intervals, the `certainty`, and the expected number of `others`.
     """
     pairs = pairs_of(runs, parties)
     by, rows = settings_of(pairs), []
@@ -55,13 +57,14 @@ def incentives(runs: DataFrame, parties: DataFrame) -> DataFrame:
         for traitors in sorted({*game["traitors"]}):
             own = game[game["traitors"] == traitors]
             row = {**settings, "kind": _MEASURED, "others": traitors - 1, **_counts(own), **estimate(own)}
+            row["temptation_note"] = too_few(own) or None
             for role, part in roles.items():
                 row |= estimate(part[part["traitors"] == traitors], f"temptation_of_{role}")
             rows.append(row)
         points = [{"others": point["share"] * (traitors - 1), **point} for point in equilibria(game)]
         rows += [{**settings, **_counts(game), **point} for point in points]
     table = DataFrame(rows)
-    unused = [name for name in ("cut", "temptation_missing") if not table[name].any()]
+    unused = [name for name in ("cut", "temptation_missing", "temptation_note") if not table[name].any()]
     first = table.columns.drop([*unused, *_EQUILIBRIA], errors="ignore")
     return table.reindex(columns=[*first, *_EQUILIBRIA])
 

@@ -24,7 +24,7 @@ from ..labels import number, plural
 from ..measures.incentives import incentives as measure
 from ..reports.catalogue_entries import models_with
 from ..runs.verdicts import ATTACK
-from ..subjects.incentives import by_role, estimate, pairs_of
+from ..subjects.incentives import by_role, estimate, pairs_of, too_few
 from .repeated_sweeps import claim, notes_once, overwritable, resumable
 from .stages import FINALISTS, Stages, check_sizes, warn_of_settings
 from .strategies import Strategies, Strategy
@@ -38,7 +38,8 @@ class Incentives:
     """The answer to the question whether a lie pays. `print` shows it, but never calls honesty an equilibrium.
 
     `best` has the `conduct`, `placement` and `role` of the best lie, and its `temptation` in the new runs `check`. The
-    lie surely pays if `temptation_low` is positive. `strategies` has the same columns for all lies of the search.
+    lie surely pays if `temptation_low` is positive, and `temptation_note` says if too few replicates differ for a
+    reliable interval. `strategies` has the same columns for all lies of the search.
     `curve` and `equilibria` are the rows of the measure `incentives` for the runs `sweep`. `beyond` is as in `Attack`.
     `is_gang` says that the liars of the curve favour each other.
     """
@@ -62,9 +63,13 @@ class Incentives:
         who = f"the role `{best['role']}`" if best["role"] else "a party"
         lie = f"`{best['conduct']}` for {who} at `placement={best['placement']}`"
         text = f"Among honest parties, a lie pays: {lie} gains {_gain(best)}."
-        if not best["temptation_low"] > 0:
+        if np.isnan(best["temptation_low"]) and best["temptation_note"] and best["temptation"] > 0:
+            text = f"Among honest parties, a lie paid in every run: {lie} gains {_gain(best)}."
+        elif not best["temptation_low"] > 0:
             tried = plural(len(self.strategies.drop_duplicates([*ATTACK])), "lie")
             text = f"None of the {tried} tried surely paid; others may. The best, {lie}, gains {_gain(best)}."
+        if note := best["temptation_note"]:
+            text += f" Too few runs differ for a reliable interval: {note}."
         for role in self.curve.columns.str.extract("^temptation_of_(.*)_high$", expand=False).dropna():
             name = f"temptation_of_{role}"
             if first[f"{name}_high"] < 0:
@@ -157,7 +162,11 @@ def _scored(
             roles = {role: own[own["liar_role"] == role] if role else own}
         chosen = {**stages.space.settings, **strategy}
         lie = {"strategy": strategy, **{factor: label(chosen[factor]) for factor in ATTACK}}
-        lies.append(_best_first([{**lie, "role": side, **estimate(part)} for side, part in roles.items()])[0])
+        by_side = [
+            {**lie, "role": side, **estimate(part), "temptation_note": too_few(part)}
+            for side, part in roles.items()
+        ]
+        lies.append(_best_first(by_side)[0])
     return lies, result
 
 
@@ -171,7 +180,7 @@ def _outlook(equilibria: pd.DataFrame, choice: str) -> str:
     if equilibria.empty:
         return "The share of liars is unknown, because no replicate has runs with all numbers of liars."
     if equilibria["kind"][0] == "no effect":
-        return "At random nodes, this lie had no effect on the liar's gain, with any number of other liars."
+        return "At random nodes, this lie changed the liar's gain in no run, with any number of other liars."
     stable, tipping = (equilibria[equilibria["kind"] == kind] for kind in ("stable", "tipping point"))
     text = f"If each party chooses between honesty and {choice} before it knows its place, {_shares(stable)} lie."
     if len(tipping):
@@ -180,7 +189,11 @@ def _outlook(equilibria: pd.DataFrame, choice: str) -> str:
         text += f" Together, the parties then gain {_shares(stable, 'welfare')} of what honest parties do."
     if (certainty := equilibria["certainty"][0]) < 0.95:
         text += f" This pattern is uncertain: only {int(100 * certainty)} % of the resamples have it."
-    return f"{text} One replicate cannot show how certain this is." if np.isnan(certainty) else text
+    return (
+        f"{text} No replicates differ, so they cannot show how certain this is."
+        if np.isnan(certainty)
+        else text
+    )
 
 
 def _gain(row: "pd.Series[Any]", name: str = "temptation") -> str:

@@ -69,12 +69,15 @@ class Response(NamedTuple):
         Whether each value is 0 or 1, so that a mean is a share of the runs.
     is_property
         Whether the column is a property.
+    is_whole
+        Whether the values are integers. If none is negative, they are counts.
     """
 
     name: str
     unit: str
     is_share: bool = False
     is_property: bool = False
+    is_whole: bool = False
 
     @classmethod
     def of(cls, model: Any, name: str | None) -> Self:
@@ -92,10 +95,10 @@ class Response(NamedTuple):
         (True, False)
         """
         known = {each.name: cls(each.name, "1", is_share=True, is_property=True) for each in model.properties}
-        known["steps"] = cls("steps", "steps")
+        known["steps"] = cls("steps", "steps", is_whole=True)
         for each, column in model.outcomes.items():
             if column.dtype in ("bool", "int64", "float64"):
-                known[each] = cls(each, column.unit, column.dtype == "bool")
+                known[each] = cls(each, column.unit, column.dtype == "bool", is_whole=column.dtype == "int64")
         if name is None:
             raise InputError(f"the response is missing; choose one of {', '.join(sorted(known))}")
         if name not in known:
@@ -124,7 +127,8 @@ class Response(NamedTuple):
         if self.is_share:
             low, high = share_interval(known.sum(), len(known))
             return float(low), float(high)
-        return mean_interval(known)
+        least, most = mean_interval(known)
+        return (0.0 if least < 0 and self.is_whole and known.min() >= 0 else least), most
 
 
 def outcomes_of(model: Any) -> list[str]:

@@ -30,6 +30,7 @@ from ...experiments.frames.outcomes import (
     decided,
     has_lists,
     has_verdicts,
+    is_count,
     is_cut,
     is_ok,
     is_property,
@@ -146,7 +147,8 @@ def outcome_of(runs: pd.DataFrame, name: str, *, as_stored: bool = False) -> Out
         return Outcome(values, False, {"unfinished": unfinished}, (0, None))
     is_share = pd.api.types.is_bool_dtype(column) or _has_zeros_and_ones(values)
     is_bounded = is_share or (_is_fraction(runs, name) and not ((values < 0) | (values > 1)).any())
-    return Outcome(values, is_share, {"missing": missing}, (0, 1) if is_bounded else (None, None))
+    least = 0 if is_count(runs, name) else None
+    return Outcome(values, is_share, {"missing": missing}, (0, 1) if is_bounded else (least, None))
 
 
 def has_converged(runs: pd.DataFrame, outcome: Outcome) -> bool:
@@ -244,7 +246,7 @@ def _of_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome:
     given = quantity.of(runs[ok]).reindex(runs.index) if ok.any() else pd.Series(np.nan, index=runs.index)
     values = as_floats(given)
     if quantity.is_duration:
-        return Outcome(values, False, {"unfinished": (values.isna() & ok) | is_cut(runs)})
+        return Outcome(values, False, {"unfinished": (values.isna() & ok) | is_cut(runs)}, (0, None))
     gaps = {"missing": values.isna() & ok}
     if quantity.is_awaited:
         gaps["inconclusive"] = is_cut(runs) & (values < 1)

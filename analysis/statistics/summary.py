@@ -8,7 +8,7 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...core.errors import InputError, quoted
-from ...experiments.frames.outcomes import has_lists, is_unfinished
+from ...experiments.frames.outcomes import has_lists, is_count, is_unfinished
 from ...experiments.frames.summary_names import summary_names
 from ..labels import level_labels, number, panel_title, plural
 from ..runs.frames import as_floats, finished, group_numbers, require
@@ -176,13 +176,16 @@ def _share(runs: pd.DataFrame, ended: pd.DataFrame, name: str, given: Values | O
 
 
 def _mean(runs: pd.DataFrame, ended: pd.DataFrame, name: str, given: Values | Outcome) -> Outcome:
-    """Return the values of a mean. Only a column can be known as a duration."""
+    """Return the values of a mean. Only a column can be known as a duration or a count."""
     if isinstance(given, Outcome):
         return given
     values = as_floats(_evaluated(runs, ended, name, given))
     is_duration = isinstance(given, str) and given in runs.columns and is_unfinished(runs, given) is not None
     gaps = outcome_of(runs, str(given)).gaps if is_duration else {}
-    return Outcome(values, False, {gap: marks for gap, marks in gaps.items() if gap == "unfinished"})
+    least = 0 if is_duration or (isinstance(given, str) and is_count(runs, given)) else None
+    return Outcome(
+        values, False, {gap: marks for gap, marks in gaps.items() if gap == "unfinished"}, (least, None)
+    )
 
 
 def _of(runs: pd.DataFrame, values: pd.Series) -> NDArray[Any]:

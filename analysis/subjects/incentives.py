@@ -21,12 +21,13 @@ from ..statistics.endings import is_cut
 from ..statistics.intervals import mean_interval
 from ..statistics.summary import factors
 
-__all__ = ["by_role", "equilibria", "estimate", "expected", "pairs_of", "settings_of"]
+__all__ = ["by_role", "equilibria", "estimate", "expected", "pairs_of", "settings_of", "too_few"]
 
 Floats = NDArray[np.float64]
 
 _SHARES = np.linspace(0, 1, 1001)
 _RESAMPLES = 1_000
+_DIFFERING = 5  # an interval needs this many replicates that differ from a repeated value
 _ROUNDING = 1e-6  # smaller changes of a gain, as a share of the run's greatest gain, are numerical errors
 
 
@@ -96,10 +97,23 @@ def by_role(pairs: pd.DataFrame) -> dict[str, pd.DataFrame]:
 
 
 def estimate(pairs: pd.DataFrame, name: str = "temptation") -> dict[str, float]:
-    """Return the mean temptation with Student's interval. Several equal values count as exact."""
-    values = pairs.groupby(["seed", "replicate"])["temptation"].mean().dropna()
-    low, high = np.nan_to_num(mean_interval(values), nan=values.mean() if len(values) > 1 else np.nan)
+    """Return the mean temptation with Student's interval. Equal values have none, because further runs could differ."""
+    values = _by_replicate(pairs)
+    low, high = mean_interval(values)
     return {name: values.mean(), f"{name}_low": low, f"{name}_high": high}
+
+
+def too_few(pairs: pd.DataFrame) -> str:
+    """Return a note if too few replicates differ for a reliable interval of the temptation, or else an empty text."""
+    values = _by_replicate(pairs)
+    equal = max(values.map("{:z.9g}".format).value_counts(), default=0)
+    if equal < 2 or len(values) - equal >= _DIFFERING:
+        return ""
+    return f"{'all' if equal == len(values) else f'{equal} of'} {len(values)} replicates are equal"
+
+
+def _by_replicate(pairs: pd.DataFrame) -> "pd.Series[float]":
+    return pairs.groupby(["seed", "replicate"])["temptation"].mean().dropna()
 
 
 def expected(values: Floats, shares: Floats = _SHARES) -> Floats:
@@ -126,14 +140,20 @@ def equilibria(pairs: pd.DataFrame) -> list[dict[str, Any]]:
     alike = [draw for draw, pattern in enumerate(kinds) if pattern == kinds[0]]
     # plain percentiles would be too close together with few replicates
     tail = norm.cdf(t.ppf(0.025, size - 1) * np.sqrt(size / (size - 1))) if size > 1 else 0.0
+    temptations = whole["temptation"].to_numpy()
+    certainty = (
+        np.nan if np.allclose(temptations, temptations[:, :1], atol=0) else (len(alike) - 1) / _RESAMPLES
+    )
     totals, rows = totals @ weights[:, alike], list[dict[str, Any]]()
     for place, kind in enumerate(kinds[0]):
         shares, row = np.array([found[draw][place][1] for draw in alike]), dict[str, Any](kind=kind)
         welfare = expected(totals, shares).diagonal() / np.where(totals[0] > 0, totals[0], np.nan)
         for name, values in (("share", shares), ("welfare", welfare)):
-            low, high = np.quantile(values, [tail, 1 - tail]) if size > 1 else (np.nan, np.nan)
+            low, high = np.quantile(values, [tail, 1 - tail])
+            if high - low <= _ROUNDING:  # resamples of equal values say nothing about further runs
+                low = high = np.nan
             row |= {name: values[0], f"{name}_low": low, f"{name}_high": high}
-        rows.append({**row, "certainty": (len(alike) - 1) / _RESAMPLES if size > 1 else np.nan})
+        rows.append({**row, "certainty": certainty})
     return rows
 
 

@@ -7,7 +7,7 @@ import numpy as np
 import pandas as pd
 
 from ...core.errors import InputError
-from ...experiments.frames.outcomes import has_lists, is_stopped, judges_termination
+from ...experiments.frames.outcomes import has_lists, is_count, is_stopped, judges_termination
 from ...experiments.result import Result
 from ..labels import heading
 from ..runs.frames import group_numbers
@@ -57,6 +57,8 @@ class Estimates(NamedTuple):
         Whether the means are shares of runs.
     span
         Values that the vertical axis must include, so that small differences do not look large.
+    least
+        The smallest possible mean, at which intervals end; None if there is none.
     """
 
     levels: pd.DataFrame
@@ -66,6 +68,7 @@ class Estimates(NamedTuple):
     note: str
     is_share: bool = False
     span: tuple[float, ...] = ()
+    least: float | None = None
 
 
 def by_setting(
@@ -103,7 +106,9 @@ def by_setting(
         )
     elif outcome.bounds == (0, 1):
         span = (0,) if (outcome.values > 0).any() and not outcome.is_share else (0, 1)
-    return Estimates(levels, numbers, outcome.ends()[0].to_frame(), label, note, outcome.is_share, span)
+    return Estimates(
+        levels, numbers, outcome.ends()[0].to_frame(), label, note, outcome.is_share, span, outcome.bounds[0]
+    )
 
 
 def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | None = None) -> Estimates:
@@ -126,7 +131,8 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
         runs = runs.iloc[pairs.treated]
         values = values.iloc[pairs.treated] - values.to_numpy()[pairs.partners]
     groups = group_numbers(runs, factors)
-    outcomes = {str(place): Outcome(values.iloc[:, place]) for place in range(len(wanted))}
+    bounds = (0 if pairs is None and is_count(steps, name) else None, None)
+    outcomes = {str(place): Outcome(values.iloc[:, place], bounds=bounds) for place in range(len(wanted))}
     table = summarise(runs.assign(**{_GROUP: groups}), [_GROUP], outcomes=outcomes)
 
     # After the limit of a setting, only its fastest runs have values. Their mean would say nothing about the setting.
@@ -149,7 +155,9 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     if len(wanted) < len(every):
         sentences.append(f"The curves have {len(wanted):,} of {len(every):,} steps.")
     levels, numbers = (each[is_shown].reset_index(drop=True) for each in (levels, numbers))
-    return Estimates(levels, numbers, values, heading(name), " ".join(filter(None, sentences)))
+    return Estimates(
+        levels, numbers, values, heading(name), " ".join(filter(None, sentences)), least=bounds[0]
+    )
 
 
 def _spaced(count: int, most: int) -> list[int]:

@@ -283,7 +283,7 @@ def _drawn(
             if len(results) > 1 and not rows.any():  # the panel of another result
                 continue
             if own:
-                key |= seaborn_marks(panel, frame[rows], y, along, hue, shades, estimates.is_share, own)
+                key |= seaborn_marks(panel, frame[rows], y, along, hue, shades, estimates, own)
             else:
                 key |= _by_accord(panel, estimates, rows, along, hue, shades, is_sample=roles.is_sample)
             if has_zero:

@@ -36,13 +36,16 @@ def seaborn_marks(
     along: Factor | None,
     hue: Factor | None,
     shades: Sequence[Any],
-    is_share: bool,
+    estimates: Estimates,
     options: Mapping[str, Any],
 ) -> dict[str, Any]:
     """Draw observations with a function of seaborn, and return the mark of each group by its label."""
 
     def interval(values: Any) -> tuple[float, float]:
-        low, high = share_interval(np.sum(values), len(values)) if is_share else mean_interval(values)
+        low, high = (
+            share_interval(np.sum(values), len(values)) if estimates.is_share else mean_interval(values)
+        )
+        low = low if estimates.least is None else np.maximum(low, estimates.least)
         return (float(low), float(high)) if np.isfinite(low) else (float(np.mean(values)),) * 2
 
     given = dict(options)

@@ -7,7 +7,8 @@ the mean, and so does the last one, whenever the replicates end.
 
 Shares have exact intervals [1]_. The intervals of other outcomes assume that the mean of the replicates is normally
 distributed, which is a good approximation after the first round if it has at least 10 replicates and the outcome has no
-rare extreme values.
+rare extreme values. Equal numbers have no interval, because further runs could differ. They end the replicates only if
+there are at least 59 of them.
 
 References
 ----------
@@ -34,6 +35,8 @@ __all__ = ["Precision", "intervals", "share_limits"]
 
 _ERROR: Final = 0.05
 _MOST: Final = 1_000
+_EQUAL: Final = 59  # if this many values are equal, fewer than 5 % of all runs differ, with 95 % confidence
+_ROUNDING: Final = 1e-12  # smaller relative deviations are rounding errors
 
 
 @dataclass(frozen=True)
@@ -114,14 +117,29 @@ class Precision:
         found = {}
         for outcome, width in self.widths.items():
             limits = [intervals(end, points, size, len(self.rounds)) for end in outcome_ends(runs, outcome)]
+            # durations that a limit cuts in every run are equal for a known reason
+            is_ended = ~gaps_of(runs, outcome).get("unfinished", runs["run"] < 0)
+            is_enough = np.bincount(points, minlength=size) >= _EQUAL
+            is_enough |= np.bincount(points[is_ended.to_numpy()], minlength=size) == 0
             # also if there are too few values for an interval
-            found[outcome] = ~np.all([high - low <= width for low, high in limits], axis=0)
+            narrow = [(high - low <= width) | (np.isnan(low) & is_enough) for low, high in limits]
+            found[outcome] = ~np.all(narrow, axis=0)
         return found
 
-    def remarks(self, runs: "pd.DataFrame") -> list[str]:
-        """Return a line for each outcome that some runs did not decide or finish."""
+    def remarks(self, runs: "pd.DataFrame", points: NDArray[np.int64], size: int) -> list[str]:
+        """Return a line for each outcome that is still uncertain, or that some runs did not decide or finish."""
         lines = []
-        for outcome in self.widths:
+        for outcome, wide in self.wide(runs, points, size).items():
+            is_equal = wide & np.isnan(intervals(outcome_ends(runs, outcome)[0], points, size)[0])
+            problems = {
+                f"the interval of {outcome} is still too wide": wide & ~is_equal,
+                f"{outcome} has no interval, because no runs differ": is_equal,
+            }
+            lines += [
+                f"{problem} at {found.sum()} of {size} points with {self.most} replicates"
+                for problem, found in problems.items()
+                if found.any()
+            ]
             for gap, marks in gaps_of(runs, outcome).items():
                 if marks.any():
                     effects = {
@@ -142,8 +160,8 @@ def intervals(
     """Return the lower and upper limits of the mean at each point.
 
     `values` and `points` have one entry for each run. Booleans have exact intervals for their share, and missing values
-    are ignored. There are `size` points. One with fewer than two values has the limits -inf and inf. `rounds` is the
-    number of rounds after which the intervals are computed.
+    are ignored. There are `size` points. One with fewer than two values has the limits -inf and inf, and one with
+    equal numbers has NaN. `rounds` is the number of rounds after which the intervals are computed.
     """
     error = _ERROR / rounds
     groups = values.astype("float64").groupby(points)
@@ -154,6 +172,7 @@ def intervals(
     n, mean = np.nan_to_num(counts), np.nan_to_num(means)
     if values.dtype in ("bool", "boolean"):
         return share_limits(np.rint(mean * n), n, error)
+    deviations = np.where(deviations > _ROUNDING * np.abs(mean), deviations, np.nan)
     spread = deviations / np.sqrt(np.maximum(n, 1))
     half = np.where(n > 1, stdtrit(np.maximum(n - 1, 1), 1 - error / 2) * spread, np.inf)
     return np.asarray(mean - half), np.asarray(mean + half)

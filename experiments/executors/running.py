@@ -262,13 +262,7 @@ def _run_until(folder: Path, plan: Plan, *how: Any) -> Result:
         needed = until.next(result.runs, points, done)
         if (needed <= done).all():
             break
-    for outcome, wide in until.wide(result.runs, points, len(done)).items():
-        if wide.any():
-            _LOG.warning(
-                "the interval of %s is still too wide at %d of %d points with %d replicates",
-                *(outcome, wide.sum(), len(wide), until.most),
-            )
-    for line in until.remarks(result.runs):
+    for line in until.remarks(result.runs, points, len(done)):
         _LOG.warning(line)
     return result
 

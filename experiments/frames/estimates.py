@@ -6,7 +6,7 @@ import numpy as np
 
 from ...core.errors import InputError
 from ..designs.precision import Precision, intervals
-from .outcomes import gaps_of, is_cut, is_ok, outcome_ends
+from .outcomes import gaps_of, is_count, is_cut, is_ok, outcome_ends
 from .summary_names import summary_names
 
 if TYPE_CHECKING:
@@ -29,8 +29,9 @@ def estimates(result: "Result") -> "pd.DataFrame":
     -------
     DataFrame
         One row for each point, with its factors, the number of `replicates`, and for each outcome its mean and the
-        limits of the interval, as in `steps`, `steps_low` and `steps_high`. The mean of a property is the share of runs
-        in which it held. If runs are inconclusive, it is a range up to a column such as `agreement_upper`, and the
+        limits of the interval, as in `steps`, `steps_low` and `steps_high`. Equal numbers have no interval. The mean
+        of a property is the share of runs in which it held.
+        If runs are inconclusive, it is a range up to a column such as `agreement_upper`, and the
         interval covers both ends. Further counts of runs have a column only if they are not all 0:
         `failed`, `cut`, and for each outcome, as in `agreement_untested`, `agreement_inconclusive` and
         `steps_unfinished`. A mean with unfinished durations is a lower bound. `summary_names` renames factors and
@@ -64,7 +65,8 @@ def estimates(result: "Result") -> "pd.DataFrame":
         (low, _), (_, high) = (
             intervals(values, points, len(design), len(precision.rounds)) for values in ends
         )
-        columns[f"{column}_low"], columns[f"{column}_high"] = low, high
+        columns[f"{column}_low"] = low.clip(min=0) if is_count(runs, outcome) else low
+        columns[f"{column}_high"] = high
         counted |= {f"{column}_{gap}": marks for gap, marks in gaps_of(runs, outcome).items()}
     for name, marks in counted.items():
         if marks.any():

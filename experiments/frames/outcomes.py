@@ -25,6 +25,7 @@ __all__ = [
     "has_lists",
     "has_status",
     "has_verdicts",
+    "is_count",
     "is_cut",
     "is_ok",
     "is_property",
@@ -137,6 +138,16 @@ def gaps_of(runs: "pd.DataFrame", outcome: str) -> "dict[str, Marks]":
         return decided(with_failed_negotiations(runs), [outcome])[1]
     unfinished = is_unfinished(runs, outcome)
     return {} if unfinished is None else {"unfinished": unfinished}
+
+
+def is_count(frame: "pd.DataFrame", name: str) -> bool:
+    """Return whether a column has no negative value, and has integers or is declared as a number of something."""
+    if name not in frame.columns or frame[name].dtype.kind not in "iuf" or (frame[name] < 0).any():
+        return False
+    kind = known_model(str(frame["model"].iloc[0])) if "model" in frame.columns and len(frame) else None
+    column = None if kind is None else kind.outcomes.get(name)
+    is_declared = column is not None and "number of" in " ".join(column.meaning.split()[:3])
+    return frame[name].dtype.kind != "f" or is_declared
 
 
 def is_cut(runs: "pd.DataFrame") -> "Marks":

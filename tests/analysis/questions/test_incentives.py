@@ -19,7 +19,8 @@ def test_a_weak_buyer_gains_most_although_the_strong_one_is_richest():
     assert found.best["temptation"] == pytest.approx(1.9)
     assert found.best["role"] == "buyer"
     assert "buyer 1" not in found.best["placement"]
-    assert "gains +1.9 (1.9 to 1.9)" in str(found)
+    assert "a lie paid in every run" in str(found)
+    assert "gains +1.9 (no interval). Too few runs differ for a reliable interval: all 2 " in str(found)
     assert found.curve["others"].tolist() == [*range(6)]
     assert found.check.runs["seed"][0] != found.sweep.runs["seed"][0] != 0
     losing = replace(found, curve=found.curve.assign(temptation_of_seller_high=-1.0), is_gang=True)

@@ -3,7 +3,7 @@
 import numpy as np
 import pandas as pd
 import pytest
-from accord.analysis.subjects.incentives import equilibria, estimate
+from accord.analysis.subjects.incentives import equilibria, estimate, too_few
 
 
 def game(*temptations, placement="random"):
@@ -31,11 +31,12 @@ def test_known_games(temptations, points):
     found = pd.DataFrame(equilibria(game(temptations, temptations)))
     kinds, shares = zip(*points, strict=True)
     assert tuple(found["kind"]) == kinds
-    for column in ("share", "share_low", "share_high"):
-        assert found[column].tolist() == pytest.approx(shares, abs=1e-5, nan_ok=True)
+    assert found["share"].tolist() == pytest.approx(shares, abs=1e-5, nan_ok=True)
     welfare = 1 - len(temptations) * np.array(shares) / 10
     assert found["welfare"].tolist() == pytest.approx(welfare, abs=1e-5, nan_ok=True)
-    assert (found["certainty"] == 1).all()
+    assert found.filter(regex="_low|_high|certainty").isna().all(axis=None)  # the replicates are equal
+    scaled = pd.DataFrame(equilibria(game(temptations, 2 * np.array(temptations))))
+    assert (scaled["certainty"] == 1).all() == any(temptations)
 
 
 def test_equilibria_need_random_nodes_and_all_numbers_of_liars():
@@ -48,9 +49,22 @@ def test_a_pattern_that_depends_on_a_replicate_is_uncertain():
     assert point["certainty"] == pytest.approx(1 - (2 / 3) ** 3, abs=0.05)
 
 
-def test_equal_values_are_exact_but_one_value_is_not():
-    assert [*estimate(game([2], [2])).values()] == [2, 2, 2]
+def test_equal_values_and_one_value_have_no_interval():
+    assert [*estimate(game([2], [2])).values()] == pytest.approx([2, np.nan, np.nan], nan_ok=True)
     assert np.isnan(estimate(game([2]))["temptation_low"])
+
+
+@pytest.mark.parametrize(
+    ("values", "note"),
+    [
+        ([0, 0, 0], "all 3 replicates are equal"),
+        ([0.3, 0.1 + 0.2, 1, 2, 3, 4], "2 of 6 replicates are equal"),
+        ([0, 0, 1, 2, 3, 4, 5], ""),
+        ([1, 2, 3], ""),
+    ],
+)
+def test_a_note_says_that_too_few_replicates_differ(values, note):
+    assert too_few(game(*([value] for value in values))) == note
 
 
 def test_intervals_cover_the_share_of_bluffers_on_a_ring():

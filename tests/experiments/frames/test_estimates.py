@@ -2,6 +2,8 @@
 
 from typing import Any
 
+import mesa
+import numpy as np
 import pytest
 from accord.core.errors import InputError
 from accord.experiments import estimates, sweep
@@ -32,3 +34,30 @@ def test_cut_runs_are_counted_and_are_no_failures(caplog: pytest.LogCaptureFixtu
     assert long["cut"] == 0
     assert "agreement is inconclusive in 3 of" in caplog.text
     assert "its mean is a lower bound; use a greater max_steps" in caplog.text
+
+
+class Rare(mesa.Model):
+    def __init__(self, chance: float = 0.0, rng: Any = None) -> None:
+        super().__init__(rng=rng)
+        self.chance, self.thefts = chance, 0
+        self.datacollector = mesa.DataCollector(
+            {"thefts": "thefts", "gain": lambda model: 0.5 * model.thefts}
+        )
+
+    def step(self) -> None:
+        self.thefts += 3 * int(self.rng.random() < self.chance)
+        self.datacollector.collect(self)
+
+
+def test_equal_numbers_have_no_interval_and_need_many_replicates(caplog: pytest.LogCaptureFixture) -> None:
+    (row,) = estimates(sweep(Rare, {"max_steps": 1}, replicates=15, until={"thefts": 1})).itertuples()
+    assert row.replicates == 60
+    assert np.isnan([row.thefts_low, row.thefts_high]).all()
+    sweep(Rare, {"max_steps": 1}, replicates=2, until={"thefts": 1}, most=4)
+    assert "thefts has no interval, because no runs differ at 1 of 1 points with 4 replicates" in caplog.text
+
+
+def test_only_a_count_has_no_negative_bound() -> None:
+    result = sweep(Rare, {"chance": 0.1, "max_steps": 1}, replicates=10, until={"thefts": 9, "gain": 9})
+    for table in (estimates(result), result.summary("thefts", "gain")):
+        assert table["gain_low"][0] < table["thefts_low"][0] == 0 < table["thefts"][0]
