@@ -37,7 +37,7 @@ def test_shares_and_means_are_of_the_finished_runs() -> None:
     assert np.allclose(table["agreed_high"][:2], high)
     assert table[["agreed_low", "agreed_high"]][2:].isna().all(axis=None)
     assert table["steps"].tolist()[:2] == [6.0, 5.0]
-    assert (table["steps_low"][0], table["steps_high"][0]) == mean_interval([4, 8])
+    assert (table["steps_low"][0], table["steps_high"][0]) == (0, mean_interval([4, 8])[1])  # a count
     assert table[["steps_low", "steps_high"]][1:].isna().all(axis=None)
 
 
