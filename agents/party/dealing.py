@@ -36,6 +36,7 @@ class MarketTurn(NamedTuple):
     best: float | None  # the best standing quote that the agent can meet
     prices: Sequence[float]  # of the deals that the agent has heard of
     period: int
+    fines: float = 0.0  # the deposits that the agent has lost so far, minus those that it has received
 
 
 class TableTurn:
@@ -84,6 +85,9 @@ class KnownDeal(NamedTuple):
     loot: float = 0.0  # the gain if only this party breaks the deal
     ending: str = "agreed"
     cheated: bool = False  # whether the partner broke the deal
+    deposit: float = 0.0  # the money that each trader pledges; `gain` and `loot` do not include it
+    stake: float = 0.0  # the deposit if the partner's accusation for this deal would take it, or else 0
+    fines: float = 0.0  # as in `MarketTurn`
 
     @property
     def price(self) -> float | None:

@@ -1,6 +1,6 @@
 """What a traitor knows of a market before a period, and what it plans for this period."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from math import ceil
 from typing import NamedTuple
@@ -56,6 +56,12 @@ class Outlook:
         For each node, its honest neighbours on the other side of the market.
     rng
         The random numbers of the traitors.
+    deposit, forfeit
+        The money that each trader pledges, and when it is lost: "ban", "accusation" or "accuser", who then gets it.
+    fines
+        The deposits that the traitor has lost so far, minus those that it has received.
+    stake
+        A function of a partner's node. It returns the money that this partner's accusation would now cost the traitor.
     """
 
     period: int
@@ -69,6 +75,10 @@ class Outlook:
     tallies: Mapping[int | None, Tally]
     honest_partners: Sequence[Sequence[int]]
     rng: np.random.Generator
+    deposit: float = 0.0
+    forfeit: str = "ban"
+    fines: float = 0.0
+    stake: Callable[[int], float] = lambda partner: 0.0
 
     @property
     def tally(self) -> Tally | None:

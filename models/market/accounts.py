@@ -100,6 +100,10 @@ class Accounts:
                 self.money[node] -= lost
                 self._gain(node, -self.amount(lost))
 
+    def fined(self, trader: int) -> float:
+        """Return the `fines` of a trader in money."""
+        return self.amount(self.fines[trader])
+
     def deliver(self, buyer: int, seller: int, value: float, cost: float) -> None:
         """Move a unit to a buyer who does not pay. There is no tax, because the seller receives no money."""
         self.goods[buyer] += 1

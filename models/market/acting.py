@@ -1,6 +1,6 @@
 """A market with acting agents. They name prices in money, choose partners, and learn how their deals ended."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from math import isfinite, nan
 from numbers import Real
 from typing import Any, cast
@@ -31,7 +31,11 @@ class ActingSession(Session):
 
     `names` has the name under which others know each node, because a node would unmask a traitor with a new name.
     `choosers` are the nodes with ``deals_with``. `heard` has the prices of the deals that each follower has heard of.
+    The community sets `deposit` and `stake`.
     """
+
+    deposit = 0.0
+    stake: Callable[[int, int], float]
 
     def __init__(
         self, stage: DealStage, network: Any, *, traders: list[Any], types: Any, **settings: Any
@@ -82,13 +86,21 @@ class ActingSession(Session):
         """Return the sale of a trader's next unit as this trader knows it."""
         name, paid, tax = self.names[partner], self.accounts.amount(price), self.interventions.tax
         worth, broke = self._known[node][self._traded[node]], (node in broken, partner in broken)
-        return sold(name, paid, worth, broke, buys=self._buys[node], escrow=self.escrow, tax=tax)
+        deal = sold(name, paid, worth, broke, buys=self._buys[node], escrow=self.escrow, tax=tax)
+        if not self.deposit:
+            return deal
+        return deal._replace(
+            deposit=self.deposit, stake=self.stake(node, partner), fines=self.accounts.fined(node)
+        )
 
     def _payment(self, node: int, partner: int, price: float) -> KnownDeal:
         """Return the payment of a losing bidder as one side knows it."""
         paid = self.accounts.amount(price)
         gain = -paid if self._buys[node] else paid
-        return KnownDeal(self.names[partner], {"price": paid}, gain, ending="paid")
+        deal = KnownDeal(self.names[partner], {"price": paid}, gain, ending="paid")
+        return deal._replace(
+            deposit=self.deposit, fines=self.accounts.fined(node)
+        )  # nobody accuses for a payment
 
     def _breaches(self, node: int, partner: int, price: float, *, gets_unit: bool = True) -> bool:
         refuses = super()._breaches(node, partner, price, gets_unit=gets_unit)
@@ -173,7 +185,8 @@ class _AgentsMind:
             kind = type(agent)
             if limit == limit:  # NaN: no units are left
                 best = session.best_quote(node) if has_book else None
-                turn = MarketTurn(amount(limit), buys, low, high, best, session.heard[node], session.period)
+                heard, fines = session.heard[node], session.accounts.fined(node) if session.deposit else 0.0
+                turn = MarketTurn(amount(limit), buys, low, high, best, heard, session.period, fines)
                 price = stage.call(agent, kind.name_price, turn)
                 self.has_quoted[kind] = price is not None or self.has_quoted.get(kind, False)
             is_number = type(price) is float or (isinstance(price, Real) and not isinstance(price, bool))

@@ -7,7 +7,8 @@ accusations and their names.
 
 from collections import defaultdict
 from collections.abc import Sequence, Set
-from itertools import filterfalse
+from functools import partial
+from itertools import filterfalse, takewhile
 from typing import NamedTuple
 
 import numpy as np
@@ -80,8 +81,6 @@ class Community:
         self.names, self.nodes = list(range(n)), list(range(n))
         self.accusations: list[Complaint] = []
         self._choosing = session if isinstance(session, ActingSession) and session.choosers else None
-        if isinstance(session, ActingSession):
-            session.names = self.names
         is_announced = is_of_accord(type(rule)) and not self._choosing  # accord's rules announce all bans
         self._refusals = None if is_announced else Refusals()
         self._found: list[Ban] = []  # the bans that only refusals show
@@ -91,8 +90,14 @@ class Community:
         self._gang = self._is_liar if gang else frozenset[int]()
         opposite = () if session.public else session.opposite
         self._honest_partners = [[*filterfalse(self._gang.__contains__, nodes)] for nodes in opposite]
-        self._deposit: float = rule.deposit if isinstance(rule, Accusers) else 0
-        self._forfeit: str = rule.forfeit if isinstance(rule, Accusers) else ""
+        self._ticks = round(rule.deposit / session.tick) if isinstance(rule, Accusers) else 0  # of a deposit
+        self._deposit = session.accounts.amount(self._ticks)
+        self._forfeit: str = rule.forfeit if isinstance(rule, Accusers) else "ban"
+        self._forget = rule.forget if isinstance(rule, Accusers) else None
+        if isinstance(session, ActingSession):
+            session.names = self.names
+            session.deposit = self._deposit
+            session.stake = self._stake
         self._failed: set[tuple[int, int]] = (
             set()
         )  # the names of each victim and of the partner that failed it
@@ -214,6 +219,10 @@ class Community:
                 tallies=tallies,
                 honest_partners=self._honest_partners,
                 rng=self._rng,
+                deposit=self._deposit,
+                forfeit=self._forfeit,
+                fines=session.accounts.fined(node),
+                stake=partial(self._stake, node),
             )
             if self._returns.get(node, 0) <= session.period:
                 plans[node] = session.conducts[node].plan(outlook, Plan())
@@ -221,6 +230,31 @@ class Community:
 
     def _keeps(self, node: int, partner: int, price: float, luck: float) -> bool:
         return self._session.conducts[node].keeps(self._outlooks[node], partner, price, luck)
+
+    def _stake(self, node: int, partner: int) -> float:
+        """Return the money that a trader loses if it now fails a partner, and its victims of this period accuse it.
+
+        The trader cannot foresee the accusations against others that use up a victim's quota in this period.
+        """
+        if not self._deposit:
+            return 0.0
+        session, names, tally = self._session, self.names, self.rule.tallies[None]
+        standing = tally.against.get(names[node], {})
+        places = takewhile(lambda place: place >= self._first_deal, reversed(session.broken_by))
+        broken = (session.deals[place].parties for place in places if node in session.broken_by[place])
+        victims = {other for parties in broken for other in parties if other != node}
+        accusers = {
+            other
+            for other in (*victims, partner)
+            if tally.left(names[other])
+            and names[other] not in standing
+            and not self._gang.issuperset((node, other))
+        }
+        if partner in victims or partner not in accusers:
+            return 0.0
+        lapsed = session.period - self._forget if self._forget else 0
+        staying = sum(accusation.period > lapsed for accusation in standing.values())
+        return self._deposit if self._forfeit != "ban" or staying + len(accusers) == tally.q else 0.0
 
     # After a period -----------------------------------------------------------------------------
 
@@ -240,7 +274,7 @@ class Community:
     def _fine(self, node: int, receiver: int | None = None) -> None:
         """Take a deposit from a trader, for another trader or for the operator of the market."""
         if self._deposit:
-            self._session.accounts.fine(node, receiver, round(self._deposit / self._session.tick))
+            self._session.accounts.fine(node, receiver, self._ticks)
 
     def _mark(self, period: int, bans: set[tuple[int | None, int]]) -> None:
         """Mark the last counted accusation of the latest period for each pair of a listener and a banned node."""

@@ -4,6 +4,8 @@ from typing import Any
 
 import numpy as np
 import pytest
+from accord import Traitor
+from accord.agents import Conduct
 from accord.core.errors import InputError
 from accord.models import Market
 
@@ -17,7 +19,7 @@ MARKET: dict[str, Any] = {
 }
 
 
-def run(rule: str, conduct: str, traitors: int = 1, **settings: Any) -> Any:
+def run(rule: str, conduct: Any, traitors: int = 1, **settings: Any) -> Any:
     return Market(**MARKET, reputation=rule, conduct=conduct, traitors=traitors, rng=3, **settings).run()
 
 
@@ -88,3 +90,64 @@ def test_only_strangers_rob_and_accuse_each_other(gang: bool) -> None:
     robbed = [deal for deal in market.deals if np.isin(deal.parties, market.traitors).all()]
     accused = [told for told in market.community.accusations if told.accuser in market.traitors]
     assert (bool(robbed), bool(accused)) == (not gang, not gang)
+
+
+class Robber(Traitor):
+    def __init__(self, model: Any) -> None:
+        super().__init__(model)
+        self.asked: list[Any] = []
+        self.told: list[Any] = []
+
+    def name_price(self, turn: Any) -> float:
+        self.fines = turn.fines
+        return float(turn.high if turn.buys else turn.low)
+
+    def honours(self, deal: Any) -> bool:
+        self.asked.append(deal)
+        assert deal.fines == self.fines
+        return False
+
+    def remember_deal(self, deal: Any) -> None:
+        self.told.append(deal)
+
+
+@pytest.mark.parametrize("units", [1, 3])
+@pytest.mark.parametrize(
+    "rule", ["q=2", "q=3, forget=2", "q=2, forget=1", "forfeit=accusation", "q=5, forfeit=accuser"]
+)
+def test_the_stakes_that_a_thief_sees_are_the_deposits_that_it_loses(rule: str, units: int) -> None:
+    market = Market(
+        **MARKET
+        | {"valuation": f"uniform(buyers=6, sellers=6, units={units}, low=0.75, high=3.25, redraw=true)"},
+        reputation=f"accusers({rule}, deposit=1.304)",
+        conduct=Robber,
+        traitors=1,
+        rng=3,
+    ).run()
+    (thief,) = market.stage.liars.values()
+    assert {deal.deposit for deal in thief.asked} == {1.3}
+    assert [deal.stake for deal in thief.told] == [deal.stake for deal in thief.asked]
+    assert sum(deal.stake for deal in thief.asked) == pytest.approx(market.session.accounts.fined(thief.node))
+    assert sum(deal.loot - deal.stake for deal in thief.asked) == pytest.approx(
+        market.outcome()["traitor_gain"]
+    )
+
+
+def test_a_conduct_sees_the_deposit_when_it_steals_and_accuses() -> None:
+    stakes, seen = [], []
+
+    class Accuser(Conduct):
+        def keeps(self, outlook: Any, partner: int, price: float, luck: float) -> bool:
+            stakes.append(outlook.stake(partner))
+            return outlook.period > 1
+
+        def plan(self, outlook: Any, plan: Any) -> Any:
+            return plan._replace(lures=True)
+
+        def accuses(self, outlook: Any, true: Any, listener: int | None) -> Any:
+            seen.append((outlook.deposit, outlook.forfeit, outlook.fines))
+            return true
+
+    run("accusers(deposit=1.3, forfeit=accuser)", Accuser())
+    assert stakes[0] == 1.3
+    assert seen[:2] == [(1.3, "accuser", 0), (1.3, "accuser", 1.3)]
