@@ -73,6 +73,8 @@ class Table(RecordedSession):
     ----------
     speaks : list of bool
         For each party, whether its tactic speaks.
+    undercutting : set of int
+        The seats that have changed an offer to beat a true rival offer.
     state : object
         What the procedure remembers between moves, such as the standing offer; None before the first move.
     waits_for : collection of int
@@ -121,6 +123,7 @@ class Table(RecordedSession):
         super().reopen()
         self._leaving: dict[int, Kind] = {}  # by seat
         self._acting: dict[int, Tactic] = {}
+        self.undercutting: set[int] = set()
         self.state: object = None
         self._now = self.profiles  # with the outside options
         self._outside: Sequence[float] = (0.0,) * len(self.nodes)
@@ -307,6 +310,8 @@ class Table(RecordedSession):
         profile = self._now[seat]
         better = self._best_beating(seat, needed)
         if better is not None and profile.utilities[better] >= profile.reservation:
+            if self._outside[1 - seat]:
+                self.undercutting.add(seat)
             return better
         last = self.mine[seat][-1] if self.mine[seat] else offer  # the party does not go back on it
         return last if profile.reservation <= profile.utilities[last] < profile.utilities[offer] else offer

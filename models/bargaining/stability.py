@@ -15,7 +15,15 @@ from .history import RecordedSession
 from .session import Table
 from .stable_deals import drawn_lots, efficient, has_two_sides, stable_deals
 
-__all__ = ["PARTY_RANGE", "REALISED", "STABILITY", "realised_efficiency", "stability", "stable_range"]
+__all__ = [
+    "PARTY_RANGE",
+    "REALISED",
+    "STABILITY",
+    "price_war",
+    "realised_efficiency",
+    "stability",
+    "stable_range",
+]
 
 _MOST, _MOST_EACH = 1_000_000, 1_000  # efficient outcomes; a price war can visit all of them
 _MOST_SESSIONS = 2_000  # the integer program for the best choice of partners then takes some seconds
@@ -25,6 +33,11 @@ _RANGE = (
     "true gain from all deals if either side proposes in `deferred-acceptance` and nobody lies; with ties, other "
     f"stable results can lie outside; {_MISSING}, or without two sides, or above {_MOST:,} efficient outcomes "
     f"without a loss, or above a mean of {_MOST_EACH:,} for each session"
+)
+_PRICE_WAR = (
+    "parties undercut each other's rival offers until they kept less than a quarter of their lowest stable gain, "
+    "because the deadline and the range of prices decide which side competes, even if it is the scarce side; for "
+    "competitive prices, use procedure=deferred-acceptance"
 )
 _ENDS = {"stable_low": "lower", "stable_high": "higher"}
 
@@ -80,6 +93,27 @@ def stability(model: Any) -> dict[str, float]:
         "blocking_gain": max(added, default=0.0),
         **{name: float(ends[roles == roles.min()].mean()) for name, ends in stable_range(model).items()},
     }
+
+
+def price_war(model: Any) -> tuple[str, ...]:
+    """Return a warning if the parties of one side have undercut each other far below their stable gains."""
+    fought = [
+        table
+        for table in model.tables
+        if table.undercutting and table.deal and table.deal.outcome is not None
+    ]
+    if not fought:
+        return ()
+    sessions = np.bincount(np.ravel(model.seating.seats), minlength=model.network.n)
+    places = np.minimum(model.scenario.capacities(model.network), sessions)
+    lowest = stable_range(model)["stable_low"]
+    kept, stable = np.zeros((2, 2))  # by seat
+    for table in fought:
+        for seat in table.undercutting:
+            profile, node = table.bargain.profiles[seat], table.nodes[seat]
+            kept[seat] += max(profile.utilities[table.deal.outcome] - profile.reservation, profile.rounding)
+            stable[seat] += lowest[node] / places[node]
+    return (_PRICE_WAR,) if (kept < stable / 4).any() else ()
 
 
 def _applies(model: Any) -> bool:

@@ -22,6 +22,7 @@ from collections.abc import Collection, Iterable
 from itertools import chain
 from math import inf, nan
 from typing import Any, Self
+from warnings import warn
 
 import numpy as np
 from numpy.typing import NDArray
@@ -31,7 +32,7 @@ from ...agents.conducts._several import conducts_of
 from ...agents.negotiator import Bargainer
 from ...agents.party.deal_stage import DealStage
 from ...agents.party.parts import Agents
-from ...core.errors import InputError, quoted
+from ...core.errors import InputError, SettingWarning, quoted
 from ..bargaining import columns
 from ..bargaining.alternatives import Alternatives, binds
 from ..bargaining.asking import seat_agent
@@ -43,6 +44,7 @@ from ..bargaining.scenario import NegotiationScenario
 from ..bargaining.seating import Seating
 from ..bargaining.session import OpenMove, Waiting
 from ..bargaining.setup import Luck, opened
+from ..bargaining.stability import price_war
 from ..deals.base import DealingModel
 from ..deals.deal import Deal
 from ..declarations import Theory
@@ -136,6 +138,11 @@ class Negotiation(DealingModel[NegotiationScenario]):
             self.running = False
             if self.stage is not None:
                 self.stage.check_names()
+            for sentence in price_war(self) if self.issues_warnings else ():
+                warn(sentence, SettingWarning, stacklevel=2)
+
+    def cautions_of_run(self) -> tuple[str, ...]:
+        return (*super().cautions_of_run(), *price_war(self))
 
     def run(self) -> Self:
         """Run the model to its end and return it.

@@ -5,6 +5,8 @@ from math import isnan
 import numpy as np
 import pandas as pd
 import pytest
+from accord import sweep
+from accord.agents import SettingWarning
 from accord.models import Negotiation
 from accord.models.bargaining import stability
 from accord.models.bargaining.stability import STABILITY
@@ -105,3 +107,34 @@ def test_blocking_pairs_equal_a_search_of_all_outcomes(procedure: str, conduct: 
         ]
         found = [model.outcome()[name] for name in ("blocking_pairs", "blocking_gain")]
         assert found == pytest.approx([sum(gain > 1e-9 for gain in added), max(0, *added)])
+
+
+FIRMS = {
+    "domain": "trade(value=80, cost=30)",
+    "network": "complete-bipartite(a=3, b=2)",
+    "roles": "{0: buyer, 1: buyer, 2: buyer, '*': seller}",
+    "capacity": 1,
+    "deadline": 200,
+    **dict.fromkeys(("tactic", "rivals"), "time-dependent(beta=1)"),
+}
+
+
+def test_a_price_war_of_the_scarce_side_gives_a_warning() -> None:
+    with pytest.warns(SettingWarning, match="undercut each other.*deferred-acceptance"):
+        model = Negotiation(**FIRMS, rival_offers="told", rng=1).run()
+    assert model.gains()[3:].tolist() == [0, 0]
+    with pytest.warns(SettingWarning, match="undercut each other") as warned:
+        sweep("negotiation", FIRMS | {"rival_offers": "signed"}, replicates=2, seed=1)
+    assert len(warned) == 1
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"rival_offers": "hidden"},
+        {"deadline": 20},
+        {"network": "complete-bipartite(a=3, b=4)"},  # the applicants get nothing in stable deals, too
+    ],
+)
+def test_other_competition_gives_no_warning(change: dict[str, object]) -> None:
+    assert Negotiation(**FIRMS | {"rival_offers": "told"} | change, rng=1).run().recorded().cautions == ()
