@@ -28,7 +28,7 @@ from .designs.plan import Plan
 from .folders.file_names import FRAMES, MANIFEST
 from .folders.identities import another_run
 from .folders.kept_path import KeptPath
-from .folders.manifest import files_of, first_defaults, read_manifest
+from .folders.manifest import files_of, first_defaults, has_means, read_manifest
 from .folders.sessions import attributed, begin_alike
 from .folders.shards import read_frame, read_row, read_statuses, undeclared
 from .frames.answers import answers_of
@@ -288,7 +288,9 @@ class Result(Summarised):
         """The frame of runs, sorted by run."""
         runs = self._read("runs")
         if self._whole is None:
-            runs = with_played_rivals(with_idle_runs(runs), self.replicates)
+            runs = with_played_rivals(
+                with_idle_runs(runs, has_means=has_means(self.manifest)), self.replicates
+            )
             report_foreign(self.folder)
             report_lost(self.folder, self.manifest, len(runs))
         return runs

@@ -27,7 +27,7 @@ from ..core.errors import InputError, quoted
 from ..core.parameters import has_own_code, is_of_accord, name_of
 from .declarations import Feature, Theory, members, show_parameters
 from .mesa_bridge import MesaBridge
-from .records import Column, Detail, Record, RunColumns, names_of
+from .records import Column, Detail, Record, RunColumns, free_names, names_of
 from .scenario import Scenario
 from .seeds import NO_NUMBERS, GlobalNumbers, Purpose, Seed, many_runs
 from .verdict import DealCounts, Property, Verdict, judged_columns
@@ -41,6 +41,7 @@ _Scenario = TypeVar("_Scenario", bound=Scenario, default=Any)
 _GROUP = 32
 """The largest number of brief runs that exist at the same time, if they are not simulated together."""
 
+_TAKEN = "run model control replicate seed status results_folder seconds error traceback step"  # by sweeps
 _UNCOPIED = (
     "the value of {} cannot be copied, so the runs share it; if runs change it, create it in your class"
 )
@@ -227,6 +228,21 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario]):
     def count_deals(self) -> DealCounts | None:
         """Return the numbers of deals so far, for the story of the verdict; None if the model has no deals."""
         return DealCounts.of(getattr(self, "deals", ())) if Feature.DEALS in (self.has or ()) else None
+
+    def with_means(self, outcome: dict[str, Any], means: Mapping[str, float]) -> dict[str, Any]:
+        """Return the results of a run, with the means of the reporters of acting agents under free names."""
+        if not means:
+            return outcome
+        judged = self.compose(self.verdict, self.clock, outcome, {}, {}).run
+        taken = {
+            *judged,
+            *self.Scenario.model_fields,
+            *self.party_outcomes,
+            *self.step_outcomes,
+            *_TAKEN.split(),
+        }
+        columns = free_names(means, taken, "_reported")
+        return outcome | {columns[name]: mean for name, mean in means.items()}
 
     def cautions_of_run(self) -> tuple[str, ...]:
         """Return the sentences about this run of which a sweep warns once; usually none."""

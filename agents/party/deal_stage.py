@@ -2,10 +2,7 @@
 
 from collections.abc import Mapping
 from math import nan
-from numbers import Real
 from typing import Any
-
-import numpy as np
 
 from ...core.errors import InputError
 from .dealing import HOOKS
@@ -64,14 +61,3 @@ class DealStage(Stage):
         """Return the agents of a node. A traitor can also have one of the honest class."""
         follower, liar = self.followers.get(node), self.liars.get(node)
         return [agent for agent in (follower, None if liar is follower else liar) if agent is not None]
-
-    def means(self) -> dict[str, float]:
-        """Return the mean of each reporter with numbers. Traitors count only if no honest party has the reporter."""
-        means = {}
-        for name, values in self.reported().items():
-            if all(isinstance(value, Real | np.bool_ | None) for value in values):
-                numbers = np.array(values, dtype=float)  # None becomes NaN
-                honest = np.delete(numbers, [*self._traitors])
-                counted = numbers if np.isnan(honest).all() else honest
-                means[name] = nan if np.isnan(counted).all() else float(np.nanmean(counted))
-        return means

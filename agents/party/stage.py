@@ -5,10 +5,14 @@ shows true opinions.
 """
 
 from collections.abc import Callable
+from contextlib import suppress
 from copy import deepcopy
 from inspect import signature
-from numbers import Number
+from math import nan
+from numbers import Number, Real
 from typing import Any, NoReturn
+
+import numpy as np
 
 from ...core.copies import own_copies
 from ...core.errors import InputError
@@ -193,11 +197,26 @@ class Stage:
 
     def reported(self) -> dict[str, list[Any]]:
         """Return a copy of the value of each reporter for all parties; None for parties whose class lacks it."""
+        values = self._values()
+        return deepcopy(values, self.shared) if values else {}
+
+    def _values(self) -> dict[str, list[Any]]:
         names = dict.fromkeys(name for kind in self.classes for name in kind.reporters)
-        if not names:
-            return {}
-        agents = [self.agent(node) for node in range(self.model.network.n)]
-        return deepcopy({name: [_value(agent, name) for agent in agents] for name in names}, self.shared)
+        return {
+            name: [_value(self.agent(node), name) for node in range(self.model.network.n)] for name in names
+        }
+
+    def means(self) -> dict[str, float]:
+        """Return the mean of each reporter with numbers. Traitors count only if no honest party has the reporter."""
+        means = {}
+        for name, values in self._values().items():
+            if all(isinstance(value, Real | np.bool_ | None) for value in values):
+                with suppress(OverflowError), np.errstate(all="ignore"):  # a long key is no quantity
+                    numbers = np.array(values, dtype=float)  # None becomes NaN
+                    honest = np.delete(numbers, self.model.traitors)
+                    counted = numbers if np.isnan(honest).all() else honest
+                    means[name] = nan if np.isnan(counted).all() else float(np.nanmean(counted))
+        return means
 
 
 def _value(agent: Any, reporter: str) -> Any:

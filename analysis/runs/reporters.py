@@ -6,8 +6,8 @@ from copy import copy
 import pandas as pd
 
 from ...core.errors import InputError
+from ...experiments.folders.manifest import has_means
 from ...experiments.result import Result
-from ...models.mesa_model.deal_records import TOTALS
 from ...models.records import free_names
 from .quantities import quantities
 
@@ -26,9 +26,13 @@ def reporters(result: Result) -> dict[str, str]:
     version = result.manifest["sessions"][0]["versions"]["mesa"] if "model_seed" in runs else ""
     if version and ("mesa_time" in own or not version.startswith("3.3.")):  # later models have a time
         own = [name for name in own if name != ("mesa_time" if "mesa_time" in own else "time")]
-    if {"contracts", "honest_due"} & {*runs}:  # a model with deals has stored these means under their names
-        runs = {name: runs[name] for name in runs if runs[name].meaning != name or name in TOTALS}
-    taken = {*runs, *columns.get("steps", ()), *quantities}
+    stored = {name for name in runs if runs[name].meaning == name}  # means, totals and reporters of a model
+    means = {name for name in stored if f"{name}_reported" not in stored.difference(own)}
+    if version and "contracts" not in runs and not has_means(result.manifest):
+        # Only the runs that were added later have means. Other columns of this name are reporters of the model.
+        has_grown = len(result.manifest["sessions"]) > 1
+        means = {name for name in means if has_grown and result.runs[name].hasnans}
+    taken = {*runs.keys() - means, *columns.get("steps", ()), *quantities}
     return {name: column for column, name in free_names(own, taken, "_reported").items()}
 
 
@@ -39,8 +43,12 @@ def with_reporter_advice(error: Exception, result: Result, *names: str) -> Excep
     has_own_code = ":" in result.model or result.manifest["identity"].get("code", {}).get("model")
     if others and parties[others[0]].meaning == others[0]:
         return InputError(f"the reporter {others[0]} is no number; give each number its own reporter")
-    if has_own_code and not {"parties", "trajectories"} & {*result.manifest["plan"]["record"]}:
-        error.args = (f'{error}; a reporter of agents needs record=["parties"], or --record parties',)
+    if (
+        has_own_code
+        and not has_means(result.manifest)
+        and not {"parties", "trajectories"} & {*result.manifest["plan"]["record"]}
+    ):
+        error.args = (f"{error}; for the mean of a reporter of agents, repeat the sweep in another folder",)
     return error
 
 
@@ -59,12 +67,17 @@ def reporter_means(result: Result) -> pd.DataFrame:
 
 
 def with_reporters(result: Result, names: Iterable[str]) -> Result:
-    """Return a result whose runs also have the last mean of each reporter, if some of the names need them."""
-    missing = {*names} - {*result.runs.columns, *result.columns.get("steps", ()), *quantities}
-    if not missing or not reporters(result):
+    """Return a result whose runs all have the last mean of each reporter, if some of the names need them.
+
+    The means come from the frame of parties. Runs of earlier versions can lack them.
+    """
+    runs = result.runs
+    if not ({*names} - {*(runs.columns if has_means(result.manifest) else ())}) & reporters(result).keys():
         return result
-    last = reporter_means(result).set_index(["run", "step"])
-    new = last[last.columns.difference(result.runs.columns)]
+    last = runs[["run", "steps"]].join(reporter_means(result).set_index(["run", "step"]), on=["run", "steps"])
+    means = {
+        name: runs[name].fillna(last[name]) if name in runs else last[name] for name in reporters(result)
+    }
     extended = copy(result)
-    vars(extended)["runs"] = result.runs.join(new, on=["run", "steps"])
+    vars(extended)["runs"] = runs.assign(**means)
     return extended

@@ -46,6 +46,7 @@ __all__ = [
     "files_of",
     "first_defaults",
     "has_manifest",
+    "has_means",
     "manifest_text",
     "read_manifest",
     "recover",
@@ -223,6 +224,11 @@ def read_manifest(folder: Path) -> tuple[dict[str, Any], Layout]:
         "use the version that wrote it",
         folder,
     )
+
+
+def has_means(manifest: Mapping[str, Any]) -> bool:
+    """Return whether all runs have the means of their agents' reporters. Those of earlier versions can lack them."""
+    return "agent-means" in manifest.get("corrections", ())
 
 
 def files_of(folder: Path, manifest: Mapping[str, Any]) -> StoredFiles:

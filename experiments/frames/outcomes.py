@@ -288,14 +288,17 @@ def _names(runs: "pd.DataFrame", name: str) -> "Marks":
     return runs["vacuous"].isin([each for each in runs["vacuous"].unique() if name in str(each).split()])
 
 
-def with_idle_runs(runs: Any) -> Any:
-    """Return the runs with 0 contracts and lies where a Mesa model never called `bargain` or `clear`."""
+def with_idle_runs(runs: Any, *, has_means: bool) -> Any:
+    """Return the runs with 0 contracts and lies where a Mesa model never called `bargain` or `clear`.
+
+    Earlier versions stored no means of agents for these runs. Without `has_means`, a warning names the gaps.
+    """
     counts = [f"{name}_of_deals" if f"{name}_of_deals" in runs else name for name in ("contracts", "lies")]
     if {*counts, "price", "model_seed"} <= {*runs}:
         is_idle = runs["model_seed"].notna() & runs[counts].isna().all(axis=1)
         runs.loc[is_idle, counts] = 0
-        means = runs.loc[is_idle, counts[1] : "seconds"]  # those of agents follow the totals
-        if is_idle.any() and (lost := ", ".join(means.columns[means.isna().all()])):
-            fix = 'repeat the sweep with record=["deals"]'
-            warn(f"{lost}: no value in {is_idle.sum()} runs without deals; {fix}", SettingWarning, 2)
+        gaps = runs.loc[is_idle, counts[1] : "seconds"].isna()  # the means of agents follow the totals
+        if not has_means and (lost := ", ".join(gaps.columns[gaps.any()])):
+            fix = "repeat the sweep in another folder"
+            warn(f"{lost}: no value in {gaps.any(axis=1).sum()} runs without deals; {fix}", SettingWarning, 2)
     return runs

@@ -390,5 +390,10 @@ CORRECTIONS: Mapping[str, Correction] = {
         "the module random no longer returns the same numbers as self.random",
         lambda scenario: False,  # as above
     ),
+    "agent-means": Correction(
+        OWN_CODE,
+        "each run has the means of the reporters of its agents",
+        lambda scenario: False,  # earlier runs only lack values, so new runs fit them
+    ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

@@ -25,7 +25,7 @@ from ..executors.interrupting import interrupted_after
 from ..executors.packet import Packet
 from ..executors.rounds import NO_SERVER, rounds
 from ..folders.layout import Layout
-from ..folders.manifest import read_manifest
+from ..folders.manifest import has_means, read_manifest
 from ..folders.shard_tables import Tables, tables_of
 from ..folders.shards import read_statuses, read_table
 from .origins import unstable
@@ -67,7 +67,7 @@ def repeated(
     `places` has the number that each point of the folder has in the plan. Runs with a status in `retry` do not count.
     If there is no time for all runs, the `amount` "all or few" repeats a few, and "all or none" repeats none.
     """
-    layout = read_manifest(folder)[1]
+    manifest, layout = read_manifest(folder)
     try:
         runs = chosen_runs(folder, plan, places, every=amount != "few")
         statuses = read_statuses(folder, layout)[1]
@@ -78,7 +78,7 @@ def repeated(
         stored = {frame: read_table(folder, frame, layout, np.array([*runs.values()])) for frame in frames}
         packets = rounds(folder, plan, runs, limit and min(limit, _STOP))
         with guarded(plan, found.changed), closing(packets):
-            _compare(found, stored, layout, packets)
+            _compare(found, stored, layout, packets, lacks_means=not has_means(manifest))
     except InputError as error:
         return Repeat(left_out=str(error).partition("; ")[0])
     return found
@@ -136,7 +136,9 @@ def _chosen(seconds: NDArray[np.float64], points: Numbers, few: int, *, every: b
     return [*spread[seconds[spread].cumsum() <= _SECONDS]]
 
 
-def _compare(found: Repeat, stored: Tables, layout: Layout, repeats: Iterator[list[Packet]]) -> None:
+def _compare(
+    found: Repeat, stored: Tables, layout: Layout, repeats: Iterator[list[Packet]], *, lacks_means: bool
+) -> None:
     """Compare the stored tables with the packets of one or more repeats, and note the outcome."""
 
     def results() -> Tables:
@@ -146,15 +148,21 @@ def _compare(found: Repeat, stored: Tables, layout: Layout, repeats: Iterator[li
         return {frame: table.sort_by("run") if len(table) else table for frame, table in tables.items()}
 
     first, ignored = results(), {"seconds", "traceback", *layout.design.levels}
+    added = {*first["runs"].column_names} - layout.columns["runs"].keys() if lacks_means else ()
     end = perf_counter() + _SECONDS
-    found.run, found.difference = _difference(stored, first, ignored)
+    found.run, found.difference = _difference(stored, first, ignored, added)
     for number in range(_TRIES):
         if found.difference and found.is_reproducible and (number == 0 or perf_counter() < end):
             found.is_reproducible = not _difference(first, results(), ignored)[1]
 
 
-def _difference(recorded: Tables, current: Tables, ignored: Collection[str]) -> tuple[int, str]:
-    """Return a run and a text for a value that differs by more than rounding; an empty text if there is none."""
+def _difference(
+    recorded: Tables, current: Tables, ignored: Collection[str], added: Collection[str] = ()
+) -> tuple[int, str]:
+    """Return a run and a text for a value that differs by more than rounding; an empty text if there is none.
+
+    Recorded runs may lack a decimal in the columns `added`.
+    """
     for (frame, old), new in zip(recorded.items(), current.values(), strict=True):
         if len(old) != len(new):
             return -1, f"the runs had {len(old)} rows of {frame}, and now have {len(new)}"
@@ -163,7 +171,8 @@ def _difference(recorded: Tables, current: Tables, ignored: Collection[str]) -> 
             earlier, later = (known.get(name, pa.chunked_array([pa.nulls(len(old))])) for known in columns)
             parts = () if earlier == later else (old["run"], earlier, later)
             for run, before, now in zip(*(part.to_pylist() for part in parts), strict=True):
-                if not _is_close(before, now):
+                is_new = frame == "runs" and name in added and before is None and isinstance(now, float)
+                if not (is_new or _is_close(before, now)):
                     return run, f"in run {run}, {name} was {shortened(before)} and is now {shortened(now)}"
     return -1, ""
 

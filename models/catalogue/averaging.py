@@ -414,7 +414,7 @@ class Averaging(AgreementModel[AveragingScenario]):
         return () if self.stage is None else self.stage.cautions
 
     def outcome(self) -> dict[str, Any]:
-        return self._batch.outcome(0)
+        return self.with_means(self._batch.outcome(0), self.stage.means() if self.stage else {})
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement, range, mean and standard deviation of the honest opinions."""

@@ -374,7 +374,7 @@ class Generals(MessageModel):
         rounds = [decision.round for decision in first.values() if decision.round is not None]
         agreed = self.verdict.agreement is Status.HELD and len(first) == len(account.honest) > 0
         undecided = len(account.honest) - len(first)
-        return {
+        outcome = {
             "nodes": self.network.n,
             "edges": self.network.m,
             "connectivity": self.connectivity,
@@ -395,6 +395,12 @@ class Generals(MessageModel):
             "accusations": sum(each[1] in account.honest for each in simulation.accusations),
             "traitor_nodes": self.names_of(self._traitors),
         }
+        if self.stage is not None:
+            try:
+                return self.with_means(outcome, self.stage.means())
+            except InputError as error:  # an agent lacks a reporter, which only the frame `parties` needs
+                self.stage.names.tell(str(error))
+        return outcome
 
     def _ended(self, undecided: int) -> str:
         if self.over:

@@ -336,7 +336,9 @@ class Market(DealingModel[MarketScenario]):
         return DealCounts(len(self.deals) - len(self.session.broken_by), len(self.session.broken_by))
 
     def outcome(self) -> dict[str, Any]:
-        return self.with_means({**self.shared(), **self._periods.outcomes()})
+        return self.with_means(
+            {**self.shared(), **self._periods.outcomes()}, self.stage.means() if self.stage else {}
+        )
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return the step, the results of each period, and its equilibrium."""

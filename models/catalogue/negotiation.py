@@ -291,7 +291,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
     def outcome(self) -> dict[str, Any]:
         roles = self.seating.roles or []
         own = columns.run_columns(self, self.tables, roles, self._capacities)
-        return self.with_means(self.shared() | own)
+        return self.with_means(self.shared() | own, self.stage.means() if self.stage else {})
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement and number of open sessions."""

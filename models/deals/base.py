@@ -32,15 +32,13 @@ from ..parties.scenario import PartyScenario
 from ..placements import Placement, placements
 from ..placements.given import Given
 from ..placements.named import Named as NamedPlacement
-from ..records import TRAITOR_NODES, Column, free_names
+from ..records import TRAITOR_NODES, Column
 from ..seeds import Purpose
 from .deal import Catch, Deal, Ending
 
 __all__ = ["DealingModel", "DealingScenario", "party_gains", "run_gains"]
 
 Values = NDArray[np.float64]
-
-_TAKEN = "run model control replicate seed status results_folder seconds error traceback step"  # by sweeps
 
 
 def _for_deals(conduct: Any) -> Any:
@@ -327,15 +325,6 @@ class DealingModel(AgreementModel[_Scenario]):
 
     def cautions_of_run(self) -> tuple[str, ...]:
         return () if self.stage is None else self.stage.cautions
-
-    def with_means(self, outcome: dict[str, Any]) -> dict[str, Any]:
-        """Return the results of a run, with the mean of each reporter of acting agents."""
-        if self.stage is None or not (means := self.stage.means()):
-            return outcome
-        judged = self.compose(self.verdict, self.clock, outcome, {}, {}).run
-        taken = {*judged, *self.Scenario.model_fields, *self.party_outcomes, *_TAKEN.split()}
-        columns = free_names(means, {*taken, *self.step_outcomes}, "_reported")
-        return outcome | {columns[name]: mean for name, mean in means.items()}
 
 
 def run_gains(model: Any) -> dict[str, Any]:

@@ -83,9 +83,19 @@ class Collected:
 
     def means(self) -> dict[str, float]:
         """Return the mean of each agent reporter with numbers, over the agents at the last moment with data."""
-        frame = pd.DataFrame(self.parties(every=False) or {"step": np.arange(0)}).query("step == step.max()")
-        numbers = frame.drop(columns=["step", "party", *self._timed(())], errors="ignore")
-        return {str(name): float(mean) for name, mean in numbers.mean(numeric_only=True).items()}
+        parts, names = list(self._agent_data()), self._names
+        last = max((time for _, records in parts for time in records), default=0.0)
+        by_agent: dict[Any, dict[Any, Any]] = {name: {} for reporters, _ in parts for name in reporters}
+        for reporters, records in parts:
+            for place, name in enumerate(reporters, 2):
+                by_agent[name] |= {record[1]: record[place] for record in records.get(last, ())}
+        columns = {names[name]: as_column([*values.values()]) for name, values in by_agent.items()}
+        with np.errstate(all="ignore"):
+            return {
+                name: float(pd.Series(column).mean())
+                for name, column in columns.items()
+                if column.dtype.kind in "biuf"
+            }
 
     def by_step(self) -> Columns:
         """Return the model reporters with one value for each step: the latest one that was collected in it."""

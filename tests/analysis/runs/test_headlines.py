@@ -25,7 +25,7 @@ class Mine(Market):
 
 def test_a_model_of_the_user_has_its_own_or_its_numbers() -> None:
     assert headlines(accord.sweep(Mine, {"periods": 1})).names == ("revenue", "trades")
-    assert headlines(accord.sweep(BoltzmannWealth, {"n": 5, "max_steps": 2})).names == ("Gini",)
+    assert headlines(accord.sweep(BoltzmannWealth, {"n": 5, "max_steps": 2})).names == ("Gini", "Wealth")
 
 
 def test_a_result_without_values_is_left_out() -> None:

@@ -5,8 +5,10 @@ from typing import Any
 
 import accord
 import matplotlib.pyplot as plt
+import mesa
 import pytest
 from accord.__main__ import main
+from accord.analysis.runs.reporters import reporters
 
 
 class Saver(accord.Negotiator):
@@ -47,7 +49,9 @@ def test_a_summary_has_the_last_mean_of_the_honest_parties(result: accord.Result
     assert table["messages_reported"].tolist() == [7, 7]
     assert table["loot"].tolist() == [5, 5]
     assert result.summary("wealth", against={"rule.wage": 1})["wealth"].tolist() == [3]
-    assert "wealth" not in result.runs
+    assert reporters(result) == {name: name for name in ("wealth", "is_rich", "loot")} | {
+        "messages_reported": "messages"
+    }
 
 
 def test_a_plot_has_the_means_by_setting_and_over_time(result: accord.Result) -> None:
@@ -71,8 +75,59 @@ def test_a_reporter_without_numbers_gets_advice(result: accord.Result) -> None:
             show("mood")
 
 
-def test_a_reporter_that_was_not_recorded_gets_advice() -> None:
+def test_the_means_do_not_depend_on_the_record(result: accord.Result) -> None:
+    names = ["wealth", "is_rich", "messages_reported", "loot"]
+    runs = accord.sweep("averaging", FACTORS, record=()).runs
+    assert runs[names].to_numpy().tolist() == [[5, 0, 7, 5], [8, 1 / 3, 7, 5]]
+    assert runs[names].equals(result.runs[names])
+
+
+class Voter(accord.agents.Server):
+    reporters = ("square", "key")
+    key = 10**400
+
+    def step(self) -> None:
+        self.square = self.node**2
+        self.decide(0)
+
+
+def test_generals_have_the_means_and_warn_of_a_missing_reporter(monkeypatch: pytest.MonkeyPatch) -> None:
+    factors = {"protocol": Voter, "network": "complete(n=4)", "traitors": 0}
+    assert accord.sweep("generals", factors, record=()).runs["square"].tolist() == [3.5]
+    monkeypatch.setattr(Voter, "reporters", ("cube",))
+    with pytest.warns(accord.agents.SettingWarning, match="Voter reports cube, but lacks it"):
+        assert accord.sweep("generals", factors, record=()).runs["status"].tolist() == ["ok"]
+
+
+class Herd(mesa.Model):
+    def __init__(self, deaths: int = 1, rng: Any = None) -> None:
+        super().__init__(rng=rng)
+        self.deaths = deaths
+        for _ in range(3):
+            mesa.Agent(self)
+        squares = dict.fromkeys(("size", "age"), lambda agent: agent.unique_id**2)
+        self.datacollector = mesa.DataCollector({"size": lambda model: len(model.agents)}, squares)
+        self.datacollector.collect(self)
+
+    def step(self) -> None:
+        for agent in list(self.agents)[: self.deaths]:
+            agent.remove()
+        self.datacollector.collect(self)
+
+
+@pytest.mark.parametrize("record", [(), ("parties",), ("deals",)])
+def test_a_mesa_model_has_the_means_of_its_last_agents(record: tuple[str, ...]) -> None:
+    result = accord.sweep(Herd, {"deaths": [1, 3], "max_steps": 1}, record=record)
+    assert result.runs[["size", "size_reported", "age"]].fillna(-1).to_numpy().tolist() == [
+        [2, 6.5, 6.5],
+        [0, -1, -1],
+    ]
+    assert [*reporters(result)] == (["size_reported", "age"] if "parties" in record else [])
+
+
+def test_a_reporter_that_an_earlier_version_did_not_record_gets_advice() -> None:
     result = accord.sweep("averaging", FACTORS)
+    result.manifest["corrections"].remove("agent-means")
     for show in (result.summary, result.plot):
-        with pytest.raises(accord.InputError, match=r'record=\["parties"\]'):
-            show("wealth")
+        with pytest.raises(accord.InputError, match="repeat the sweep in another folder"):
+            show("savings")

@@ -299,10 +299,11 @@ def test_the_page_of_upgrades_names_714d4108_for_the_corrections_that_it_lacks(t
     assert [name for name in CORRECTIONS if not re.search(r"0\.[12]\.0|714d4108", versions[name])] == included
     included = Result.open(released("pairs", tmp_path)).manifest["corrections"]
     assert [name for name in CORRECTIONS if "0.2.0" not in versions[name]] == included
-    # see test_inputs.py, test_cuts.py, test_controls.py and test_shared_state.py
+    # see test_inputs.py, test_cuts.py, test_controls.py, test_shared_state.py and test_agent_means.py
     elsewhere = {
         "own-levels",
         "own-streams",
+        "agent-means",
         "checked-tables",
         "control-seats",
         "cut-ledgers",

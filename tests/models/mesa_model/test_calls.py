@@ -250,8 +250,8 @@ def test_a_sweep_has_the_deals_their_totals_and_the_means_of_agents():
 
 
 def test_a_run_without_a_call_has_no_contracts_and_no_lies():
-    with pytest.warns(SettingWarning, match=r'price_reported, turns: no value in 1 runs.*record=\["deals"\]'):
-        runs = accord.sweep(Shop, {"visits": [0, 2], "max_steps": 2}, record=["parties"], progress=False).runs
+    runs = accord.sweep(Shop, {"visits": [0, 2], "max_steps": 2}, record=(), progress=False).runs
+    assert (runs["price_reported"].tolist(), runs["turns"][0]) == ([1.5, 1.5], 0)
     assert runs.loc[0, ["contracts", "lies"]].tolist() == [0, 0]
     assert (runs["price"].isna().tolist(), runs["contracts"][1] > 0) == ([True, False], True)
 
