@@ -120,18 +120,20 @@ def _is_column(result: "Result", kind: str, name: str) -> bool:
     from accord.analysis.runs.quantities import quantities
     from accord.analysis.runs.reporters import reporters, with_reporter_advice
     from accord.analysis.statistics.of_result import summary_of
+    from accord.experiments.frames.outcomes import issues
 
+    own = {*reporters(result), *issues([*result.runs.columns])}
     try:
         entry = catalogue(kind)[name]
-        if (name in catalogue(kind).synonyms and name in result.runs.columns) or name in reporters(result):
+        if (name in catalogue(kind).synonyms and name in result.runs.columns) or name in own:
             # the earlier name of an entry that does not fit means the column, such as a market's efficiency
             (entry.cases if kind == "figure" else entry.of)(result)
     except InputError:
-        stored = {*result.runs.columns, *reporters(result)}
+        stored = {*result.runs.columns, *own}
         combined = [each for each, quantity in quantities.items() if {*quantity.needs} <= stored]
         if name not in (*stored, *combined):
             known = {*fitting(result)[kind], *properties(result), *numbers(result), *combined}
-            known |= {*reporters(result)}
+            known |= own
             meant = (
                 [] if get_close_matches(name, known) else get_close_matches(name, list(catalogue(kind)), n=1)
             )

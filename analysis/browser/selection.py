@@ -18,6 +18,7 @@ from ..runs.headlines import headlines
 from ..runs.outcomes import properties
 from ..runs.quantities import quantities
 from ..runs.scenarios import spelled_out
+from ..statistics.endings import title_of
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -197,8 +198,9 @@ def outcomes(result: Result) -> dict[str, str]:
     [('tolerated', 'Agreed and stayed valid'), ('steps', 'Mean steps'), ('agreement held', 'Agreement held')]
     """
     shares = [f"{name} {status}" for name in properties(result) for status in ("held", "violated")]
+    columns = [*result.columns["runs"]]
     numbers = {
-        name: heading(name) if column.dtype in _FLAGS else f"Mean {heading(name).lower()}"
+        name: heading(name) if column.dtype in _FLAGS else f"Mean {title_of(name, columns).lower()}"
         for name, column in result.columns["runs"].items()
         if column.dtype in (*_NUMBERS, *_FLAGS) and name not in (*NO_OUTCOMES, *result.factors)
     }

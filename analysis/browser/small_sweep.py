@@ -59,7 +59,7 @@ def results_of(kind: type[AgreementModel], runs: pd.DataFrame | None = None) -> 
     if issubclass(kind, MesaModel):
         reported = map(str, runs.select_dtypes(["number", "bool"]) if len(runs) else ())
         numbers = [*(name for name in reported if name not in (*numbers, *_NO_RESULTS)), "steps"]
-    columns = {"steps", *kind.outcomes, *numbers, *properties}
+    columns = {"steps", *kind.outcomes, *numbers, *properties, *runs.filter(regex="^issue_")}
     first = [
         name
         for name in (*(kind.headlines_of(runs) if len(runs) else ()), *kind.headlines)

@@ -86,7 +86,10 @@ def Happened(playback: Playback, frame: int, is_playing: bool) -> None:
         solara.HTML(tag="span", classes=["accord-spoken"], unsafe_innerHTML=now)
         solara.HTML(tag="span", unsafe_innerHTML=re.sub(r"\S+ %", r"<nobr>\g<0></nobr>", escape(story)))
     if shown:
-        cells = (f"<div>{key} <b>{own}</b> {was and f'{was} without lies'}</div>" for key, own, was in shown)
+        cells = (
+            f"<div>{escape(key)} <b>{own}</b> {was and f'{was} without lies'}</div>"
+            for key, own, was in shown
+        )
         solara.HTML(tag="div", classes=["accord-deals"], unsafe_innerHTML="".join(cells))
     if any(was not in ("", own) for _, own, was in shown):
         solara.HTML(tag="small", unsafe_innerHTML=_CHANCE)

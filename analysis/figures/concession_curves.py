@@ -41,8 +41,12 @@ def concession_curves(runs: DataFrame, *, ax: Axes) -> None:
     table, names = session_of(runs.iloc[0].to_dict())
     for seat, (colour, name) in enumerate(zip(_COLOURS, names, strict=True)):
         profile, own, other = table.profiles[seat], bids(table, seat), bids(table, 1 - seat)
-        ax.plot(own.rounds, own.worth(profile), "-", color=colour, linewidth=1.2, label=f"{name}'s offers")
-        ax.plot(other.rounds, other.worth(profile), "-", color=colour, linewidth=0.8, alpha=0.35, zorder=1)
+        ax.plot(
+            own.rounds + 1, own.worth(profile), "-", color=colour, linewidth=1.2, label=f"{name}'s offers"
+        )
+        ax.plot(
+            other.rounds + 1, other.worth(profile), "-", color=colour, linewidth=0.8, alpha=0.35, zorder=1
+        )
         aspiration = _aspiration(table, seat)
         if aspiration is not None:
             ax.plot(*aspiration, "--", color=colour, linewidth=0.8, zorder=1)
@@ -51,7 +55,7 @@ def concession_curves(runs: DataFrame, *, ax: Axes) -> None:
     if deal is not None and deal.outcome is not None:
         for seat, colour in enumerate(_COLOURS):
             ax.plot(
-                deal.round,
+                deal.round + 1,
                 table.worth(seat, deal.outcome),
                 "*",
                 color=colour,
@@ -64,7 +68,7 @@ def concession_curves(runs: DataFrame, *, ax: Axes) -> None:
 
 
 def _aspiration(table: Table, seat: int) -> tuple[np.ndarray, np.ndarray] | None:
-    """Return the rounds and the aspiration levels of a party with a time-dependent tactic.
+    """Return the rounds, from 1, and the aspiration levels of a party with a time-dependent tactic.
 
     The result is None for other tactics, and if there is no deadline. A party has no aspiration level in rounds in
     which no outcome is acceptable to it.
@@ -77,4 +81,4 @@ def _aspiration(table: Table, seat: int) -> tuple[np.ndarray, np.ndarray] | None
     conceded = curve(rounds, tactic.beta, k=tactic.k, deadline=deadline)
     floors = np.array([tactic.lowest(table.in_round(profile, each)) for each in rounds.tolist()])
     wanted = profile.best - conceded * (profile.best - floors)
-    return rounds, np.where(floors <= profile.best, wanted, np.nan)
+    return rounds + 1, np.where(floors <= profile.best, wanted, np.nan)

@@ -9,14 +9,21 @@ from typing import Any
 from ...agents.language.speaker import speakers
 from ...models.limits import DEALING_STEPS
 from ...models.placements.given import Given
-from ..labels import number, share
+from ..labels import number, party_name, share
 
 __all__ = ["honest_settings", "in_words", "tiles", "without_lies"]
 
 _EFFORT = 10.0  # longest computing time for a comparison, in seconds
+_SIDES = 4  # largest number of parties or roles that have their own tiles
 _SHARES = dict.fromkeys(("efficiency", "realised_efficiency", "welfare"), "Efficiency")
 _SHARES |= {"excess_cost": "Excess cost", "due": "Share of predicted gains"}
-_TITLES = {"kept": "Deals kept", "broken": "Deals broken", **_SHARES, "stolen": "Stolen"}
+_TITLES = {
+    "kept": "Deals kept",
+    "broken": "Deals broken",
+    **_SHARES,
+    "stolen": "Stolen",
+    "issue_price": "Price",
+}
 _TITLES |= {"honest": "Gain per honest party", "traitors": "Gain per liar"}
 
 
@@ -55,7 +62,11 @@ def without_lies(
 def tiles(model: Any, usual: dict[str, float] | None = None) -> list[tuple[str, ...]]:
     """Return the title, the value and the `usual` value of each result so far; none without deals."""
     runs = _results(model) if model.count_deals() else {}, usual or {}
-    titles = _TITLES if "traitors" in runs[0] else _TITLES | {"honest": "Gain per party"}
+    sides = {title: title for title in _sides(model)}
+    titles = _TITLES | sides
+    if "traitors" not in runs[0]:
+        del titles["honest"]
+        titles |= sides or {"honest": "Gain per party"}
     return [
         (title, *((share if name in _SHARES else number)(run.get(name, nan), short=True) for run in runs))
         for name, title in titles.items()
@@ -66,20 +77,41 @@ def tiles(model: Any, usual: dict[str, float] | None = None) -> list[tuple[str, 
 def in_words(model: Any, shown: list[tuple[str, ...]]) -> str:
     """Return a sentence about the deals, and one about the other tiles."""
     told = ", ".join(
-        f"{title} {value}" + ("" if usual in ("", value) else f" instead of {usual}")
+        f"{_in_sentence(title)} {value}" + ("" if usual in ("", value) else f" instead of {usual}")
         for title, value, usual in shown
         if not title.startswith("Deals")
     )
     (title, kept, usual), deals = shown[0], str(model.count_deals())
     if title != _TITLES["kept"]:
-        return f"If the schedule of step {model.clock} were delivered: {told.lower()}."
+        return f"If the schedule of step {model.clock} were delivered: {told}."
     deals = deals.replace("no deal", "no deal yet") if model.running else deals
     deals += "" if usual in ("", kept) else f" (without lies: {usual} kept)"
-    return f"By step {model.clock}, {deals}." + (told and f" {told.capitalize()}.")
+    return f"By step {model.clock}, {deals}." + (told and f" {told[0].upper()}{told[1:]}.")
+
+
+def _in_sentence(title: str) -> str:
+    """Return the words before the value of a tile. Names keep their capitals, and a verb separates two numbers."""
+    party = title.removeprefix("Gain of ")
+    return title[0].lower() + title[1:] if party == title else f"{party} gains"
+
+
+def _sides(model: Any) -> dict[str, list[int]]:
+    """Return the nodes of each role of a negotiation, or else each party, by the title of their gain.
+
+    The result is empty if there are too many, or if the gains of honest parties and liars already show the split.
+    """
+    if "first_party_gain" not in model.outcomes or (model.network.n, len(model.traitors)) == (2, 1):
+        return {}
+    sides: dict[str, list[int]] = {}
+    for node, name in enumerate(model.node_roles or map(party_name, model.network.node_labels)):
+        sides.setdefault(name, []).append(node)
+    if len(sides) > _SIDES:
+        return {}
+    return {f"Gain {'of' if len(nodes) == 1 else 'per'} {name}": nodes for name, nodes in sides.items()}
 
 
 def _results(model: Any) -> dict[str, float]:
-    """Return the known results by the keys of `_TITLES`. They are columns of the frame `runs`, or their ratios."""
+    """Return the known results by the keys of `_TITLES` and `_sides`. Most are columns of the frame `runs`."""
     counts = model.count_deals()
     row = {} if counts.sessions and model.running else model.outcome()  # open sessions have no efficiency
     # these would leave out sessions without a deal, be no share of one dollar, or call a shortage a saving
@@ -89,7 +121,7 @@ def _results(model: Any) -> dict[str, float]:
     if not (model.running and "excess_cost" in row):  # the only deal of a dispatch is its final schedule
         found |= counts._asdict()
     if "traitor_due" in model.outcomes:
-        gains, sides = model.gains(), {"honest": model.honest, "traitors": model.traitors}
+        gains, sides = model.gains(), {"honest": model.honest, "traitors": model.traitors} | _sides(model)
         found |= {name: gains[[*nodes]].mean() for name, nodes in sides.items() if len(nodes)}
         if not _SHARES.keys() & model.outcomes.keys() and (predicted := model.dues().sum()) > 1e-9:
             found["due"] = round(gains.sum() / predicted, 3)

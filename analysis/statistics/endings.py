@@ -36,6 +36,7 @@ from ...experiments.frames.outcomes import (
     is_property,
     is_stopped,
     is_unfinished,
+    issues,
     marks,
     with_failed_negotiations,
 )
@@ -117,7 +118,7 @@ def held(runs: pd.DataFrame, *properties: str, fails: Marks | None = None) -> Ou
 
 
 def outcome_of(runs: pd.DataFrame, name: str, *, as_stored: bool = False) -> Outcome:
-    """Return a property, a column with numbers, or one of `quantities`, under the rule of this module.
+    """Return a property, a column with numbers, one of `quantities` or an issue, under the rule of this module.
 
     With `as_stored`, the agreement of a negotiation without a deal stays inconclusive. Raises InputError if the runs
     have no such result, or if it has texts.
@@ -131,6 +132,8 @@ def outcome_of(runs: pd.DataFrame, name: str, *, as_stored: bool = False) -> Out
     if name not in runs.columns:
         if name in quantities:
             return _of_quantity(runs, name, quantities[name])
+        if issue := issues([*runs.columns]).get(name):
+            return outcome_of(runs, issue)
         raise UnknownNameError("result", name, _results(runs))
     column = runs[name]
     if not pd.api.types.is_numeric_dtype(column) and has_verdicts(column):
@@ -164,6 +167,12 @@ def title_of(name: str, columns: Sequence[str] = ()) -> str:
     >>> title_of("tolerated"), title_of("honest_gain")
     ('Agreed and stayed valid', 'Honest gain')
     """
+    if name == "round" and {"outcome_count", "proposer_share"} & {
+        *columns
+    }:  # it counts from 0, and pages from 1
+        return "Rounds before the deal"
+    if name in issues(columns).values():
+        return heading(name.removeprefix("issue_"))
     return quantities[name].title if name in quantities and name not in columns else heading(name)
 
 

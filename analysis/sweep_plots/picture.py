@@ -10,6 +10,7 @@ import numpy as np
 import pandas as pd
 
 from ...core.errors import InputError, UnknownNameError, quoted
+from ...experiments.frames.outcomes import issues
 from ...experiments.result import Result
 from ...models.records import free_names
 from ..figures import figures
@@ -70,7 +71,7 @@ def draw(
     y, *more = column_names([] if y is None else [y]) or [""]
     if more and ax is not None:
         raise InputError("ax is one panel, but each result needs its own; leave out ax, or name one result")
-    stored = {*result.runs.columns, *_recorded(result), *reporters(result)}
+    stored = {*result.runs.columns, *_recorded(result), *reporters(result), *issues([*result.runs.columns])}
     is_result = y in quantities or y in stored - {*result.design.levels}
     if y and not (more or figure or x or is_result):  # the name of a figure, or of a factor
         is_factor = y in varied(result)
@@ -189,7 +190,7 @@ def _default(result: Result, x: str) -> tuple[str, str]:
 def _is_over_time(result: Result, y: str, x: str, by: str, factors: Sequence[str]) -> bool:
     """Return whether the horizontal axis has the steps. Raise InputError if the result cannot be drawn like this."""
     recorded, columns = _recorded(result), result.runs.columns
-    is_final = y in columns or (y in quantities and y not in recorded)
+    is_final = y in columns or y in issues([*columns]) or (y in quantities and y not in recorded)
     if not is_final and y not in recorded:
         combined = [name for name, each in quantities.items() if set(each.needs) <= set(columns)]
         known = [*properties(result), *numbers(result), *combined, *recorded, *reporters(result)]

@@ -3,7 +3,7 @@
 `accord.analysis.statistics.endings` explains the rule for such runs. This module has the part that sweeps need, too.
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import reduce
 from operator import or_
 from typing import TYPE_CHECKING, Any
@@ -31,6 +31,7 @@ __all__ = [
     "is_property",
     "is_stopped",
     "is_unfinished",
+    "issues",
     "judges_termination",
     "marks",
     "outcome_ends",
@@ -97,6 +98,18 @@ def is_property(runs: "pd.DataFrame", name: str) -> bool:
     if name not in runs.columns or f"{name}_step" not in runs.columns:
         return False
     return has_verdicts(runs[name])
+
+
+def issues(columns: Collection[str]) -> dict[str, str]:
+    """Return the column of each numeric issue of a negotiation by the issue's name, unless a column has this name.
+
+    >>> issues(["outcome_count", "share", "issue_price", "issue_share"])
+    {'price': 'issue_price'}
+    """
+    if "outcome_count" not in columns:
+        return {}
+    found = {name.removeprefix("issue_"): name for name in columns if name.startswith("issue_")}
+    return {issue: name for issue, name in found.items() if issue not in columns}
 
 
 def judges_termination(runs: "pd.DataFrame") -> bool:

@@ -53,6 +53,8 @@ def changes(recorded: Mapping[str, str], plan: Plan) -> Iterator[str]:
         and "issue_NAME" not in recorded.get("deal", "issue_NAME")
     ):
         yield "their deals have the issues only in the column outcome, and not in the columns issue_NAME"
+    if "outcome_count" in recorded and "first_party_gain" not in recorded:
+        yield "they lack first_party_gain, other_parties_gain and issue_NAME, so the means of these leave them out"
     listed = (plan.model.witness_column if name == "witnesses" else name for name in PARTIES)
     lists = [name for name in listed if name in recorded and "names" not in recorded[name]]
     if (

@@ -177,6 +177,8 @@ def _shared_runs(results: Sequence[Result]) -> list["pd.DataFrame"]:
     if kind is None:
         return runs
     own = {*kind.outcomes, *(each.name + end for each in kind.properties for end in ("", "_step"))}
+    if "outcome_count" in own:  # a negotiation has a column for each numeric issue
+        own |= {name for frame in runs for name in frame.columns if name.startswith("issue_")}
     later = sorted(own & (set(runs[0].columns) ^ set(runs[1].columns)))
     if not later:
         return runs

@@ -27,6 +27,7 @@ __all__ = [
     "STEP_OUTCOMES",
     "deal_frame",
     "demands",
+    "issue_means",
     "party_columns",
     "run_columns",
     "step_columns",
@@ -55,6 +56,14 @@ OUTCOMES: dict[str, Column] = {
         "mean gain of the nodes with all other roles, such as the sellers, including those without a deal; missing "
         "without roles",
     ),
+    "first_party_gain": Column(
+        "float64", "value", "gain of the first party of a session, such as the buyer; mean over sessions"
+    ),
+    "other_parties_gain": Column(
+        "float64",
+        "value",
+        "gain of all parties except the first, such as the seller; mean over parties and sessions",
+    ),
     "outcome_count": Column("int64", "outcomes", "number of possible outcomes"),
     "deals": Column("int64", "sessions", "sessions that ended with a deal that no party broke"),
     "ended": Column(
@@ -68,8 +77,8 @@ OUTCOMES: dict[str, Column] = {
     "deal": Column(
         "str",
         "1",
-        "agreed value of each issue; the frame `deals` has a column `issue_NAME` for each issue; empty without a deal, "
-        "or if `tables` is more than 1",
+        "agreed value of each issue; each numeric issue also has a column `issue_NAME`, with its mean over the "
+        "unbroken deals of all sessions; empty without a deal, or if `tables` is more than 1",
     ),
     "round": Column(
         "float64",
@@ -142,6 +151,7 @@ def run_columns(
     endings = {"open" if table.deal is None else table.deal.ending.value for table in tables}
     agreed = [deal.round for deal in model.deals if deal.ending is Ending.AGREED]
     qualities = [gained(table) for table in counted]
+    splits = [table.gains().tolist() for table in counted]
     stable = stability(model)
     return {
         "tables": len(counted),
@@ -149,6 +159,8 @@ def run_columns(
         "total_gain": float(gains.sum()),
         "first_role_gain": _mean([gains[node] for node, role in enumerate(roles) if role == first]),
         "other_roles_gain": _mean([gains[node] for node, role in enumerate(roles) if role != first]),
+        "first_party_gain": _mean([split[0] for split in splits]),
+        "other_parties_gain": _mean([fmean(split[1:]) for split in splits]),
         "outcome_count": tables[0].space.size,
         "deals": len(agreed),
         "ended": " ".join(sorted(endings)),
@@ -209,6 +221,19 @@ def deal_frame(model: DealingModel, tables: Sequence[Table]) -> dict[str, NDArra
     closed = [(by_nodes[deal.parties], deal.outcome) for deal in deals]
     texts = [values_text(table, outcome) for table, outcome in closed]
     found = deal_columns(model, deals, [deal.round + 1 for deal in deals], texts)
+    return found | _issue_columns(tables, closed)
+
+
+def issue_means(tables: Sequence[Table]) -> dict[str, float]:
+    """Return the columns `issue_NAME` of a run: the mean of each numeric issue over the deals that no party broke."""
+    issues = _issue_columns(tables, [(table, table.agreed) for table in tables])
+    return {name: _mean(values.tolist()) for name, values in issues.items() if values.dtype != object}
+
+
+def _issue_columns(
+    tables: Sequence[Table], closed: Sequence[tuple[Table, int | None]]
+) -> dict[str, NDArray[Any]]:
+    """Return a column for each issue of any session, with its values in the `closed` sessions and their outcomes."""
     agreed = [{} if outcome is None else table.space.outcome(outcome) for table, outcome in closed]
     issues = [
         issue
@@ -216,6 +241,7 @@ def deal_frame(model: DealingModel, tables: Sequence[Table]) -> dict[str, NDArra
         for issue in space.issues
     ]
     worded = {issue.name for issue in issues if not _has_numbers(issue)}
+    found = {}
     for name in sorted({issue.name for issue in issues}):
         values = [outcome.get(name) for outcome in agreed]
         found[f"issue_{name}"] = (

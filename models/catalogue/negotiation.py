@@ -229,8 +229,9 @@ class Negotiation(DealingModel[NegotiationScenario]):
     # Results ------------------------------------------------------------------------------------
 
     def deal_text(self, deal: Deal) -> str:
-        """Return a deal as text, with the names of its parties and the value of each issue."""
-        return super().deal_text(deal._replace(outcome=values_text(self.tables[0], deal.outcome) or None))
+        """Return a deal as text, with the names of its parties, the value of each issue, and its round from 1."""
+        terms = values_text(self.tables[0], deal.outcome) or None
+        return super().deal_text(deal._replace(outcome=terms, round=deal.round + 1))
 
     def gains(self) -> NDArray[np.float64]:
         """Return the gain of each party, (n,): its discounted utility minus that of no deal at that time."""
@@ -290,8 +291,9 @@ class Negotiation(DealingModel[NegotiationScenario]):
 
     def outcome(self) -> dict[str, Any]:
         roles = self.seating.roles or []
-        own = columns.run_columns(self, self.tables, roles, self._capacities)
-        return self.with_means(self.shared() | own, self.stage.means() if self.stage else {})
+        own = self.shared() | columns.run_columns(self, self.tables, roles, self._capacities)
+        reported = self.with_means(own, self.stage.means() if self.stage else {})
+        return own | columns.issue_means(self.tables) | reported  # a reporter keeps its name
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement and number of open sessions."""
@@ -322,21 +324,27 @@ class Negotiation(DealingModel[NegotiationScenario]):
 
     @classmethod
     def headlines_of(cls, runs: Any) -> tuple[str, ...]:
-        """Return the headlines. With roles, or with several tactics, a mean over all parties would hide who gains."""
-        known = {
-            name for name in ("first_role_gain", "advantage") if name in runs.columns and runs[name].count()
-        }
-        usual: tuple[str, ...] = cls.headlines
-        sides = ("first_role_gain", "other_roles_gain")
+        """Return the headlines, with the price and the gain of each side. A mean over all would hide who gains."""
+
+        def known(*names: str) -> tuple[str, ...]:
+            return tuple(name for name in names if name in runs.columns and runs[name].count())
+
+        usual, price = cls.headlines, known("issue_price")
         has_capacity = "capacity" in runs.columns and (runs["capacity"].dropna().astype(str) != "None").any()
-        if has_capacity:  # a share of all sessions would count those that no capacity permits
-            usual = ("possible_deal_share", "blocking_pairs", usual[0], *usual[2:])
-        if "first_role_gain" in known and ("roles" in runs.columns or "capacity" in runs.columns):
-            has_traitors = "traitor_gain" in runs.columns and runs["traitor_gain"].count()
-            whole = (name for name in usual if has_traitors or name != "honest_gain")
-            return (*sides, *whole) if has_capacity else (*whole, *sides)
+        has_roles = known("first_role_gain") and ("roles" in runs.columns or "capacity" in runs.columns)
+        sides = ("first_role_gain", "other_roles_gain") if has_roles else ()
+        has_traitors = known("traitor_gain")
+        pooled = [name for name in usual[2:] if has_traitors or not has_roles or name != "honest_gain"]
         tactics = [
             name for name in runs.columns if name == "tactic" or name.startswith(("tactic.", "rivals."))
         ]
-        compares = any(runs[name].nunique() > 1 for name in tactics)
-        return ("advantage", *usual) if compares and "advantage" in known else usual
+        compares = not has_roles and any(runs[name].nunique() > 1 for name in tactics)
+        advantage = known("advantage") if compares else ()
+        if has_capacity:  # a share of all sessions would count those that no capacity permits
+            return (*advantage, *sides, *price, "possible_deal_share", "blocking_pairs", usual[0], *pooled)
+        sides = sides or known("first_party_gain", "other_parties_gain")
+        gains = (*pooled, *sides) if has_traitors else (*sides, *pooled)
+        first = (*advantage, usual[0], *price)
+        if len(first) == 2:  # short summaries have four results, and must not separate the first two gains
+            return (*first, *gains[:2], *usual[1:2], *gains[2:])
+        return (*first, *usual[1:2], *gains)

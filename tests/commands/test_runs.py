@@ -107,7 +107,7 @@ def test_replay_lists_deals_with_the_names_of_the_parties(
     settings = ["network=link.csv", "domain=pie(steps=10)", f"tactic={linear}", f"rivals={linear}"]
     assert called("sweep", "negotiation", *settings, "--out", "deals") == 0
     assert called("replay", "deals", "0") == 0
-    assert capsys.readouterr().out.endswith("deal     ann, bob: share=0.5 (round 50, agreed)\n")
+    assert capsys.readouterr().out.endswith("deal     ann, bob: share=0.5 (round 51, agreed)\n")
 
 
 def test_replay_and_shrink_name_other_versions_in_one_line(

@@ -72,6 +72,6 @@ def offer_space(model: Any) -> Plot:
 
 
 def _text(subject: str, when: int, table: Table, outcome: int) -> str:
-    """Return the tooltip of an outcome."""
+    """Return the tooltip of an outcome. `when` counts from 0, and the text from 1."""
     terms = ", ".join(f"{issue}={value}" for issue, value in table.space.outcome(outcome).items())
-    return f"{subject} in round {when}:\n{shortened(terms, 160)}"
+    return f"{subject} in round {when + 1}:\n{shortened(terms, 160)}"

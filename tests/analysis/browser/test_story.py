@@ -95,7 +95,11 @@ def test_a_sentence_keeps_the_step_of_its_event(
             "By step 2, there was no deal.",
             "At step 2, some honest parties had ratified no deal.",
         ),
-        ("stubborn-pair", "By step 40, there was no deal.", "Efficiency 0 %, gain per party 0."),
+        (
+            "stubborn-pair",
+            "By step 40, there was no deal.",
+            "Efficiency 0 %, tenant gains 0, landlord gains 0.",
+        ),
         (
             "no-quorum",
             "By step 15, there were 90 deals: 90 not settled.",

@@ -56,3 +56,9 @@ def test_the_stars_of_a_breached_deal_are_white(traitors: int, white: int) -> No
     ax = drawn("random", "random", traitors=traitors, conduct="breach")
     stars = [line.get_markerfacecolor() for line in ax.lines if line.get_marker() == "*"]
     assert (len(stars), stars.count("white")) == (2, white)
+
+
+def test_rounds_count_from_1() -> None:
+    ax = drawn("time-dependent(beta=0.2)", "time-dependent(beta=3)", deadline=40)
+    assert ax.lines[0].get_xdata()[0] == 1
+    assert {line.get_xdata()[0] for line in ax.lines if line.get_marker() == "*"} == {28}

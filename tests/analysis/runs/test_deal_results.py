@@ -121,3 +121,34 @@ def test_a_run_that_goes_on_has_no_deal_yet() -> None:
     assert in_words(dispatch, tiles(dispatch)).startswith("If the schedule of step 1 were delivered: ")
     assert "Deals kept" not in [title for title, *_ in tiles(dispatch)]
     assert tiles(dispatch.run())[0] == ("Deals kept", "1", "")
+
+
+PATIENT = {
+    "domain": "pie",
+    "deadline": 40,
+    "tactic": "time-dependent(beta=0.2)",
+    "rivals": "time-dependent(beta=3)",
+}
+TRADE = {"domain": "trade(value=80, cost=30)"}
+
+
+@pytest.mark.parametrize(
+    ("settings", "told"),
+    [
+        (PATIENT, "party 0 gains 0.87, party 1 gains 0.13"),
+        ({**PATIENT, "network": [("Ann", "McKay")]}, "Ann gains 0.87, McKay gains 0.13"),
+        (
+            {**PATIENT, "traitors": 2, "conduct": "honest"},
+            "gain per liar 0.5, party 0 gains 0.87, party 1 gains 0.13",
+        ),
+        (TRADE, "price 52, buyer gains 28, seller gains 22"),
+        (
+            {**TRADE, "network": "star(n=4)", "roles": "{0: seller, '*': buyer}"},
+            "price 52, seller gains 66, gain per buyer 28",
+        ),
+        ({**PATIENT, "network": "ring(n=5)"}, "gain per party 1"),
+    ],
+)
+def test_a_negotiation_is_told_with_its_price_and_its_split(settings: dict[str, Any], told: str) -> None:
+    model = Negotiation(**settings, rng=1).run()
+    assert in_words(model, tiles(model)).endswith(f"Efficiency 100 %, {told}.")

@@ -358,10 +358,15 @@ def test_runs_of_c6e0ccd0_with_own_code_grow_unless_their_results_have_changed(
         assert ("before the correction own-streams" in caplog.text) == draws_globally
 
 
-def test_correct_runs_of_c6e0ccd0_grow_and_lack_only_the_new_columns(tmp_path, monkeypatch):
+def test_correct_runs_of_c6e0ccd0_grow_and_lack_only_the_new_columns(tmp_path, monkeypatch, caplog):
     monkeypatch.chdir(tmp_path)
-    deals = later_sweep("one-liar", 4, released("one-liar", tmp_path)).deals
-    assert deals["issue_price"].isna().tolist() == [True, True, True, False]
+    folder = released("one-liar", tmp_path)
+    assert "issue_price" not in Result.open(folder).summary()
+    assert "issue_price" not in {*compare(folder, later_sweep("one-liar", 3))["column"]}
+    result = later_sweep("one-liar", 4, folder)
+    for column in (result.deals["issue_price"], result.runs["issue_price"], result.runs["first_party_gain"]):
+        assert column.isna().tolist() == [True, True, True, False]
+    assert "they lack first_party_gain" in caplog.text
     folder, pairs = released("pairs", tmp_path), "call-auction(price_rule=pairs)"
     old = Result.open(folder).runs
     grown = later_sweep("pairs", 4, folder, institution=pairs).runs

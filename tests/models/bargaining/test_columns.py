@@ -14,7 +14,7 @@ from accord.models.bargaining.session import Table
 
 def test_a_run_has_exactly_the_declared_columns() -> None:
     model = Negotiation(domain="pie(steps=10)", rng=1).run()
-    assert set(model.outcome()) == set(OUTCOMES)
+    assert set(model.outcome()) == {*OUTCOMES, "issue_share"}
     assert set(model.step_columns()) == {"step", *STEP_OUTCOMES}
     assert set(model.party_columns()) == {"step", *PARTY_OUTCOMES}
 
@@ -87,6 +87,8 @@ def session_columns(table: Table, step: int) -> dict[str, float]:
         "rival_utility": mean(got[1:]),
         "advantage": advantages[0],
         "rival_advantage": mean(advantages[1:]),
+        "first_party_gain": gains[0],
+        "other_parties_gain": mean(gains[1:]),
         "welfare": sum(got),
         "nash_product": prod(gains),
         "share": gains[0] / sum(gains) if sum(gains) else nan,

@@ -1,14 +1,16 @@
-"""The columns `issue_NAME` of the frame `deals`."""
+"""The columns `issue_NAME` of the frames `deals` and `runs`."""
 
 import numpy as np
 import pandas as pd
 import pytest
-from accord import sweep
+from accord import Negotiator, sweep
 from accord.agents.bargaining.outcomes import Categorical, Integer, Space
 from accord.agents.bargaining.profile import Profile
+from accord.analysis.reports.short_summary import short_summary
 from accord.models import Negotiation
 from accord.models.bargaining.bargain import Bargain
 from accord.models.bargaining.domains import Domain
+from matplotlib.figure import Figure
 
 
 def agreeing(*issues, reservation=0.0):
@@ -57,6 +59,7 @@ def test_a_sweep_has_the_issues_of_all_domains():
         "issue_wage": [3.0, None, None],
     }
     assert result.deals["issue_wage"].dtype == float
+    assert issues_of(result.runs) == {"issue_term": [2.0, None, None], "issue_wage": [3.0, None, None]}
 
 
 class Changing(Domain):
@@ -76,3 +79,44 @@ def test_a_random_domain_can_have_other_issues_in_each_session(network):
         ("car=yes", "yes", None),
         ("wage=3", None, 3.0),
     }
+
+
+def test_the_price_of_a_run_is_the_mean_of_its_unbroken_deals():
+    factors = {
+        "network": "complete(n=6)",
+        "domain": "trade",
+        "deadline": 30,
+        "traitors": 1,
+        "conduct": "breach",
+    }
+    result = sweep("negotiation", factors, replicates=3, seed=2, record=["deals"])
+    deals, prices = result.deals, result.runs["issue_price"].tolist()
+    assert prices == pytest.approx(
+        deals.query("ending == 'agreed'").groupby("run")["issue_price"].mean().tolist()
+    )
+    assert prices != pytest.approx(deals.groupby("run")["issue_price"].mean().tolist())
+    assert prices[2] == Negotiation(**factors, rng=2, replicate=2).run().outcome()["issue_price"]
+
+
+def test_summaries_and_plots_show_the_price_and_the_split():
+    result = sweep("negotiation", {"domain": "trade(value=80, cost=30)", "deadline": [10, 11]}, seed=1)
+    assert result.summary("price")["price"].tolist() == [59, 49]
+    shown = short_summary(result)[0][["Price", "First party gain", "Other parties gain"]]
+    assert shown.astype(float).to_numpy().tolist() == [[59, 21, 29], [49, 31, 19]]
+    for name, label in (("price", "Price"), ("round", "Rounds before the deal")):
+        assert result.plot(name, ax=Figure().add_subplot()).get_ylabel().startswith(label)
+
+
+class Reporting(Negotiator):
+    reporters = ("price",)
+    price = 7
+
+    def answer_offer(self, turn):
+        return "accept" if turn.offer else {"price": 44}
+
+
+def test_a_reporter_keeps_the_name_of_an_issue():
+    result = sweep(
+        "negotiation", {"domain": "trade(value=80, cost=30)", "tactic": Reporting, "rivals": Reporting}
+    )
+    assert result.summary("price", "issue_price").loc[0, ["price", "issue_price"]].tolist() == [7, 44]

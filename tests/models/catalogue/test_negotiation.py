@@ -323,7 +323,7 @@ def test_parties_are_matched_to_nodes_by_name(tmp_path: Path) -> None:
         ).run()
         assert model.network.labels == ("tenant", "landlord")
         assert model.traitors.tolist() == [0]
-        assert model.deal_text(model.deals[0]) == "tenant, landlord: rent=2 (round 50, breached)"
+        assert model.deal_text(model.deals[0]) == "tenant, landlord: rent=2 (round 51, breached)"
     with pytest.raises(InputError, match="landlord only in domain, owner only in network"):
         Negotiation(domain=str(file), network=[("owner", "tenant")])
     # with a session for each link, tenant and landlord are roles that many nodes have

@@ -33,7 +33,7 @@ def test_a_pie_is_its_own_frontier_and_divided_in_halves() -> None:
         values(shown["Nash"]) == values(shown["Kalai-Smorodinsky"]) == values(shown["Deal"]) == [[0.5, 0.5]]
     )
     assert shown["Deal"]["data"][0]["step"] == 51
-    assert "Agreed in round 50" in shown["Deal"]["data"][0]["name"]
+    assert "Agreed in round 51" in shown["Deal"]["data"][0]["name"]
 
 
 def test_offers_have_their_step_and_utilities() -> None:
