@@ -42,7 +42,7 @@ def of_model(model: AgreementModel) -> str:
     ]
     verdict = of_verdict(model.verdict) if model.properties and model.clock else ""
     if verdict and model.count_deals():
-        lines.append(in_words(model, tiles(model, without_lies(model, runs_own_code=False))))
+        lines.append(escape(in_words(model, tiles(model, without_lies(model, runs_own_code=False)))))
         if not model.verdict.violated:
             verdict = f"<details><summary>Formal properties</summary>{verdict}</details>"
     return f"<div><p>{'<br>'.join(lines)}</p>{verdict}{_image(model)}</div>"

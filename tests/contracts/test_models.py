@@ -75,6 +75,7 @@ def test_every_run_ends_in_the_same_form(model: type[AgreementModel]) -> None:
         *(name + end for name in run.verdict for end in ("", "_step")),
         *(model.witness_column, "vacuous", "steps"),
         *model.outcomes,
+        *(f"issue_{name}" for name in (run.tables[0].space.names if "outcome_count" in row else ())),
     }
     assert "disagreement" in run.recorded().steps
 
