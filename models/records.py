@@ -20,6 +20,7 @@ __all__ = [
     "by_step",
     "free_names",
     "names_of",
+    "price_column",
 ]
 
 _PLAIN = re.compile(r"[^\s'\";\\]+")
@@ -159,6 +160,20 @@ def free_names(
             columns[name] += ending
         used |= {f"{columns[name]}{end}" for end in ("", *derived)}
     return columns
+
+
+def price_column(columns: Iterable[Any]) -> tuple[str, ...]:
+    """Return the column with the price of a negotiation. The result is empty unless one issue is clearly the price.
+
+    >>> price_column(["issue_lease", "issue_rent in euros"]), price_column(["issue_rent", "issue_price"])
+    (('issue_rent in euros',), ('issue_price',))
+    """
+    found = tuple(
+        name
+        for name in map(str, columns)
+        if re.match(r"issue_(price|rent|salary|wage|euros per unit)\b", name, re.I)
+    )
+    return ("issue_price",) if "issue_price" in found else found if len(found) == 1 else ()
 
 
 def names_of(nodes: Iterable[int], labels: Sequence[str] | Mapping[int, str] | None) -> str:

@@ -9,7 +9,8 @@ from typing import Any
 from ...agents.language.speaker import speakers
 from ...models.limits import DEALING_STEPS
 from ...models.placements.given import Given
-from ..labels import number, party_name, share
+from ...models.records import price_column
+from ..labels import heading, number, party_name, share
 
 __all__ = ["honest_settings", "in_words", "tiles", "without_lies"]
 
@@ -17,13 +18,7 @@ _EFFORT = 10.0  # longest computing time for a comparison, in seconds
 _SIDES = 4  # largest number of parties or roles that have their own tiles
 _SHARES = dict.fromkeys(("efficiency", "realised_efficiency", "welfare"), "Efficiency")
 _SHARES |= {"excess_cost": "Excess cost", "due": "Share of predicted gains"}
-_TITLES = {
-    "kept": "Deals kept",
-    "broken": "Deals broken",
-    **_SHARES,
-    "stolen": "Stolen",
-    "issue_price": "Price",
-}
+_TITLES = {"kept": "Deals kept", "broken": "Deals broken", **_SHARES, "stolen": "Stolen"}
 _TITLES |= {"honest": "Gain per honest party", "traitors": "Gain per liar"}
 
 
@@ -63,7 +58,8 @@ def tiles(model: Any, usual: dict[str, float] | None = None) -> list[tuple[str, 
     """Return the title, the value and the `usual` value of each result so far; none without deals."""
     runs = _results(model) if model.count_deals() else {}, usual or {}
     sides = {title: title for title in _sides(model)}
-    titles = _TITLES | sides
+    price = {name: heading(name.removeprefix("issue_")) for name in price_column(runs[0])}
+    titles = _TITLES | price | sides
     if "traitors" not in runs[0]:
         del titles["honest"]
         titles |= sides or {"honest": "Gain per party"}
@@ -111,13 +107,15 @@ def _sides(model: Any) -> dict[str, list[int]]:
 
 
 def _results(model: Any) -> dict[str, float]:
-    """Return the known results by the keys of `_TITLES` and `_sides`. Most are columns of the frame `runs`."""
+    """Return the known results by the keys of `_TITLES` and `_sides`, and the price. Most are columns of `runs`."""
     counts = model.count_deals()
     row = {} if counts.sessions and model.running else model.outcome()  # open sessions have no efficiency
     # these would leave out sessions without a deal, be no share of one dollar, or call a shortage a saving
     hidden = {"efficiency": counts.sessions, "welfare": "proposer_share" not in row}
     hidden["excess_cost"] = "excess_cost" in row and row.get("mismatch", 0) < -0.05
-    found = {name: row[name] for name in _TITLES if name in row and not hidden.get(name)}
+    found = {
+        name: row[name] for name in (*_TITLES, *price_column(row)) if name in row and not hidden.get(name)
+    }
     if not (model.running and "excess_cost" in row):  # the only deal of a dispatch is its final schedule
         found |= counts._asdict()
     if "traitor_due" in model.outcomes:

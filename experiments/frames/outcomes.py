@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from warnings import warn
 
 from ...core.errors import InputError, SettingWarning, UnknownNameError
+from ...models.records import price_column
 from ...models.scenario import Scenario
 from ..user_code.loading import known_model
 
@@ -109,6 +110,8 @@ def issues(columns: Collection[str]) -> dict[str, str]:
     if "outcome_count" not in columns:
         return {}
     found = {name.removeprefix("issue_"): name for name in columns if name.startswith("issue_")}
+    for name in price_column(columns):  # such as a rent
+        found["price"] = name
     return {issue: name for issue, name in found.items() if issue not in columns}
 
 

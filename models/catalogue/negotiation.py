@@ -48,7 +48,7 @@ from ..bargaining.stability import price_war
 from ..deals.base import DealingModel
 from ..deals.deal import Deal
 from ..declarations import Theory
-from ..records import Detail
+from ..records import Detail, price_column
 from ..seeds import Purpose
 from ..verdict import DealCounts, Judgement
 
@@ -329,7 +329,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
         def known(*names: str) -> tuple[str, ...]:
             return tuple(name for name in names if name in runs.columns and runs[name].count())
 
-        usual, price = cls.headlines, known("issue_price")
+        usual, price = cls.headlines, known(*price_column(runs.columns))
         has_capacity = "capacity" in runs.columns and (runs["capacity"].dropna().astype(str) != "None").any()
         has_roles = known("first_role_gain") and ("roles" in runs.columns or "capacity" in runs.columns)
         sides = ("first_role_gain", "other_roles_gain") if has_roles else ()

@@ -120,3 +120,12 @@ def test_a_reporter_keeps_the_name_of_an_issue():
         "negotiation", {"domain": "trade(value=80, cost=30)", "tactic": Reporting, "rivals": Reporting}
     )
     assert result.summary("price", "issue_price").loc[0, ["price", "issue_price"]].tolist() == [7, 44]
+
+
+@pytest.mark.parametrize(
+    ("domain", "issue"), [("flat", "rent in euros"), ("supply-contract", "euros per unit")]
+)
+def test_the_examples_have_a_price_under_another_name(domain, issue):
+    result = sweep("negotiation", {"domain": domain}, seed=1, record=["deals"])
+    shown = float(short_summary(result)[0][issue.capitalize()][0])
+    assert result.summary("price")["price"][0] == shown == result.deals[f"issue_{issue}"][0]
