@@ -65,7 +65,9 @@ def recorded_moves(replay: Callable[[], object]) -> tuple[str, ...]:
 def next_game(address: Address, scenario: Any) -> Address:
     """Return the address of a new game: with the next opponent, or else with other random numbers."""
     fields = [field for field in ("rivals", "tactic") if not getattr(scenario, field).speaks]
-    if len(fields) != 1 or (scenario.capacity and not scenario.roles):  # no field has the opponent's tactic
+    if len(fields) != 1 or (
+        scenario.capacity is not None and not scenario.roles
+    ):  # no field has the opponent's tactic
         return Address(address.model, address.settings, address.seed + 1)
     beta = _NEXT_BETA.get(getattr(getattr(scenario, fields[0]), "beta", 0), 0.2)
     return Address(address.model, {**address.settings, fields[0]: f"time-dependent(beta={beta})"})

@@ -55,7 +55,9 @@ class NegotiationEnvironment(Episodes, AECEnv):  # type: ignore[misc]  # the typ
         for name in (self.model.network.node_labels[node], *seating.role_names[role : role + 1]):
             if name in scenario.tactics.by_name:
                 return {f"tactics.{name}": scenario.tactics.by_name[name]}
-        is_for_all = isinstance(scenario.tactic, PerParty) or (scenario.capacity and seating.roles is None)
+        is_for_all = isinstance(scenario.tactic, PerParty) or (
+            scenario.capacity is not None and seating.roles is None
+        )
         return {"rivals": scenario.rivals} if seat and not is_for_all else {"tactic": scenario.tactic}
 
     def reset(self, seed: int | None = None, options: Any = None) -> None:

@@ -72,9 +72,15 @@ class Alternatives:
                 self._offers[node].append(0.0)
 
     def prepare(self, index: int) -> Sequence[int]:
-        """Give a session its outside options for a round. Return the nodes that cannot prove what they tell."""
+        """Give a session its outside options for a round. Return the nodes that cannot prove what they tell.
+
+        If a party has the capacity 0, the session closes instead.
+        """
         table = self._tables[index]
         (first, second), (one, other) = table.nodes, self._latest[index]
+        if not (self._free[first] and self._free[second]):
+            table.closed(Ending.OUTBID, 0)
+            return ()
         own = told = self._outside(first, one), self._outside(second, other)
         if first in self._lies or second in self._lies:
             told = self._told(table, 0, own[0]), self._told(table, 1, own[1])

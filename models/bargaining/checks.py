@@ -121,8 +121,8 @@ def _check_alternatives(scenario: Any, seating: Seating, used: list[Tactic]) -> 
         if is_wrong and not isinstance(scenario.procedure, DeferredAcceptance):
             raise InputError(f"{given} {fault}")
     for name, value in getattr(capacity, "by_name", {}).items():
-        if value < 1 or value != int(value):
-            raise InputError(f"{given} gives {name} {value:g} deals; use whole numbers of at least 1")
+        if value < 0 or value != int(value):
+            raise InputError(f"{given} gives {name} {value:g} deals; use whole numbers of at least 0")
     if capacity is not None and seating.roles is None:
         _check_equal_seats(scenario, given)
 

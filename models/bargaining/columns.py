@@ -152,6 +152,7 @@ def run_columns(
     agreed = [deal.round for deal in model.deals if deal.ending is Ending.AGREED]
     qualities = [gained(table) for table in counted]
     splits = [table.gains().tolist() for table in counted]
+    names = qualities[0] if qualities else gained(tables[0])  # capacities of 0 can end all sessions
     stable = stability(model)
     return {
         "tables": len(counted),
@@ -169,7 +170,7 @@ def run_columns(
         "offers": sum(map(len, tables)),
         "opposition": _mean([session.opposition for session in standings]),
         "zone": _mean([session.zone for session in standings]),
-        **{name: _mean([quality[name] for quality in qualities]) for name in qualities[0]},
+        **{name: _mean([quality[name] for quality in qualities]) for name in names},
         "realised_efficiency": realised_efficiency(tables, stable["best_gain"] if capacities else None),
         **stable,
     }
@@ -183,7 +184,7 @@ def step_columns(tables: Sequence[Table], steps: int) -> dict[str, NDArray[Any]]
     counts = is_open | np.array([[table.ending is not Ending.OUTBID] for table in tables])
     return {
         "step": np.arange(steps),
-        "disagreement": (apart * counts).sum(axis=0) / counts.sum(axis=0),
+        "disagreement": (apart * counts).sum(axis=0) / np.maximum(counts.sum(axis=0), 1),
         "open": is_open.sum(axis=0),
     }
 

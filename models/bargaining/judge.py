@@ -86,7 +86,8 @@ def _agreement(account: Account) -> Judgement:
         return Judgement(Status.INCONCLUSIVE, reason="a session is still open", vacuous=not account.deals)
     failed = [deal for deal in account.deals if deal.ending not in (Ending.AGREED, Ending.OUTBID)]
     if not failed:
-        return Judgement(Status.HELD, account.clock)
+        is_idle = all(deal.ending is Ending.OUTBID for deal in account.deals)  # because of capacities of 0
+        return Judgement(Status.HELD, account.clock, vacuous=is_idle and bool(account.deals))
     witnesses = tuple(dict.fromkeys(node for deal in failed for node in deal.parties))
     endings = ", ".join(dict.fromkeys(deal.ending.value for deal in failed))
     return Judgement(

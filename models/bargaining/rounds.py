@@ -129,7 +129,7 @@ class Rounds:
         table = self._tables[index]
         for node in alternatives.prepare(index) if table.open_move is None else ():
             self._model.catch(node, Catch.PROOF)
-        if table.deal is None:  # otherwise, the session has waited in its last call
+        if table.deal is None:  # otherwise, a party has no place, or the session has waited in its last call
             self._play_session(index)
         if self._order is not None and table.ending is Ending.DEADLINE:
             table.last_call()

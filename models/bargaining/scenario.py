@@ -97,7 +97,7 @@ class NegotiationScenario(DealingScenario):
     )
     capacity: int | None = Field(
         None,
-        ge=1,
+        ge=0,
         description="greatest number of deals of a party, or of each party as attribute(name=...); its best offers in "
         "other sessions are its outside option; haggled deals need not be stable, and depend on the deadline and the "
         "range of prices; none: no limit",
@@ -133,7 +133,7 @@ class NegotiationScenario(DealingScenario):
         """Return the greatest number of deals of each party of a named network; infinite without a limit."""
         given: Any = self.capacity
         if not isinstance(given, PerParty):
-            return [given or inf] * network.n
+            return [inf if given is None else given] * network.n
         by_name = given.by_name  # `named` can sort the nodes, or name those without names
         return [
             by_name.get(name, usual) for name, usual in zip(network.node_labels, given.by_node, strict=True)

@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Sequence
-from math import nan
+from math import inf, nan
 from typing import Any
 
 import numpy as np
@@ -171,7 +171,7 @@ def _blocking(tables: Sequence[Table], capacities: Sequence[float]) -> list[floa
             for node, profile in zip(table.nodes, table.bargain.profiles, strict=True):
                 signed[node][table] = profile.utilities[table.deal.outcome] - profile.reservation
     worst = [
-        min([*gains.values(), 0.0] if len(gains) < capacity else gains.values())
+        min([*gains.values(), 0.0] if len(gains) < capacity else gains.values(), default=inf)
         for gains, capacity in zip(signed, capacities, strict=True)
     ]
     added = []

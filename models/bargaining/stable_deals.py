@@ -58,7 +58,7 @@ def stable_deals(
     untried: list[list[tuple[float, int, int]]] = [[] for _ in free]
     held: list[list[tuple[float, int, int]]] = [[] for _ in free]
     for link, proposer in enumerate(proposers):
-        if len(asked[link]):
+        if len(asked[link]) and capacities[receivers[link]]:
             heappush(untried[proposer], (-asked[link][0], -lots[link], link))
     waiting = list(set(proposers))
     while waiting:

@@ -262,7 +262,7 @@ def test_a_sweep_has_the_parameters_and_the_property(tmp_path):
         ({"discounting": "deals"}, "omit discounting"),
         ({"rivals": "micro"}, "use tactic for all parties"),
         ({"domain": "trade"}, "add roles="),
-        ({"capacity": 0}, "capacity"),
+        ({"capacity": -1}, "capacity"),
         ({"capacity": [1.5] * 9}, "whole numbers"),
         ({"capacity": [1, 2]}, "one value for each party"),
         (LIAR, "use rival_offers=told"),
@@ -315,3 +315,28 @@ def test_a_coin_sets_the_seats_and_chance_sets_the_order_of_sessions():
     assert 28 < hub_first < 72  # 50, with a standard deviation of 5
     given = {"roles": {0: "first", "*": "second"}, "deadline": 2, "rivals": LINEAR}
     assert len({run(rng=seed, **given).deals[0].parties for seed in range(6)}) > 1
+
+
+@pytest.mark.parametrize(
+    "procedure", ["alternating-offers", "deferred-acceptance", "deferred-acceptance(proposers=second)"]
+)
+@pytest.mark.parametrize(
+    ("capacity", "signed"), [([2, 0, 1, 1], [(0, 2), (0, 3)]), ([1, 0, 0, 1], [(0, 3)]), (0, [])]
+)
+def test_a_party_without_a_place_signs_nothing_and_blocks_nobody(procedure, capacity, signed):
+    roles = {"0": "buyer", "1": "buyer", "*": "seller"}
+    given = {"domain": "trade(value=80, cost=30)", "procedure": procedure, "capacity": capacity}
+    model = Negotiation(network="complete(n=4)", roles=roles, rng=1, **given).run()
+    assert sorted(table.nodes for table in model.tables if table.agreed is not None) == signed
+    assert not any(len(table) for table in model.tables if 1 in table.nodes)
+    outcome = model.outcome()
+    assert (outcome["outbid"], outcome["best_gain"]) == (4 - len(signed), 50 * len(signed))
+    assert (outcome["blocking_pairs"], model.verdict.within_capacity) == (0, "held")
+    assert model.verdict["agreement"].vacuous == (not signed)
+
+
+def test_a_sweep_can_begin_at_the_capacity_0():
+    factors = PIE | {"network": "star(n=4)", "capacity": [0, 1, 2]}
+    result = accord.sweep("negotiation", factors, seed=1, record=["trajectories"], progress=False)
+    assert result.runs["deals"].tolist() == [0, 1, 2]
+    assert len(result.summary()) == 3

@@ -79,7 +79,7 @@ TEXT = {"procedure": "single-text"}
         ({"tactic": "negmas"}, {"deadline": None}, "needs a deadline"),
         (OWN, {"rivals": "micro"}, "omit rivals"),
         (OWN, {"parties": PEOPLE.assign(plays=["micro", "zeuthen"])}, "preferences"),
-        ({"capacity": [1, 2]}, {"capacity": [0, 2]}, "at least 1"),
+        ({"capacity": [1, 2]}, {"capacity": [-1, 2]}, "at least 0"),
         ({"capacity": 1, "tactic": "micro", "rivals": "micro"}, {"rivals": "stubborn"}, "a coin"),
         (TRADE | {"tactics": {"seller": "micro"}}, {"roles": None}, "unknown party"),
         (LIAR | {"conduct": "bluff"}, {"conduct": "crash"}, "messages"),
