@@ -10,6 +10,8 @@ sellers. A ceiling and a floor narrow the permitted prices. A reserve price rais
 """
 
 from collections.abc import Callable, Mapping, Sequence
+from functools import cached_property
+from itertools import chain, islice
 from math import nan
 from typing import Any
 
@@ -207,13 +209,20 @@ class Session(floor.Floor):
                 claims = iter(self._conduct.claim_by(np.array(owners), asked, self._briefing).tolist())
             for node in traitors:
                 claimed[node] = [next(claims) for _ in claimed[node]]
-        self._units = limits(padded(claimed), self.buys, self.tick)  # of the same form as `padded`
-        self._units[~self.buys] += self.accounts.tax
+        counts = [*map(len, claimed)]
+        buys = np.repeat(self.buys, counts)
+        ticks = limits(np.fromiter(chain(*claimed), float)[:, None], buys, self.tick)[:, 0]
+        ticks[~buys] += self.accounts.tax
+        flat = iter(ticks.tolist())
         self.worths = worths
-        self.claims: list[list[float]] = [
-            ticks[: len(units)] for ticks, units in zip(self._units.tolist(), claimed, strict=True)
-        ]
+        self.claims: list[list[float]] = [[*islice(flat, count)] for count in counts]
         self._firsts = np.array([units[0] for units in self.claims])
+        vars(self).pop("_units", None)
+
+    @cached_property
+    def _units(self) -> Values:
+        """The claims in the form of `padded`. This matrix is large if one of many traders has many units."""
+        return padded(self.claims)
 
     def open(self) -> None:
         """Start a period, in which all traders have all their units again."""
@@ -261,6 +270,10 @@ class Session(floor.Floor):
     def left(self, node: int) -> list[float]:
         """Return the claimed values or costs of a trader's remaining units, in ticks."""
         return self.claims[node][self._traded[node] :]
+
+    def has_units(self, node: int) -> bool:
+        """Return whether a trader has units left. Unlike `left`, this copies nothing."""
+        return self._traded[node] < len(self.claims[node])
 
     # Quotes -------------------------------------------------------------------------------------
 

@@ -8,7 +8,7 @@ from numpy.typing import NDArray
 
 from ...agents.market.traders import ROUNDING
 
-__all__ = ["digits", "limits", "padded", "permitted"]
+__all__ = ["digits", "fine_tick", "limits", "padded", "permitted"]
 
 Values = NDArray[np.float64]
 
@@ -16,6 +16,18 @@ Values = NDArray[np.float64]
 def digits(tick: float) -> int:
     """Return the number of decimal places of a price from which the number of ticks can be recovered."""
     return max(12, 3 - floor(log10(tick)))
+
+
+def fine_tick(amounts: Sequence[float]) -> float:
+    """Return a power of ten that is about a millionth of the median amount, or of their spread if this is less.
+
+    >>> fine_tick([0.031, 0.039]), fine_tick([0, 250_000, 310_000])
+    (1e-09, 0.1)
+    """
+    sizes = sorted(abs(amount) for amount in amounts if amount) or [1.0]
+    scale = min(sizes[(len(sizes) - 1) // 2], (max(amounts) - min(amounts)) or sizes[0])
+    scale = max(scale, 1e-8 * sizes[-1])  # the greatest number of ticks must remain an exact float
+    return float(f"1e{floor(log10(scale) + ROUNDING) - 6}")
 
 
 def permitted(low: float, high: float, tick: float) -> tuple[float, float]:

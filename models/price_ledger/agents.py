@@ -13,6 +13,7 @@ from ...agents.negotiator import Negotiator
 from ...agents.server import Server
 from ...agents.traitor import Traitor
 from ..mesa_model.calls import Sale, bargain
+from ..mesa_model.cautions import collecting
 from .lies import Lies
 
 __all__ = ["PRICE_RANGE", "LedgerServer", "LyingServer", "PriceNegotiator"]
@@ -56,7 +57,8 @@ class PriceNegotiator(Negotiator):
         if self.seller is None or self.sale is not None:
             return
         value, cost = self.reservation_price, self.seller.reservation_price
-        self.sale = self.seller.sale = bargain(self, self.seller, value, cost, prices=PRICE_RANGE)
+        with collecting([]):  # the warnings name settings that this model does not have
+            self.sale = self.seller.sale = bargain(self, self.seller, value, cost, prices=PRICE_RANGE)
         if self.sale:
             self.model.prices.append(self.sale.price)
 

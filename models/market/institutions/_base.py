@@ -115,7 +115,7 @@ class Lot:
         told = session.reach[seller]
         if self._ask is None:
             told = [each for each in told if each in self.reserves]
-        asked = [*filter(session.left, told)]
+        asked = [*filter(session.has_units, told)]
         self.bidders = session.shuffled(asked)
         session.shouted += len(asked)
         # A bidder keeps its random number for the whole auction, so only new knowledge changes its bid.
@@ -171,7 +171,7 @@ class Auction(WithReserve):
     def trade(self, session: Session) -> None:
         """Run all auctions of a period."""
         for seller in session.shuffled(session.sellers):
-            while session.left(seller):
+            while session.has_units(seller):
                 lot = Lot(session, seller)
                 bids = lot.bids(lot.bidders)
                 if not bids:

@@ -64,7 +64,7 @@ class PostedPrices(Institution):
         lowest = sorted((posted[each][each], turns[each]) for each in sellers if is_public and posted[each])
         visits = [buyer for buyer in np.flatnonzero(session.buys).tolist() for _ in session.left(buyer)]
         for buyer in session.turns.permutation(np.array(visits)).tolist():
-            if not session.left(buyer):
+            if not session.has_units(buyer):
                 continue
             offers = lowest[:1]
             if not is_public:

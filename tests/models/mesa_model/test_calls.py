@@ -2,8 +2,10 @@
 
 import gc
 import pickle
+import time
 import weakref
 from copy import deepcopy
+from math import ceil, floor
 
 import accord
 import mesa
@@ -74,6 +76,89 @@ def test_the_range_shapes_the_price():
     with pytest.warns(SettingWarning, match="prevent a deal"):
         assert not bargain(*people(), 800, 200, **PRICES)
     assert not bargain(*people(), 200, 800, **PRICES)
+
+
+@pytest.mark.parametrize("unit", [1, 1e-4, 1e6, 0.37])
+@pytest.mark.parametrize(("beta", "bluff"), [(0.2, 0), (1, 0), (0.2, 0.4), (0.2, 1)])
+def test_without_prices_a_bargain_divides_the_zone_in_any_unit(unit, beta, bluff):
+    def offer(number):
+        """Return the seller's share in per cent, by the formula of the tactic."""
+        if number % 2 == 0:
+            return floor(100 * (number / 100) ** 5)
+        return ceil(100 - 100 * (1 - bluff) * (number / 100) ** (1 / beta) - 1e-9)
+
+    last = next(number for number in range(100) if (-1) ** number * (offer(number) - offer(number + 1)) >= 0)
+    buyer, seller = people()
+    seller.tactic, seller.conduct = f"time-dependent(beta={beta})", bluff and f"bluff(share={bluff})"
+    assert bargain(buyer, seller, 83 * unit, 26 * unit).price / unit == pytest.approx(26 + 0.57 * offer(last))
+
+
+@pytest.mark.parametrize("value", [26, 12])
+def test_without_a_zone_the_agents_leave(value):
+    buyer, seller = people()
+    assert bargain(buyer, seller, value, 26)[2:4] == (None, "left")
+    assert (deals(buyer.model)["ending"].tolist(), seller.remembered[0].gain) == (["left"], 0)
+
+
+@pytest.mark.parametrize(
+    "institution", ["call-auction", "continuous-double-auction", "posted-prices", "english", "dutch"]
+)
+@pytest.mark.parametrize("conduct", [None, "bluff(share=0.1)"])
+def test_without_prices_a_market_clears_in_any_unit(institution, conduct):
+    def prices(unit):
+        seller, ann, bob = people(3)
+        ann.conduct = conduct
+        bids = {ann: [9.13 * unit, 1.7 * unit], bob: [5.008 * unit, 7.4 * unit]}
+        asks = {seller: [cost * unit for cost in (2.2, 3.1, 5.001, 8)]}
+        return [sale.price / unit for sale in clear(bids, asks, institution=institution)]
+
+    assert len(usual := prices(1)) == 3
+    for unit, tolerance in ((1e-4, 1e-12), (1e6, 1e-12), (0.37, 1e-5)):
+        assert prices(unit) == pytest.approx(usual, rel=tolerance)
+
+
+@pytest.mark.parametrize(
+    ("values", "cost", "settings", "paid"),
+    [
+        ([0, 0], 0, {}, [0]),
+        ([-2, -3], -7, {}, [-3]),
+        ([1e9, 0.039], 0.031, {}, [0.039]),
+        ([1e6 + 0.03, 1e6 + 0.02], 1e6, {}, [1e6 + 0.02]),
+        ([9, 7.5], 2, {"tick": 1}, [7]),
+        ([9, 7], 2, {"institution": "second-price(reserve=12)"}, []),
+    ],
+)
+def test_without_prices_the_second_bid_is_paid(values, cost, settings, paid):
+    seller, *buyers = people(3)
+    bids = dict(zip(buyers, values, strict=True))
+    sales = clear(bids, {seller: cost}, **{"institution": "second-price"} | settings)
+    assert [sale.price for sale in sales] == paid
+
+
+def test_without_prices_a_bluff_moves_towards_the_lowest_amount():
+    buyer, seller = people()
+    buyer.conduct = "bluff(share=0.25)"
+    assert clear({buyer: 10}, {seller: 2}, institution="first-price")[0].price == 8
+
+
+def test_calls_with_prices_have_the_results_of_version_0_3_0():
+    buyer, seller = people()
+    seller.conduct = "bluff"
+    assert bargain(buyer, seller, 83.4, 26.7, prices=(10, 130)).price == 66.4
+    assert [
+        sale.price for sale in clear({buyer: [9.137, 7.452]}, {seller: [2.218, 3.3]}, prices=(0, 12))
+    ] == [6.24, 6.24]
+
+
+def test_many_units_of_one_agent_take_little_more_time():
+    seller, *buyers = people(301)
+
+    def seconds(units):
+        start = time.process_time()
+        clear(dict.fromkeys(buyers, [9] * 3), {seller: [2] * units})
+        return time.process_time() - start
+
+    assert min(seconds(20_000) for _ in range(2)) < 15 * seconds(900)
 
 
 @pytest.mark.parametrize(
@@ -171,6 +256,8 @@ def test_a_wrong_agent_is_refused(content, message):
         (lambda one, other: bargain(one, other, {"price": 1}, 20, **PRICES), "finite numbers"),
         (lambda one, other: bargain(one, other, 80, 20, prices=100), "no range"),
         (lambda one, other: clear({one: 101}, {other: 1}, **PRICES), "101 is no amount"),
+        (lambda one, other: clear({one: float("inf")}, {other: 1}), "give a finite number"),
+        (lambda one, other: clear({one: 9}, {other: 1}, tick=-1), "use a positive one"),
         (lambda one, other: clear([one], {other: 1}, **PRICES), "give a dict"),
         (lambda one, other: clear({one: 9}, {other: 1}, tick=0, **PRICES), "tick=0"),
         (lambda one, other: clear({one: 9}, {other: 1}, institution="all-pay", **PRICES), "without deals"),

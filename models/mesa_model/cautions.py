@@ -1,0 +1,152 @@
+"""The warnings of `bargain` and `clear` about settings that cost honest agents their deals, or decide who gains.
+
+A single call seldom shows whether a setting matters, so the calls of a model are counted together. A warning contains
+no counts, so that a sweep can merge those of its runs.
+"""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from contextvars import ContextVar
+from math import sqrt
+from typing import Any
+from warnings import warn
+
+import numpy as np
+
+from ...core.errors import SettingWarning
+from ...core.parameters import is_of_accord
+from ..bargaining.procedures.alternating_offers import AlternatingOffers
+from ..bargaining.session import Table
+from ..deals.deal import Ending
+from ..market.price_range import LEAST_SHARE
+from ..market.ticks import limits
+
+__all__ = ["Cautions", "cautions_of", "collecting"]
+
+_ATTRIBUTE = "_cautions_of_accord"
+_NOTICEABLE = 0.05  # share of the deals from which both agents would gain
+_LOSS = f"honest agents at least {100 * _NOTICEABLE:g} % of the deals from which both would gain"
+_PROBES = 10  # deals that are examined for each deadline, because a probe takes as long as a bargain
+_SHIFT = 0.125  # share of the gain that must move to the other agent
+_ULTIMATUM = 0.75  # share of the gain for the author of the last offer
+
+_collected: ContextVar[list[str] | None] = ContextVar("collected", default=None)
+
+
+@contextmanager
+def collecting(sentences: list[str]) -> Iterator[None]:
+    """Append the warnings to a list, instead of issuing them."""
+    token = _collected.set(sentences)
+    try:
+        yield
+    finally:
+        _collected.reset(token)
+
+
+def cautions_of(model: Any) -> "Cautions":
+    """Return the counts of a Mesa model."""
+    found: Cautions = vars(model).get(_ATTRIBUTE) or vars(model).setdefault(_ATTRIBUTE, Cautions())
+    return found
+
+
+class Cautions:
+    """The counts of one model's calls. Each kind of warning is issued once."""
+
+    def __init__(self) -> None:
+        self._told: set[str] = set()
+        self._bargains = self._lost_bargains = self._units = self._lost_units = 0
+        self._failed: set[tuple[float, ...]] = set()  # the agents, the value and the cost of each lost deal
+        self._probes: Counter[int] = Counter()  # by deadline
+        self._reversals: Counter[int] = Counter()
+
+    def tell(self, kind: str, sentence: str, stacklevel: int = 4) -> None:
+        """Warn, unless the model has had a warning of this kind."""
+        if kind not in self._told:
+            self._told.add(kind)
+            if (sentences := _collected.get()) is None:
+                warn(sentence, SettingWarning, stacklevel)
+            else:
+                sentences.append(sentence)
+
+    def bargained(
+        self, table: Table, value: float, cost: float, deadline: int, prices: tuple[float, float] | None
+    ) -> None:
+        """Count a closed session of two honest agents who could both gain."""
+        self._bargains += 1
+        if table.agreed is not None and self._probes[deadline] < _PROBES and "parity" not in self._told:
+            self._probes[deadline] += 1
+            if _parity_decides(table, deadline):
+                self._reversals[deadline] += 1
+                # in a narrow zone, the last concessions are large at any deadline
+                is_wide = prices is None or value - cost >= LEAST_SHARE * (prices[1] - prices[0])
+                if is_wide or 2 * self._reversals[deadline] >= _PROBES:
+                    self.tell(
+                        "parity",
+                        f"with {deadline=} in bargain, an odd or even deadline decides who gains more; compare with "
+                        f"deadline={deadline + 1}, or {'' if is_wide else 'omit prices, or '}use a much longer one",
+                    )
+        elif table.ending is Ending.DEADLINE and "range" not in self._told and _was_prevented(table):
+            deal = (*table.nodes, value, cost)
+            if deal in self._failed and self._lost_bargains < self._bargains - 1:
+                self._bargains -= 1  # agents who meet again would outweigh those who needed one meeting
+                return
+            self._failed.add(deal)
+            self._lost_bargains += 1
+            # a few deals with small gains can be lost by chance
+            margin = 0 if value - cost > 0.1 * abs(value) else 2 + sqrt(self._bargains) / 2
+            if self._lost_bargains >= _NOTICEABLE * self._bargains + margin:
+                self.tell(
+                    "range",
+                    f"{deadline=} in bargain has cost {_LOSS}; use a longer one"
+                    if prices is None
+                    else f"the range of prices, its steps and {deadline=} in bargain have cost {_LOSS}; omit prices, "
+                    "or use more steps and a longer deadline",
+                )
+
+    def cleared(self, values: Sequence[float], costs: Sequence[float], tick: float) -> None:
+        """Count the units of honest agents that trade in a competitive market, and those that the tick excludes."""
+        number = min(len(values), len(costs))
+        pairs = np.array([sorted(values, reverse=True)[:number], sorted(costs)[:number]])
+        bids, asks = limits(pairs[:, pairs[0] > pairs[1]], np.array([True, False]), tick)
+        self._units += len(bids)
+        self._lost_units += (lost := int(np.count_nonzero(bids < asks)))
+        if lost and self._lost_units >= _NOTICEABLE * self._units:
+            self.tell(
+                "tick", f"{tick=:g} in clear has cost {_LOSS}; use a smaller tick, such as {tick / 100:g}"
+            )
+
+
+def _was_prevented(table: Table) -> bool:
+    """Return whether no price suited both agents, or one of them was still conceding at the deadline."""
+    is_conceding = any(len(own) < 2 or own[-1] != own[(len(own) - 1) // 2] for own in table.mine)
+    return is_conceding or not (table.bargain.utilities >= 0).all(axis=1).any()
+
+
+def _parity_decides(table: Table, deadline: int) -> bool:
+    """Return whether the other agent would gain more with one round more or less.
+
+    The user's code must not run again. With it, and with tactics that have no plan, the result is whether the last
+    offer was a successful ultimatum.
+    """
+    if table.latest < deadline - 2:
+        return False
+    lead = _lead(table)
+    if all(is_of_accord(type(tactic)) and tactic.keeps_to_plan for tactic in table.tactics):
+        for rounds in filter(None, (deadline + 1, deadline - 1)):
+            other = Table(
+                table.nodes, table.bargain, table.tactics, deadline=rounds, informed=False, luck=float
+            )
+            if not AlternatingOffers().settle(other):
+                break
+            if other.agreed is not None and lead * _lead(other) < 0 and abs(lead - _lead(other)) > _SHIFT:
+                return True
+        else:
+            return False
+    return table.latest == deadline - 1 and 0.5 + (lead if deadline % 2 else -lead) >= _ULTIMATUM
+
+
+def _lead(table: Table) -> float:
+    """Return the buyer's share of the gain from a deal, minus one half."""
+    gains = table.gains()
+    return round(float(gains[0] / (gains.sum() or np.inf)) - 0.5, 9)
