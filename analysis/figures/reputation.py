@@ -19,6 +19,7 @@ from . import Overview, figure
 __all__ = ["reputation"]
 
 _BASELINES = {"No memory": GREY, "Own experience": BLUE, "Own experience, with escrow": BLACK}
+_INDIGO = "#5e3c99"  # the baselines use the other colours of the palette
 _LOWEST = -0.25  # losses can be several times the gains, and would flatten all other lines
 _GAP = 0.1  # least distance between two labels, as a share of the height
 
@@ -72,7 +73,7 @@ def reputation(runs: DataFrame, *, ax: Axes) -> None:
     points = worst(kept_gains(runs.assign(rule=rule_names(runs)), by))
     gains = [0, 1, *points["gain"]]
     bottom, top = max(min(gains) - 0.04, min(_LOWEST, points["gain"].max() - 0.04)), max(gains) + 0.04
-    colours, ends = cycle((GREEN, VERMILION, PURPLE, ORANGE)), []
+    colours, ends = cycle((GREEN, VERMILION, PURPLE, ORANGE, _INDIGO)), []
     for rule, rows in points.sort_values("traitors", kind="stable").groupby("rule", sort=False):
         colour = _BASELINES.get(str(rule)) or next(colours)
         width = 2.6 if colour == GREEN else 1.3

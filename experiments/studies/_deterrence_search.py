@@ -13,12 +13,14 @@ _COLUMNS = "reputation", "escrow", "institution", "placement", "traitors", "cond
 _LIES = [f"breach(start={start}, lure=true)" for start in (1, 21, 26, 28, 29, 30)]
 _LIES += [f"breach(start={start}, lure=true, careful=true)" for start in (26, 28)]
 _LIES += ["breach(lure=true, defenceless=true)", "slander(quiet=true, start=24)"]
+_PLAIN = [f"breach(start={start}{above})" for start in (21, 26, 28) for above in ("", ", above=2")]
 _ATTACKS = [f"breach(start={start}, prey=true, lure=true) + slander" for start in (1, 15)]
 _ATTACKS += [*_LIES[:2], "breach(lure=true) + slander", "slander + breach(start=6, lure=true, drain=true)"]
 _RULES = [[f"accusers(q={q}, quota={quota})" for quota in (1, 2, "none")] for q in (1, 2, 3, 5)]
 _SIZES = [f"quota={quota}, deposit={money}" for quota, money in product((1, 2, "none"), (1.6, 3.25, 6.5))]
 _LOSSES = (3, "ban"), (1, "ban"), (3, "accusation"), (3, "accuser")
 _RULES += [[f"accusers(q={q}, {sizes}, forfeit={loss})" for sizes in _SIZES] for q, loss in _LOSSES]
+_LARGE = "accusers(q=3, quota=none, deposit=3.25, forfeit=accusation)"  # no theft is worth this deposit
 _CELLS = [*product(map("call-auction(price_rule={})".format, ("pairs", "competitive")), ("first", "last"))]
 
 
@@ -35,18 +37,24 @@ def _harm(point: tuple[Any, ...], runs: int, conduct: str) -> float:
     return (sum(_gain((*point, conduct), seed) for seed in seeds) - honest) / runs
 
 
-def worst(*point: Any) -> tuple[float, str]:
-    """Return the harm and the conduct of the best lie of one or attack of four, at a point without its conduct."""
+def worst(*point: Any, close: bool = False) -> tuple[float, str]:
+    """Return the harm and the conduct of the best lie of one or attack of four, at a point without its conduct.
+
+    A deposit leaves small gains that are `close` to each other, so the search then needs more lies and more runs.
+    """
     scenario = partial(Market.Scenario, **_MARKET | dict(zip(_COLUMNS, point, strict=False)))
-    lies, finalists, runs = (_LIES, 3, 6) if point[4] == 1 else (_ATTACKS, 2, 4)
+    single = (_LIES + _PLAIN, 6, 3, 24) if close else (_LIES, 2, 3, 6)
+    lies, trials, finalists, runs = single if point[4] == 1 else (_ATTACKS, 2, 2, 4)
     tried = [lie for lie in lies if not scenario(conduct=lie).idle_settings()]
-    tried.sort(key=partial(_harm, point, 2))
+    tried.sort(key=partial(_harm, point, trials))
     return max((_harm(point, runs, lie), lie) for lie in tried[-finalists:])
 
 
 if __name__ == "__main__":
     harms = [{rule: [worst(rule, False, *_CELLS[0], k)[0] for k in (1, 4)] for rule in row} for row in _RULES]
     best = [(min(row, key=lambda rule: sum(row[rule])), False) for row in harms]
-    points = product([("own", False), *best, ("own", True)], _CELLS, (1, 4))
-    rows = [(*rule, *cell, k, worst(*rule, *cell, k)[1]) for rule, cell, k in points]
+    points = product([("own", False), *best, (_LARGE, False), ("own", True)], _CELLS, (1, 4))
+    rows = [
+        (*rule, *cell, k, worst(*rule, *cell, k, close="deposit" in rule[0])[1]) for rule, cell, k in points
+    ]
     csv.writer(sys.stdout, lineterminator="\n").writerows([_COLUMNS, *rows])

@@ -32,7 +32,7 @@ def _breach(*options: str) -> str:
 def attacks(market: str, rule: str, traitors: int) -> list[Attack]:
     """Return the attacks that the search tries. It leaves out options that the rule cannot notice."""
     periods, name = _MARKETS[market]["periods"], "rename=0" if market == "free names" else ""
-    preys = ["", "prey=true"] if rule in ("quota", "forgetful") else [""]
+    preys = ["", "prey=true"] if rule in ("quota", "both", "forgetful") else [""]
     starts = [f"start={periods // 2}", f"start={periods * 4 // 5}"]
     thefts = [_breach(each, name) for each in (*preys, *starts)]
     if rule == "quota" and market != "long":  # long runs take too long for more attacks

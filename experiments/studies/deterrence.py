@@ -3,7 +3,8 @@
 **Design.** The market of the study `reputation` has 10 buyers, 10 sellers and 30 periods. One traitor tells its most
 profitable lie, or four make their most harmful attack. They are buyers (placement first) or sellers (last). In the
 control runs, they are honest under the same rule. `_deterrence_search.py` chose the quotas, the deposits and the
-conducts with other seeds. A better lie or attack can exist.
+conducts with other seeds. One more rule has the deposit 3.25, which is the highest price, and no quota. A better lie or
+attack can exist.
 """
 
 import csv
@@ -19,9 +20,10 @@ _LINES = Path(__file__).with_name("_deterrence_points.csv").read_text(encoding="
 _ROWS = csv.DictReader(_LINES)
 _POINTS = [{**row, "escrow": row["escrow"] == "True", "traitors": int(row["traitors"])} for row in _ROWS]
 _BUYERS = [row for row in _POINTS if row["placement"] == "first" and "pairs" in str(row["institution"])]
-_FEW = [row for row in _BUYERS if row["traitors"] == 1]
+_FEW = [row for row in _BUYERS if row["traitors"] == 1 and "q=2" not in str(row["reputation"])]
 _BAN = "Ban by 3 accusers, 2 accusations each"
 _DEPOSIT = f"{_BAN}, deposit of 1.6 lost at each accusation"
+_LARGE = "Ban by 3 accusers, no limit, deposit of 3.25 lost at each accusation"
 
 deterrence = Study(
     name="deterrence",
@@ -37,12 +39,14 @@ deterrence = Study(
     figures=("deterrence",),
     small=Small(factors=_paired(_FEW), replicates=2),
     answer=Answer(
-        "Partly. The best lie tried gains up to {own:.1f} if traders only remember, {ban:.1f} with a ban by 3 "
-        "accusers, and {deposit:.1f} if each accusation also costs a deposit. With escrow, it gains {escrow:.1f}.",
+        "Partly. The best lie tried gains up to {own:.1f} if traders only remember, and {ban:.1f} with a ban by 3 "
+        "accusers. It gains {deposit:.1f} if each accusation also costs a deposit of 1.6, {large:z.1f} with a deposit "
+        "of 3.25 and unlimited accusations, and {escrow:.1f} with escrow.",
         own=cell("profit", rule="Own experience", traitors=1, of_rows="greatest"),
         ban=cell("profit", rule=_BAN, traitors=1, of_rows="greatest"),
         deposit=cell("profit", rule=_DEPOSIT, traitors=1, of_rows="greatest"),
+        large=cell("profit", rule=_LARGE, traitors=1, of_rows="greatest"),
         escrow=cell("profit", rule="Own experience, with escrow", traitors=1, of_rows="greatest"),
-        holds="own > ban > 2 > deposit and escrow < 0.5",
+        holds="own > ban > 2 > deposit > large and large < 0.2 and escrow < 0.5",
     ),
 )

@@ -5,8 +5,8 @@ so. Which share of their gains do honest traders keep under each rule of reputat
 **Design.** 20 buyers and 20 sellers are all neighbours. They trade for 50 periods in a call auction, in which each pair
 has its own price (price_rule=pairs). They draw new values and costs in each period. All traders fail by accident in 1 %
 of their deals. The baselines are no memory, own experience, and own experience with escrow. Three, five or nine
-accusers ban a trader, and accusations have no limit; or three accusers ban it, and each trader has two accusations. In
-the control runs, the same traders are honest, and have neither memory nor escrow.
+accusers ban a trader, and accusations have no limit; or three accusers ban it, and each trader has two accusations, with
+or without escrow. In the control runs, the same traders are honest, and have neither memory nor escrow.
 **Attacks.** At each point, a search with other seeds chose the conduct of the traitors, and whether they are buyers
 (placement first), sellers (last) or random traders. `python -m accord.experiments.studies._reputation_search` repeats
 the search. Each gain is an upper bound, because a more harmful attack can exist.
@@ -64,34 +64,44 @@ _RULES: dict[str, dict[str, Any]] = {
     "own": {"reputation": "own", "escrow": False},
     "none": {"reputation": "none", "escrow": False},
     "escrow": {"reputation": "own", "escrow": True},
+    "both": {"reputation": "accusers(q=3, quota=2)", "escrow": True},
     "forgetful": {"reputation": "accusers(q=3, quota=2, forget=100)", "escrow": False},
 }
 _CONTROL: dict[str, Any] = {"conduct": "honest", **_RULES["none"]}
 
 # market, rule, numbers of traitors, and the conduct and placement that `_reputation_search.py` found
 _FOUND = [
+    ("usual", "both", [0, 2], "slander + breach(start=30, lure=true, drain=true)", "last"),
+    ("usual", "both", [4], "breach(lure=true) + slander", "first"),
+    ("usual", "both", [6], "slander + breach(start=10, lure=true, drain=true)", "first"),
+    ("usual", "both", [8], "slander + breach(start=10, lure=true, drain=true)", "last"),
+    ("usual", "both", [10, 12], "breach(start=25, lure=true) + slander", "first"),
     ("usual", "quota", [0, 1], "breach(start=40, lure=true) + slander(patient=true)", "last"),
     ("usual", "quota", [2], "slander + breach(start=20, lure=true, drain=true)", "first"),
     ("usual", "quota", [3, 4, 5], "slander + breach(start=30, lure=true, drain=true)", "first"),
-    ("usual", "quota", [6, 7, 8], "slander + breach(start=10, lure=true, drain=true)", "first"),
+    ("usual", "quota", [6, 7, 8, 10, 12], "slander + breach(start=10, lure=true, drain=true)", "first"),
     ("usual", "nine", [0, 1], "breach(start=25, lure=true)", "last"),
     ("usual", "nine", [2, 3, 4, 5, 6, 7], "breach(lure=true)", "last"),
-    ("usual", "nine", [8], "breach", "last"),
+    ("usual", "nine", [8, 12], "breach", "last"),
+    ("usual", "nine", [10], "breach(start=25, lure=true) + slander", "first"),
     ("usual", "five", [0, 1], "breach(start=25, lure=true)", "last"),
     ("usual", "five", [2, 3, 4], "breach(lure=true)", "last"),
     ("usual", "five", [5, 6], "breach(start=25, lure=true) + slander", "first"),
     ("usual", "five", [7, 8], "breach(start=25, lure=true) + slander", "last"),
+    ("usual", "five", [10], "breach(share=0.25, lure=true) + slander(share=0.75)", "last"),
+    ("usual", "five", [12], "breach(share=0.5, lure=true) + slander(share=0.5)", "random"),
     ("usual", "three", [0, 1], "breach(start=40, lure=true) + slander(patient=true)", "last"),
     ("usual", "three", [2], "breach(start=25, lure=true) + slander(patient=true)", "last"),
     ("usual", "three", [3, 4, 5, 6], "breach(start=25, lure=true) + slander", "first"),
     ("usual", "three", [7], "breach(start=25, lure=true) + slander", "last"),
     ("usual", "three", [8], "breach(share=0.25, lure=true) + slander(share=0.75)", "last"),
+    ("usual", "three", [10, 12], "breach(share=0.5, lure=true) + slander(share=0.5)", "random"),
     ("usual", "own", [0, 1, 2, 3], "breach(start=25, lure=true)", "last"),
     ("usual", "own", [4, 5, 6, 7], "breach(lure=true)", "last"),
-    ("usual", "own", [8], "breach", "last"),
-    ("usual", "none", [0, 1, 2, 3, 4, 5, 6, 7, 8], "breach(lure=true)", "last"),
+    ("usual", "own", [8, 10, 12], "breach", "last"),
+    ("usual", "none", [*range(9), 10, 12], "breach(lure=true)", "last"),
     ("usual", "escrow", [0, 1, 2], "breach(lure=true)", "random"),
-    ("usual", "escrow", [3, 4, 5, 6, 7, 8], "breach(lure=true)", "first"),
+    ("usual", "escrow", [3, 4, 5, 6, 7, 8, 10, 12], "breach(lure=true)", "first"),
     ("fixed values", "quota", [4], "slander + breach(start=30, lure=true, drain=true)", "first(after=20)"),
     ("fixed values", "own", [4], "breach(lure=true)", "first"),
     ("fixed values", "escrow", [4], "breach(lure=true)", "first(after=20)"),
@@ -111,7 +121,9 @@ _POINTS = [
     for market, rule, counts, conduct, placement in _FOUND
     for traitors in counts
 ]
-_FEW = [row for row in _POINTS if row["network"] is _POINTS[0]["network"] and row["traitors"] in (4, 8)]
+_USUAL = [row for row in _POINTS if row["network"] is _POINTS[0]["network"] and row["traitors"] in (4, 12)]
+_FEW = [row for row in _USUAL if row["reputation"] not in ("none", _RULES["three"]["reputation"])]
+_LIMITED = "Ban by 3 accusers, 2 accusations each"
 
 reputation = Study(
     name="reputation",
@@ -127,13 +139,13 @@ reputation = Study(
     figures=("reputation",),
     small=Small(factors=_paired(_FEW) | _COMMON, replicates=2),
     answer=Answer(
-        "Partly. Against 8 traitors, honest traders keep at most {escrow:.0%} of their gains with escrow, and "
-        "{limited:.0%} with bans and limited accusations. The limit helps if the number of slanderers is unknown: "
-        "without it, they keep at most {nine:.0%} if a ban needs 9 accusers, but {five:.0%} if 5 suffice.",
-        escrow=cell("gain", rule="Own experience, with escrow", traitors=8),
-        limited=cell("gain", rule="Ban by 3 accusers, 2 accusations each", traitors=8),
-        nine=cell("gain", rule="Ban by 9 accusers, no limit", traitors=8),
-        five=cell("gain", rule="Ban by 5 accusers, no limit", traitors=8),
-        holds="0 < escrow < 0.9 and 0 < limited < 0.9 and five + 0.1 < limited and five + 0.1 < nine",
+        "Partly. Against 12 traitors, honest traders keep at most {escrow:.0%} of their gains with escrow, and "
+        "{both:.0%} with escrow and bans. Without escrow, they keep at most {nine:.0%} if a ban needs 9 accusers, but "
+        "only {limited:.0%} if it needs 3 and accusations are limited.",
+        escrow=cell("gain", rule="Own experience, with escrow", traitors=12),
+        both=cell("gain", rule=f"{_LIMITED}, with escrow", traitors=12),
+        nine=cell("gain", rule="Ban by 9 accusers, no limit", traitors=12),
+        limited=cell("gain", rule=_LIMITED, traitors=12),
+        holds="limited + 0.1 < nine < escrow < 0.9 and nine < both < 0.9",
     ),
 )

@@ -21,7 +21,7 @@ _COUNT = re.compile(r"\bin (\d+)|(\d+) clear|\[(\d+) runs?\]")
 
 # these small versions take long, so only the settings that their answers name are run
 _NAMED = {
-    "reputation": "traitors == 8",
+    "reputation": "traitors == 12",
     "settlement": "traitors in [0, 4] and rule == 'w-msr(f=21)' and quorum and proofs",
 }
 _SWEEPS = {

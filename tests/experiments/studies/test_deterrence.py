@@ -8,12 +8,16 @@ from accord.experiments.studies._deterrence_search import worst
 
 def test_a_deposit_takes_the_gain_of_three_late_thefts() -> None:
     study = studies["deterrence"].at_small_size()
-    table = deterrence.of(study.but(where="traitors == 1").run()).set_index("rule")
+    table = deterrence.of(study.but(factors={"conduct": "breach(start=28, lure=true)"}).run()).set_index(
+        "rule"
+    )
     ban = "Ban by 3 accusers, 2 accusations each"
     profit = table["profit"]
     assert 4 < profit[ban] < 6
     assert profit[ban] - profit[f"{ban}, deposit of 1.6 lost at a ban"] == pytest.approx(1.6)
     assert profit[ban] - profit[f"{ban}, deposit of 1.6 lost at each accusation"] == pytest.approx(3 * 1.6)
+    large = profit["Ban by 3 accusers, no limit, deposit of 3.25 lost at each accusation"]
+    assert profit[ban] - large == pytest.approx(3 * 3.25)
     assert 0.9 < table.loc[ban, "peace"] < 1.05
 
 
