@@ -118,9 +118,9 @@ class Precision:
         for outcome, width in self.widths.items():
             limits = [intervals(end, points, size, len(self.rounds)) for end in outcome_ends(runs, outcome)]
             # durations that a limit cuts in every run are equal for a known reason
-            is_ended = ~gaps_of(runs, outcome).get("unfinished", runs["run"] < 0)
+            is_ended = ~gaps_of(runs, outcome).get("unfinished", np.zeros(len(runs), dtype=bool))
             is_enough = np.bincount(points, minlength=size) >= _EQUAL
-            is_enough |= np.bincount(points[is_ended.to_numpy()], minlength=size) == 0
+            is_enough |= np.bincount(points[np.asarray(is_ended)], minlength=size) == 0
             # also if there are too few values for an interval
             narrow = [(high - low <= width) | (np.isnan(low) & is_enough) for low, high in limits]
             found[outcome] = ~np.all(narrow, axis=0)

@@ -332,7 +332,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
         usual, price = cls.headlines, known(*price_column(runs.columns))
         has_capacity = "capacity" in runs.columns and (runs["capacity"].dropna().astype(str) != "None").any()
         has_roles = known("first_role_gain") and ("roles" in runs.columns or "capacity" in runs.columns)
-        sides = ("first_role_gain", "other_roles_gain") if has_roles else ()
+        sides: tuple[str, ...] = ("first_role_gain", "other_roles_gain") if has_roles else ()
         has_traitors = known("traitor_gain")
         pooled = [name for name in usual[2:] if has_traitors or not has_roles or name != "honest_gain"]
         tactics = [
