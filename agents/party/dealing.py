@@ -42,6 +42,12 @@ class MarketTurn(NamedTuple):
 class TableTurn:
     """The argument of ``answer_offer``. An offer is a dict of issues. Gains are measured from the outside option."""
 
+    offer: dict[str, Any] | None  # the offer to answer; None for the agent that begins
+    partner: int
+    round: int
+    time: float  # from 0 to 1 at the deadline
+    best: float  # the greatest possible gain
+
     def __init__(self, view: View, offer: int | None) -> None:
         self._space = view.space
         self._profile = view.profile
@@ -90,7 +96,7 @@ class KnownDeal(NamedTuple):
     fines: float = 0.0  # as in `MarketTurn`
 
     @property
-    def price(self) -> float | None:
+    def price(self) -> float | Any:  # with None in the type, users would have to test it in every sum
         """The agreed price; None without an agreement, or if no issue is called "price"."""
         return (self.terms or {}).get("price")
 

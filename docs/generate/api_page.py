@@ -16,6 +16,7 @@ from types import ModuleType
 from typing import Any
 
 from accord.agents.party.base import Party
+from accord.agents.party.dealing import hooks
 from accord.core.catalogue import Catalogue
 from accord.core.lazy import public_names
 from accord.core.parameters import Parameters, is_of_accord
@@ -187,6 +188,8 @@ def _details(path: str, value: Any) -> Iterator[str]:
     yield from (f"# {path}", f"`{path}{signature_of(value)}`", markdown(inspect.getdoc(value) or ""))
     yield from (parameter_table(value), "\n".join(_to_define(value)))
     bases = [base for base in getattr(value, "__mro__", ()) if is_of_accord(base)]
+    if value.__module__ == hooks.__module__:
+        yield "The [agent interface](../agent-interface.md#methods-for-deals) explains its attributes."
     if Party in bases[1:]:
         yield "It also has the attributes and methods of [Party](Party.md). [Write agents](../agents.md) has examples."
         bases = bases[: bases.index(Party)]

@@ -67,7 +67,8 @@ class {name}(_{name}):
 {meanings}
         """
 '''
-_OF_AGENTS = ("rule", "protocol", "conduct")  # a class of agents can stand for an entry of these catalogues
+# a class of agents can stand for an entry of these catalogues
+_OF_AGENTS = ("rule", "protocol", "conduct", "trader", "tactic")
 
 
 class _Types:
@@ -106,6 +107,8 @@ class _Types:
             each.func for each in validators if name in each.info.fields and each.info.mode != "after"
         ]
         forms = [form for reader in readers for form in self._forms(reader)]
+        if "Mapping[Any, Any]" in forms:  # a catalogue also takes the class of an entry
+            forms += [f"type[{name}]" for name in self.members(field.annotation) if name != "None"]
         return [*self.members(field.annotation), *forms]
 
     def _forms(self, reader: Any) -> Iterator[str]:
