@@ -5,8 +5,8 @@ so. Which share of their gains do honest traders keep under each rule of reputat
 **Design.** 20 buyers and 20 sellers are all neighbours. They trade for 50 periods in a call auction, in which each pair
 has its own price (price_rule=pairs). They draw new values and costs in each period. All traders fail by accident in 1 %
 of their deals. The baselines are no memory, own experience, and own experience with escrow. Three, five or nine
-accusers ban a trader, and accusations have no limit; or three accusers ban it, and each trader has two accusations, with
-or without escrow. In the control runs, the same traders are honest, and have neither memory nor escrow.
+accusers ban a trader, and accusations have no limit; or three accusers ban it, and each trader has two accusations,
+with or without escrow. In the control runs, the same traders are honest, and have neither memory nor escrow.
 **Attacks.** At each point, a search with other seeds chose the conduct of the traitors, and whether they are buyers
 (placement first), sellers (last) or random traders. `python -m accord.experiments.studies._reputation_search` repeats
 the search. Each gain is an upper bound, because a more harmful attack can exist.

@@ -90,7 +90,7 @@ class Houses(mesa.Model):
         bargain(mesa.Agent(self), mesa.Agent(self), 230_000, 200_000, prices=(0, self.rng.uniform(1e6, 2e6)))
 
 
-@pytest.mark.parametrize("workers", [1, pytest.param(2, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("workers", [1, 2])
 def test_a_sweep_warns_once(workers):
     with pytest.warns(SettingWarning, match="omit prices") as warned:
         accord.sweep(Houses, {"max_steps": 2}, replicates=4, workers=workers, progress=False)
