@@ -6,6 +6,7 @@ were computed at once.
 
 import json
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from logging import getLogger
 from pathlib import Path
 from typing import Any
@@ -71,9 +72,10 @@ def grow(folder: Path, plan: Plan) -> bool:
         "sessions": sessions,
     }
     old = shard_numbers(folder)
+    named = replace(plan.layout, names=files_of(folder, larger).level_names(plan.layout.design))
     with rewritten(folder, old) as shards:
         for tables in read_shards(folder, old, layout):
-            shards.add(_with_new_numbers(tables, numbers, layout, plan.layout))
+            shards.add(_with_new_numbers(tables, numbers, layout, named))
         write_manifest(folder, larger, shards.folder)
     return True
 
