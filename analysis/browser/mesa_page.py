@@ -10,7 +10,6 @@ from typing import Any, ClassVar
 import mesa
 import numpy as np
 from mesa.discrete_space import Network as Grid
-from mesa.space import ContinuousSpace
 
 from ...models.agreement import AgreementModel
 from ...models.mesa_bridge import RecordedData
@@ -62,7 +61,7 @@ class MesaPageModel(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 ships no type
         self.steps, self.running = model.clock, model.running
         self.grid: Any = None
         self._drawn = None  # the network that `grid` shows
-        self.space: ContinuousSpace | None = None
+        self.space: Any = None
         self._place()
 
     def step(self) -> None:
@@ -87,6 +86,8 @@ class MesaPageModel(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 ships no type
                     cell.add_agent(party)
                     party.cell = cell
         elif hasattr(self.accord_model, "positions"):
+            from mesa.space import ContinuousSpace  # only here, because Mesa 4 lacks it
+
             positions = np.asarray(self.accord_model.positions)
             low, high = positions.min(axis=0) - 1, positions.max(axis=0) + 1
             self.space = ContinuousSpace(*high, torus=False, x_min=low[0], y_min=low[1])

@@ -16,6 +16,7 @@ from ...agents.party.base import Party
 from ...agents.traitor import Traitor
 from ...core.errors import InputError, NoEffectWarning
 from ...core.parameters import Parameters, is_of_accord
+from .versions import agent_records
 
 __all__ = ["HabitChecks", "is_own", "unwatch"]
 
@@ -141,7 +142,7 @@ def _is_unused(collector: Any) -> bool:
     if not isinstance(collector, mesa.DataCollector):
         return False
     has_reporters = collector.model_reporters or collector.agent_reporters or collector.agenttype_reporters
-    has_data = any(collector.model_vars.values()) or collector._agent_records or collector._agenttype_records
+    has_data = any(collector.model_vars.values()) or any(agent_records(collector))
     return bool(has_reporters and not has_data)
 
 

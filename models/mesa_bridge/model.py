@@ -22,13 +22,12 @@ from ...core.parameters import is_of_accord
 from ..seeds import Purpose, Seed
 from .habits import HabitChecks, is_own, unwatch
 from .recorded_data import RecordedData
+from .versions import MODELS_HAVE_EVENTS, MODELS_HAVE_STEPS, steps_of
 
 __all__ = ["MesaBridge"]
 
 _GENERATORS = "random", "rng", "_seed", "_rng"
 """The attributes of `mesa.Model` for random numbers."""
-_HAS_EVENTS = hasattr(mesa.Model, "run_until")
-"""Whether this version of Mesa runs models by events, which can happen at any time."""
 _DISCARDED = np.random.default_rng(0)
 """A generator for Mesa's constructor. accord replaces everything that the constructor makes with it."""
 
@@ -85,13 +84,16 @@ class MesaBridge(HabitChecks):
         """Whether the class has its original steps, and the user has added nothing that needs each step of this run."""
         own = self.__dict__
         is_changed = self._has_additions or "advance" in own or own.get("step") != self._wrapped_step
-        has_events = _HAS_EVENTS and len(self._event_list) > 1  # the next step is an event, too
+        has_events = MODELS_HAVE_EVENTS and len(self._event_list) > 1  # one is the next step
         return self.has_original_steps() and not is_changed and not has_events
+
+    if not MODELS_HAVE_STEPS:
+        steps = property(steps_of, doc="The number of steps that the model has begun.")
 
     def _end_at(self, clock: int) -> None:
         """End a run whose steps a fast path has skipped."""
         self.__dict__.update(clock=clock, steps=clock, running=False)
-        if _HAS_EVENTS:
+        if MODELS_HAVE_EVENTS:
             self.time = float(clock)
 
     def _wrapped_step(self) -> None:
@@ -118,7 +120,7 @@ class MesaBridge(HabitChecks):
         InputError
             If this version of Mesa cannot make a part of a step.
         """
-        self.run_until((self.time if _HAS_EVENTS else self.clock) + duration)
+        self.run_until((self.time if MODELS_HAVE_EVENTS else self.clock) + duration)
 
     def run_until(self, end_time: float) -> None:
         """Run the model until a time, or until the run is over. The run starts at time 0.
@@ -128,7 +130,7 @@ class MesaBridge(HabitChecks):
         InputError
             If this version of Mesa cannot make a part of a step.
         """
-        if _HAS_EVENTS:
+        if MODELS_HAVE_EVENTS:
             while self.running:
                 # Mesa itself would go on after the end of the run
                 super().run_until(min(floor(self.time) + 1.0, end_time))

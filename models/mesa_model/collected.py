@@ -16,8 +16,8 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...core.errors import InputError
+from ..mesa_bridge.versions import MODELS_HAVE_TIME, agent_records, collection_times
 from ..records import free_names
-from .simulator import MODELS_HAVE_TIME
 from .snapshots import agents_then, column_then
 from .values import as_column, stored
 
@@ -68,8 +68,8 @@ class Collected:
         self._noted += [time] * (count - len(self._noted))
         if MODELS_HAVE_TIME:
             return
-        for noted, name in ((self._agents, "_agent_records"), (self._kinds, "_agenttype_records")):
-            latest = next(reversed(getattr(collector, name, {}).values()), None)
+        for noted, records in zip((self._agents, self._kinds), agent_records(collector), strict=True):
+            latest = next(reversed(records.values()), None)
             if latest is not next(reversed(noted.values()), None):
                 noted[time] = latest
 
@@ -188,7 +188,7 @@ class Collected:
     @property
     def _times(self) -> Sequence[float]:
         """The time of each value of the model reporters."""
-        times: Sequence[float] = getattr(self._collector, "_collection_steps", ())
+        times = collection_times(self._collector)
         return times if len(times) == len(self._noted) else self._noted
 
     def _moments(self) -> tuple[list[float], dict[float, int]]:
@@ -207,10 +207,7 @@ class Collected:
     def _agent_data(self) -> Iterator[tuple[list[str], Mapping[float, Any]]]:
         """Yield groups of agent reporters, and the records that they collected at each time."""
         collector = self._collector
-        agents, kinds = self._agents, self._kinds
-        if MODELS_HAVE_TIME:
-            agents = getattr(collector, "_agent_records", {})
-            kinds = getattr(collector, "_agenttype_records", {})
+        agents, kinds = agent_records(collector) if MODELS_HAVE_TIME else (self._agents, self._kinds)
         if getattr(collector, "agent_reporters", None):
             yield [*collector.agent_reporters], agents
         for kind, reporters in getattr(collector, "agenttype_reporters", {}).items():

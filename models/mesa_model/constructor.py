@@ -16,12 +16,8 @@ from typing import Any, NamedTuple, get_args, get_type_hints
 import mesa
 
 from ...core.copies import is_immutable
+from ..mesa_bridge.versions import MesaScenario
 from .simulator import new_simulator
-
-try:
-    from mesa.experimental.scenarios import Scenario as _MesaScenario
-except ImportError:  # Mesa 3.3
-    _MesaScenario = None
 
 __all__ = ["Constructor", "constructor", "nodes"]
 
@@ -61,7 +57,7 @@ class Constructor:
 
     def accepts(self, name: str) -> bool:
         """Return whether the model accepts a parameter that is not one of `settings`."""
-        others = self.is_open or (_MesaScenario is not None and self.scenario is _MesaScenario)
+        others = self.is_open or (MesaScenario is not None and self.scenario is MesaScenario)
         return others and name.isidentifier() and name not in _OWN
 
     def call(self, given: Mapping[str, Any], seed: int) -> tuple[mesa.Model, Any]:
@@ -225,13 +221,13 @@ def _scenario_class(parameter: inspect.Parameter, start: Any) -> Any:
 
     It is the default or the annotation of the parameter, or else a class that the constructor names in its code.
     """
-    if _MesaScenario is None:
+    if MesaScenario is None:
         return None
     start = inspect.unwrap(start)
     named = (start.__globals__.get(each) for each in start.__code__.co_names)
     annotation = parameter.annotation
     for each in (parameter.default, annotation, *get_args(annotation), *named):
-        if isinstance(each, type) and issubclass(each, _MesaScenario):
+        if isinstance(each, type) and issubclass(each, MesaScenario):
             return each
     return None
 

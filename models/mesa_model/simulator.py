@@ -12,21 +12,20 @@ from math import inf
 from typing import Any, get_args
 
 import mesa
-from mesa.experimental import devs
-from mesa.experimental.devs.simulator import Simulator
 
-__all__ = ["MODELS_HAVE_TIME", "advanced", "new_simulator", "simulator_of"]
+from ..mesa_bridge.versions import MODELS_HAVE_TIME, Simulator, devs
 
-MODELS_HAVE_TIME = hasattr(mesa.DataCollector(), "_collection_steps")
-"""Whether this version of Mesa gives each model a time, and notes at which times it collects data."""
+__all__ = ["advanced", "new_simulator", "simulator_of"]
 
 
 def new_simulator(parameter: inspect.Parameter, kind: Any) -> Any:
     """Return a new simulator for a parameter of the constructor of a Mesa model.
 
     The class of the simulator is that of the parameter's default, or the first one in its annotation, or else the first
-    one that a constructor names in its code.
+    one that a constructor names in its code. Mesa 4 has no simulators, so the result is None there.
     """
+    if devs is None:
+        return None
     annotation = parameter.annotation
     own = takewhile(lambda each: each is not mesa.Model, kind.__mro__)
     starts = [inspect.unwrap(vars(each)["__init__"]) for each in own if "__init__" in vars(each)]

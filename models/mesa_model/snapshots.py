@@ -16,6 +16,7 @@ from typing import Any
 
 import mesa
 
+from ..mesa_bridge.versions import agent_records
 from ..records import Detail
 from .values import SCALARS, stored
 
@@ -78,7 +79,7 @@ def _wrap() -> None:
 
 def _keep_agents(collector: Any, *, every: bool) -> None:
     """Add snapshots to the latest records. Without `every`, only the first and the latest time keep theirs."""
-    for by_time in (collector._agent_records, collector._agenttype_records):
+    for by_time in agent_records(collector):
         for age, time in enumerate([*islice(reversed(by_time), 1 if every or len(by_time) < 3 else 2)]):
             # the records of `agenttype_reporters` are in a dict, by type
             owner, keys = (

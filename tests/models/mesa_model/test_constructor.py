@@ -1,6 +1,5 @@
 """The constructors of Mesa models: the parameters that users can set, also through **kwargs."""
 
-from random import Random
 from typing import Any
 
 import mesa
@@ -107,7 +106,7 @@ def test_a_constructor_can_choose_its_own_seed() -> None:
             super().__init__(rng=42, **kwargs)
 
     runs = sweep(Same, {"width": 3, "max_steps": 1}, replicates=2).runs
-    assert runs["luck"].tolist() == [Random(42).random()] * 2
+    assert runs["luck"].tolist() == [mesa.Model(rng=42).random.random()] * 2
 
 
 def test_a_constructor_without_source_code_accepts_any_parameter() -> None:

@@ -143,7 +143,7 @@ class Lottery(mesa.Model):
 
 def test_the_global_generators_differ_from_each_other_and_from_those_of_the_model() -> None:
     model = MesaModel.of(Lottery)(model_seed=7, rng=1).mesa_model
-    assert model.own[:2] == (random.Random(7).random(), np.random.default_rng(7).random())
+    assert model.own[:2] == (mesa.Model(rng=7).random.random(), np.random.default_rng(7).random())
     assert len({*model.own, *model.others}) == 5
     with GlobalNumbers(7):  # as for a topology of the user
         assert random.random() != np.random.random()

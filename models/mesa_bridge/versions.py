@@ -1,0 +1,60 @@
+"""The differences between the versions of Mesa, and the private names of its `DataCollector`.
+
+Mesa 3.4 gave each model a time, and Mesa 3.5 runs models by events. Mesa 4 removes `Model.steps` and the simulators.
+"""
+
+from collections.abc import Sequence
+from importlib import import_module
+from typing import Any
+
+import mesa
+
+__all__ = [
+    "MODELS_HAVE_EVENTS",
+    "MODELS_HAVE_STEPS",
+    "MODELS_HAVE_TIME",
+    "MesaScenario",
+    "Simulator",
+    "agent_records",
+    "collection_times",
+    "devs",
+    "steps_of",
+]
+
+
+def _experimental(name: str) -> Any:
+    """Return a module of `mesa.experimental`; None if this version lacks it."""
+    try:
+        return import_module(f"mesa.experimental.{name}")
+    except ImportError:
+        return None
+
+
+MODELS_HAVE_TIME = hasattr(mesa.DataCollector(), "_collection_steps")
+"""Whether each model has a time, and a collector notes at which times it collects data."""
+MODELS_HAVE_EVENTS = hasattr(mesa.Model, "run_until")
+"""Whether models run by events, which can happen at any time."""
+MODELS_HAVE_STEPS = int(mesa.__version__.partition(".")[0]) < 4
+"""Whether a model counts its steps in `steps`."""
+
+devs = _experimental("devs")
+"""The package of the simulators, or None."""
+Simulator: Any = getattr(_experimental("devs.simulator"), "Simulator", ())
+"""The base class of the simulators. Without them, it is the empty tuple, of which nothing is an instance."""
+MesaScenario: Any = getattr(_experimental("scenarios"), "Scenario", None)
+"""The base class of Mesa's scenarios, or None."""
+
+
+def steps_of(model: Any) -> int:
+    """Return the number of steps that a Mesa model has begun."""
+    return model.steps if MODELS_HAVE_STEPS else int(model.time)  # type: ignore[no-any-return]
+
+
+def agent_records(collector: Any) -> tuple[dict[Any, Any], dict[Any, Any]]:
+    """Return what the agent reporters and the reporters for types of agents have collected, each by time."""
+    return getattr(collector, "_agent_records", {}), getattr(collector, "_agenttype_records", {})
+
+
+def collection_times(collector: Any) -> Sequence[float]:
+    """Return the times at which a collector has collected data. Before Mesa 3.4, the result is empty."""
+    return getattr(collector, "_collection_steps", ())
