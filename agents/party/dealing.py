@@ -19,7 +19,7 @@ from ...core.errors import InputError, quoted
 from ...core.parameters import is_of_accord
 from ..bargaining.outcomes import Continuous
 from ..bargaining.view import View
-from .base import Party
+from .acting import Acting
 
 __all__ = ["HOOKS", "KnownDeal", "MarketTurn", "TableTurn", "call", "hooks", "sold", "unnamed_methods"]
 
@@ -132,7 +132,7 @@ def call(agent: Any, hook: str, *values: Any, otherwise: Any = None) -> Any:
     method: Any = getattr(agent, hook, None)
     if not callable(method):
         return otherwise
-    if isinstance(agent, Party) and agent._acts:
+    if isinstance(agent, Acting) and agent._acts:
         answer = agent._stage.call(agent, lambda _: method(*values))
     else:
         answer = method(*values)
