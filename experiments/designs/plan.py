@@ -102,6 +102,8 @@ class Plan:
         The factors with a dot that miss some levels.
     former : callable or None
         Takes `record`, and builds the same plan with `network.n` inside the levels, as older folders have it.
+    unseated : Design or None
+        The design before the traitors' seats became factors, as older folders have it; None if nothing was added.
     """
 
     model: type[AgreementModel]
@@ -120,6 +122,7 @@ class Plan:
     opened: set[str] = field(default_factory=set, repr=False, compare=False)
     reach: Reach = field(default_factory=Reach, repr=False, compare=False)
     former: "Callable[[Iterable[str]], Plan] | None" = field(default=None, repr=False, compare=False)
+    unseated: Design | None = field(default=None, repr=False, compare=False)
 
     @classmethod
     def of(
@@ -168,7 +171,15 @@ class Plan:
         plan = cls(kind, design, int(replicates), Seed.of(seed).number, details)
         plan._check_columns()
         with many_runs():
-            plan = replace(plan, design=with_seats(design, plan.scenario))
+            seated = with_seats(design, plan.scenario)
+        return replace(plan, unseated=None if seated is design else design).with_design(seated)
+
+    def with_design(self, design: Design) -> Self:
+        """Return the plan with exactly this design, after validation of every point."""
+        plan = replace(
+            self, design=design, checked={}, speaking={}, warnings=SettingWarnings(), resized={}, drawn=[]
+        )
+        with many_runs():
             plan._check_points()
         return plan
 

@@ -40,6 +40,7 @@ from ..folders.shards import read_statuses
 from ..folders.store import Store
 from ..folders.writing import atomically
 from ..maintenance.answers import lost_answers
+from ..maintenance.corrections import lost_the_seats
 from ..maintenance.growing import places_in_larger
 from ..maintenance.meanings import changes, recorded_meanings
 from ..maintenance.mixtures import check_mixture
@@ -192,7 +193,20 @@ def _check_continuable(folder: Path, plan: Plan, retry: Collection[str], limit: 
 
 def _as_begun(folder: Path, plan: Plan) -> Plan:
     """Return the plan with the points and seeds with which an earlier version has begun it in a folder."""
-    return _with_the_seeds_of(folder, _with_the_points_of(folder, _with_the_sizes_of(folder, plan)))
+    for as_begun in (_with_the_sizes_of, _with_the_seats_of, _with_the_points_of, _with_the_seeds_of):
+        plan = as_begun(folder, plan)
+    return plan
+
+
+def _with_the_seats_of(folder: Path, plan: Plan) -> Plan:
+    """Return the plan without factors for the traitors' seats if the control runs of its folder lack them."""
+    if (
+        plan.unseated is None
+        or not (folder / MANIFEST).exists()
+        or not lost_the_seats(read_manifest(folder)[0])
+    ):
+        return plan
+    return plan.with_design(plan.unseated)
 
 
 def _with_the_sizes_of(folder: Path, plan: Plan) -> Plan:

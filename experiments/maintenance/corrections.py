@@ -31,13 +31,13 @@ from ...models.networks.schemes.trust import Trust
 from ...models.opinions.setup import same_in_all_runs
 from ..designs.seats import SEATS
 
-__all__ = ["ANY", "CONTROLLED", "CORRECTIONS", "MESA", "NESTED", "OWN_CODE", "lost_the_seats"]
+__all__ = ["ANY", "CORRECTIONS", "MESA", "NESTED", "OWN_CODE", "lost_the_seats"]
 
 MESA = "any Mesa model"
 ANY = "any model of accord"
 NESTED = "any model that was observed twice"
 OWN_CODE = "any model with code of the user"
-CONTROLLED = "any sweep with control runs"
+_CONTROLLED = "any sweep with control runs"
 _DRAWS = 5  # of a random domain, to find ties
 
 
@@ -376,7 +376,7 @@ CORRECTIONS: Mapping[str, Correction] = {
         "chain", "with delay=0, blocks no longer reach other components of the network", _joined_components
     ),
     "control-seats": Correction(
-        CONTROLLED,
+        _CONTROLLED,
         "a control run has the traitors that a conduct by name, role or column chooses",
         lambda scenario: False,  # it concerns a design: see `lost_the_seats`
     ),

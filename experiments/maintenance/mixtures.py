@@ -42,18 +42,18 @@ def check_mixture(folder: Path, plan: Plan, retry: Collection[str] = (), overwri
     complete folder needs no new runs. It is refused only with `overwrite`, so that its wrong runs are replaced.
     """
     manifest, layout = read_manifest(folder)
-    if lost_the_seats(manifest):  # even a complete folder, because its design differs
-        raise _refusal(folder, CORRECTIONS["control-seats"])
     is_mesa = issubclass(plan.model, MesaModel)
-    missing = _missing(manifest, plan)
+    missing, is_unseated = _missing(manifest, plan), lost_the_seats(manifest)
     try:
-        statuses = read_statuses(folder, layout)[1] if missing else []
+        statuses = read_statuses(folder, layout)[1] if missing or is_unseated else []
     except InputError as error:
         reason, _, remedy = str(error).partition("; ")
         raise CannotContinueError(reason, remedy, folder) from error
     kept = sum(status not in retry for status in statuses)
     if not kept or (kept >= plan.layout.wanted.sum() and not overwrite):
         return
+    if is_unseated:
+        raise _refusal(folder, CORRECTIONS["control-seats"])
     for name in sorted(
         shared_state(folder, layout, plan, CORRECTIONS.keys() - manifest.get("corrections", ()))
     ):

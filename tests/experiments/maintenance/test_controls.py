@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 from accord.core.errors import InputError
-from accord.experiments import Result, sweep
+from accord.experiments import Result, resume, sweep
 from accord.experiments.maintenance.corrections import CORRECTIONS
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.experiments.VersionWarning")
@@ -30,8 +30,10 @@ def test_a_released_folder_grows_unless_its_control_has_other_traitors(
     assert ("control-seats:" in caplog.text) == (name in CORRECTIONS)
     assert old.changes()["honest_gain"].equals(new.changes()["honest_gain"]) == (name not in CORRECTIONS)
     if name in CORRECTIONS:
+        assert sweep(**call, out=tmp_path / name).runs.equals(old.runs)  # a complete folder needs no new runs
+        assert resume(tmp_path / name).runs.equals(old.runs)
         with pytest.raises(InputError, match=CORRECTIONS[name].meaning):
-            sweep(**call, out=tmp_path / name)
+            sweep(**call, replicates=2, out=tmp_path / name)
         assert sweep(**call, out=tmp_path / name, overwrite=True).runs["traitors"].tolist() == [1, 1]
     else:
         assert len(sweep(**call, replicates=2, out=tmp_path / name).runs) == 4
