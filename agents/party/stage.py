@@ -197,19 +197,29 @@ class Stage:
 
     def reported(self) -> dict[str, list[Any]]:
         """Return a copy of the value of each reporter for all parties; None for parties whose class lacks it."""
-        values = self._values()
+        values = {name: self._values(name) for name in self._reporters}
         return deepcopy(values, self.shared) if values else {}
 
-    def _values(self) -> dict[str, list[Any]]:
-        names = dict.fromkeys(name for kind in self.classes for name in kind.reporters)
-        return {
-            name: [_value(self.agent(node), name) for node in range(self.model.network.n)] for name in names
-        }
+    @property
+    def _reporters(self) -> list[str]:
+        return [*dict.fromkeys(name for kind in self.classes for name in kind.reporters)]
+
+    def _values(self, reporter: str) -> list[Any]:
+        return [_value(self.agent(node), reporter) for node in range(self.model.network.n)]
 
     def means(self) -> dict[str, float]:
-        """Return the mean of each reporter with numbers. Traitors count only if no honest party has the reporter."""
+        """Return the mean of each reporter with numbers. Traitors count only if no honest party has the reporter.
+
+        A reporter that cannot be read causes a warning and has no mean, because the other results of the run are valid.
+        """
         means = {}
-        for name, values in self._values().items():
+        for name in self._reporters:
+            try:
+                values = self._values(name)
+            except Exception as error:  # a property of the user can raise anything
+                problem = f"the reporter {name} has no mean in runs where it raises {type(error).__name__}"
+                self.names.tell(str(error) if isinstance(error, InputError) else problem)
+                values = [None] * self.model.network.n
             if all(isinstance(value, Real | np.bool_ | None) for value in values):
                 with suppress(OverflowError), np.errstate(all="ignore"):  # a long key is no quantity
                     numbers = np.array(values, dtype=float)  # None becomes NaN

@@ -395,12 +395,7 @@ class Generals(MessageModel):
             "accusations": sum(each[1] in account.honest for each in simulation.accusations),
             "traitor_nodes": self.names_of(self._traitors),
         }
-        if self.stage is not None:
-            try:
-                return self.with_means(outcome, self.stage.means())
-            except InputError as error:  # an agent lacks a reporter, which only the frame `parties` needs
-                self.stage.names.tell(str(error))
-        return outcome
+        return self.with_means(outcome, self.stage.means() if self.stage else {})
 
     def _ended(self, undecided: int) -> str:
         if self.over:

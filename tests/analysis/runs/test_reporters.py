@@ -99,6 +99,18 @@ def test_generals_have_the_means_and_warn_of_a_missing_reporter(monkeypatch: pyt
         assert accord.sweep("generals", factors, record=()).runs["status"].tolist() == ["ok"]
 
 
+class Unlucky(Voter):
+    reporters = ("ratio", "square")
+    ratio = property(lambda self: 1 / self.node)
+
+
+def test_a_reporter_that_raises_costs_only_its_own_mean() -> None:
+    factors = {"protocol": Unlucky, "network": "complete(n=4)", "traitors": 0}
+    with pytest.warns(accord.agents.SettingWarning, match="ratio has no mean .* ZeroDivisionError"):
+        runs = accord.sweep("generals", factors, record=()).runs
+    assert (runs["status"][0], runs["square"][0], runs["ratio"].isna().all()) == ("ok", 3.5, True)
+
+
 class Herd(mesa.Model):
     def __init__(self, deaths: int = 1, rng: Any = None) -> None:
         super().__init__(rng=rng)
