@@ -116,10 +116,11 @@ class Precision:
         """Return for each outcome whether its interval at each point is too wide. Each end of a range has its own."""
         found = {}
         for outcome, width in self.widths.items():
-            limits = [intervals(end, points, size, len(self.rounds)) for end in outcome_ends(runs, outcome)]
+            ends = outcome_ends(runs, outcome)
+            limits = [intervals(end, points, size, len(self.rounds)) for end in ends]
             # durations that a limit cuts in every run are equal for a known reason
             is_ended = ~gaps_of(runs, outcome).get("unfinished", np.zeros(len(runs), dtype=bool))
-            is_enough = np.bincount(points, minlength=size) >= _EQUAL
+            is_enough = np.bincount(points[ends[0].notna().to_numpy()], minlength=size) >= _EQUAL
             is_enough |= np.bincount(points[np.asarray(is_ended)], minlength=size) == 0
             # also if there are too few values for an interval
             narrow = [(high - low <= width) | (np.isnan(low) & is_enough) for low, high in limits]

@@ -98,3 +98,9 @@ def test_unknown_outcomes_are_reported_before_a_run(walk: Any, tmp_path: Path) -
     assert not (tmp_path / "new").exists()
     with pytest.raises(InputError, match="fixed number of replicates"):
         estimates(sweep(walk, {}))
+
+
+def test_runs_without_a_value_do_not_count_as_equal_values() -> None:
+    runs = pd.DataFrame({"status": "ok", "price": [7.0] * 3 + [np.nan] * 57 + [7.0] * 60})
+    wide = Precision.of({"price": 1}, 60).wide(runs, np.repeat([0, 1], 60), 2)
+    assert wide["price"].tolist() == [True, False]
