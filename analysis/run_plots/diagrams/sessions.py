@@ -49,7 +49,7 @@ def sessions(model: Any) -> Plot:
         for node, true, claimed in zip(table.nodes, table.bargain.profiles, table.profiles, strict=True):
             if claimed.reservation != true.reservation:
                 told, truth = (number(profile.reservation, short=True) for profile in (claimed, true))
-                notes[node] = f"claims to need {told}, truly {truth}"
+                notes[node] = f"claims to need a gain of {told}, truly {truth}"
             elif claimed is not true and not np.allclose(claimed.utilities, true.utilities):
                 notes[node] = "claims a false limit"
     return on_network(model, title, where, ends, kinds, terms, notes)
