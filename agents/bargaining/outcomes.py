@@ -20,7 +20,17 @@ from pydantic import Field, model_validator
 from ...core.errors import InputError, UnknownNameError, quoted
 from ...core.parameters import Parameters
 
-__all__ = ["MOST_OUTCOMES", "Categorical", "Continuous", "Integer", "Issue", "Ordinal", "Space", "Value"]
+__all__ = [
+    "MOST_OUTCOMES",
+    "Categorical",
+    "Continuous",
+    "Integer",
+    "Issue",
+    "Ordinal",
+    "Space",
+    "Value",
+    "evenly_spaced",
+]
 
 MOST_OUTCOMES = 50_000_000
 """Greatest number of outcomes that can be evaluated. Each party's `Profile` needs 32 bytes for each outcome."""
@@ -235,9 +245,14 @@ class Continuous(Issue):
     @property
     def quantities(self) -> NDArray[np.float64]:
         """The evenly spaced values, (size,)."""
-        values = self.low + np.arange(self._last + 1) * (self.high - self.low) / self._last
-        values[-1] = self.high
-        return values
+        return evenly_spaced(self.low, self.high, self._last)
+
+
+def evenly_spaced(low: float, high: float, steps: int) -> NDArray[np.float64]:
+    """Return the numbers from `low` to exactly `high` in equal steps, (steps + 1,)."""
+    values = low + np.arange(steps + 1.0) * (high - low) / steps
+    values[-1] = high
+    return values
 
 
 def _real(value: Any) -> float:

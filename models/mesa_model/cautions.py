@@ -22,12 +22,13 @@ from ..deals.deal import Ending
 from ..market.price_range import LEAST_SHARE
 from ..market.ticks import limits
 
-__all__ = ["Cautions", "cautions_of", "collecting"]
+__all__ = ["Cautions", "cautions_of", "collecting", "exceeds"]
 
 _ATTRIBUTE = "_cautions_of_accord"
 _NOTICEABLE = 0.05  # share of the deals from which both agents would gain
 _LOSS = f"honest agents at least {100 * _NOTICEABLE:g} % of the deals from which both would gain"
 _PROBES = 10  # deals that are examined for each deadline, because a probe takes as long as a bargain
+_ROUNDING = 1e-12  # share of an amount
 _SHIFT = 0.125  # share of the gain that must move to the other agent
 _ULTIMATUM = 0.75  # share of the gain for the author of the last offer
 
@@ -50,6 +51,11 @@ def cautions_of(model: Any) -> "Cautions":
     return found
 
 
+def exceeds(value: Any, cost: Any) -> Any:
+    """Return whether a value exceeds a cost by more than a rounding error. Both can be arrays."""
+    return value - cost > _ROUNDING * abs(value)
+
+
 class Cautions:
     """The counts of one model's calls. Each kind of warning is issued once."""
 
@@ -68,6 +74,18 @@ class Cautions:
                 warn(sentence, SettingWarning, stacklevel)
             else:
                 sentences.append(sentence)
+
+    def passes(self, price: float | None, last_round: int, deadline: int) -> bool:
+        """Count a bargain if `bargained` would not examine its offers, and return whether it was counted."""
+        if price is None:
+            if "range" not in self._told:
+                return False
+        elif self._probes[deadline] < _PROBES and "parity" not in self._told:
+            if last_round >= deadline - 2:
+                return False
+            self._probes[deadline] += 1
+        self._bargains += 1
+        return True
 
     def bargained(
         self, table: Table, value: float, cost: float, deadline: int, prices: tuple[float, float] | None
@@ -108,7 +126,7 @@ class Cautions:
         """Count the units of honest agents that trade in a competitive market, and those that the tick excludes."""
         number = min(len(values), len(costs))
         pairs = np.array([sorted(values, reverse=True)[:number], sorted(costs)[:number]])
-        bids, asks = limits(pairs[:, pairs[0] > pairs[1]], np.array([True, False]), tick)
+        bids, asks = limits(pairs[:, exceeds(*pairs)], np.array([True, False]), tick)
         self._units += len(bids)
         self._lost_units += (lost := int(np.count_nonzero(bids < asks)))
         if lost and self._lost_units >= _NOTICEABLE * self._units:

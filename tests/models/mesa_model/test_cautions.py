@@ -99,3 +99,12 @@ def test_a_sweep_warns_once(workers):
 
 def test_a_model_without_these_settings_does_not_warn():
     assert not PriceLedger(tactic="time-dependent(beta=0.001)", rng=1).run().prices
+
+
+@pytest.mark.parametrize("prices", [None, (0, 0.7), (0.4, 1)])
+def test_a_gain_that_is_only_a_rounding_error_does_not_warn(prices):
+    agents = pair()
+    for _ in range(20):
+        bargain(*agents, 0.1 + 0.2, 0.3, prices=prices)
+    assert not clear({agents[0]: 0.1 + 0.2}, {agents[1]: 0.3}, tick=0.25, prices=(0, 1))
+    assert len(accord.deals(agents[0].model)) == 20

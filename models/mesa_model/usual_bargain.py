@@ -1,0 +1,53 @@
+"""The result of `bargain` for two honest agents with the default tactic, found without playing the rounds.
+
+Bids only rise and asks only fall, so an offer is accepted as soon as they cross. Bisection finds this round. The
+arithmetic is that of `TimeDependent.plan`, so the price is exactly that of a `Table`.
+"""
+
+from bisect import bisect_left, bisect_right
+from collections.abc import Sequence
+from functools import lru_cache
+
+import numpy as np
+
+from ...agents.bargaining.tactics.time_dependent import TimeDependent
+
+__all__ = ["usual_result"]
+
+_ROUNDING = 1e-12  # as in `Profile`
+
+
+def usual_result(
+    prices: Sequence[float], value: float, cost: float, deadline: int
+) -> tuple[float | None, int] | None:
+    """Return the price, or None at the deadline, and the last round. `prices` are evenly spaced, and ascend.
+
+    Return None if an agent can afford no price, or if rounding errors could blur two prices.
+    """
+    low, high, last = prices[0], prices[-1], len(prices) - 1
+    buyer_best, seller_best = value - low, high - cost
+    buyer_slack = _ROUNDING * max(buyer_best, abs(value - high))
+    seller_slack = _ROUNDING * max(seller_best, abs(low - cost))
+    blur = 10 * max(buyer_slack, seller_slack, _ROUNDING * abs(low))
+    if buyer_best < 0 or seller_best < 0 or prices[1] - low <= blur:
+        return None
+    shares, minus_value, minus_cost = _shares(deadline), (-value).__add__, (-cost).__add__
+
+    def offer(number: int) -> int:
+        if number % 2:
+            return bisect_left(prices, seller_best * shares[number] - seller_slack, hi=last, key=minus_cost)
+        return bisect_right(prices, buyer_slack - buyer_best * shares[number], lo=1, key=minus_value) - 1
+
+    def is_accepted(number: int) -> bool:
+        offered, planned = offer(number), offer(number + 1)
+        return offered <= planned if number % 2 else offered >= planned
+
+    number = bisect_left(range(deadline), True, key=is_accepted)
+    return (prices[offer(number)], number) if number < deadline else (None, deadline - 1)
+
+
+@lru_cache(maxsize=16)
+def _shares(deadline: int) -> list[float]:
+    """Return the share of its greatest gain that an agent demands in each round, and at the deadline."""
+    shares: list[float] = (1 - TimeDependent().conceded(np.arange(deadline + 1) / deadline)).tolist()
+    return shares
