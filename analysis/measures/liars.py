@@ -28,18 +28,20 @@ def _digest(table: DataFrame) -> DataFrame:
     names = (
         ("traitor_change", "honest_change") if is_controlled else ("traitor_gain", "traitor_due", *_GAINS[:2])
     )
+    names = tuple(name for name in names if name in table.columns)
+    caught = ("caught",) if "caught" in table.columns else ()
     rows = without_implied(by_parameters(lies if len(lies) else table, "valuation"), "trader")
     rows = rows.sort_values(names[0], ascending=False, kind="stable")
     known = rows[names[0]].count() or len(rows)
     if len(rows) > _SHOWN:
         spaced = rows.iloc[np.linspace(0, known - 1, min(known, _SHOWN)).round().astype(int)]
         rows = rows.loc[rows.index.isin(with_all_levels(rows, spaced).index)]
-    return digest_of(without_intervals(rows, *names[1:], "caught"), *names, "caught", keep="traitors")
+    return digest_of(without_intervals(rows, *names[1:], *caught), *names, *caught, keep="traitors")
 
 
 @measure(
     features=("deals",),
-    needs=("conduct", "traitors", "nodes", *_GAINS, "caught"),
+    needs=("conduct", "traitors", "nodes", "honest_gain", "traitor_gain"),
     digest=_digest,
 )
 def liars(runs: DataFrame) -> DataFrame:
@@ -63,20 +65,17 @@ def liars(runs: DataFrame) -> DataFrame:
         `breached` (number of breached deals) and `caught` (share of traitors that were caught) are means with
         intervals. `caught_by` lists the ways in which traitors were caught. `honest_change_sure` and
         `traitor_change_sure` are true, false or missing. Treaties lack `breached` and `caught_by`, because their liars
-        are caught only if they vote twice.
+        are caught only if they vote twice. A `Society` also lacks the benchmarks, `surplus` and `caught`.
     """
     runs = _with_changes(described(runs))
     by = factors(runs, "conduct", "traitors")
     changes = ("honest_change", "traitor_change")
+    means = {name: name for name in (*_GAINS, *changes)}
+    means |= {"surplus": "surplus_share", "breached": "breached", "caught": "caught_share"}
     table = summarise(
         runs,
         by,
-        means={
-            **{each: each for each in (*_GAINS, *changes)},
-            "surplus": "surplus_share",
-            **({"breached": "breached"} if "breached" in runs.columns else {}),
-            "caught": "caught_share",
-        },
+        means={name: column for name, column in means.items() if column in runs.columns},
         ranges={"breached": (0, inf), "caught": (0, 1)},
     )
     rounding = 1e-6 * table[["honest_gain", "traitor_gain"]].abs().max().max()
@@ -94,18 +93,17 @@ def liars(runs: DataFrame) -> DataFrame:
 def _with_changes(runs: DataFrame) -> DataFrame:
     """Add the surplus, the share of caught traitors, and the changes from the control runs."""
     liars, honest = runs["traitors"], runs["nodes"] - runs["traitors"]
-    gain, due = (
-        honest * runs[f"honest_{each}"] + (liars * runs[f"traitor_{each}"].astype(float)).fillna(0)
-        for each in ("gain", "due")
-    )
+    if "honest_due" in runs.columns:
+        gain, due = (
+            honest * runs[f"honest_{each}"] + (liars * runs[f"traitor_{each}"].astype(float)).fillna(0)
+            for each in ("gain", "due")
+        )
+        runs = runs.assign(surplus_share=(gain / due).where(due > 0))
+    if "caught" in runs.columns:
+        runs = runs.assign(caught_share=(runs["caught"] / liars).where(liars > 0))
     gains = ["honest_gain", "traitor_gain"]
     changes = differences(runs, gains) if "control" in runs.columns else runs[gains].astype(float) * nan
-    return runs.assign(
-        surplus_share=(gain / due).where(due > 0),
-        caught_share=(runs["caught"] / liars).where(liars > 0),
-        honest_change=changes["honest_gain"],
-        traitor_change=changes["traitor_gain"],
-    )
+    return runs.assign(honest_change=changes["honest_gain"], traitor_change=changes["traitor_gain"])
 
 
 def _distinct(ways: "Series[str]") -> str:

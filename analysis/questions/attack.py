@@ -121,7 +121,8 @@ def attack(
         them. They also choose their conduct and their placement, unless you give one level. A conduct can have ranges
         for its parameters, as in "crash(at=0..50)".
     response
-        A column of the frame of runs with numbers or booleans, or a property, which the traitors want to violate.
+        A column of the frame of runs with numbers or booleans, such as a reporter or `issue_price`, or a property,
+        which the traitors want to violate.
         Its share is that among the runs that decided it. With None, the traitors of a market want the smallest
         `honest_gain`. The efficiency would hide theft, because a stolen unit still counts. The greatest
         `traitor_gain` is that of the richest party, even if its lie gains nothing; see `accord.incentives`.
@@ -158,7 +159,9 @@ def attack(
         response, smallest = "honest_gain", True
     sign = -1.0 if smallest else 1.0
     space, folder = Strategies.of(kind, factors), None if out is None else Path(out)
-    target = Response.of(kind, response)
+    with notes_once():
+        trial = Stages(space, seed, None, 1, time_limit)
+        target = Response.of(kind, response, lambda: trial.sweep(space.defaults[:1], "trial", 1))
     stages = Stages(space, seed, folder, workers, time_limit)
     runs, tried = _Runs(stages, target), list[_Tried]()
     if folder is not None:

@@ -6,12 +6,13 @@ that among the runs that decided the response, according to their stored verdict
 """
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from typing import TYPE_CHECKING, Any, NamedTuple, Self
 
 import numpy as np
 import pandas as pd
 from numpy.typing import ArrayLike
+from pandas.api.types import is_bool_dtype, is_integer_dtype, is_numeric_dtype
 
 from ...core.errors import InputError, UnknownNameError, quoted
 from ...experiments.frames.columns import schema
@@ -20,6 +21,7 @@ from ...experiments.frames.outcomes import (
     is_ok,
     is_stopped,
     is_unfinished,
+    issues,
     marks,
     outcome_values,
 )
@@ -80,8 +82,11 @@ class Response(NamedTuple):
     is_whole: bool = False
 
     @classmethod
-    def of(cls, model: Any, name: str | None) -> Self:
+    def of(cls, model: Any, name: str | None, trial: "Callable[[], Result] | None" = None) -> Self:
         """Return the response with a name.
+
+        Some columns are known only after a run, such as reporters and the issues of a negotiation. If the model does
+        not declare the name, `trial` is called for such a run.
 
         Raises
         ------
@@ -101,9 +106,23 @@ class Response(NamedTuple):
                 known[each] = cls(each, column.unit, column.dtype == "bool", is_whole=column.dtype == "int64")
         if name is None:
             raise InputError(f"the response is missing; choose one of {', '.join(sorted(known))}")
+        if name not in known and trial is not None:
+            known = cls._in(trial()) | known
         if name not in known:
             raise UnknownNameError("response", name, known)
         return known[name]
+
+    @classmethod
+    def _in(cls, result: "Result") -> dict[str, Self]:
+        """Return the responses among the results of some runs. An empty column may have numbers in other runs."""
+        runs, columns, found = result.runs, result.columns["runs"], {}
+        names = {name: name for name in runs.loc[:, "status":].columns} | issues(runs.columns)
+        for name, stored in names.items():
+            values, column = runs[stored], columns[stored]
+            is_text = column.dtype == "str" or (values.notna().any() and not is_numeric_dtype(values))
+            if not is_text and name not in (*NO_OUTCOMES, "seconds"):
+                found[name] = cls(name, column.unit, is_bool_dtype(values), is_whole=is_integer_dtype(values))
+        return found
 
     def outcome(self, runs: pd.DataFrame) -> Outcome:
         """Return the value of each run, and the reasons why some runs have none."""
@@ -203,7 +222,7 @@ def statistic_outcome(result: "Result", name: str) -> Outcome:
         return Outcome(pd.Series(np.nan, index=runs.index))
     if at := _AT_STEP.fullmatch(name):
         steps = result.steps
-        if at[1] not in steps or not pd.api.types.is_numeric_dtype(steps[at[1]]):
+        if at[1] not in steps or not is_numeric_dtype(steps[at[1]]):
             known = steps.select_dtypes(["number", "bool"]).columns.drop(["run", "step"], errors="ignore")
             raise UnknownNameError("column of the steps", at[1], known)
         values = at_steps(steps, runs, at[1], [int(at[2])]).iloc[:, 0]
@@ -289,7 +308,7 @@ def _is_named(runs: pd.DataFrame, response: str) -> bool:
     if response not in runs.columns:
         quantity = quantities.get(response)
         return quantity is not None and quantity.is_share and set(quantity.needs) <= set(runs.columns)
-    if f"{response}_step" not in runs.columns and not pd.api.types.is_bool_dtype(runs[response]):
+    if f"{response}_step" not in runs.columns and not is_bool_dtype(runs[response]):
         raise InputError(
             f"the response {quoted(response)} is not true or false; write a comparison, such as '{response} > ...'"
         )
@@ -322,7 +341,7 @@ def _evaluated(runs: pd.DataFrame, response: str) -> "pd.Series[Any]":
             f"the response {quoted(response)} cannot be evaluated ({' '.join(str(error).split())}); use a property "
             f"({', '.join(known)}) or a condition on columns of the results, such as 'steps < 100'"
         ) from None
-    if not isinstance(found, pd.Series) or not pd.api.types.is_bool_dtype(found):
+    if not isinstance(found, pd.Series) or not is_bool_dtype(found):
         raise InputError(
             f"the response {quoted(response)} must be true or false for each run; write a comparison, such as "
             "'steps < 100'"

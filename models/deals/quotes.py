@@ -44,6 +44,7 @@ class _LazyView(View):
     honest_low: Any = _Lazy(lambda view: view._honest.min() if len(view._honest) else 0.0)
     honest_high: Any = _Lazy(lambda view: view._honest.max() if len(view._honest) else 0.0)
     honest_mean: Any = _Lazy(lambda view: view._honest.mean() if len(view._honest) else 0.0)
+    _honest: Any = cached_property(lambda view: view._find_honest())
 
 
 def quoted(
@@ -56,12 +57,13 @@ def quoted(
     opening: Values,
     listener: Values,
     believed: tuple[float, float | Values],
-    honest: Values,
+    honest: Values | Callable[[], Values],
     turn: Values,
 ) -> Values:
     """Return what a conduct quotes in place of the honest quotes `own`, in an array of the same shape.
 
-    `Lies.tell` explains the other parameters, and `View` explains `turn`.
+    `Lies.tell` explains the other parameters, and `View` explains `turn`. If `honest` is a function, it is called only
+    for a conduct that needs its result.
     """
     view = object.__new__(_LazyView)  # the constructor would ask for all arrays
     view.__dict__.update(
@@ -72,8 +74,8 @@ def quoted(
         turn=turn,
         luck=luck.random(own.shape) if conduct.needs_luck else np.zeros(own.shape),
         _believed=believed,
-        _honest=honest,
     )
+    view.__dict__["_find_honest" if callable(honest) else "_honest"] = honest
     return quotes_of(conduct, speakers, view)
 
 
