@@ -4,7 +4,7 @@ An axis grows only in large jumps. A long curve shows only some of its points. T
 on the number of steps. Missing values leave a gap. A click on a point goes to its step.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from itertools import cycle
 from math import ceil, floor, isfinite, log10
 from textwrap import wrap
@@ -170,19 +170,20 @@ def _clean(value: float) -> float:
 
 def curve(
     name: str,
-    values: Sequence[float],
+    values: Sequence[float] | Mapping[Any, float],
     colour: str,
     *,
     first: int = 0,
     dashed: bool = False,
     most: int = _MOST,
 ) -> dict[str, Any]:
-    """Return the curve of a quantity with one value for each step.
+    """Return the curve of a quantity with one value for each step, or for the steps that are the keys of a mapping.
 
     The values start at step `first`. The curve has up to `most` evenly spaced points; see `thinned`. The legend and
-    tooltips show the `name`. A `dashed` line is for a theoretical prediction, and its points cannot be clicked.
+    tooltips show the `name`. A `dashed` line is for a theoretical prediction or a bound, and cannot be clicked.
     """
-    shown = [(first + at, rounded(values[at])) for at in thinned(len(values), most)]
+    places = values if isinstance(values, Mapping) else thinned(len(values), most)
+    shown = [(first + at, rounded(values[at])) for at in places]
     data: list[Any] = [
         [step, value] if dashed else {"value": [step, value], "step": step} for step, value in shown
     ]
@@ -220,6 +221,7 @@ def chart(panels: Sequence[Panel], last: float, height: int, along: str = "Step"
     Up to three panels are in one column, and more are in two or three columns. The horizontal axis has the name
     `along`, and contains the step (or deal) `last`. The `height` is in pixels.
     """
+    panels = panels or [Panel("", span(()), [])]  # a Mesa model may collect its first data later
     columns = 1 if len(panels) <= 3 else 2 if len(panels) <= 8 else 3
     rows = ceil(len(panels) / columns)
     tall, wide = (height - _LEGEND - _FOOT) / rows, 100 / columns
@@ -229,7 +231,7 @@ def chart(panels: Sequence[Panel], last: float, height: int, along: str = "Step"
         "animation": False,
         "tooltip": {"trigger": "axis", **TOOLTIP},
         "axisPointer": {"link": [{"xAxisIndex": "all"}]},
-        "legend": {"type": "scroll", "top": 0, "left": 44, "data": legend},
+        "legend": {"type": "scroll", "top": 0, "left": 44, "data": [*dict.fromkeys(legend)]},
         "grid": [
             {
                 "left": f"{column * wide + _ROOM:g}%" if column else _LEFT,

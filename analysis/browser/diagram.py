@@ -8,11 +8,12 @@ from typing import Any, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from ...models.agreement import AgreementModel
+from ...models.networks.network import Network
 from ..run_plots.diagrams import HEIGHT
 from ..styles.label_places import Label, label_places
 from ..styles.node_link import layout
 from ..styles.style import GREY, VERMILION
+from ..subjects.mesa_model import is_society
 from ..subjects.opinions import traitors_of
 
 __all__ = [
@@ -61,11 +62,12 @@ def is_drawable(model: Any) -> bool:
     return bool(model.network.n <= MOST)
 
 
-def parties(model: AgreementModel) -> list[Party]:
+def parties(model: Any) -> list[Party]:
     """Return all parties, including those that are not nodes of the network, such as the clients of servers."""
     net: Any = getattr(model, "network", None)
     traitors = set(traitors_of(model).tolist())
     agents = sorted(model.agents, key=lambda agent: agent.unique_id)  # the model may have shuffled them
+    agents = model.mesa_model.at if is_society(model) else agents
     kinds = [type(agent).__name__.lower() for agent in agents] or ["party"] * net.n
     kinds = getattr(getattr(model, "seating", None), "node_roles", None) or kinds
     labels = net.node_labels
@@ -78,9 +80,9 @@ def parties(model: AgreementModel) -> list[Party]:
     ]
 
 
-def places(model: AgreementModel, number: int) -> NDArray[np.int64]:
+def places(model: Any, number: int) -> NDArray[np.int64]:
     """Return the positions of the parties, (number, 2). Parties outside the network are on a circle around it."""
-    net: Any = getattr(model, "network", None)
+    net = model.mesa_model.initial_network if is_society(model) else model.network  # the nodes do not move
     where = layout(net)
     if net.positions is not None:  # scale both directions by the same factor
         span = float(np.ptp(where, axis=0).max())
@@ -132,12 +134,11 @@ def segments(data: list[Any], **options: Any) -> dict[str, Any]:
     return {"type": "lines", "coordinateSystem": "cartesian2d", "silent": True, "data": data, **options}
 
 
-def links(model: AgreementModel, where: NDArray[np.int64]) -> dict[str, Any]:
+def links(net: Network, where: NDArray[np.int64]) -> dict[str, Any]:
     """Return the links of a network as one series. The series is empty if there are too many links to draw.
 
     The arcs of a directed network have arrowheads, unless there are many of them.
     """
-    net: Any = getattr(model, "network", None)
     none = np.empty(0, dtype=int)
     sources, targets = net.edge_list[:2] if net.m <= _LINKS else (none, none)
     if net.directed and len(sources) < _THIN:

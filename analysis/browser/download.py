@@ -16,6 +16,7 @@ from ...models.files.safe_names import file_name
 from ...models.records import Detail
 from ..reports.plain_text import csv_text
 from ..subjects.held_values import held, quantity
+from ..subjects.mesa_model import is_society
 from ..subjects.opinions import shown_opinions
 from .playback import Playback
 
@@ -44,7 +45,7 @@ def frames_of(playback: Playback) -> bytes:
             again.go(playback.step)
             record = again.model.recorded()
         frames |= record.frames
-        if Feature.DEALS in features(model):
+        if Feature.DEALS in features(model) and not is_society(model):
             frames["deals"] = _deals(model, frames.get("deals", {}))
     tables = frames.pop(Detail.TABLES, {"table": (), "columns": ()})
     named = [*frames.items(), *zip(tables["table"], map(json.loads, tables["columns"]), strict=True)]

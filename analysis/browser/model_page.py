@@ -15,6 +15,7 @@ from ...agents.language.speaker import speakers
 from ...models.agreement import AgreementModel
 from ...models.catalogue.price_ledger import PriceLedger
 from ...models.declarations import Feature, features
+from ...models.mesa_model import MesaModel
 from ...models.networks.topologies.file import File
 from ...models.networks.topologies.given import Given
 from ..labels import heading
@@ -151,7 +152,7 @@ def Run(
     has_words = solara.use_memo(lambda: bool(speakers(playback.scenario)), [])
     # in a game, these sentences could reveal the secret preferences
     warned = solara.use_memo(lambda: [] if playback.is_secret else playback.scenario.setting_warnings(), [])
-    seen = solara.use_memo(lambda: views_in(told[0] if told else scene, playback.model), [])
+    seen = _use_views(told[0] if told else scene, playback)
     pinned = None if bench.pinned is playback or playback.is_secret else bench.pinned
     runs: Together = solara.use_memo(lambda: _together(playback, pinned), [pinned])
 
@@ -321,6 +322,18 @@ def Seen(
             height=view.height,
             event_step=to,
         )
+
+
+def _use_views(scene: Scene | None, playback: Playback) -> list[View]:
+    """Return the views of a run. A Mesa model gets a view when it first has data for it, and then keeps this view."""
+    known: dict[View, None] = solara.use_memo(dict, [])
+
+    def fitting() -> list[View]:
+        with playback.lock:
+            known.update(dict.fromkeys(views_in(scene, playback.model)))
+        return [*known]  # new views come last, so that the others do not move
+
+    return solara.use_memo(fitting, [issubclass(playback.kind, MesaModel) and playback.seen])
 
 
 def _together(playback: Playback, pinned: Playback | None) -> Together:

@@ -15,6 +15,7 @@ from urllib.parse import quote
 from ...core.errors import UnknownNameError
 from ...models.catalogue import models
 from .address import Address
+from .site import SITE
 from .views import View, fitting
 
 __all__ = ["FIRST", "Scene", "Side", "named", "scenes", "scenes_of", "side_of", "views_in"]
@@ -153,7 +154,9 @@ def named(name: str) -> Scene:
 
 
 def scenes_of(model: str) -> list[Scene]:
-    """Return the scenes of a model. A user's own model has none."""
+    """Return the scenes of a model. A user's own model has none, even if it has the name of another model."""
+    if SITE.models.get(model) is not models.get(model):
+        return []
     return [each for each in scenes().values() if each.side.run.model == model]
 
 

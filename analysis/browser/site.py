@@ -41,7 +41,10 @@ class Site:
         if model is None or model in models:
             return cls(results=results, allowance=Allowance(results))
         own = load_model(model)
-        return cls({**models, name_of(own): own}, results, allowance=Allowance(results))
+        others = {
+            name: kind for name, kind in models.items() if name != name_of(own)
+        }  # the user's model is last
+        return cls({**others, name_of(own): own}, results, allowance=Allowance(results))
 
     def model(self, name: str) -> type[AgreementModel]:
         """Return the model with this name. An unknown name raises UnknownNameError, which suggests known names."""

@@ -58,7 +58,8 @@ def results_of(kind: type[AgreementModel], runs: pd.DataFrame | None = None) -> 
     numbers = [name for name, column in kind.outcomes.items() if column.dtype in _NUMBERS]
     if issubclass(kind, MesaModel):
         reported = map(str, runs.select_dtypes(["number", "bool"]) if len(runs) else ())
-        numbers = [*(name for name in reported if name not in (*numbers, *_NO_RESULTS)), "steps"]
+        declared = [name for name in numbers if name not in ("model_seed", "nodes")]  # those of a society
+        numbers = [*(name for name in reported if name not in (*numbers, *_NO_RESULTS)), *declared, "steps"]
     columns = {"steps", *kind.outcomes, *numbers, *properties, *runs.filter(regex="^issue_")}
     first = [
         name

@@ -5,7 +5,7 @@ the run and the present step. It does not depend on the steps that the user has 
 """
 
 from itertools import compress
-from typing import Any
+from typing import Any, cast
 
 import numpy as np
 from numpy.typing import NDArray
@@ -13,6 +13,7 @@ from numpy.typing import NDArray
 from ...models.agreement import AgreementModel
 from ...models.catalogue.negotiation import Negotiation
 from ...models.declarations import Feature, features
+from .mesa_model import is_society
 from .opinions import hull, shown_opinions, traitors_of
 
 __all__ = ["Trail", "held", "kind_of", "quantity"]
@@ -25,7 +26,10 @@ def held(model: AgreementModel) -> Values | None:
 
     The values are the attribute `opinions`. If the model has no such attribute, they are the first numeric column that
     the model records for its parties. NaN means that a party holds no value at present. Vectors are not numbers.
+    The agents of a society hold their gains.
     """
+    if is_society(model):
+        return np.asarray(cast(Any, model).gains(), dtype=float)
     opinions = model.demands if isinstance(model, Negotiation) else getattr(model, "opinions", None)
     if opinions is not None:
         numbers_held = np.asarray(opinions, dtype=float)
@@ -50,6 +54,8 @@ def quantity(model: AgreementModel) -> tuple[str, str]:
     """
     if hasattr(model, "opinions"):
         return model.quantity
+    if is_society(model):
+        return "gains", "1"
     declared = (item for item in model.party_outcomes.items() if item[0] not in ("step", "party", "label"))
     name, column = next(
         (item for item in declared if item[1].dtype.startswith(("bool", "int", "float"))), ("values", None)

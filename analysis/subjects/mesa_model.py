@@ -6,7 +6,14 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-__all__ = ["agents_in", "place_of", "scaled", "space_of", "traits"]
+from ...models.mesa_model.society import Society
+
+__all__ = ["agents_in", "is_society", "place_of", "scaled", "space_of", "trait_name", "traits"]
+
+
+def is_society(run: Any) -> bool:
+    """Return whether the model of a run is a `Society`."""
+    return isinstance(getattr(run, "mesa_model", None), Society)
 
 
 def space_of(model: Any) -> Any:
@@ -41,10 +48,23 @@ def scaled(where: Any, places: NDArray[np.float64]) -> NDArray[np.float64]:
     return inside
 
 
+def trait_name(model: Any, agents: Sequence[Any]) -> str:
+    """Return what distinguishes the agents: the first agent reporter, or else `state`, `type` or a society's `gain`.
+
+    The result is empty if the agents have none of these.
+    """
+    names = ("state", "type", "gain") if isinstance(model, Society) else ("state", "type")
+    shared = (name for name in names if all(hasattr(agent, name) for agent in agents))
+    return str(next(iter(_reporters(model) or shared), ""))
+
+
 def traits(model: Any, agents: Sequence[Any]) -> list[Any]:
-    """Return what distinguishes the agents: the first agent reporter, or else the state, the type or the class."""
-    reporters = getattr(getattr(model, "datacollector", None), "agent_reporters", {})
-    if reporters:
+    """Return the value of `trait_name` for each agent, or else the name of its class."""
+    if reporters := _reporters(model):
         return [next(iter(reporters.values()))(agent) for agent in agents]
-    name = next((name for name in ("state", "type") if all(hasattr(each, name) for each in agents)), "")
+    name = trait_name(model, agents)
     return [getattr(each, name) if name else type(each).__name__ for each in agents]
+
+
+def _reporters(model: Any) -> Any:
+    return getattr(getattr(model, "datacollector", None), "agent_reporters", {})

@@ -7,6 +7,7 @@ this is the number of the step. If a model collects data twice at the same time,
 
 import json
 from bisect import bisect_left
+from collections import deque
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
@@ -26,6 +27,8 @@ __all__ = ["Collected"]
 Columns = dict[str, NDArray[Any]]
 
 _REPORTED = "_reported"
+_KEYS = ("step", "party")
+_CHANGEABLE = (list, set, dict, deque, np.ndarray)
 _SAME = 1e-9
 """Times that differ by less are equal. Mesa adds up intervals, and ten times 0.1 is then 0.9999999999999999."""
 
@@ -83,13 +86,8 @@ class Collected:
 
     def means(self) -> dict[str, float]:
         """Return the mean of each agent reporter with numbers, over the agents at the last moment with data."""
-        parts, names = list(self._agent_data()), self._names
-        last = max((time for _, records in parts for time in records), default=0.0)
-        by_agent: dict[Any, dict[Any, Any]] = {name: {} for reporters, _ in parts for name in reporters}
-        for reporters, records in parts:
-            for place, name in enumerate(reporters, 2):
-                by_agent[name] |= {record[1]: record[place] for record in records.get(last, ())}
-        columns = {names[name]: as_column([*values.values()]) for name, values in by_agent.items()}
+        last = max((time for _, records in self._agent_data() for time in records), default=0.0)
+        columns = {name: as_column([*values.values()]) for name, values in self._agents_at({0: last}).items()}
         with np.errstate(all="ignore"):
             return {
                 name: float(pd.Series(column).mean())
@@ -100,8 +98,21 @@ class Collected:
     def by_step(self) -> Columns:
         """Return the model reporters with one value for each step: the latest one that was collected in it."""
         size = len(self._ends)
-        places = [min(bisect_left(self._ends, time - _SAME), size - 1) for time in self._times]
-        return {"step": np.arange(size), **self._reported(places, size)}
+        return {"step": np.arange(size), **self._reported([*map(self._step_at, self._times)], size)}
+
+    def agents_by_step(self, steps: Collection[int]) -> "dict[str, pd.Series[Any]]":
+        """Return the latest values of each agent reporter in some steps, with the index (`step`, `party`).
+
+        Collections are left out, because the model may have changed them since.
+        """
+        times = sorted(time for _, records in self._agent_data() for time in records)
+        latest = {self._step_at(time): time for time in times}
+        reports = self._agents_at({step: latest[step] for step in steps if step in latest})
+        return {
+            name: pd.Series(as_column([*values.values()]), pd.MultiIndex.from_tuples(values, names=_KEYS))
+            for name, values in reports.items()
+            if not any(issubclass(kind, _CHANGEABLE) for kind in {*map(type, values.values())})
+        }
 
     def steps(self) -> Columns:
         """Return the columns of the frame `steps`, with one row for each moment."""
@@ -212,6 +223,19 @@ class Collected:
             yield [*collector.agent_reporters], agents
         for kind, reporters in getattr(collector, "agenttype_reporters", {}).items():
             yield [*reporters], {time: each[kind] for time, each in kinds.items() if kind in each}
+
+    def _step_at(self, time: float) -> int:
+        """Return the step to which a time belongs."""
+        return min(bisect_left(self._ends, time - _SAME), len(self._ends) - 1)
+
+    def _agents_at(self, times: Mapping[int, float]) -> dict[str, dict[tuple[int, Any], Any]]:
+        """Return the values of each agent reporter at some times, by the key of the time and by `unique_id`."""
+        names, found = self._names, dict[str, Any]()
+        for reporters, records in self._agent_data():
+            rows = [((key, row[1]), row) for key, time in times.items() for row in records.get(time, ())]
+            for place, name in enumerate(reporters, 2):
+                found.setdefault(names[name], {}).update({at: row[place] for at, row in rows})
+        return found
 
     def _timed(self, times: Sequence[float]) -> Columns:
         """Return the column `time`. It is missing if neither the model nor a simulator has a time."""

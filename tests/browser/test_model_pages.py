@@ -13,7 +13,9 @@ DRAWN = ("averaging", "disks", "dispatch", "negotiation", "swarm")
 # only Mesa models have a space, and the others are drawn in test_scenes.py
 OTHERS = {
     "Accusations",
+    "Agents",
     "Answers",
+    "Deals",
     "Branches",
     "From bids to blocks",
     "Who said what",

@@ -1,6 +1,7 @@
 """What holds for every view of the catalogue on every model of the catalogue."""
 
 import json
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -52,10 +53,13 @@ def test_every_view_says_what_it_shows(view: View) -> None:
 
 @pytest.fixture(scope="module")
 def examples() -> list[Any]:
-    """Return a model of Mesa, and each model of the catalogue."""
+    """Return a model of Mesa, a society that has made deals, and each model of the catalogue."""
     cases = (*SETTINGS.items(), *((name, {}) for name in models))
     own = load_model("mesa.examples:BoltzmannWealth")(rng=1)
-    return [own, *(opened(name, 0, **settings).model for name, settings in cases)]
+    society = load_model(f"{Path(__file__).parents[1] / 'analysis/own_models/firms.py'}:Firms")(
+        max_steps=1, rng=1
+    )
+    return [own, society.run(), *(opened(name, 0, **settings).model for name, settings in cases)]
 
 
 def test_some_model_gets_every_view(view: View, examples: list[Any]) -> None:

@@ -60,7 +60,7 @@ def messages(playback: Playback) -> Chart:
         "tooltip": {"confine": True, "formatter": "{b}"},
         "legend": {"top": 0, "left": 0, "type": "scroll", "itemWidth": 14, "data": list(kinds)},
         "series": [
-            links(model, where),
+            links(model.network, where),
             *(
                 {
                     "type": "scatter",

@@ -13,20 +13,19 @@ from ...labels import axis_label
 from ...run_plots.diagrams import is_model
 from ...run_plots.diagrams.plane import first_opinions
 from ...styles.label_places import Label
-from ...styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
+from ...styles.style import GREY, PURPLE
 from ...subjects.held_values import held, quantity
+from ...subjects.mesa_model import is_society, trait_name, traits
 from ...subjects.opinions import rounding, shown_opinions
 from ..curves import upto
 from ..diagram import foot, is_crowd, is_drawable, links, mark, named, parties, places, plane, size, symbols
 from ..playback import Playback
-from ..scale import categories, gradient
+from ..scale import KINDS, categories, coloured, gradient, text_of
 from . import HEIGHT, Chart, view
 
 __all__ = ["network"]
 
 _NAMED = 40  # with more parties, the chart shows no names
-# colours of decisions; vermilion is reserved for traitors
-_KINDS = (BLUE, ORANGE, GREEN, "#56B4E9", "#F0E442", PURPLE, BLACK)
 _BEYOND = "outside the initial range"
 _NAME = 16  # letters in each line of the name above the colour scale
 _ABOVE, _LINE = HEIGHT // 2 - 96, 13  # pixels from the top to the end of this name, and the height of a line
@@ -39,7 +38,12 @@ def _fits(model: AgreementModel) -> bool:
     """Return whether the network can be drawn and tells something. Two dots and a line do not.
 
     Nor does a network in which everybody can deal with everybody. `price-ledger` has its own diagram of the network.
+    A society always has this view, because its links can change.
     """
+    if is_society(model):
+        return is_drawable(model)
+    if Feature.NETWORK not in features(model):
+        return False
     if is_model(model, "price-ledger") or not is_drawable(model) or len(parties(model)) <= 2:
         return False
     run: Any = model
@@ -48,7 +52,7 @@ def _fits(model: AgreementModel) -> bool:
     return not (is_open and Feature.DEALS in has and Feature.MESSAGES not in has)
 
 
-@view("Network", features=("network",), fits=_fits, place=1)
+@view("Network", fits=_fits, place=1)
 def network(playback: Playback) -> Chart:
     """Colours show opinions, decisions or holdings. Traitors have red borders."""
     model: Any = playback.model
@@ -61,7 +65,7 @@ def network(playback: Playback) -> Chart:
     for party, place, holding, state in zip(everybody, where.tolist(), holdings, states, strict=True):
         row: list[Any] = [*place, party.label, holding, *state]
         by_role.setdefault(party.role, []).append(_marked(row, scale))
-    marks, edges = symbols(by_role), links(model, where)
+    marks, edges = symbols(by_role), links(net, where)
     beyond = [_BEYOND] if _ever_beyond(playback, scale) else []
     has_crowd = is_crowd(len(everybody)) and "min" in scale and "large" in edges
     chart = {
@@ -121,7 +125,7 @@ def _marked(row: list[Any], scale: dict[str, Any]) -> Any:
 
 def _ever_beyond(playback: Playback, scale: dict[str, Any]) -> bool:
     """Return whether any values have been outside the colour scale so far. The legend then explains their colour."""
-    hull = playback.trail.hull
+    hull = None if is_society(playback.model) else playback.trail.hull  # its scale has all present values
     return "min" in scale and hull is not None and (hull[0] < scale["min"] or hull[1] > scale["max"])
 
 
@@ -131,6 +135,12 @@ def _ever_beyond(playback: Playback, scale: dict[str, Any]) -> bool:
 def _coloured(playback: Playback, number: int) -> tuple[Holdings, dict[str, Any]]:
     """Return the holdings of the parties, and their colour scale."""
     model: Any = playback.model
+    if is_society(model):
+        society = model.mesa_model
+        opening = model.agent_reports((0, 1)).get(trait_name(society, society.at), ())
+        present = traits(society, society.at)
+        first = map(text_of, opening) if all(isinstance(value, str) for value in present) else ()
+        return coloured(present, dimension=_HELD, first=first)
     values = held(model)
     if values is None and hasattr(model, "opinions"):  # vectors
         first = np.round(shown_opinions(model, model.opinions)[:, 0], 9)
@@ -165,10 +175,10 @@ def _decisions(model: Any, values: Any) -> tuple[Holdings, dict[str, Any]] | Non
     kinds |= {
         value: model.holding(node) for node, value in reversed([(node, values[node]) for node in order])
     }
-    if len(kinds) > len(_KINDS):
+    if len(kinds) > len(KINDS):
         return None
     holdings = [kinds[value] if value == value else "undecided" for value in values.tolist()]
-    colours = {**dict(zip(kinds.values(), _KINDS, strict=False)), "undecided": GREY}
+    colours = {**dict(zip(kinds.values(), KINDS, strict=False)), "undecided": GREY}
     return holdings, categories(colours, dimension=_HELD)
 
 
@@ -177,11 +187,13 @@ def _gradient(low: float, high: float, slack: float = 0.0) -> dict[str, Any]:
     return gradient(low, high, dimension=_HELD, ends=(f"{low:.4g}", f"{high:.4g}"), slack=slack)
 
 
-def _scale_name(model: AgreementModel, scale: dict[str, Any]) -> list[dict[str, Any]]:
+def _scale_name(model: Any, scale: dict[str, Any]) -> list[dict[str, Any]]:
     """Return the name of the values above a continuous colour scale."""
     if "min" not in scale:
         return []
-    if Feature.STORE in features(model):
+    if is_society(model):
+        name = trait_name(model.mesa_model, model.mesa_model.at)
+    elif Feature.STORE in features(model):
         name = "entries of a server, answers of a client"
     elif hasattr(model, "opinions"):
         name = axis_label(*quantity(model)) if held(model) is not None else "first coordinate of the opinions"
@@ -201,8 +213,14 @@ def _count(holding: str) -> float | None:
 # Tooltips ------------------------------------------------------------------------------------------
 
 
-def _states(model: AgreementModel, number: int) -> tuple[list[str], list[tuple[str, ...]]]:
+def _states(model: Any, number: int) -> tuple[list[str], list[tuple[str, ...]]]:
     """Return the names of the recorded columns, and the values of each party as text."""
+    if is_society(model):
+        agents = model.mesa_model.at
+        reported = {trait_name(model.mesa_model, agents): traits(model.mesa_model, agents)}
+        shown = {"neighbours": [len(agent.neighbours) for agent in agents], "gain": model.gains().tolist()}
+        shown |= {"conduct": [agent.conduct for agent in agents]} | reported
+        return [*shown], list(zip(*(map(_text, values) for values in shown.values()), strict=True))
     known = {"neighbours": [str(len(model.neighbours(node))) for node in range(number)]}
     values = held(model)
     if hasattr(model, "quotes") and values is not None:

@@ -14,6 +14,7 @@ from ...labels import axis_label
 from ...run_plots.diagrams.offers import colours_of
 from ...styles.style import BLUE, VERMILION
 from ...subjects.held_values import Trail, held, quantity
+from ...subjects.mesa_model import is_society
 from ...subjects.opinions import traitors_of
 from ..curves import upto
 from ..playback import Playback
@@ -27,7 +28,9 @@ _HONEST, _TRAITOR, _QUOTING = "Honest party", "Traitor", "Traitor: mean of what 
 _TIME = {"name": "Step", "nameLocation": "middle", "nameGap": 26}
 
 
-def _fits(model: AgreementModel) -> bool:
+def _fits(model: Any) -> bool:
+    if is_society(model):  # many societies have no gains
+        return bool(model.gains().any())
     # the parties of a message protocol have no opinions that change over time; they decide once
     return held(model) is not None and Feature.MESSAGES not in features(model) and bool(quantity(model)[0])
 

@@ -1,11 +1,6 @@
 """Space: the agents of a Mesa model in its grid, its network or its plane."""
 
-from collections.abc import Sequence
-from enum import Enum
 from functools import lru_cache
-from math import isfinite
-from numbers import Real
-from types import SimpleNamespace
 from typing import Any
 
 import numpy as np
@@ -13,11 +8,10 @@ from numpy.typing import NDArray
 
 from ....models.networks.network import Network
 from ...styles.node_link import layout
-from ...styles.style import colour_of
 from ...subjects.mesa_model import agents_in, scaled, space_of, traits
 from ..diagram import SIDE, links, plane, size
 from ..playback import Playback
-from ..scale import categories, gradient
+from ..scale import coloured
 from . import Chart, view
 
 __all__ = ["space"]
@@ -42,12 +36,11 @@ def space(playback: Playback) -> Chart:
         nodes = _laid_out(graph, tuple(graph))
         order = {node: place for place, node in enumerate(graph)}
         where = nodes[[order[at] for _, at in agents]].astype(float)
-        drawn: Any = SimpleNamespace(network=Network.from_networkx(graph))
-        edges = [links(drawn, nodes)]
+        edges = [links(Network.from_networkx(graph), nodes)]
     else:
         places = np.array([at for _, at in agents], dtype=float).reshape(-1, 2)
         where = np.round(SIDE * scaled(where_they_are, places), 1)
-    values, scale = _coloured(model, [agent for agent, _ in agents])
+    values, scale = coloured(traits(model, [agent for agent, _ in agents]), dimension=_VALUE)
     return {
         **plane(right=110),
         "tooltip": {"confine": True, "formatter": "{b}"},
@@ -70,16 +63,3 @@ def space(playback: Playback) -> Chart:
 def _laid_out(graph: Any, _nodes: tuple[Any, ...]) -> NDArray[np.int64]:
     """Return the positions of the nodes. They stay the same if a model changes only the links of its graph."""
     return np.rint(SIDE * layout(Network.from_networkx(graph))).astype(np.int64)
-
-
-def _coloured(model: Any, agents: Sequence[Any]) -> tuple[list[Any], dict[str, Any]]:
-    """Return the value of each agent that determines its colour, and the colour scale."""
-    values = traits(model, agents)
-    if values and all(isinstance(each, Real) and not isinstance(each, bool | Enum) for each in values):
-        numbers = [round(float(each), 6) if isfinite(each) else None for each in values]
-        known = [each for each in numbers if each is not None] or [0.0]
-        low, high = min(known), max(known)
-        return numbers, gradient(low, high, dimension=_VALUE, ends=(f"{low:.4g}", f"{high:.4g}"))
-    texts = [each.name if isinstance(each, Enum) else str(each) for each in values]
-    colours = {kind: colour_of(place) for place, kind in enumerate(sorted(set(texts)))}
-    return texts, categories(colours, dimension=_VALUE)

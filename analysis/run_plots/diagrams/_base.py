@@ -5,6 +5,7 @@ from functools import update_wrapper
 from typing import TYPE_CHECKING, Any, Required, TypedDict, Unpack
 
 from ....core.parameters import name_of
+from ....models import catalogue
 from ....models.declarations import Feature, members
 from ....models.declarations import features as features_of
 
@@ -16,6 +17,7 @@ __all__ = ["HEIGHT", "Declaration", "Diagram", "Options", "diagram", "is_model"]
 
 HEIGHT = 420
 """The default height of a chart in pixels. It is fixed, so that the page does not move during a run."""
+_CATALOGUE = f"{catalogue.__name__}."  # a user's model can have the same name as one of these
 Main = bool | Callable[[Any], bool]
 
 
@@ -32,8 +34,10 @@ class Options(TypedDict, total=False):
 
 
 def is_model(model: Any, name: str) -> bool:
-    """Return whether a run belongs to the model with this name, or to a subclass of it."""
-    return name in map(name_of, type(model).__mro__)
+    """Return whether a run belongs to the model of the catalogue with this name, or to a subclass of it."""
+    return any(
+        name_of(kind) == name and kind.__module__.startswith(_CATALOGUE) for kind in type(model).__mro__
+    )
 
 
 class Declaration:
@@ -50,7 +54,8 @@ class Declaration:
     model
         The name of the only model that the picture can show; empty if it can show all models with these features.
     fits
-        A further condition on the model, for example a size that can be drawn. It is checked once, when the page opens.
+        A further condition on the model, for example a size that can be drawn. It is checked when the page opens,
+        and for a plain Mesa model also after each new step.
     place
         The position on the page. Views are sorted by it.
     height

@@ -5,6 +5,7 @@ from typing import Any
 from ....models.deals.base import DealingModel
 from ...labels import axis_label
 from ...styles.style import GREY
+from ...subjects.mesa_model import is_society
 from . import diagram, is_model
 from .dealings import has_sessions_on_links
 from .plots import NAMED, Plot, rows
@@ -14,6 +15,8 @@ __all__ = ["gains"]
 
 
 def _fits(model: Any) -> bool:
+    if is_society(model) and not model.gains().any():  # many societies have no gains
+        return False
     return isinstance(model, DealingModel) and len(model.gains()) <= NAMED
 
 

@@ -7,6 +7,7 @@ import numpy as np
 from ...labels import axis_label, heading, number
 from ...styles.style import BLUE, GREY, VERMILION
 from ...subjects.market import DealPrices
+from ...subjects.mesa_model import is_society
 from . import diagram
 from .plots import Mark, Plot, some
 from .shares import POINTS, by_step, course
@@ -22,6 +23,8 @@ def _theory(model: Any) -> dict[str, float]:
 
 
 def _fits(model: Any) -> bool:
+    if is_society(model):  # the diagram `sales` has its prices
+        return False
     is_market = hasattr(model, "closes")  # its main picture has the prices
     return not is_market and ("price" in model.step_columns() or bool(_theory(model)))
 

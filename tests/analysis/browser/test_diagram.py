@@ -51,12 +51,12 @@ def test_marks_are_smaller_for_more_parties() -> None:
 def test_links_join_places() -> None:
     model = _model("averaging", network="path(n=2)")
     where = places(model, 2)
-    assert links(model, where)["data"] == [2, *where[0].tolist(), *where[1].tolist()]
+    assert links(model.network, where)["data"] == [2, *where[0].tolist(), *where[1].tolist()]
     assert plane()["xAxis"]["max"] > SIDE
 
 
 def test_arcs_point_from_the_party_that_is_heard() -> None:
     model = _model("averaging", network="star(n=3, directed=true)")
-    where, drawn = places(model, 3), links(model, places(model, 3))
+    where, drawn = places(model, 3), links(model.network, places(model, 3))
     assert drawn["symbol"] == ["none", "arrow"]
     assert [arc["coords"][0] for arc in drawn["data"]] == [where[0].tolist()] * 2

@@ -1,5 +1,6 @@
 import json
 from io import BytesIO
+from pathlib import Path
 from typing import Any
 from zipfile import ZipFile
 
@@ -14,6 +15,7 @@ from accord.analysis.browser.scenes import named
 from accord.analysis.browser.views import views
 from accord.analysis.browser.views.opinions import opinions
 from accord.analysis.subjects.held_values import quantity
+from accord.experiments.user_code.loading import load_model
 from accord.models.catalogue import models
 from accord.models.mesa_model import adapted
 
@@ -128,3 +130,11 @@ def test_the_download_has_the_tables_of_a_mesa_model() -> None:
 
     frames, _ = unpacked(Playback(adapted(Diary), Address("diary", step=2)))
     assert [list(frame["word"]) for frame in frames.values() if "word" in frame] == [["hello", "hello"]]
+
+
+def test_a_society_has_its_deals_and_gains() -> None:
+    kind = load_model(f"{Path(__file__).parents[1] / 'own_models/firms.py'}:Firms")
+    with ZipFile(BytesIO(frames_of(Playback(kind, Address("firms", step=2))))) as archive:
+        deals, gains = (pd.read_csv(archive.open(name)) for name in ("deals.csv", "gains.csv"))
+    assert deals["seller"].tolist() == [2, 3]
+    assert gains["2"].tolist() == pytest.approx([0, deals["price"][0] - 10, deals["price"][0] - 10])

@@ -7,6 +7,8 @@ import pytest
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.model_page import ModelPage
 from accord.analysis.browser.playback import Playback
+from accord.analysis.browser.scenes import scenes_of
+from accord.analysis.browser.site import SITE, Site
 from accord.analysis.browser.views import View, fitting
 from accord.experiments.user_code.loading import load_model
 from accord.models.catalogue import models
@@ -80,3 +82,22 @@ def test_the_page_says_if_the_traitors_cannot_lie(rendered: Callable[..., Any]) 
     every = rendered(ModelPage(models["negotiation"], Address("negotiation", {"traitors": "1"})))()
     [alert] = (each for each in every if isinstance(each, vw.Alert))
     assert alert.children[0].startswith("conduct=misreport has no effect")
+
+
+def test_a_mesa_model_gets_views_when_it_has_data_and_keeps_them(rendered: Callable[..., Any]) -> None:
+    every = rendered(ModelPage(load_model(f"{OWN / 'firms.py'}:Firms"), Address("firms")))
+    named = {(getattr(each, "attributes", None) or {}).get("aria-label"): each for each in every()}
+    assert [each.name for each in every() if hasattr(each, "option")] == ["Network", "Agents"]
+    for button in ("Step", "Back"):
+        named[button].click()
+        drawn = {each.name for each in every() if hasattr(each, "option")}
+        assert drawn == {"Network", "Agents", "Deals", "Gains", "Gains over time", "Step by step"}
+
+
+def test_an_own_model_may_have_the_name_of_another(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    (tmp_path / "supply.py").write_text("import mesa\nclass Chain(mesa.Model): pass")
+    site = Site.of(f"{tmp_path / 'supply.py'}:Chain")
+    monkeypatch.setattr(SITE, "models", site.models)
+    assert [*site.models][-1] == "chain"  # `accord watch` opens the last one
+    assert not scenes_of("chain")
+    assert not fitting(site.model("chain")(rng=1))

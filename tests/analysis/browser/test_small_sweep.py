@@ -1,14 +1,16 @@
 """A sweep on a page has the same runs as the command that it shows."""
 
 import shlex
+from pathlib import Path
 
 import accord
 import pytest
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.playback import Playback
-from accord.analysis.browser.small_sweep import SmallSweep
+from accord.analysis.browser.small_sweep import SmallSweep, results_of
 from accord.core.errors import InputError
 from accord.experiments.designs.levels import read_levels
+from accord.experiments.user_code.loading import load_model
 from accord.models.catalogue import models
 from accord.models.mesa_model.model import MesaModel
 from mesa.examples import BoltzmannWealth
@@ -131,3 +133,8 @@ def test_the_map_has_the_headlines_that_fit_its_runs() -> None:
     sweep = SmallSweep(Playback(models["market"], Address("market", settings)), {"traitors": "8"}, 1)
     list(sweep.compute())
     assert sweep.results[:2] == ["honest_gain", "stolen"]
+
+
+def test_a_society_offers_the_gains_of_both_sides() -> None:
+    kind = load_model(f"{Path(__file__).parents[1] / 'own_models/firms.py'}:Firms")
+    assert results_of(kind) == ["edges", "honest_gain", "traitor_gain", "steps"]

@@ -183,7 +183,7 @@ def test_settings_reach_the_constructor_or_the_scenario_of_mesa() -> None:
 
 def test_the_browser_shows_the_reporters() -> None:
     model = MesaModel.of(Walk)(start=0, rng=1, record=("steps", "parties")).run()
-    assert [view.title for view in fitting(model)] == ["Step by step"]
+    assert [view.title for view in fitting(model)] == ["Agents", "Step by step"]
 
 
 def test_worker_processes_receive_the_class_that_the_user_wrote() -> None:

@@ -7,10 +7,11 @@ from typing import Any
 import numpy as np
 import pytest
 from accord.analysis.browser.address import Address
-from accord.analysis.browser.diagram import SIDE, is_drawable
+from accord.analysis.browser.diagram import SIDE, is_drawable, places
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.views.network import network
 from accord.analysis.styles.style import BLUE, GREY, ORANGE, PURPLE, VERMILION
+from accord.experiments.user_code.loading import load_model
 from accord.models.catalogue import models
 
 
@@ -213,3 +214,21 @@ def test_a_network_without_information_is_not_shown() -> None:
     assert not any(network.fits(models[name](rng=1)) for name in ("negotiation", "market", "legislature"))
     assert network.fits(models["legislature"](network="ring(n=5)", deadline=3, rng=1))
     assert network.fits(models["averaging"](network="complete(n=5)", rng=1))
+
+
+def test_a_society_shows_its_present_links_and_its_traitors() -> None:
+    kind = load_model(f"{Path(__file__).parents[2] / 'own_models/firms.py'}:Firms")
+    playback = Playback(kind, Address("firms", {"traitors": "1", "placement": "last", "conduct": "bluff"}))
+    start = places(playback.model, 5).tolist()
+    for step in (2, 0, 1):
+        playback.go(step)
+        chart = network(playback)
+        edges, honest, traitors, _ = chart["series"]
+        nodes = {(x, y): int(label) for x, y, label, *_ in honest["data"] + traitors["data"]}
+        assert [[*place] for place in nodes] == start
+        ends = np.reshape(edges["data"], (-1, 5))[:, 1:].reshape(-1, 2, 2).tolist()
+        drawn = {(nodes[*one], nodes[*other]) for one, other in ends}
+        assert drawn == {(0, step + 1), (1, 2), (2, 3), (3, 4)}
+        assert (traitors["name"], [row[2] for row in traitors["data"]]) == ("firm, traitor", ["4"])
+        assert honest["data"][0][3] == ("pear" if step == 2 else "apple")
+        assert chart["visualMap"]["categories"] == ["apple", "pear"]  # a word that dies out keeps its colour

@@ -1,0 +1,65 @@
+"""Agent reporters: curves of the values that the DataCollector of a Mesa model collects from its agents."""
+
+from typing import Any
+
+import numpy as np
+import pandas as pd
+
+from ....models.mesa_model import MesaModel
+from ...labels import heading, shortened
+from ...styles.style import BLUE, GREY, VERMILION
+from ...subjects.opinions import traitors_of
+from ..curves import Panel, chart, curve, span, thinned
+from ..playback import Playback
+from ..scale import KINDS, text_of
+from . import HEIGHT, Chart, view
+
+__all__ = ["agent_reporters"]
+
+_POINTS = 250
+_READ = 10_000  # values of a reporter that one frame reads; a model with many agents gets fewer points
+
+
+def _fits(model: Any) -> bool:
+    return isinstance(model, MesaModel) and bool(model.agent_reports(()))
+
+
+@view("Agents", fits=_fits, place=7, over_time=True)
+def agent_reporters(playback: Playback) -> Chart:
+    """Mean and range of each agent reporter. For texts, lines show the shares of the most common ones."""
+    model: Any = playback.model
+    most = int(np.clip(_READ // max(len(model.mesa_model.agents), 1), 10, _POINTS))
+    panels = [
+        _numbers(heading(name), values.astype(float), traitors_of(model))
+        if values.dtype.kind in "biuf"
+        else _shares(heading(name), values.fillna("none").map(text_of))
+        for name, values in model.agent_reports(thinned(model.clock + 1, most)).items()
+    ]
+    return chart(panels, model.clock, HEIGHT)
+
+
+def _numbers(name: str, values: "pd.Series[float]", traitors: Any) -> Panel:
+    """Return the panel of a reporter with numbers. If there are traitors, each side has its own mean."""
+    is_traitor = values.index.isin(traitors, level="party")
+    sides = [("Honest" if len(traitors) else "Mean", BLUE, values[~is_traitor])]
+    if len(traitors):
+        sides.append(("Traitors", VERMILION, values[is_traitor]))
+    means = [curve(side, own.groupby("step").mean().to_dict(), colour) for side, colour, own in sides]
+    ends = [
+        curve("Range", values.groupby("step").agg(end).to_dict(), GREY, dashed=True) for end in ("max", "min")
+    ]
+    return Panel(name, span(values.tolist()), [*means, *ends])
+
+
+def _shares(name: str, texts: "pd.Series[str]") -> Panel:
+    """Return the panel of a reporter with texts. They are sorted, so that their colours rarely change."""
+    common = sorted(texts.value_counts().index[: len(KINDS)])
+    curves = [
+        curve(
+            f"{name}: {shortened(text, 30)}",
+            (texts == text).groupby("step").mean().to_dict(),
+            colour,
+        )
+        for text, colour in zip(common, KINDS, strict=False)
+    ]
+    return Panel(f"{name} (share of agents)", span([0, 1]), curves)
