@@ -1,10 +1,12 @@
 """The data that a model has recorded, in the form that `mesa.batch_run` reads."""
 
-from typing import TYPE_CHECKING
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
 
 import mesa
 
 from ...core.errors import InputError
+from ..records import free_names
 
 if TYPE_CHECKING:
     from pandas import DataFrame
@@ -19,9 +21,28 @@ class RecordedData(mesa.DataCollector):  # type: ignore[misc]  # Mesa 3.3 has no
         columns = model.step_columns()
         super().__init__(model_reporters={name: name for name in columns})
         # batch_run expects that the first entry is the state after the first step, not the initial state
-        self.model_vars = {name: list(values[1:]) for name, values in columns.items()}
+        self._steps = {name: list(values[1:]) for name, values in columns.items()}
+        del self.model_vars  # see the property
         self._collection_steps = list(range(1, model.clock + 1))
         self._model = model
+
+    @cached_property
+    def model_vars(self) -> dict[str, list[Any]]:
+        """The columns of `batch_run`: those of the steps, and in every row the verdict and the outcome of the run."""
+        model = self._model
+        # batch_run asks for a new collector for each row, so the model keeps the results of its present step
+        clock, run = vars(model).get("_batch_row", (None, {}))
+        if clock != model.clock:
+            run = model.recorded().run
+            vars(model)["_batch_row"] = model.clock, run
+        names = free_names(run, {*self._steps, *model.scenario.model_fields_set}, "_of_run")
+        return self._steps | {names[name]: [value] * max(model.clock, 1) for name, value in run.items()}
+
+    def get_model_vars_dataframe(self) -> "DataFrame":
+        """Return the frame `steps`. Pages call this method after each step, so it does not judge the run."""
+        from pandas import DataFrame
+
+        return DataFrame(self._steps) if self._steps else super().get_model_vars_dataframe()
 
     def collect(self, model: mesa.Model) -> None:
         """Do nothing, because the model records each step itself."""
