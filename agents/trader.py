@@ -21,6 +21,8 @@ class Dealer(Negotiator):
     @Shown
     def deals(self) -> list[Any]:
         """The deals that it signed."""
+        if self._is_plain and not hasattr(self.model, "deals"):
+            raise AttributeError("a plain Mesa model has no list of deals; call accord.deals(model)")
         return [deal for deal in self.model.deals if self.node in deal.parties]
 
 

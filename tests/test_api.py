@@ -126,3 +126,17 @@ def test_the_stub_has_all_parameters_with_their_defaults() -> None:
 def test_the_stub_is_part_of_the_wheel() -> None:
     project = tomllib.loads(text_of("pyproject.toml"))
     assert STUB in project["tool"]["setuptools"]["package-data"]["accord"]
+
+
+def test_the_stub_accepts_a_class_wherever_agents_can_act() -> None:
+    classes = {each.name: each for each in ast.parse(text_of(STUB)).body if isinstance(each, ast.ClassDef)}
+    for model in models.values():
+        for argument in classes[model.__name__].body[-1].args.kwonlyargs:
+            if argument.arg in model.Scenario.acting:
+                assert re.search(r"type\[Party\]|\| Any\b", ast.unparse(argument.annotation)), argument.arg
+
+
+def test_editors_see_the_methods_for_deals() -> None:
+    tree = ast.parse(inspect.getsource(accord.agents.Party))
+    assert {*HOOKS} <= {node.name for node in ast.walk(tree) if isinstance(node, ast.FunctionDef)}
+    assert not [hook for hook in HOOKS if hasattr(accord.Buyer, hook)]  # accord would call them

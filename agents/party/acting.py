@@ -30,7 +30,10 @@ class Said(Message):
 
 
 class Shown(property):
-    """A property that reads the model. An acting agent can have its own attribute with the same name."""
+    """A property that reads the model.
+
+    An acting agent can have its own attribute with the same name, and so can an agent in a plain Mesa model.
+    """
 
     def __set_name__(self, owner: type, name: str) -> None:
         self._name = name
@@ -41,7 +44,7 @@ class Shown(property):
         return super().__get__(party, owner)
 
     def __set__(self, party: Any, value: Any) -> None:
-        if not party._acts:
+        if not (party._acts or party._is_plain):
             raise AttributeError(f"{self._name} shows the state of the model, and cannot be changed")
         party.__dict__[self._name] = value
 
@@ -85,6 +88,11 @@ class Acting(mesa.Agent):  # type: ignore[misc]  # Mesa 3.3 ships no types
     """Whether accord itself calls the agent's `step`."""
     _stage: Any = SimpleNamespace(turn=None)  # a party that does not act never has the turn
     _opinion_of_accord: float
+
+    @property
+    def _is_plain(self) -> bool:
+        """Whether the agent stores its own state, because its model is none of accord's, or is not set yet."""
+        return not (self._acts or hasattr(vars(self).get("model"), "parties_at"))
 
     # `Lies.watch` hides these two attributes until an agent has read a lie. Other runs pay nothing for this.
     @cached_property
