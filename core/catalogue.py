@@ -23,9 +23,9 @@ from . import name_search
 from .errors import InputError, UnknownNameError, quoted, shortened
 from .parameters import Parameters, check_again, is_complete
 from .permissions import has_file
-from .text_form import parse, split
+from .text_form import parse, read, split
 
-__all__ = ["GUESTS", "OWN", "Catalogue", "FileCatalogue", "is_changed"]
+__all__ = ["GUESTS", "OWN", "Catalogue", "FileCatalogue", "is_changed", "own_class"]
 
 
 T = TypeVar("T")
@@ -51,6 +51,12 @@ _OWN_CLASSES = {
 }
 _JOINED = 100  # largest number of parts that are joined with +
 _SHARED = 1_000  # limit of the cache, because a web server may receive any number of different choices
+
+
+def own_class(level: Any) -> Any:
+    """Return the class of agents that a text such as "mine.py:Thief" names, if it is imported; else the level."""
+    kind = OWN.get(level) if isinstance(level, str) else None
+    return kind if hasattr(kind, "create_agents") else getattr(kind, "agent_class", level)
 
 
 def is_changed(canonical: Mapping[str, Any], parameter: str) -> bool:
@@ -233,6 +239,13 @@ class Catalogue(Mapping[str, T], Generic[T]):
             return choice
         if isinstance(choice, type) and issubclass(choice, Parameters):
             return choice()
+        if isinstance(choice, str) and choice.lstrip().startswith("{") and ".py:" in choice:
+            choice = read(choice)
+        if isinstance(choice, Mapping) and "*" in choice:  # classes of agents for different parties
+            choice = {party: own_class(kind) for party, kind in choice.items()}
+        elif isinstance(choice, Mapping) and isinstance(kind := choice.get("name"), type):
+            named = {str(key): value for key, value in choice.items() if key != "name"}
+            return kind(**named) if issubclass(kind, Parameters) else self._choose(kind).but(**named)
         for kind in choice.values() if isinstance(choice, Mapping) else (choice,):
             if isinstance(kind, type) and hasattr(kind, "as_part"):
                 return kind.as_part(choice)
@@ -287,7 +300,7 @@ class Catalogue(Mapping[str, T], Generic[T]):
         if name in GUESTS:
             raise InputError(f"{name} is a negotiator of NegMAS; write negmas(agent={name})")
         entry: Any = OWN[name] if name in OWN else self[name]
-        return entry(*values, **named)
+        return self._choose(entry) if hasattr(entry, "create_agents") else entry(*values, **named)
 
     def option(self, default: str, description: str) -> Any:
         """Return a field whose value is an entry of this catalogue.

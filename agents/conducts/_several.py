@@ -85,7 +85,8 @@ class Several(PerParty, Conduct):
         """Return the quotes of all traitors. Each conduct sees only the entries of its own traitors."""
         quotes = np.empty(view.own.shape)
         for conduct, own in self.parts_for(speakers, quotes.shape):
-            quotes[own] = conduct.quote(View(**_entries(view, own), step=view.step))
+            if not hasattr(conduct, "stands_for"):  # the model itself asks the agents of a user's class
+                quotes[own] = conduct.quote(View(**_entries(view, own), step=view.step))
         return quotes
 
     def check(self, *, opinions: bool, n: int | None = None) -> None:

@@ -16,6 +16,7 @@ from ...agents.conducts import conducts
 from ...core.errors import InputError
 from ...core.parameters import owner_of
 from ...experiments.designs.levels import labels, levels
+from ...experiments.user_code.own_parts import import_parts
 from ...models.networks.built import build
 from ...models.networks.network import Network
 from ...models.networks.topologies import topologies
@@ -79,7 +80,7 @@ class Strategies:
                 f"{owner_of(model.Scenario)} has no traitors that follow a conduct; use one of "
                 f"{', '.join(models_with('conduct', 'silent'))}"
             )
-        given = {factor: levels(each, factor) for factor, each in factors.items()}
+        given = {factor: import_parts(levels(each, factor)) for factor, each in factors.items()}
         if (count := len(given.get("traitors", ()))) > 1:
             problem = f"traitors has {count} levels, but the number of traitors is no part of a strategy"
             raise InputError(f"{problem}; give one level")

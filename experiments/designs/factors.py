@@ -17,6 +17,7 @@ from ...core.parameters import Parameters, changed, incomplete, name_of
 from ...core.text_form import parse
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import accepting
+from ...models.mesa_model.constructor import ClassAddress
 from .design import Design
 from .levels import PLAIN, WRONG_RANGE, check_distinct, exactly
 
@@ -188,7 +189,7 @@ def part_of(field: FieldInfo, level: Any) -> Any:
             made = _validator(field).validate_python(level)
     except (ValueError, PydanticUserError):  # the scenario later raises an error with a clearer message
         return level
-    return made if isinstance(made, Parameters) else level
+    return made if isinstance(made, Parameters | ClassAddress) else level
 
 
 def accepts(field: FieldInfo, level: Any) -> bool:

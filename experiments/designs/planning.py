@@ -96,6 +96,10 @@ def planned(
             name: levels(each, name, distinct=False) if isinstance(each, Iterator) else each
             for name, each in factors.items()
         }
+        if ".py:" in repr((factors, nested, control)):  # a class shows which parameters it has
+            from ..user_code.own_parts import import_parts  # this module needs designs itself
+
+            factors, nested, control = import_parts((factors, nested, control))
         reach = _reach(model, factors, nested, where, control, sizes_in_levels)
         if SIZE in factors and SIZE not in reach.factors:
             former = partial(

@@ -7,6 +7,7 @@ from pkgutil import iter_modules
 from typing import Any
 
 from ...core.errors import InputError, optional, quoted
+from ..user_code.own_parts import import_parts
 
 __all__ = ["environment"]
 
@@ -45,7 +46,7 @@ def environment(
         import_module("pettingzoo")
     # the file `negotiation.py` defines `NegotiationEnvironment`
     kind = getattr(import_module(f"{__package__}.{model}"), f"{model.title()}Environment")
-    env = kind(seats, **parameters)
+    env = kind(seats, **import_parts(parameters))
     if not gymnasium:
         return env
     if len(env.possible_agents) > 1:

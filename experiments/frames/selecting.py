@@ -61,6 +61,8 @@ def points_with(
         for each in [wanted] if is_level else levels(wanted, factor, distinct=False):
             # different texts, such as "1" and "1.0", can have the same meaning
             exact = texts.get(each) if isinstance(each, str) else None
+            if isinstance(each, type):  # the manifest has only the label of a class
+                exact = texts.get(label(each if field is None else part_of(field, each)))
             same = exact or [place for place, level in enumerate(known) if level == meaning(each)]
             if not same:
                 raise InputError(

@@ -21,6 +21,7 @@ from ...agents.messages.lockstep import Lockstep
 from ...agents.messages.machine import Value
 from ...agents.messages.protocols import protocols
 from ...agents.party.parts import Agents
+from ...core.catalogue import OWN
 from ...core.errors import InputError, NoEffectWarning, UnknownNameError, quoted
 from ...core.text_form import parse
 from ...models.catalogue.generals import Generals
@@ -34,6 +35,7 @@ from ...models.exploration.system import Move, System
 from ...models.messages.judge import PROPERTIES
 from ...models.messages.simulation import START, TIMER, Choice, Coin
 from ...models.messages.trace import Promise, Schedule
+from ..user_code.own_parts import import_parts
 from .exploration import Answer, Exploration
 
 __all__ = ["Answer", "Exploration", "explore"]
@@ -107,7 +109,9 @@ def explore(
         if limit is not None and not limit > 0:
             raise InputError(f"{name}={limit} must be greater than 0; leave it out for the default")
     budget = Budget(max_states, inf if time_limit is None else time_limit)
-    if isinstance(protocol, str) and parse(protocol)[0] in locks:
+    protocol, conduct, placement = import_parts((protocol, conduct, placement))
+    entry = OWN.get(name := parse(protocol)[0], locks.get(name)) if isinstance(protocol, str) else protocol
+    if isinstance(entry, type) and issubclass(entry, Lock):
         protocol = locks.choose(protocol)
     if isinstance(protocol, Lock):
         if inputs is not None or crashes or traitors or f is not None:

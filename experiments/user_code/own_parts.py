@@ -12,11 +12,13 @@ import json
 import re
 import sys
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from functools import partial
 from pathlib import Path
 from typing import Any
 
 import cloudpickle
+from mesa import Agent
 
 from ...agents.bargaining.tactics.negmas import Negmas
 from ...agents.party.base import Party
@@ -72,10 +74,12 @@ def import_parts(levels: Any, folder: Path | None = None) -> Any:
 
     Raises InputError if the file or the class does not exist, or if two files have the same name.
     """
+    if ".py:" not in repr(levels):
+        return levels
     if isinstance(levels, str):
         return _with_parts(levels, folder or Path())
     if isinstance(levels, Mapping):
-        return {key: import_parts(each, folder) for key, each in levels.items()}
+        return {import_parts(key, folder): import_parts(each, folder) for key, each in levels.items()}
     if isinstance(levels, list | tuple):
         return type(levels)(import_parts(each, folder) for each in levels)
     return levels
@@ -158,20 +162,25 @@ def _import(file: str, name: str, folder: Path) -> str:
             f"{path} and {_address(short)} have the same name in results; rename one of the files"
         )
     kind = imported(f"{path}:{name}")
-    kind = type(kind.as_part(kind)) if isinstance(kind, type) and issubclass(kind, Party) else kind
+    if isinstance(kind, type) and issubclass(kind, Party):
+        with suppress(
+            InputError
+        ):  # a Mesa model can use any class of agents; a catalogue raises the error again
+            kind = type(kind.as_part(kind))
     if is_guest(kind):
         OWN[short], _guests[short], GUESTS[short] = (
             kind,
             f"{path}:{name}",
             partial(imported, f"{path}:{name}"),
         )
-    elif not (isinstance(kind, type) and issubclass(kind, Parameters) and file.endswith(".py")):
+    elif not (isinstance(kind, type) and issubclass(kind, Parameters | Agent) and file.endswith(".py")):
         raise InputError(
             f"{file}:{name} is no part of a scenario; derive it from a class such as accord.Negotiator or "
             "accord.agents.Rule, or a guest from negmas.sao.SAONegotiator"
         )
     if OWN.get(short) is not kind:
-        type.__setattr__(kind, OWN_NAME, short)
+        if not issubclass(kind, Agent):
+            type.__setattr__(kind, OWN_NAME, short)
         OWN[short] = kind
         # workers cannot import the file by its name
         cloudpickle.register_pickle_by_value(sys.modules[kind.__module__])

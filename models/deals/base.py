@@ -45,6 +45,8 @@ def _for_deals(conduct: Any) -> Any:
     """Return a conduct whose classes of agents are asked about deals, and not for steps."""
     if isinstance(conduct, Joined):
         return conduct.model_copy(update={"parts": tuple(map(_for_deals, conduct.parts))})
+    if isinstance(conduct, Named):
+        return Named(**{name: _for_deals(own) for name, own in conduct.by_name.items()})
     return conduct.for_deals() if Agents in type(conduct).__mro__ else conduct
 
 

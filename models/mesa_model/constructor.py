@@ -19,13 +19,19 @@ from ...core.copies import is_immutable
 from ..mesa_bridge.versions import MesaScenario
 from .simulator import new_simulator
 
-__all__ = ["Constructor", "constructor", "nodes"]
+__all__ = ["ClassAddress", "Constructor", "constructor", "nodes"]
 
 _SEEDS = "rng", "seed"
 _OWN = {*_SEEDS, "simulator", "scenario"}
 """The parameters that accord sets itself."""
 _READING = "get", "pop", "setdefault"
 """The methods of a dict that read the value of one key."""
+
+
+class ClassAddress(str):  # a subclass of str cannot have slots
+    """A level such as "mine.py:Thief". Results have the text, and the model gets `target`, even in another process."""
+
+    target: Any
 
 
 @dataclass(frozen=True)
@@ -62,6 +68,9 @@ class Constructor:
 
     def call(self, given: Mapping[str, Any], seed: int) -> tuple[mesa.Model, Any]:
         """Return a new model, and its simulator if the constructor takes one."""
+        given = {
+            name: value.target if isinstance(value, ClassAddress) else value for name, value in given.items()
+        }
         inner = {name: value for name, value in given.items() if self._is_inner(name)}
         arguments = {name: value for name, value in given.items() if name not in inner}
         simulator = None

@@ -2,14 +2,19 @@
 
 import inspect
 import re
-from typing import Any
+from collections.abc import Callable, Hashable, Mapping
+from contextlib import suppress
+from typing import Annotated, Any, get_args, get_origin
 
-from pydantic import ConfigDict, TypeAdapter
+from pydantic import AfterValidator, ConfigDict, TypeAdapter, WrapValidator
 from pydantic.errors import PydanticUserError
 
+from ...core.catalogue import OWN
 from ...core.copies import field_with
 from ...core.errors import InputError
+from ...core.text_form import parse, written
 from ..scenario import Scenario
+from .constructor import ClassAddress
 
 __all__ = ["scenario_field"]
 
@@ -25,14 +30,54 @@ def scenario_field(kind: Any, parameter: inspect.Parameter) -> tuple[Any, Any]:
     meaning = described[1] if described else f"parameter {name} of {kind.__name__}"
     required = parameter.default is parameter.empty
     default = ... if required else parameter.default
-    return _type(parameter), field_with(default, description=meaning, validate_default=False)
+    taken = _type(parameter)
+    forms = {get_origin(form) or form for form in (taken, *get_args(taken)) if isinstance(form, Hashable)}
+    if forms & {Any, type}:
+        taken = Annotated[taken, WrapValidator(_from_file)]
+    return taken, field_with(default, description=meaning, validate_default=False)
+
+
+def _from_file(level: Any, check: Callable[[Any], Any]) -> Any:
+    """Return a text such as "mine.py:Thief" with its class attached, if accord has imported it. Check other levels."""
+    if isinstance(level, ClassAddress):
+        return level
+    kind = OWN.get(level.partition("(")[0]) if isinstance(level, str) else None
+    if kind is None:
+        return check(level)
+    address = ClassAddress(level)
+    _, values, named = parse(level)
+    address.target = check(kind(*values, **named) if values or named else getattr(kind, "agent_class", kind))
+    return address
+
+
+def _as_text(level: Any) -> Any:
+    """Return the text for a mapping that factors such as ``network.n`` have made, if a text can express it.
+
+    >>> _as_text({"name": "ring", "n": 12}), _as_text({"n": 12})
+    ('ring(n=12)', {'n': 12})
+    """
+    if isinstance(level, Mapping) and isinstance(name := level.get("name"), str):
+        named = {key: value for key, value in level.items() if key != "name"}
+        text = f"{name}({', '.join(f'{key}={written(value)}' for key, value in named.items())})"
+        with suppress(ValueError):  # also an array, which has no single truth value
+            return text if parse(text)[2] == named else level
+    return level
+
+
+_TextOrObject = Annotated[Any, AfterValidator(_as_text)]
+"""The type of a parameter whose default is a text. The text may describe an object, such as a graph."""
 
 
 def _type(parameter: inspect.Parameter) -> Any:
     """Return the type of a parameter: its annotation, or else the type of its default."""
     default = parameter.default
     if parameter.annotation is parameter.empty or isinstance(parameter.annotation, str):
-        plain = {bool: bool, int: int | float, float: int | float, str: str}  # 1 can also stand for 1.0
+        plain = {
+            bool: bool,
+            int: int | float,
+            float: int | float,
+            str: _TextOrObject,
+        }  # 1 can also stand for 1.0
         return plain.get(type(default), Any)
     try:
         kind = parameter.annotation if default is not None else parameter.annotation | None

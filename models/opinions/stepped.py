@@ -86,10 +86,16 @@ class _Engine(Opinions):
             self._stage.names.check(self._stage.followers[node], weights=weights)
 
     def _quotes(self, view: View) -> Values:
-        if not self._stage.liars or not isinstance(self._conduct, Agents):
+        stage = self._stage
+        if not stage.liars:
             return super()._quotes(view)
-        pairs = zip(self.speakers.tolist(), self.listeners.tolist(), view.own.tolist(), strict=True)
-        return np.array([self._stage.quote(*pair) for pair in pairs], dtype=np.float64)  # None becomes NaN
+        others = view.own if isinstance(self._conduct, Agents) else super()._quotes(view)
+        links = zip(self.speakers.tolist(), self.listeners.tolist(), view.own.tolist(), strict=True)
+        quotes = [
+            stage.quote(*link) if link[0] in stage.liars else other
+            for link, other in zip(links, others.tolist(), strict=True)
+        ]
+        return np.array(quotes, dtype=np.float64)  # None becomes NaN
 
     def _quote(self, clock: int) -> None:
         super()._quote(clock)
