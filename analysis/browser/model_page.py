@@ -267,6 +267,10 @@ def Run(
                 with solara.Div(classes=["accord-first", *paired]):
                     with solara.Div(classes=["accord-views", *paired, *([] if has_words else ["is-main"])]):
                         charts(seen[:1])
+                        if not seen:
+                            solara.Text(
+                                "Charts appear when the model collects data or its agents make deals."
+                            )
                     with solara.Div(classes=["accord-beside"]):
                         Happened(playback, frame, is_playing=goal is not _HERE)
                         if told:
@@ -333,7 +337,8 @@ def _use_views(scene: Scene | None, playback: Playback) -> list[View]:
             known.update(dict.fromkeys(views_in(scene, playback.model)))
         return [*known]  # new views come last, so that the others do not move
 
-    return solara.use_memo(fitting, [issubclass(playback.kind, MesaModel) and playback.seen])
+    views: list[View] = solara.use_memo(fitting, [issubclass(playback.kind, MesaModel) and playback.seen])
+    return views
 
 
 def _together(playback: Playback, pinned: Playback | None) -> Together:

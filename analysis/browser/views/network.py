@@ -139,8 +139,8 @@ def _coloured(playback: Playback, number: int) -> tuple[Holdings, dict[str, Any]
         society = model.mesa_model
         opening = model.agent_reports((0, 1)).get(trait_name(society, society.at), ())
         present = traits(society, society.at)
-        first = map(text_of, opening) if all(isinstance(value, str) for value in present) else ()
-        return coloured(present, dimension=_HELD, first=first)
+        texts = map(text_of, opening) if all(isinstance(value, str) for value in present) else ()
+        return coloured(present, dimension=_HELD, first=texts)
     values = held(model)
     if values is None and hasattr(model, "opinions"):  # vectors
         first = np.round(shown_opinions(model, model.opinions)[:, 0], 9)
