@@ -34,7 +34,7 @@ def sales(model: Any) -> list[Plot]:
     for look, rows in (
         (Mark("dot", "Kept, without lies", BLUE, (), size=0.6), kept & honest),
         (Mark("square", "Kept, with lies", ORANGE, (), size=0.6), kept & ~honest),
-        (Mark("diamond", "Broken", VERMILION, (), size=0.7), broken),
+        (Mark("cross", "Broken", VERMILION, (), size=0.7), broken),
     ):
         if rows.any():
             so_far = np.bincount(frame["step"][rows], minlength=model.clock + 1).cumsum()
