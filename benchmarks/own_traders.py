@@ -78,10 +78,10 @@ def seconds(model: Any) -> float:
 
 
 def measure() -> Iterator[str]:
-    yield f"call auction, {PERIODS} periods, one unit for each trader, Mesa {mesa.__version__}; best of 5"
+    yield f"call auction, {PERIODS} periods, one unit for each trader, Mesa {mesa.__version__}; best of 15"
     for n in TRADERS:
         ours, theirs = [], []
-        for _ in range(5):
+        for _ in range(15):
             valuation = f"uniform(buyers={n // 2}, sellers={n // 2})"
             market = Market(
                 valuation=valuation, institution="call-auction", trader=Shader, periods=PERIODS, rng=1

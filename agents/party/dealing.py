@@ -21,9 +21,20 @@ from ..bargaining.outcomes import Continuous
 from ..bargaining.view import View
 from .acting import Acting
 
-__all__ = ["HOOKS", "KnownDeal", "MarketTurn", "TableTurn", "call", "hooks", "sold", "unnamed_methods"]
+__all__ = [
+    "HOOKS",
+    "KnownDeal",
+    "MarketTurn",
+    "TableTurn",
+    "call",
+    "hooks",
+    "new_tuple",
+    "sold",
+    "unnamed_methods",
+]
 
 HOOKS = ("name_price", "answer_offer", "deals_with", "honours", "remember_deal")
+new_tuple = tuple.__new__  # makes a named tuple from all its fields, in less than half the usual time
 
 
 class MarketTurn(NamedTuple):

@@ -37,10 +37,12 @@ class ReservedNames:
 
     def check(self, agent: Any, **expected: Any) -> None:
         """Warn if attributes of an agent differ from the values that accord expects."""
+        own = vars(agent)
         for name, given in expected.items():
-            value = vars(agent).get(name, given)
+            if own.get(name, given) is given:
+                continue
             with suppress(Exception):  # arrays have no single truth value
-                if value is given or value == given:
+                if own[name] == given:
                     continue
             self.clash(type(agent), name)
 

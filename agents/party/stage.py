@@ -135,14 +135,14 @@ class Stage:
         self.call(agent, lambda _: init(agent, agent.model, **keywords))
         self._check_agent(agent, node)
 
-    def call(self, agent: Any, method: Callable[..., Any], /, *values: Any) -> Any:
-        """Call a method of an agent in its turn."""
+    def call(self, agent: Any, method: Callable[..., Any], value: Any = None, /) -> Any:
+        """Call a method of an agent in its turn, with one argument or without any."""
         self.turn = agent
         if agent.model is self.model:
             agent.model = self._shown
         try:
             try:
-                return method(agent, *values)
+                return method(agent) if value is None else method(agent, value)
             finally:
                 self.turn = None
                 if agent.model is self._shown:
@@ -157,7 +157,7 @@ class Stage:
             self._check_agent(agent, node)
 
     def _check_agent(self, agent: Any, node: int) -> None:
-        of_class = {name: getattr(type(agent), name, None) for name in self.names.read}
+        of_class = {name: getattr(type(agent), name, None) for name in self.names.read if name in vars(agent)}
         of_class |= {"quote": None} if isinstance(agent, Traitor) else {}
         blank = self.blank(agent._part_of_accord, node)
         given = {name: blank.get(name) for name in ("node", "is_traitor", "model", "step", "_stage", "_acts")}

@@ -70,8 +70,11 @@ class Accounts:
         """Return a number of ticks in money."""
         return _amount(float(ticks), self._tick, self._digits) if ticks else float(ticks)
 
-    def settle(self, buyer: int, seller: int, price: float, value: float, cost: float) -> None:
-        """Move a unit with this value and cost to the buyer, and its price in ticks to the seller and the state."""
+    def settle(self, buyer: int, seller: int, price: float, value: float, cost: float) -> float:
+        """Move a unit with this value and cost to the buyer, and its price in ticks to the seller and the state.
+
+        Return the price in money.
+        """
         paid, ticks = self.amount(price), int(price)
         self.money[buyer] -= ticks
         self.money[seller] += ticks - self.tax
@@ -80,6 +83,7 @@ class Accounts:
         self.goods[seller] -= 1
         self._gain(buyer, value - paid)
         self._gain(seller, (self.amount(price - self.tax) if self.tax else paid) - cost)
+        return paid
 
     def pay(self, payment: Payment) -> None:
         """Record and make a payment outside a deal."""

@@ -1,6 +1,7 @@
 """A market with acting agents. They name prices in money, choose partners, and learn how their deals ended."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import cache
 from math import isfinite, nan
 from numbers import Real
 from typing import Any, cast
@@ -9,11 +10,11 @@ import numpy as np
 
 from ...agents.market.traders import ROUNDING, Asked, Seats, Unlearning, in_ticks
 from ...agents.party.deal_stage import DealStage
-from ...agents.party.dealing import KnownDeal, MarketTurn, call, sold
+from ...agents.party.dealing import KnownDeal, MarketTurn, call, new_tuple, sold
 from ...agents.trader import Buyer, Seller
 from ...core.errors import InputError, NoEffectWarning, quoted
 from ..deals.deal import Catch
-from .session import Amounts, Session, Values
+from .session import Amounts, Match, Session, Values
 
 __all__ = ["ActingSession", "wrong_side"]
 
@@ -118,12 +119,15 @@ class ActingSession(Session):
             payment = self._payment(node, partner, price)
             if len(self.payments) == before:
                 payment = payment._replace(gain=0.0, ending="breached", cheated=node == seller)
-            self._tell(node, payment)
+            for agent in self._remembering[node]:
+                self.stage.call(agent, type(agent).remember_deal, payment)
 
     def _record(self, buyer: int, seller: int, price: float, at: int, broken: Sequence[int] = ()) -> None:
         for node, partner in ((buyer, seller), (seller, buyer)):
-            if self._remembering[node]:
-                self._tell(node, self._known_deal(node, partner, price, broken))
+            for agent in self._remembering[node]:
+                self.stage.call(
+                    agent, type(agent).remember_deal, self._known_deal(node, partner, price, broken)
+                )
         super()._record(buyer, seller, price, at, broken)
         if self.public:
             self._prices._amounts.append(self.deals[-1].outcome)
@@ -131,9 +135,27 @@ class ActingSession(Session):
         for node in self.heard.keys() & {*self._hearers[buyer], *self._hearers[seller]}:
             self.heard[node]._amounts.append(self.deals[-1].outcome)
 
-    def _tell(self, node: int, deal: KnownDeal) -> None:
-        for agent in self._remembering[node]:
-            self.stage.call(agent, type(agent).remember_deal, deal)
+    def _record_kept(self, matches: Iterable[Match]) -> None:
+        if self.public and self.escrow and not self.deposit:
+            super()._record_kept(self._told_first(matches))
+        else:
+            for buyer, seller, price in matches:
+                self.deal(buyer, seller, price, makers=())
+
+    def _told_first(self, matches: Iterable[Match]) -> Iterator[Match]:
+        """Yield each match after its agents have heard of it. This is a shortcut for the usual case of `_record`."""
+        ask, names, known, traded = self.stage.call, self.names, self._known, self._traded
+        remembering, tax, amount = self._remembering, self.interventions.tax, cache(self.accounts.amount)
+        for match in matches:
+            buyer, seller, price = match
+            paid = amount(price)
+            value, cost = known[buyer][traded[buyer]], known[seller][traded[seller]]
+            for node, partner, gain in ((buyer, seller, value - paid), (seller, buyer, paid - tax - cost)):
+                for agent in remembering[node]:
+                    fields = names[partner], {"price": paid}, gain, 0.0, "agreed", False, 0.0, 0.0, 0.0
+                    ask(agent, type(agent).remember_deal, new_tuple(KnownDeal, fields))
+            self._prices._amounts.append(paid)
+            yield match
 
     def best_quote(self, node: int) -> float | None:
         """Return the best standing quote that a trader can meet, in money; None if there is none."""
@@ -171,6 +193,8 @@ class _AgentsMind:
     def __init__(self, session: ActingSession) -> None:
         self._session = session
         self.has_quoted: dict[type, bool] = {}  # for each class that was asked
+        self._limits = b""  # of the latest request
+        self._values: list[float] = []  # the same in money
 
     def mind(self, seats: Seats, rng: np.random.Generator) -> "_AgentsMind":
         return self
@@ -178,25 +202,30 @@ class _AgentsMind:
     def prices(self, asked: Asked) -> Values:
         session, named = self._session, []
         stage, amount, has_book = session.stage, session.accounts.amount, session.book is not None
-        low, high = amount(asked.low), amount(asked.high)
-        questions = zip(asked.parties.tolist(), asked.buys.tolist(), asked.limits.tolist(), strict=True)
-        for node, buys, limit in questions:
-            agent, price = stage.followers[node], None
-            kind = type(agent)
-            if limit == limit:  # NaN: no units are left
-                best = session.best_quote(node) if has_book else None
-                heard, fines = session.heard[node], session.accounts.fined(node) if session.deposit else 0.0
-                turn = MarketTurn(amount(limit), buys, low, high, best, heard, session.period, fines)
-                price = stage.call(agent, kind.name_price, turn)
-                self.has_quoted[kind] = price is not None or self.has_quoted.get(kind, False)
-            is_number = type(price) is float or (isinstance(price, Real) and not isinstance(price, bool))
-            if price is not None and not (is_number and isfinite(price)):
-                raise InputError(
-                    f"{kind.__name__}.name_price returned {quoted(price)}; return a number or None"
-                )
-            named.append(nan if price is None else price)
-        ticks = np.array(named, dtype=float) / session.tick
+        low, high, period = amount(asked.low), amount(asked.high), session.period
+        agents, heard, deposit, has_quoted = stage.followers, session.heard, session.deposit, self.has_quoted
+        if (key := asked.limits.tobytes()) != self._limits:  # most periods repeat the previous request
+            self._limits, self._values = key, [*map(amount, asked.limits.tolist())]
+        for node, buys, value in zip(asked.parties.tolist(), asked.buys.tolist(), self._values, strict=True):
+            if value != value:  # NaN: no units are left
+                named.append(nan)
+                continue
+            kind = type(agent := agents[node])
+            best = session.best_quote(node) if has_book else None
+            fines = session.accounts.fined(node) if deposit else 0.0
+            turn = new_tuple(MarketTurn, (value, buys, low, high, best, heard[node], period, fines))
+            price = stage.call(agent, kind.name_price, turn)
+            if not (type(price) is float and isfinite(price)):
+                _check_price(kind, price)
+            has_quoted[kind] = price is not None or has_quoted.get(kind, False)
+            named.append(price)
+        ticks = np.array(named, dtype=float) / session.tick  # None becomes NaN
         # each price is its own limit: it is rounded in the agent's favour, but a loss is not corrected
         limits = ticks + np.where(asked.buys, ROUNDING, -ROUNDING)
         rounded: Values = in_ticks(ticks, asked.buys, limits, asked.low, asked.high)
         return rounded
+
+
+def _check_price(kind: type, price: Any) -> None:
+    if not (price is None or (isinstance(price, Real) and not isinstance(price, bool) and isfinite(price))):
+        raise InputError(f"{kind.__name__}.name_price returned {quoted(price)}; return a number or None")

@@ -15,6 +15,7 @@ References
 .. [2] R. E. Kranton, D. F. Minehart, "A theory of buyer-seller networks", American Economic Review 91 (2001) 485-508.
 """
 
+from bisect import bisect_left
 from collections.abc import Sequence
 from math import fsum
 from operator import itemgetter
@@ -79,7 +80,9 @@ def greatest_surplus(bids: list[Order], asks: list[Order], reach: Reach) -> floa
 
 
 def _at_one_price(bids: list[Order], asks: list[Order]) -> list[Trade]:
-    traded = sum(bid[0] >= ask[0] for bid, ask in zip(bids, asks, strict=False))
+    traded = bisect_left(
+        range(min(len(bids), len(asks))), True, key=lambda rank: bids[rank][0] < asks[rank][0]
+    )
     if not traded:
         return []
     low = max([asks[traded - 1][0], *(bid for bid, _ in bids[traded : traded + 1])])

@@ -9,7 +9,7 @@ The session also applies the interventions, so that they work in every instituti
 sellers. A ceiling and a floor narrow the permitted prices. A reserve price raises the asks that are lower.
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cached_property
 from itertools import chain, islice
 from math import nan
@@ -22,6 +22,7 @@ from ...agents.conducts import Claims, Conduct
 from ...agents.conducts._several import Several, claims_of
 from ...agents.market.stream import read, write
 from ...agents.market.traders import Form, OwnDeal, Seats, Shout, Trader
+from ...agents.party.dealing import new_tuple
 from ...core.errors import InputError
 from ..deals.deal import Catch, Deal, Ending
 from ..networks.network import Network
@@ -38,6 +39,7 @@ __all__ = ["BLOCK", "Session"]
 
 Values = NDArray[np.float64]
 Amounts = Sequence[Sequence[float]]  # one for each unit of each trader
+Match = tuple[int, int, float]  # a buyer, a seller and their price in ticks
 
 BLOCK = 1024
 """Number of shouts that are drawn together in a continuous double auction if no trader learns from them."""
@@ -216,6 +218,7 @@ class Session(floor.Floor):
         flat = iter(ticks.tolist())
         self.worths = worths
         self.claims: list[list[float]] = [[*islice(flat, count)] for count in counts]
+        self._orders = np.repeat(np.arange(len(counts)), counts), ticks
         self._firsts = np.array([units[0] for units in self.claims])
         vars(self).pop("_units", None)
 
@@ -270,6 +273,14 @@ class Session(floor.Floor):
     def left(self, node: int) -> list[float]:
         """Return the claimed values or costs of a trader's remaining units, in ticks."""
         return self.claims[node][self._traded[node] :]
+
+    def all_left(self) -> tuple[NDArray[np.intp], Values]:
+        """Return the owner and the claim of each remaining unit, in the order of the traders and of `left`."""
+        owners, claims = self._orders
+        if not any(self._traded):
+            return owners.copy(), claims.copy()
+        is_left = np.arange(len(owners)) - owners.searchsorted(owners) >= np.array(self._traded)[owners]
+        return owners[is_left], claims[is_left]
 
     def has_units(self, node: int) -> bool:
         """Return whether a trader has units left. Unlike `left`, this copies nothing."""
@@ -383,6 +394,25 @@ class Session(floor.Floor):
             for maker in makers:
                 shout = Shout(maker, self._buys[maker], price, True, hearers, self.limits, bool(broken))
                 self.minds.hear(shout)
+
+    def deal_all(self, matches: Iterable[Match]) -> None:
+        """Make a `deal` for each buyer, seller and price in ticks. Both traders have quoted the price."""
+        if self.can_fail or self.minds.listen or self.minds.take_reports or self.reach is not self.opposite:
+            for buyer, seller, price in matches:
+                self.deal(buyer, seller, price, makers=(buyer, seller))
+        else:
+            self._record_kept(matches)
+
+    def _record_kept(self, matches: Iterable[Match]) -> None:
+        """Settle and record deals that nobody can break, and that no mind hears of."""
+        worths, traded, settle, agreed = self.worths, self._traded, self.accounts.settle, Ending.AGREED
+        for buyer, seller, price in matches:
+            paid = settle(buyer, seller, price, worths[buyer][traded[buyer]], worths[seller][traded[seller]])
+            self.deals.append(new_tuple(Deal, ((buyer, seller), paid, self.shouted, agreed)))
+            for node in (buyer, seller):
+                units, place = self.claims[node], traded[node] + 1
+                traded[node], self.limits[node] = place, units[place] if place < len(units) else nan
+        self._able = None
 
     def pay(self, buyer: int, seller: int, price: float) -> None:
         """Let a buyer pay a number of ticks to a seller without getting a unit, as in an all-pay auction."""

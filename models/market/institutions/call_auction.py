@@ -30,15 +30,14 @@ Examples
 ({2.0}, 1.0)
 """
 
-from itertools import chain
-from math import isnan
+from functools import cache
 from typing import ClassVar, Literal
 
 import numpy as np
 from pydantic import Field
 
 from ....agents.market.beliefs import Format
-from ..competitive import Order, Reach, Trade, competitive_trades, ranked
+from ..competitive import Order, Reach, Trade, competitive_trades
 from ..session import Session
 from . import Institution
 
@@ -100,21 +99,20 @@ class CallAuction(Institution):
 
     def trade(self, session: Session) -> None:
         """Collect the orders and clear the market."""
-        units = [session.left(node) for node in range(len(session.buys))]
-        owners = np.repeat(np.arange(len(units)), list(map(len, units)))
-        limits = np.fromiter(chain(*units), float)
+        owners, limits = session.all_left()
         prices = np.asarray(session.prices(owners, limits=limits))
         lots = session.turns.permutation(len(owners))
-        orders = [*zip(prices[lots].tolist(), owners[lots].tolist(), strict=True)]
+        owners, prices = owners[lots], prices[lots]
         if session.can_fail or session.offers is not None:  # only traitors change their orders
-            orders = [(session.seal(owner, price), owner) for price, owner in orders]
-        orders = [order for order in orders if not isnan(order[0])]
-        session.shouted += len(orders)
-        bids, asks = ranked(orders, session.buys.tolist())
-        for (_, buyer), (_, seller), low, high in self.trades(
-            bids, asks, None if session.public else session.reach
-        ):
-            session.deal(buyer, seller, round(low + self.k * (high - low), 0), makers=(buyer, seller))
+            prices = np.array([*map(session.seal, owners.tolist(), prices.tolist())])
+        buys, is_given = session.buys[owners], ~np.isnan(prices)
+        order = np.where(buys, -prices, prices).argsort(kind="stable")  # best first, and ties by lot
+        sides = (order[(side & is_given)[order]] for side in (buys, ~buys))
+        bids, asks = ([*zip(prices[side].tolist(), owners[side].tolist(), strict=True)] for side in sides)
+        session.shouted += len(bids) + len(asks)
+        trades = self.trades(bids, asks, None if session.public else session.reach)
+        price = cache(lambda low, high: round(low + self.k * (high - low), 0))
+        session.deal_all([(bid[1], ask[1], price(low, high)) for bid, ask, low, high in trades])
 
     def trades(self, bids: list[Order], asks: list[Order], reach: Reach | None) -> list[Trade]:
         """Return the orders that trade, with the range of each price. `competitive_trades` describes the parameters."""

@@ -264,3 +264,34 @@ def test_the_mean_of_a_reporter_among_honest_traders_is_a_result():
     assert runs["total"].tolist() == pytest.approx(runs["honest_gain"].tolist())
     assert set(runs["price_reported"]) == {1.5}
     assert "mood" not in runs
+
+
+@pytest.mark.filterwarnings("ignore:.*escrow")  # without traitors, it changes only `deal.loot`
+@pytest.mark.parametrize("settings", [{}, {"tax": 0.1}, {"escrow": False}, {"network": "ring"}])
+def test_agents_hear_the_same_if_a_call_auction_makes_its_deals_one_by_one(settings, monkeypatch):
+    heard = []
+
+    class Listener(Dealer):
+        def name_price(self, turn):
+            self.prices = turn.prices
+            return turn.value
+
+        def remember_deal(self, deal):
+            heard.append((self.node, deal, [*self.prices]))
+
+    def run():
+        heard.clear()
+        valuation = "uniform(buyers=4, sellers=6, units=3)"
+        market = Market(
+            valuation=valuation, institution="call-auction", trader=Listener, periods=2, rng=1, **settings
+        )
+        return market.run().deals, market.gains().tolist(), [*heard]
+
+    def one_by_one(session, matches):
+        for buyer, seller, price in matches:
+            session.deal(buyer, seller, price, makers=(buyer, seller))
+
+    together = run()
+    monkeypatch.setattr("accord.models.market.session.Session.deal_all", one_by_one)
+    assert len(heard) > 8
+    assert run() == together

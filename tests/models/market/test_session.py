@@ -149,3 +149,14 @@ def test_interventions_and_lures_change_true_prices(
     trade.lure(lures)
     np.testing.assert_array_equal(trade.prices(np.arange(6)) * 0.5, prices)
     np.testing.assert_array_equal([trade.price(node) * 0.5 for node in range(6)], prices)
+
+
+def test_several_deals_use_up_the_units_in_order() -> None:
+    trade = session()
+    assert np.array(trade.all_left()).tolist() == [[0, 0, 1, 2, 2, 3], [16, 10, 12, 4, 14, 8]]
+    trade.deal_all([(0, 3, 9.0), (1, 2, 7.0)])
+    assert np.array(trade.all_left()).tolist() == [[0, 2], [10, 14]]
+    assert np.nan_to_num(trade.limits, nan=-1).tolist() == [10, -1, 14, -1]
+    assert trade.able.tolist() == [0, 2]
+    assert trade.gains.tolist() == [3.5, 2.5, 1.5, 0.5]
+    assert [deal[:2] for deal in trade.deals] == [((0, 3), 4.5), ((1, 2), 3.5)]
