@@ -152,6 +152,20 @@ def split(inside: str, separator: str, whole: str | None = None) -> list[str]:
     return parts
 
 
+def _pair(entry: str) -> list[str]:
+    """Return the key and the value of an entry of a mapping. Each of them can name a class in a file.
+
+    >>> _pair("ann: mine.py:Thief"), _pair("mine.py:Buyer: 0.5"), _pair("mine.py:a")
+    (['ann', ' mine.py:Thief'], ['mine.py:Buyer', ' 0.5'], ['mine.py', 'a'])
+    """
+    parts = split(entry, ":")
+    if len(parts) == 3 and parts[1].endswith(".py"):
+        return [parts[0], ":".join(parts[1:])]
+    if len(parts) == 3 and parts[0].endswith(".py"):
+        return [":".join(parts[:2]), parts[2]]
+    return parts
+
+
 def read(text: str, *, is_path: bool = False) -> Any:
     """Return the value that a text form stands for. A text that is not a literal is returned unchanged.
 
@@ -173,7 +187,7 @@ def read(text: str, *, is_path: bool = False) -> Any:
         return inside
     try:
         if text[:1] == "{" and text[-1:] == "}":
-            pairs = [split(part, ":") for part in split(text[1:-1], ",")]
+            pairs = [_pair(part) for part in split(text[1:-1], ",")]
             if all(len(pair) == 2 for pair in pairs):
                 return {
                     read(key.strip()): read(value.strip(), is_path=names_files(key.strip(" '\"")))

@@ -99,7 +99,8 @@ def planned(
         if ".py:" in repr((factors, nested, control)):  # a class shows which parameters it has
             from ..user_code.own_parts import import_parts  # this module needs designs itself
 
-            factors, nested, control = import_parts((factors, nested, control))
+            factors = dict(import_parts(factors))
+            nested, control = import_parts((nested, control))
         reach = _reach(model, factors, nested, where, control, sizes_in_levels)
         if SIZE in factors and SIZE not in reach.factors:
             former = partial(

@@ -133,6 +133,21 @@ def test_a_named_class_acts_like_the_built_in_conduct() -> None:
     assert mean(as_class("Liar")) == pytest.approx(mean("stubborn(value=7)"))
 
 
+@pytest.mark.parametrize(
+    ("place", "texts"),
+    [
+        ("role", {"conduct": "{seller: both.py:Thief(fear=1)}"}),
+        ("mix", {"mix": "{both.py:Honest: 0.3}"}),
+        ("star", {"rule": "{0: both.py:Stay, '*': both.py:Highest}"}),
+    ],
+)
+def test_a_mapping_can_be_one_text_as_in_the_shell(place: str, texts: dict[str, str]) -> None:
+    model, column, factors = PLACES[place]
+    expected = sweep(model, factors(as_class), seed=1, workers=1, progress=False).runs[column]
+    sweep(model, factors(as_class) | texts, seed=1, out="out", workers=1, progress=False)
+    assert resume("out", progress=False).runs[column].tolist() == expected.tolist()
+
+
 def test_select_takes_the_class_of_a_level() -> None:
     result = sweep("market", {"trader": ["zip", as_class("Honest")]}, workers=1, progress=False)
     assert result.select(trader=as_class("Honest")).runs["run"].tolist() == [1]
