@@ -102,7 +102,7 @@ def test_settings_can_be_changed(visitor: Visitor) -> None:
     visitor.page.get_by_label("model").first.select_option("schelling")  # a model of Mesa
     visitor.page.get_by_role("heading", name="Space").wait_for()
     visitor.wait_until_drawn()
-    assert list(visitor.charts) == ["Space", "Step by step"]
+    assert list(visitor.charts) == ["Space", "Agents", "Step by step"]
 
 
 def test_a_crowd_has_colours_and_tooltips(visitor: Visitor) -> None:
