@@ -266,7 +266,7 @@ def test_the_mean_of_a_reporter_among_honest_traders_is_a_result():
     assert "mood" not in runs
 
 
-@pytest.mark.filterwarnings("ignore:.*escrow")  # without traitors, it changes only `deal.loot`
+@pytest.mark.filterwarnings("ignore:.*(escrow|price_rule)")
 @pytest.mark.parametrize("settings", [{}, {"tax": 0.1}, {"escrow": False}, {"network": "ring"}])
 def test_agents_hear_the_same_if_a_call_auction_makes_its_deals_one_by_one(settings, monkeypatch):
     heard = []
