@@ -21,6 +21,8 @@ from math import fsum
 from operator import itemgetter
 from typing import NamedTuple
 
+from ...agents.party.dealing import new_tuple
+
 __all__ = ["Order", "Reach", "Trade", "competitive_trades", "greatest_surplus", "ranked"]
 
 Order = tuple[float, int]  # price and owner
@@ -87,7 +89,7 @@ def _at_one_price(bids: list[Order], asks: list[Order]) -> list[Trade]:
         return []
     low = max([asks[traded - 1][0], *(bid for bid, _ in bids[traded : traded + 1])])
     high = min([bids[traded - 1][0], *(ask for ask, _ in asks[traded : traded + 1])])
-    return [Trade(bid, ask, low, high) for bid, ask in zip(bids[:traded], asks[:traded], strict=True)]
+    return [new_tuple(Trade, (bids[rank], asks[rank], low, high)) for rank in range(traded)]
 
 
 def _merged(bids: list[Order], asks: list[Order]) -> tuple[list[Order], list[bool]]:

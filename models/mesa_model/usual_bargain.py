@@ -7,6 +7,7 @@ arithmetic is that of `TimeDependent.plan`, so the price is exactly that of a `T
 from bisect import bisect_left, bisect_right
 from collections.abc import Sequence
 from functools import lru_cache
+from operator import neg
 
 import numpy as np
 
@@ -42,7 +43,10 @@ def usual_result(
         offered, planned = offer(number), offer(number + 1)
         return offered <= planned if number % 2 else offered >= planned
 
-    number = bisect_left(range(deadline), True, key=is_accepted)
+    # there is no deal while the two demands add up to more than the whole gain
+    feasible = (value - cost + 2 * blur) / (buyer_best + seller_best + blur)
+    earliest = bisect_left(shares, -feasible, lo=1, key=neg) - 1
+    number = bisect_left(range(deadline), True, lo=earliest, key=is_accepted)
     return (prices[offer(number)], number) if number < deadline else (None, deadline - 1)
 
 

@@ -21,6 +21,12 @@ def test_known_prices():
     assert usual_result(PRICES, -1.0, 11.0, 3) is None
 
 
+def test_rounding_does_not_keep_an_agent_from_its_limit():
+    tenths = [price / 10 for price in range(11)]
+    assert usual_result(tenths, 0.4, 0.1 + 0.2, 101) == (0.3, 100)
+    assert usual_result(tenths, 0.7 - 0.4, 0.2, 100) == (0.3, 99)
+
+
 def dealt(seed, tactic):
     random, model = Random(seed), mesa.Model(rng=1)
     agents = mesa.Agent(model), mesa.Agent(model)
