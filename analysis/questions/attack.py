@@ -159,9 +159,12 @@ def attack(
         response, smallest = "honest_gain", True
     sign = -1.0 if smallest else 1.0
     space, folder = Strategies.of(kind, factors), None if out is None else Path(out)
-    with notes_once():
-        trial = Stages(space, seed, None, 1, time_limit)
-        target = Response.of(kind, response, lambda: trial.sweep(space.defaults[:1], "trial", 1))
+
+    @notes_once()
+    def trial() -> Result:
+        return Stages(space, seed, None, 1, time_limit).sweep(space.defaults[:1], "trial", 1)
+
+    target = Response.of(kind, response, trial)
     stages = Stages(space, seed, folder, workers, time_limit)
     runs, tried = _Runs(stages, target), list[_Tried]()
     if folder is not None:
