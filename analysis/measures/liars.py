@@ -25,10 +25,10 @@ def _digest(table: DataFrame) -> DataFrame:
     """Return the rows with lies, ordered by their effect. Without control runs, return the gains and benchmarks."""
     lies = table[(table["traitors"] > 0) & (table["conduct"] != _CONTROL)]
     is_controlled = lies["traitor_change"].notna().any()
-    names = (
+    wanted = (
         ("traitor_change", "honest_change") if is_controlled else ("traitor_gain", "traitor_due", *_GAINS[:2])
     )
-    names = tuple(name for name in names if name in table.columns)
+    names = [name for name in wanted if name in table.columns]
     caught = ("caught",) if "caught" in table.columns else ()
     rows = without_implied(by_parameters(lies if len(lies) else table, "valuation"), "trader")
     rows = rows.sort_values(names[0], ascending=False, kind="stable")

@@ -176,6 +176,8 @@ def _use(start: Any, rest: str) -> _Use:
     """Return how a constructor uses its ``**kwargs``, whose name is `rest`."""
     start = inspect.unwrap(start)
     code = nodes(start)
+    if code:  # the signature can show another name, as in a `Society`
+        rest = inspect.getargs(start.__code__).varkw or rest
     read: dict[str, Any] = {}
     given = None
     others = sum(_is(node, rest) for node in code)
