@@ -305,21 +305,25 @@ class PartyScenario(Scenario):
                 )
         if self.table is not None:
             joined = self._joined()
-            scenarios = [each for each in (self, *others) if isinstance(each, PartyScenario)]
-            read = {name for each in scenarios for _, name in each._read_attributes()}
-            read |= {*names_in(self.table.where or "")}
-            read |= {self.table.roster.column(name) or name for name in read}
             notes += joined.notes
-            unused = [column for column in joined.columns if column not in read]
-            if unused and not any(
-                map(has_own_code, scenarios)
-            ):  # the user's agents can read any column in `data`
+            if unused := self._unread([*joined.columns], others):
                 notes.append(
                     f"{self.table.roster.name}: no parameter reads the "
                     f"column{'s' * (len(unused) > 1)} {listed(unused)}; a parameter reads a column with "
                     "attribute(name=COLUMN)"
                 )
         return notes
+
+    def _unread(self, columns: Sequence[str], others: Sequence[Scenario]) -> list[str]:
+        """Return the columns of the table, which must be given, that neither this scenario nor the others read."""
+        assert self.table is not None
+        scenarios = [scenario for scenario in (self, *others) if isinstance(scenario, PartyScenario)]
+        if any(map(has_own_code, scenarios)):  # the user's agents can read any column in `data`
+            return []
+        read = {name for scenario in scenarios for _, name in scenario._read_attributes()}
+        read |= {*names_in(self.table.where or "")}
+        read |= {self.table.roster.column(name) or name for name in read}
+        return [column for column in columns if column not in read]
 
 
 @lru_cache(maxsize=256)  # pydantic takes long to find that an attribute is missing, and every run asks
