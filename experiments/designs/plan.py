@@ -10,6 +10,7 @@ from warnings import warn
 
 import numpy as np
 from numpy.typing import NDArray
+from pydantic.json_schema import GenerateJsonSchema
 
 from ...agents.language.speaker import Speaker, speakers
 from ...core.by_party import parts_of
@@ -520,10 +521,16 @@ def _written(level: Any) -> Any:
     return [_written(each) for each in level] if isinstance(level, list | tuple) else label(level)
 
 
+class _Schema(GenerateJsonSchema):
+    """Leaves out a default that JSON cannot express, such as a class, without a warning."""
+
+    ignored_warning_kinds = GenerateJsonSchema.ignored_warning_kinds | {"non-serializable-default"}
+
+
 @lru_cache(maxsize=64)  # it takes longer than some short runs
 def _json_schema(scenario: type[Scenario]) -> Any:
     try:
-        return scenario.model_json_schema()
+        return scenario.model_json_schema(schema_generator=_Schema)
     except Exception:  # the user's scenario may have a field without a JSON schema
         return {name: {"description": field.description} for name, field in scenario.model_fields.items()}
 

@@ -37,3 +37,13 @@ def test_dotted_factors_change_the_text() -> None:
 def test_an_annotation_still_counts() -> None:
     with pytest.raises(InputError, match="mood"):
         runs({"mood": nx.path_graph(3)})
+
+
+def test_a_class_as_default_causes_no_warning(recwarn: pytest.WarningsRecorder) -> None:
+    class Village(Town):
+        def __init__(self, kind: Any = mesa.Agent, rng: Any = None) -> None:
+            super().__init__(rng=rng)
+
+    manifest = sweep(Village, {"max_steps": 1}, progress=False).manifest
+    assert "properties" in manifest["plan"]["scenario"]
+    assert not recwarn.list
