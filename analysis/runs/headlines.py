@@ -50,6 +50,8 @@ def headlines(result: Result) -> Headlines:
     names = [name for name in declared if name not in lacking]
     if not names:
         own = numbers(result)
+        if "model_seed" in stored and "traitor_nodes" in stored:
+            own = _of_society(result, own)
         # the steps of a model that never ends by itself only repeat its limit
         is_limit = len(own) > 1 and runs["steps"].nunique() <= 1
         names = [*own[:-1], *properties(result), *(() if is_limit else own[-1:])]
@@ -60,3 +62,11 @@ def headlines(result: Result) -> Headlines:
         else ""
     )
     return Headlines(tuple(filled or names), remark)
+
+
+def _of_society(result: Result, numbers: list[str]) -> list[str]:
+    """Return the gains of a `Society`, unless its code never changes them, and then its reporters and the steps."""
+    gains = ["honest_gain", "traitor_gain"]
+    others = [name for name in numbers if name not in (*gains, "nodes", "edges")]
+    has_gains = result.runs.filter(gains).fillna(0).to_numpy().any()
+    return [*gains, *others] if has_gains else others
