@@ -163,9 +163,8 @@ def _import(file: str, name: str, folder: Path) -> str:
         )
     kind = imported(f"{path}:{name}")
     if isinstance(kind, type) and issubclass(kind, Party):
-        with suppress(
-            InputError
-        ):  # a Mesa model can use any class of agents; a catalogue raises the error again
+        # a Mesa model can use any class of agents, and a catalogue raises the error again
+        with suppress(InputError):
             kind = type(kind.as_part(kind))
     if is_guest(kind):
         OWN[short], _guests[short], GUESTS[short] = (

@@ -1,4 +1,4 @@
-"""The differences between the versions of Mesa, and the private names of its `DataCollector`.
+"""The differences between the versions of Mesa, and the private names of its agents and collectors.
 
 Mesa 3.4 gave each model a time, and Mesa 3.5 runs models by events. Mesa 4 removes `Model.steps` and the simulators.
 """
@@ -18,6 +18,7 @@ __all__ = [
     "agent_records",
     "collection_times",
     "devs",
+    "forget_ids",
     "steps_of",
 ]
 
@@ -47,7 +48,12 @@ MesaScenario: Any = getattr(_experimental("scenarios"), "Scenario", None)
 
 def steps_of(model: Any) -> int:
     """Return the number of steps that a Mesa model has begun."""
-    return model.steps if MODELS_HAVE_STEPS else int(model.time)  # type: ignore[no-any-return]
+    return int(model.steps if MODELS_HAVE_STEPS else model.time)
+
+
+def forget_ids(model: Any) -> None:
+    """Remove a model's counter of agents from the dict in which Mesa 3.3 would keep the model alive."""
+    getattr(mesa.Agent, "_ids", {}).pop(model, None)
 
 
 def agent_records(collector: Any) -> tuple[dict[Any, Any], dict[Any, Any]]:

@@ -116,9 +116,8 @@ def constructor(kind: Any) -> Constructor:
         signature = [*inspect.signature(start).parameters.values()][1:]
         if owner is mesa.Model:  # it passes all other parameters on to `object`, which refuses them
             signature = [each for each in signature if each.name in _SEEDS]
-        if "_run_class" in vars(
-            owner
-        ):  # `Society`, whose other arguments are a class of agents and dotted names
+        # the other arguments of `Society` are a class of agents and dotted names
+        if "_run_class" in vars(owner):
             signature = [each for each in signature if each.kind is each.KEYWORD_ONLY]
             given = given._replace(values=0)
         plain = [each for each in signature if each.kind not in (each.VAR_POSITIONAL, each.VAR_KEYWORD)]

@@ -2,22 +2,62 @@
 
 from bisect import bisect
 from collections import deque
-from collections.abc import Callable, MutableSet, Sequence
+from collections.abc import Callable, Iterable, MutableSet, Sequence
 from copy import copy
 from itertools import accumulate
 from math import exp
-from typing import Any, Literal
+from typing import Any, Literal, get_args
 
 import numpy as np
 
-from ...core.errors import InputError
+from ...core.errors import InputError, UnknownNameError, quoted
+from .values import is_finite
 
-__all__ = ["ImitationRule", "copied", "role_model"]
+__all__ = ["ImitationRule", "imitate"]
 
 ImitationRule = Literal["fermi", "death-birth", "proportional", "best"]
 
+_RULES = get_args(ImitationRule)
+_FIXED = ("node", "unique_id", "label", "neighbours", "is_traitor")  # they belong to the node
 
-def role_model(
+
+def imitate(
+    agents: Iterable[Any],
+    traits: Sequence[str],
+    by: str | Callable[[Any], float],
+    rule: ImitationRule,
+    strength: float,
+    draw: Callable[[], float],
+) -> None:
+    """Let agents copy traits, as `Society.imitate` describes. `draw` returns a uniform random number."""
+    if rule not in _RULES:
+        raise UnknownNameError("rule", rule, _RULES)
+    if not (is_finite(strength) and strength >= 0):
+        raise InputError(
+            f"strength={quoted(strength)} must be finite and at least 0; for very strong selection, use rule=best"
+        )
+    if fixed := [name for name in traits if name in _FIXED]:
+        raise InputError(f"{fixed[0]} belongs to the node and cannot spread; imitate a trait such as conduct")
+    payoffs: dict[Any, float] = {}
+
+    def payoff(agent: Any) -> float:
+        if agent not in payoffs:
+            value = getattr(agent, by) if isinstance(by, str) else by(agent)
+            if not is_finite(value):
+                raise InputError(f"agent {agent.label} has the payoff {quoted(value)}; give finite numbers")
+            payoffs[agent] = float(value)
+        return payoffs[agent]
+
+    changes = []
+    for agent in agents:
+        luck = draw(), draw()
+        if agent.neighbours and (other := _role_model(agent, payoff, rule, strength, luck)) is not agent:
+            changes += [(agent, name, _copied(getattr(other, name))) for name in traits]
+    for agent, name, value in changes:
+        setattr(agent, name, value)
+
+
+def _role_model(
     agent: Any,
     payoff: Callable[[Any], float],
     rule: ImitationRule,
@@ -48,13 +88,13 @@ def role_model(
     return candidates[bisect(sums, luck[1] * sums[-1], hi=len(sums) - 1)]
 
 
-def copied(trait: Any) -> Any:
+def _copied(trait: Any) -> Any:
     """Return a trait with its own containers at all depths. Other objects, such as agents, are shared."""
     if isinstance(trait, dict | list):
         own = copy(trait)
         for key, value in trait.items() if isinstance(trait, dict) else enumerate(trait):
-            own[key] = copied(value)
+            own[key] = _copied(value)
         return own
     if type(trait) is tuple:
-        return tuple(map(copied, trait))
+        return tuple(map(_copied, trait))
     return copy(trait) if isinstance(trait, MutableSet | deque | np.ndarray) else trait

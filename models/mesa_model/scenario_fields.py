@@ -72,12 +72,8 @@ def _type(parameter: inspect.Parameter) -> Any:
     """Return the type of a parameter: its annotation, or else the type of its default."""
     default = parameter.default
     if parameter.annotation is parameter.empty or isinstance(parameter.annotation, str):
-        plain = {
-            bool: bool,
-            int: int | float,
-            float: int | float,
-            str: _TextOrObject,
-        }  # 1 can also stand for 1.0
+        number = int | float  # 1 can also stand for 1.0
+        plain = {bool: bool, int: number, float: number, str: _TextOrObject}
         return plain.get(type(default), Any)
     try:
         kind = parameter.annotation if default is not None else parameter.annotation | None

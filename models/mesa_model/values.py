@@ -10,6 +10,8 @@ from array import array
 from collections import deque
 from collections.abc import ItemsView, KeysView, Mapping, Sequence, Set, ValuesView
 from itertools import chain
+from math import isfinite
+from numbers import Real
 from types import NoneType
 from typing import Any
 
@@ -19,7 +21,16 @@ from numpy.typing import NDArray
 
 from ..records import free_names
 
-__all__ = ["SCALARS", "Listed", "as_column", "complete_text", "is_same", "stored", "with_reporters"]
+__all__ = [
+    "SCALARS",
+    "Listed",
+    "as_column",
+    "complete_text",
+    "is_finite",
+    "is_same",
+    "stored",
+    "with_reporters",
+]
 
 SCALARS = frozenset((bool, int, float, str, NoneType))
 """The types whose values cannot change, and need no conversion."""
@@ -200,3 +211,8 @@ def _lists(plain: Sequence[Any]) -> list[Any]:
     if {*map(type, plain)} <= SCALARS:
         return [*plain]
     return [None if each is None else _lists(each) for each in plain]
+
+
+def is_finite(value: Any) -> bool:
+    """Return whether a value of the user's model is a finite number."""
+    return isinstance(value, (float, int, Real, np.bool_)) and isfinite(value)  # the test for `Real` is slow
