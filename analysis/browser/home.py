@@ -8,6 +8,7 @@ from typing import Any
 import solara
 from solara.alias import rv
 
+from ...models.catalogue import models
 from .address import Address
 from .drawing import Drawing
 from .playback import Playback
@@ -53,9 +54,12 @@ def Home() -> None:
             with solara.Link(str(Selection()), classes=["accord-card"]):
                 solara.HTML(tag="b", unsafe_innerHTML="Results of a sweep")
                 solara.HTML(tag="span", unsafe_innerHTML=escape(f"Runs in {SITE.results}"))
-        known = {name for names in TOPICS.values() for name in names}
-        own = tuple(name for name in SITE.models if name not in known)
-        for topic, names in {"Your model": own, **TOPICS}.items():
+        known = {name for names in TOPICS.values() for name in names if SITE.models[name] is models[name]}
+        own = tuple(
+            name for name in SITE.models if name not in known
+        )  # it can have the name of a built-in one
+        topics = {topic: tuple(filter(known.__contains__, names)) for topic, names in TOPICS.items()}
+        for topic, names in {"Your model": own, **topics}.items():
             if names:
                 Topic(topic, names).key(topic)
 
@@ -66,7 +70,8 @@ def Topic(topic: str, names: tuple[str, ...]) -> None:
     with rv.Html(tag="section"):
         solara.HTML(tag="h2", unsafe_innerHTML=topic)
         with solara.Div(classes=["accord-scenes"]):
-            if GAME.model in names:
+            built_in = [name for name in names if SITE.models[name] is models.get(name)]
+            if GAME.model in built_in:
                 with solara.Link(str(GAME), classes=["accord-card", "accord-game"]):
                     solara.HTML(tag="b", unsafe_innerHTML="Play: negotiate a job offer")
                     solara.HTML(
@@ -75,7 +80,7 @@ def Topic(topic: str, names: tuple[str, ...]) -> None:
                         "rounds, and you can get 0 to 100 points. Afterwards, you see how many you could have won.",
                     )
             for scene in map(named, FIRST):
-                if scene.side.run.model in names:
+                if scene.side.run.model in built_in:
                     Card(scene).key(scene.name)
         with solara.Div(classes=["accord-models"]):
             for name in names:

@@ -89,7 +89,7 @@ def About(result: Result, reload: Callable[[], None]) -> None:
             solara.Text(f"{runs} of {result.manifest['identity']['model']}: {counts}")
             solara.Button("Reload", icon_name="mdi-reload", on_click=reload, text=True, small=True)
         for line in result.manifest["plan"].get("networks", ()):
-            solara.Text(line)
+            solara.Div(children=[solara.Text(line)])
         remark = solara.use_memo(lambda: headlines(result).remark.replace("`", ""), [id(result)])
         if remark:
             solara.Info(remark, dense=True)

@@ -6,6 +6,7 @@ from accord.agents.bargaining.turns import Reply
 from accord.analysis.browser.home import GAME, TOPICS, Home, picture_of
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.scenes import FIRST, named
+from accord.analysis.browser.site import SITE
 from accord.analysis.reports.games import hindsight
 from accord.models.catalogue import models
 
@@ -22,6 +23,18 @@ def test_the_first_page_shows_scenes_and_all_models(rendered: Callable[..., Any]
     assert links[0] == "/?scene=true-and-false-price"
     assert links[links.index(str(GAME)) + 1] == "/?scene=patience-pays"
     assert "/?model=swarm" in links
+
+
+@pytest.mark.parametrize("name", ["chain", "negotiation"])
+def test_a_user_model_with_the_name_of_a_built_in_one_has_none_of_its_scenes(
+    name: str, rendered: Callable[..., Any], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(SITE, "models", {**models, name: models["swarm"]})
+    every = rendered(Home())()
+    links = [each.attributes["href"] for each in every if getattr(each, "tag", "") == "a"]
+    assert links[0] == f"/?model={name}"
+    assert [each for each in links if f"model={name}" in each] == links[:1]
+    assert not {named(each).path for each in FIRST if named(each).side.run.model == name} & {*links}
 
 
 def test_the_game_ends_with_the_wishes_of_the_employer_and_better_deals() -> None:
