@@ -338,7 +338,7 @@ def _show_run(model: Any, out: Path | None, window: tuple[float, float] | None =
     With a `window`, the chart shows only the events between these two times.
     """
     shown = [str(model.verdict) if model.properties else _outcome_lines(model)]
-    if hasattr(model, "deal_text") and model.deals:
+    if hasattr(model, "deal_text") and getattr(model, "deals", None):  # a society has no such list
         deals = [f"deal     {model.deal_text(deal)}" for deal in model.deals[:_DEALS]]
         more = len(model.deals) - len(deals)
         shown += ["", *deals, *([f"         and {more:,} more"] if more else [])]

@@ -156,6 +156,11 @@ def trusted_model(address: str, folder: Path, checksums: Mapping[str, str] | Non
         raise InputError(
             f"{folder} needs the code of {address}, which is missing; {way_out(f'{copy}:{name}')}"
         )
+    if not source.files and place.isidentifier():  # the script of the sweep imported a file next to it
+        for near in filter(Path.is_file, (Path(f"{place}.py"), copy.with_suffix(".py"))):
+            raise InputError(
+                f"{folder} needs the code of {address}, which Python cannot import here; {way_out(f'{near}:{name}')}"
+            )
     reason = "has changed since the sweep" if changed else "you have not run in this place before"
     if changed and not source.files:
         reason = "is missing"

@@ -379,3 +379,36 @@ def test_an_example_violates_nothing_if_the_model_has_no_properties(
     capsys.readouterr()
     assert called("replay", "plain") == 2
     assert capsys.readouterr().err.endswith("add a run number, such as 0\n")
+
+
+SOCIETY = """
+import accord, mesa
+
+class Firms(accord.Society):
+    def __init__(self, **settings):
+        super().__init__(mesa.Agent, **settings)
+
+    def step(self):
+        self.at[0].gain += 5
+"""
+
+
+def test_a_society_from_an_imported_file_is_replayed_as_the_message_says(
+    called: Called, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    Path("firms_of_a_script.py").write_text(SOCIETY)
+    with monkeypatch.context() as script:
+        script.syspath_prepend(Path.cwd())
+        assert called("sweep", "firms_of_a_script:Firms", "max_steps=3", "--out", "firms") == 0
+    del sys.modules["firms_of_a_script"]
+    monkeypatch.setattr(sys, "path", [each for each in sys.path if each])
+    for folder in ("", "firms/files/"):  # the file itself, and then its copy
+        capsys.readouterr()
+        assert called("replay", "firms", "0") == 2
+        named = capsys.readouterr().err.split()[-1]
+        assert named.startswith(folder)
+        assert named.endswith("firms_of_a_script.py:Firms")
+        assert called("replay", "firms", "0", "--model", named) == 0
+        assert re.search(r"honest_gain +1.5\n", capsys.readouterr().out)
+        Path("firms_of_a_script.py").unlink(missing_ok=True)
+        monkeypatch.setattr("accord.experiments.user_code.loading._named_models", {})
