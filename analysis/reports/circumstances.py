@@ -111,7 +111,8 @@ def _size(runs: pd.DataFrame) -> str:
             least, most = int(min(counts)), int(max(counts))
             about = "about " if len(built) > _DRAWS and recorded[column].hasnans else ""
             parts.append(plural(most, noun) if least == most else f"{about}{least:,} to {most:,} {noun}s")
-    return " and ".join(parts)
+    can_rewire = {"model_seed", "traitor_nodes", "edges"} <= {*runs.columns}  # only a `Society` has all three
+    return " and ".join(parts) + (" at the end" if can_rewire else "")
 
 
 def _sizes_again(runs: pd.DataFrame) -> Iterator[tuple[int, int]]:

@@ -3,6 +3,7 @@
 from pathlib import Path
 
 import accord
+import mesa
 import pytest
 from accord.analysis.reports.circumstances import circumstances, conduct_lines, network_lines
 from accord.analysis.runs.rebuilding import rebuilt
@@ -65,6 +66,18 @@ def test_sizes_are_those_of_the_runs(model: str, tmp_path: Path) -> None:
         f"9 nodes and {min(links)} to {max(links)} links.",
     ]
     assert str(tmp_path) not in line
+
+
+def test_the_links_of_a_society_are_those_at_the_end() -> None:
+    class Parting(accord.Society):
+        def __init__(self, **settings) -> None:
+            super().__init__(mesa.Agent, **settings)
+
+        def step(self) -> None:
+            self.rewire(self.at[0], self.at[1], None)
+
+    result = accord.sweep(Parting, {"network": ["path(n=5)", "star(n=5)"], "max_steps": 1})
+    assert network_lines(result) == ["Networks: each has 5 nodes and 3 links at the end."]
 
 
 def test_many_networks_are_combined() -> None:
