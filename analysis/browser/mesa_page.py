@@ -98,7 +98,7 @@ class MesaPageModel(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 ships no type
     @property
     def agents(self) -> Any:
         """The parties."""
-        return self.accord_model.agents if "accord_model" in self.__dict__ else self._all_agents
+        return self.accord_model.agents if "accord_model" in self.__dict__ else super().agents
 
     @property
     def datacollector(self) -> Any:
