@@ -10,7 +10,7 @@ from ..runs.frames import finished, group_numbers, require
 from ..runs.scenarios import legible
 from ..statistics.summary import row_name
 from ..styles.style import BLACK, BLUE, GREY, VERMILION, font_size
-from ..subjects.incentives import equilibria, estimate, expected, pairs_of, settings_of
+from ..subjects.incentives import equilibria, estimate, expected, has_roles, pairs_of, settings_of
 from . import Overview, figure
 
 __all__ = ["incentives"]
@@ -29,7 +29,18 @@ def _cases(result: Result) -> DataFrame:
 
 @figure(
     features=("deals",),
-    needs=("traitors", "nodes", "placement", "seed", "replicate", "temptation", "total", "total_before"),
+    needs=(
+        "traitors",
+        "nodes",
+        "placement",
+        "seed",
+        "replicate",
+        "temptation",
+        "total",
+        "total_before",
+        "is_paired",
+        "liar_role",
+    ),
     cases=_cases,
     compares=True,
     columns="game",
@@ -42,7 +53,8 @@ def incentives(runs: DataFrame, *, ax: Axes) -> None:
 
     The curve is the expected gain if each other party lies with this probability. The share of liars moves towards a
     stable share, and away from a tipping point. Welfare is the gain of all parties, as a share of their gain without
-    liars. The curve needs placement=random and all numbers of traitors, from none to all.
+    liars. The curve needs placement=random and all numbers of traitors, from none to all. If parties have roles, the
+    curve is their mean, and no shares are marked; `accord.incentives` finds the shares by role.
     """
     marks = DataFrame(
         {"share": ((own["traitors"] - 1) / (own["nodes"] - 1).clip(lower=1)).mean(), **estimate(own)}
@@ -57,7 +69,7 @@ def incentives(runs: DataFrame, *, ax: Axes) -> None:
         ax.plot(shares, curve, color=BLACK, linewidth=1)
         ax.fill_between(shares, curve.clip(min=0), facecolor=VERMILION, alpha=0.3, label="The lie pays")
         ax.fill_between(shares, curve.clip(max=0), facecolor=BLUE, alpha=0.3, label="Honesty pays")
-    for point in (point for point in points if point["kind"] != "no effect"):
+    for point in (point for point in points if point["kind"] != "no effect" and not has_roles(runs)):
         share, is_stable = point["share"], point["kind"] == "stable"
         face, label = (BLACK, "Stable share") if is_stable else ("white", "Tipping point")
         ax.plot(share, 0, "o", color=BLACK, markerfacecolor=face, markersize=6, label=label)

@@ -5,12 +5,13 @@ from pandas import DataFrame
 from ..runs.frames import group_numbers
 from ..statistics.digests import digest_of
 from ..statistics.summary import keys
-from ..subjects.incentives import by_role, equilibria, estimate, pairs_of, settings_of, too_few
+from ..subjects.incentives import by_role, equilibria, estimate, has_roles, pairs_of, settings_of, too_few
 from . import measure
 
 __all__ = ["incentives"]
 
 _MEASURED = "one more liar"
+_POOLED = "pools the roles; use accord.incentives"
 _EQUILIBRIA = ["share", "share_low", "share_high", "welfare", "welfare_low", "welfare_high", "certainty"]
 
 
@@ -20,7 +21,9 @@ def _digest(table: DataFrame) -> DataFrame:
     has_no_equilibria = is_measured.groupby(group_numbers(table, keys(table)[:-2])).transform("all")
     rows = table[~is_measured | has_no_equilibria | (table["others"] == 0)]
     gains = [name.removesuffix("_low") for name in table.filter(regex="^temptation.*_low$").columns]
-    shown = digest_of(rows, *gains, "temptation_note", "share", "welfare", "certainty", keep="others")
+    shown = digest_of(
+        rows, *gains, "temptation_note", "share", "welfare", "certainty", "share_note", keep="others"
+    )
     return shown.dropna(axis=1, how="all")
 
 
@@ -36,9 +39,10 @@ def incentives(runs: DataFrame, parties: DataFrame) -> DataFrame:
     `temptation` is a party's gain if it lies, minus its gain if it is honest, while `others` lie in both runs. Liars
     that form a gang favour each other, so this can be the gain from joining the gang. Equilibria need placement=random
     and all numbers of traitors, from none to all. They assume that each party chooses between honesty and this one lie,
-    before it knows its place. The share of liars moves towards a stable share, and away from a tipping point. `welfare`
-    is the gain of all parties there, as a share of their gain without liars; it is empty if parties are replaced after
-    a deal. `certainty` is the share of resamples with the same pattern of equilibria; below 95 %, it is uncertain.
+    before it knows its role and place; `accord.incentives` finds the shares by role. The share of liars moves towards a
+    stable share, and away from a tipping point. `welfare` is the gain of all parties there, as a share of their gain
+    without liars; it is empty if parties are replaced after a deal. `certainty` is the share of resamples with the same
+    pattern of equilibria; below 95 %, it is uncertain.
 
     Returns
     -------
@@ -48,7 +52,8 @@ def incentives(runs: DataFrame, parties: DataFrame) -> DataFrame:
         `failed` count pairs of runs. `temptation` is a mean with an interval, and columns such as
         "temptation_of_buyer" have it for each role. Equal values have no interval, and a column "temptation_note" says
         where too few replicates differ for a reliable one. An equilibrium has the `share` of liars and the `welfare`
-        with intervals, the `certainty`, and the expected number of `others`.
+        with intervals, the `certainty`, and the expected number of `others`. If parties have roles, a column
+        "share_note" says that the share pools them.
     """
     pairs = pairs_of(runs, parties)
     by, rows = settings_of(pairs), []
@@ -62,11 +67,13 @@ def incentives(runs: DataFrame, parties: DataFrame) -> DataFrame:
                 row |= estimate(part[part["traitors"] == traitors], f"temptation_of_{role}")
             rows.append(row)
         points = [{"others": point["share"] * (traitors - 1), **point} for point in equilibria(game)]
-        rows += [{**settings, **_counts(game), **point} for point in points]
+        note = _POOLED if has_roles(game) else None
+        rows += [{**settings, **_counts(game), **point, "share_note": note} for point in points]
     table = DataFrame(rows)
-    unused = [name for name in ("cut", "temptation_missing", "temptation_note") if not table[name].any()]
-    first = table.columns.drop([*unused, *_EQUILIBRIA], errors="ignore")
-    return table.reindex(columns=[*first, *_EQUILIBRIA])
+    optional = ("cut", "temptation_missing", "temptation_note", "share_note")
+    table = table.drop(columns=[name for name in optional if name in table and not table[name].any()])
+    last = [*_EQUILIBRIA, *table.filter(["share_note"])]
+    return table.reindex(columns=[*table.columns.drop(last, errors="ignore"), *last])
 
 
 def _counts(pairs: DataFrame) -> dict[str, float]:

@@ -19,13 +19,13 @@ from pydantic.fields import FieldInfo
 
 from ...agents.conducts import Conduct, conducts
 from ...core.catalogue import OWN
-from ...core.errors import InputError
+from ...core.errors import InputError, UnknownNameError
 from ...core.fields import BOUNDS, entries
 from ...core.parameters import Parameters, changed, name_of
 from ...core.text_form import parse, split
 from .market_lies import STARTS, Options, market_options
 
-__all__ = ["ConductSpace"]
+__all__ = ["ConductSpace", "is_continuous"]
 
 _FAR = 10.0
 """Without a close bound, a parameter is searched up to this multiple of its default, and at least up to this value."""
@@ -40,6 +40,8 @@ class ConductSpace:
     level
         A conduct, its class or its text. The given parameters are fixed, and those with a range are searched in it.
         All others are free. A text can join conducts, as in "bluff + breach".
+    ranges
+        Further ranges such as "0..0.5", by parameter. Each applies to the joined conducts that have this parameter.
 
     Raises
     ------
@@ -47,12 +49,17 @@ class ConductSpace:
         If the conduct or a parameter is unknown or invalid.
     """
 
-    def __init__(self, level: Any) -> None:
+    def __init__(self, level: Any, ranges: Mapping[str, str] | None = None) -> None:
         level = conducts.choose(level) if isinstance(level, type) else level
         if isinstance(level, Mapping) and "name" in level:  # a factor such as "conduct.share" changed a text
             level = f"{level['name']}({', '.join(f'{key}={level[key]}' for key in level if key != 'name')})"
         joined = level.joined if isinstance(level, Parameters) else split(str(level), "+")
         self._parts = [_Part.read(each) for each in joined]
+        for field, text in (ranges or {}).items():
+            known = [name for part in self._parts for name in part.kind.model_fields]
+            if field not in known:
+                raise UnknownNameError(f"parameter of {level}:", field, known)
+            self._parts = [part.within(field, text) for part in self._parts]
         self.default: Conduct = reduce(add, [part.made() for part in self._parts])
         """The conduct with the default of each parameter, or the start of its range if this excludes the default."""
 
@@ -123,6 +130,15 @@ class _Part:
         }
         return cls(kind, {field: value for field, value in named.items() if field not in ranges}, ranges, {})
 
+    def within(self, field: str, text: str) -> Self:
+        """Return the space in which a parameter has a range, if the conduct has this parameter."""
+        if field not in self.kind.model_fields:
+            return self
+        if field in self.fixed or field in self.ranges:
+            raise InputError(f"conduct.{field} is given twice; give it once")
+        ends: Any = _range(self.kind, field, text, self.fixed)
+        return replace(self, ranges={**self.ranges, field: ends})
+
     def having(self, options: Options) -> Self:
         """Return the space in which the options of this conduct have the given values."""
         own = {field: values for (kind, field), values in options.items() if issubclass(self.kind, kind)}
@@ -173,6 +189,16 @@ class _Part:
             if (value > 0.9 * far and far < high) or (-value > 0.9 * far and far < -low):
                 wider = f"0..{10 * far:g}" if value > 0 else f"{-10 * far:g}..0"
                 yield f"{name_of(self.kind)}({field}={wider})"
+
+
+def is_continuous(given: Any) -> bool:
+    """Return whether a factor is a range without a step, whose ends are not both whole numbers."""
+    return (
+        isinstance(given, str)
+        and given.count("..") == 1
+        and bool(_RANGE.fullmatch(given))
+        and "." in given.replace("..", "")
+    )
 
 
 def _range(

@@ -1,32 +1,41 @@
 """Incentives: search for the lie that pays most for one party among honest ones, and find how many will tell it.
 
 The stages are those of `attack`. They score a conduct and a node by the liar's gain from its lie, in its best role.
-Only the winner is checked. A last sweep has all numbers of traitors with this conduct, at random nodes.
+Only the winner is checked. A last sweep has all numbers of traitors with this conduct, at random nodes. The
+package `game` then finds the equilibria, also those of a menu.
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
 import numpy as np
 import pandas as pd
 
-from ...core.errors import InputError
+from ...core.errors import InputError, quoted
 from ...core.parameters import owner_of
 from ...core.printing import printable
-from ...experiments.designs.levels import label
+from ...experiments.designs.levels import label, levels
 from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model
+from ...experiments.user_code.own_parts import import_parts
 from ...models.deals.base import DealingModel
 from ...models.market.scenario import MarketScenario
-from ..labels import number, plural
+from ...models.mesa_model import accepting
+from ..labels import plural
 from ..measures.incentives import incentives as measure
 from ..reports.catalogue_entries import models_with
 from ..runs.verdicts import ATTACK
 from ..subjects.incentives import by_role, estimate, pairs_of, too_few
+from .game.equilibria import gain_text
+from .game.menus import read_menu
+from .game.one_lie import one_lie, outlook
+from .game.players import Players
+from .game.replies import Search
+from .game.solving import Solving
 from .repeated_sweeps import claim, notes_once, overwritable, resumable
-from .stages import FINALISTS, Stages, check_sizes, warn_of_settings
+from .stages import FINALISTS, Stage, Stages, check_sizes, warn_of_menu, warn_of_settings
 from .strategies import Strategies, Strategy
 
 __all__ = ["Incentives", "incentives"]
@@ -40,8 +49,12 @@ class Incentives:
     `best` has the `conduct`, `placement` and `role` of the best lie, and its `temptation` in the new runs `check`. The
     lie surely pays if `temptation_low` is positive, and `temptation_note` says if too few replicates differ for a
     reliable interval. `strategies` has the same columns for all lies of the search.
-    `curve` and `equilibria` are the rows of the measure `incentives` for the runs `sweep`. `beyond` is as in `Attack`.
-    `is_gang` says that the liars of the curve favour each other.
+    `curve` has the rows of the measure `incentives` for the runs `sweep`. `beyond` is as in `Attack`. `is_gang` says
+    that the liars of the curve favour each other.
+
+    `equilibria` has the shares of liars if each party chooses between honesty and the best lie, with the columns of the
+    same measure. If parties have roles, it has a row for each `equilibrium` and `role`. `replies` has the best other
+    lie that a search found for each role in each stable equilibrium, with its `gain` there and a 95 % interval.
     """
 
     best: "pd.Series[Any]"
@@ -52,6 +65,7 @@ class Incentives:
     sweep: Result
     beyond: tuple[str, ...]
     is_gang: bool
+    replies: pd.DataFrame = field(default_factory=pd.DataFrame)
 
     def __str__(self) -> str:
         return self.answer
@@ -60,21 +74,23 @@ class Incentives:
     def answer(self) -> str:
         """The answer in a few sentences."""
         best, first = self.best, self.curve.iloc[0]
+        gain = gain_text(best, "temptation")
         who = f"the role `{best['role']}`" if best["role"] else "a party"
         lie = f"`{best['conduct']}` for {who} at `placement={best['placement']}`"
-        text = f"Among honest parties, a lie pays: {lie} gains {_gain(best)}."
+        text = f"Among honest parties, a lie pays: {lie} gains {gain}."
         if np.isnan(best["temptation_low"]) and best["temptation_note"] and best["temptation"] > 0:
-            text = f"Among honest parties, a lie paid in every run: {lie} gains {_gain(best)}."
+            text = f"Among honest parties, a lie paid in every run: {lie} gains {gain}."
         elif not best["temptation_low"] > 0:
             tried = plural(len(self.strategies.drop_duplicates([*ATTACK])), "lie")
-            text = f"None of the {tried} tried surely paid; others may. The best, {lie}, gains {_gain(best)}."
+            text = f"None of the {tried} tried surely paid; others may. The best, {lie}, gains {gain}."
         if note := best["temptation_note"]:
             text += f" Too few runs differ for a reliable interval: {note}."
         for role in self.curve.columns.str.extract("^temptation_of_(.*)_high$", expand=False).dropna():
             name = f"temptation_of_{role}"
             if first[f"{name}_high"] < 0:
-                text += f" At a random node, the role `{role}` loses: {_gain(first, name)}."
-        return f"{text} {_outlook(self.equilibria, 'joining the gang' if self.is_gang else 'this lie')}"
+                text += f" At a random node, the role `{role}` loses: {gain_text(first, name)}."
+        choice = f"joining the gang with `{best['conduct']}`" if self.is_gang else f"`{best['conduct']}`"
+        return f"{text} {outlook(self.equilibria, self.replies, choice)}"
 
 
 @overwritable
@@ -82,6 +98,7 @@ def incentives(
     model: Any,
     factors: Mapping[str, Any],
     *,
+    menu: Mapping[str, Sequence[Any]] | Sequence[Any] | None = None,
     budget: int = 100,
     replicates: int = 30,
     checks: int = 200,
@@ -91,14 +108,58 @@ def incentives(
     overwrite: bool = False,
     time_limit: float | None = None,
     progress: bool | None = None,
-) -> Incentives:
-    """Search for the most profitable lie of one party, and find the shares of parties that will tell it.
+) -> Any:
+    """Find out which strategies parties will choose if each of them pursues its own gain.
 
-    The arguments are those of `accord.attack`, for a model with deals. `factors` has no `traitors`, and only `conduct`
-    and `placement` can have several levels. `replicates` also applies to each number of liars in the curve.
+    Without a menu, the function searches for the most profitable lie of one party among honest ones, and finds the
+    shares of parties that will tell it. With a menu, it finds the equilibria among the given strategies.
+
+    Parameters
+    ----------
+    model
+        A model with deals, or a `Society`.
+    factors
+        The settings, each with one level, and without `traitors`. `conduct` limits the search, and can have several
+        levels and ranges, such as "bluff(share=0..0.5)". Without a menu, so can `placement`.
+    menu
+        A list of strategies for each role, such as ``{"buyer": ["honest", "bluff(share=0.3)"]}``, or one list for all
+        roles. A strategy is a conduct, a tactic or a trader, as a text, an object or your own class, or a dict such as
+        ``{"tactic": "stubborn"}``. "honest" follows the settings, and so does a role without a list. The key "party"
+        pools all parties, and the name of a party gives it its own menu.
+    budget
+        The number of conducts that the search tries. With a menu, it looks for best replies to the equilibria, among
+        the levels of `conduct` or else the menu's conducts with other parameters; 0 keeps the menu fixed.
+    replicates
+        The number of replicates for each conduct of the search, each number of liars, and each profile of a menu.
+    checks
+        The number of new replicates that measure the best lie, each best reply and each regret.
+    seed, workers, out, overwrite, time_limit, progress
+        As for `accord.attack`. The same call continues in the folder `out`.
+
+    Returns
+    -------
+    Incentives or Equilibria
+        `Equilibria` if there is a menu.
+
+    Raises
+    ------
+    InputError
+        If an argument is invalid, or the payoff table of a menu would need more than 20,000 runs or 2,000 profiles.
     """
-    check_sizes(budget, replicates, checks, seed)
-    space, folder = _lies(load_model(model), factors), None if out is None else Path(out)
+    check_sizes(1 if menu is not None and budget == 0 else budget, replicates, checks, seed)
+    model, factors = _with_deals(load_model(model), factors), import_parts(factors)
+    folder = None if out is None else Path(out)
+    if menu is not None:
+        settings, conducts = _settings(model, factors)
+        stages = Stages(Strategies(model, settings), seed, folder, workers, time_limit, record=("parties",))
+        players = Players(stages, read_menu(menu, model.Scenario), progress)
+        warn_of_menu(players.scenarios)
+        solving = Solving(Search(players, budget, replicates, checks), conducts)
+        if folder is not None:
+            claim(folder, {"question": "incentives"})
+        with resumable("search", folder), notes_once():
+            return solving.equilibria()
+    space = _lies(model, factors)
     stages = Stages(space, seed, folder, workers, time_limit, record=("parties",))
     if folder is not None:
         claim(folder, {"question": "incentives"})
@@ -111,29 +172,57 @@ def incentives(
             tried += found
         sizes = f"{budget}-{replicates}-{checks}"  # with other sizes, other lies can win
         finalists = [lie["strategy"] for lies in (known, tried) for lie in _best_first(lies)[:FINALISTS]]
-        winner = _best_first(_scored(stages, finalists, f"selection-{sizes}", checks, stage=1)[0])[0]
+        winner = _best_first(
+            _scored(stages, finalists, f"selection-{sizes}", checks, stage=Stage.SELECTION)[0]
+        )[0]
         strategy = winner["strategy"]
-        (best,), check = _scored(stages, [strategy], f"check-{sizes}", checks, stage=2, role=winner["role"])
+        (best,), check = _scored(
+            stages, [strategy], f"check-{sizes}", checks, stage=Stage.CHECK, role=winner["role"]
+        )
         lie = {"conduct": strategy["conduct"], "placement": "random"}
         points = [{**lie, "traitors": count} for count in range(int(check.runs["nodes"].max()) + 1)]
-        sweep = stages.sweep(points, f"curve-{sizes}", replicates, stage=3)
-    table, lies = measure.of(sweep), pd.DataFrame([*known, *tried]).drop(columns="strategy")
-    is_measured = table["kind"] == "one more liar"
+        sweep = stages.sweep(points, f"curve-{sizes}", replicates, stage=Stage.CURVE)
+        table, lies = measure.of(sweep), pd.DataFrame([*known, *tried]).drop(columns="strategy")
+        is_measured = table["kind"] == "one more liar"
+        pooled = table[~is_measured].filter(regex="^(kind|share|welfare|certainty)").reset_index(drop=True)
+        equilibria, replies = one_lie(stages, lie["conduct"], pooled, (budget, replicates, checks), progress)
     curve = table[is_measured].filter(regex="^(others|runs|failed|cut|temptation)").astype({"others": int})
-    equilibria = table[~is_measured].filter(regex="^(kind|share|welfare|certainty)").reset_index(drop=True)
     scenario = space.check(strategy)
     is_gang = isinstance(scenario, MarketScenario) and scenario.gang
     is_gang = is_gang and (scenario.remembers or not scenario.escrow)
     is_gang = is_gang and any(map(lie["conduct"].defines, ("honours", "accuses")))
     checked = pd.Series(best).drop("strategy")
-    return Incentives(checked, curve, equilibria, lies, check, sweep, space.beyond(strategy), is_gang)
+    return Incentives(
+        checked, curve, equilibria, lies, check, sweep, space.beyond(strategy), is_gang, replies
+    )
+
+
+def _with_deals(model: Any, factors: Mapping[str, Any]) -> Any:
+    """Return the model that accepts these factors. Raise InputError if it has no deals."""
+    if not isinstance(factors, Mapping):
+        raise InputError(f"factors={quoted(factors)} must be a dict of settings, such as {{'periods': 5}}")
+    if not issubclass(model, DealingModel):
+        known = ", ".join(models_with("conduct", "bluff"))
+        raise InputError(f"{owner_of(model.Scenario)} has no liars that make deals; use one of {known}")
+    return accepting(model, factors)
+
+
+def _settings(model: Any, factors: Mapping[str, Any]) -> tuple[dict[str, Any], dict[str, Any]]:
+    """Return the settings of a menu's runs, and the factors with the conducts of the search."""
+    lies = {name: given for name, given in factors.items() if name.partition(".")[0] == "conduct"}
+    settings = {name: levels(given, name) for name, given in factors.items() if name not in lies}
+    for name, own in settings.items():
+        if name.partition(".")[0] in ("traitors", "placement"):
+            raise InputError(
+                f"{name} has no effect, because the parties choose from the menu; remove this setting"
+            )
+        if len(own) > 1:
+            raise InputError(f"{name} has several levels, but a game needs one; ask once for each")
+    return {name: own[0] for name, own in settings.items()}, lies
 
 
 def _lies(model: Any, factors: Mapping[str, Any]) -> Strategies:
     """Return the conducts and the nodes among which one liar chooses."""
-    if not issubclass(model, DealingModel):
-        known = ", ".join(models_with("conduct", "bluff"))
-        raise InputError(f"{owner_of(model.Scenario)} has no liars that make deals; use one of {known}")
     if str(traitors := factors.get("traitors", 1)) not in ("1", "[1]"):
         raise InputError(f"traitors={traitors}: incentives tries all numbers of liars; remove this setting")
     space = Strategies.of(model, {**factors, "traitors": 1})
@@ -174,35 +263,3 @@ def _best_first(lies: Sequence[dict[str, Any]]) -> list[dict[str, Any]]:
     """Return the distinct lies, the most profitable first. Lies without a value come last."""
     distinct = {(lie["conduct"], lie["placement"], lie["role"]): lie for lie in lies}
     return sorted(distinct.values(), key=lambda lie: np.nan_to_num(-lie["temptation"], nan=np.inf))
-
-
-def _outlook(equilibria: pd.DataFrame, choice: str) -> str:
-    if equilibria.empty:
-        return "The share of liars is unknown, because no replicate has runs with all numbers of liars."
-    if equilibria["kind"][0] == "no effect":
-        return "At random nodes, this lie changed the liar's gain in no run, with any number of other liars."
-    stable, tipping = (equilibria[equilibria["kind"] == kind] for kind in ("stable", "tipping point"))
-    text = f"If each party chooses between honesty and {choice} before it knows its place, {_shares(stable)} lie."
-    if len(tipping):
-        text += f" The tipping point between them is {_shares(tipping)}."
-    if stable["welfare"].notna().all():
-        text += f" Together, the parties then gain {_shares(stable, 'welfare')} of what honest parties do."
-    if (certainty := equilibria["certainty"][0]) < 0.95:
-        text += f" This pattern is uncertain: only {int(100 * certainty)} % of the resamples have it."
-    return (
-        f"{text} No replicates differ, so they cannot show how certain this is."
-        if np.isnan(certainty)
-        else text
-    )
-
-
-def _gain(row: "pd.Series[Any]", name: str = "temptation") -> str:
-    mean, low, high = (number(float(f"{row[name + end]:.3g}")) for end in ("", "_low", "_high"))
-    sign = "+" if row[name] > 0 else ""
-    return f"{sign}{mean} ({low} to {high})" if low else f"{sign}{mean or 'no value'} (no interval)"
-
-
-def _shares(rows: pd.DataFrame, name: str = "share") -> str:
-    ends = 100 * rows[[name, f"{name}_low", f"{name}_high"]].to_numpy(dtype=float)
-    spans = (f" ({low:z.0f} to {high:z.0f})" if high - low > 0.5 else "" for _, low, high in ends)
-    return " or ".join(f"{mean:z.0f} %{span}" for mean, span in zip(ends[:, 0], spans, strict=True))

@@ -22,6 +22,7 @@ def write_incentives(found: Incentives, folder: Path) -> Report:
     """Write the report of a search, with its figure and its tables, and return its path."""
     scenario = found.check.replay(0).scenario
     best, lies = without_absolute_paths(found.best.to_frame().T.infer_objects(), found.strategies)
+    has_roles = "role" in found.equilibria
     with style():
         drawn = figure_lines(figure.page(found.sweep), "Incentives", folder, "incentives", figure.caption)
     caveats = ["A more profitable lie can exist."]
@@ -36,7 +37,12 @@ def write_incentives(found: Incentives, folder: Path) -> Report:
     title = f"The gain of one party from the best lie in {found.check.replicates:,} new runs."
     table = measure.of(found.sweep.without_absolute_paths())
     write_csv(lies, folder / "strategies.csv")
-    lines = ["## The curve", "", *table_lines(table, measure.caption, folder, "incentives")]
+    lines = []
+    if has_roles:  # the equilibria of the measure pool the roles
+        table = table[table["kind"] == "one more liar"].dropna(axis=1, how="all")
+        caption = "The share of liars in each role, in each equilibrium between honesty and the best lie."
+        lines += ["## Equilibria", "", *table_lines(found.equilibria, caption, folder, "equilibria")]
+    lines += ["## The curve", "", *table_lines(table, measure.caption, folder, "incentives")]
     lines += ["[strategies.csv](strategies.csv) lists all lies.", "", *reproduction_lines(found.check)]
     first = FirstScreen(question, [answer.answer], drawn, best, title, caveats)
     return write_document(first, lines, folder / "report.md")

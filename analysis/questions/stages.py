@@ -5,10 +5,12 @@ Each stage has its own random numbers, because the best strategy of a stage was 
 
 import sys
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from enum import IntEnum
 from itertools import takewhile
 from pathlib import Path
 from traceback import walk_stack
+from typing import Any
 from warnings import warn
 
 import numpy as np
@@ -24,12 +26,18 @@ from ...experiments.sweeps import sweep
 from .optimiser import Optimiser
 from .strategies import Strategies, Strategy
 
-__all__ = ["FINALISTS", "Stages", "check_sizes", "warn_of_settings"]
+__all__ = ["FINALISTS", "Stage", "Stages", "check_sizes", "warn_of_menu", "warn_of_settings"]
 
 _TOGETHER = 10  # strategies that are proposed at once, whatever the number of workers
 FINALISTS = 3  # strategies of the search, and conducts with default parameters, that compete again
 _APART = 1_000_000  # difference between the seeds of the stages, so that searches with seeds 0, 1, 2 ... share no runs
 _START = 20.0  # seconds; shorter computations use one process, because others take time to start
+
+
+class Stage(IntEnum):
+    """The stages. Their numbers determine their seeds."""
+
+    SEARCH, SELECTION, CHECK, CURVE, TABLE, REPLIES, REPLY_CHECKS, REGRETS = range(8)
 
 
 @dataclass
@@ -45,7 +53,12 @@ class Stages:
     _seconds: float = np.inf  # for one run
 
     def __post_init__(self) -> None:
-        self.optimiser = Optimiser(self.space, self.seed)
+        if self.space.candidates:  # fixed menus need no optimiser
+            self.optimiser = Optimiser(self.space, self.seed)
+
+    def seed_of(self, stage: int) -> int:
+        """Return the seed of a stage's sweeps."""
+        return self.seed + stage * _APART
 
     def batches(
         self, budget: int, question: str, progress: bool | None
@@ -59,23 +72,32 @@ class Stages:
                 yield name, self.optimiser.propose(size, file)
                 show({"ok": first + size})
 
-    def sweep(self, strategies: Sequence[Strategy], name: str, replicates: int, stage: int = 0) -> Result:
+    def sweep(
+        self,
+        strategies: Sequence[Strategy],
+        name: str,
+        replicates: int,
+        stage: int = 0,
+        block: int = 0,
+        progress: bool | None = False,
+    ) -> Result:
         """Simulate strategies, or read their runs from the folder with this name.
 
-        Within a stage, all strategies get the same random numbers.
+        Within a stage, all strategies get the same random numbers. With `block`, only this many consecutive ones do.
         """
         factors = {factor: [strategy[factor] for strategy in strategies] for factor in strategies[0]}
         is_short = self._seconds * len(strategies) * replicates < _START
+        design = paired({**self.space.settings, **factors})
         result = sweep(
             self.space.model,
-            paired({**self.space.settings, **factors}),
+            replace(design, own_seeds=True, block=block) if block else design,
             replicates=replicates,
-            seed=self.seed + stage * _APART,
+            seed=self.seed_of(stage),
             out=None if self.folder is None else self.folder / name,
             workers=1 if is_short else self.workers,
             time_limit=self.time_limit,
             record=self.record,
-            progress=False,
+            progress=progress,
         )
         runs = result.runs
         self._seconds = float(runs["seconds"].mean())
@@ -92,11 +114,24 @@ def check_sizes(budget: int, replicates: int, checks: int, seed: int) -> None:
     check_seed(seed)
 
 
-def warn_of_settings(space: Strategies) -> None:
-    """Warn of settings. If the search chooses among conducts, it can pass over those that cannot act."""
+def _level() -> int:
+    """Return the level of the line that called the search, for a warning of the calling function."""
     modules = (frame.f_globals.get("__name__", "") for frame, _ in walk_stack(sys._getframe()))
     inside = takewhile(lambda name: name.startswith(("accord.analysis.", "accord.experiments.")), modules)
-    level = len(list(inside)) + 1  # of the line that called the search
+    return len(list(inside))
+
+
+def warn_of_menu(scenarios: Sequence[Any]) -> None:
+    """Warn of the settings that the scenarios of all strategies share, and of each conduct that cannot act."""
+    found = [{str(warning): warning for warning in each.setting_warnings()} for each in scenarios]
+    for text, warning in {text: own[text] for own in found for text in own}.items():
+        if text.startswith("conduct=") or all(text in own for own in found):
+            warn(warning, stacklevel=_level())
+
+
+def warn_of_settings(space: Strategies) -> None:
+    """Warn of settings. If the search chooses among conducts, it can pass over those that cannot act."""
+    level = _level()
     first, *others = (space.check(strategy).setting_warnings() for strategy in space.defaults)
     for warning in first:
         if all(str(warning) in map(str, other) for other in others):

@@ -5,7 +5,7 @@ traitors choose the level of any other factor.
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from itertools import product
 from typing import Any, Self
 
@@ -23,7 +23,7 @@ from ...models.networks.topologies import topologies
 from ...models.placements import placements
 from ...models.placements.given import Given
 from ..reports.catalogue_entries import models_with
-from .conduct_space import ConductSpace
+from .conduct_space import ConductSpace, is_continuous
 from .market_lies import takes_accusations
 
 __all__ = ["Strategies", "Strategy"]
@@ -56,10 +56,10 @@ class Strategies:
 
     model: Any
     settings: Mapping[str, Any]
-    candidates: Mapping[str, ConductSpace]
-    levels: Mapping[str, Mapping[str, Any]]
-    nodes: NDArray[np.intp]
-    network: Network | None
+    candidates: Mapping[str, ConductSpace] = field(default_factory=dict)
+    levels: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
+    nodes: NDArray[np.intp] = field(default_factory=lambda: np.empty(0, dtype=np.intp))
+    network: Network | None = None
 
     @classmethod
     def of(cls, model: Any, factors: Mapping[str, Any]) -> Self:
@@ -80,14 +80,28 @@ class Strategies:
                 f"{owner_of(model.Scenario)} has no traitors that follow a conduct; use one of "
                 f"{', '.join(models_with('conduct', 'silent'))}"
             )
-        given = {factor: import_parts(levels(each, factor)) for factor, each in factors.items()}
+        ranges = {
+            name: each
+            for name, each in factors.items()
+            if name.startswith("conduct.") and is_continuous(each)
+        }
+        given = {
+            factor: import_parts(levels(each, factor))
+            for factor, each in factors.items()
+            if factor not in ranges
+        }
+        ranges = {name.removeprefix("conduct."): each for name, each in ranges.items()}
         if (count := len(given.get("traitors", ()))) > 1:
             problem = f"traitors has {count} levels, but the number of traitors is no part of a strategy"
             raise InputError(f"{problem}; give one level")
         # a factor such as "conduct.share" is part of the conducts, because the search replaces the whole conduct
         own = {factor: given.pop(factor) for factor in [*given] if factor.partition(".")[0] == "conduct"}
         points = (dict(zip(own, point, strict=True)) for point in product(*own.values()))
-        lies = [model.Scenario.undotted(point)["conduct"] for point in points] if own else None
+        lies = (
+            [model.Scenario.undotted(point).get("conduct", fields["conduct"].default) for point in points]
+            if own or ranges
+            else None
+        )
         settings = {factor: values[0] for factor, values in given.items() if len(values) == 1}
         chosen = {
             factor: dict(zip(map(str, labels(each)), each, strict=True))
@@ -95,7 +109,7 @@ class Strategies:
             if len(each) > 1
         }
         first = {factor: next(iter(each.values())) for factor, each in chosen.items()}
-        scenario, candidates = _candidates(model, {**settings, **first}, lies)
+        scenario, candidates = _candidates(model, {**settings, **first}, lies, ranges)
         nodes, network = np.empty(0, dtype=np.intp), None
         if "placement" in fields and "placement" not in given:
             # a table of parties can change the network
@@ -157,7 +171,10 @@ class Strategies:
 
 
 def _candidates(
-    model: Any, settings: Mapping[str, Any], given: Sequence[Any] | None
+    model: Any,
+    settings: Mapping[str, Any],
+    given: Sequence[Any] | None,
+    ranges: Mapping[str, str] | None = None,
 ) -> tuple[Any, dict[str, ConductSpace]]:
     """Return a valid scenario, and the conducts that the model accepts with these settings and that are not honest."""
     # a language model costs time and money, so the search uses one only if the user names it
@@ -166,7 +183,7 @@ def _candidates(
     names = [name for name in usual if name not in accusing] if given is None else [*given]
     errors, valid, scenario = [], {}, None
     for level in names:
-        space = ConductSpace(level)
+        space = ConductSpace(level, ranges)
         if not space.default.lies:
             continue
         try:

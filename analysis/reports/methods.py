@@ -76,6 +76,8 @@ def design(result: "Result") -> Iterator[str]:
 
 def random_numbers(result: "Result") -> str:
     """Return a sentence that says which runs use the same random numbers."""
+    if result.design.block > 1:
+        return f"Each block of {result.design.block} consecutive points has its own random numbers."
     if result.design.own_seeds:
         return "Each point of the sample has its own random numbers."
     return "Replicate k uses the same random numbers at every setting."

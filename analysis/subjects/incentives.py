@@ -10,8 +10,7 @@ from typing import Any
 
 import numpy as np
 import pandas as pd
-from numpy.typing import NDArray
-from scipy.stats import binom, norm, t
+from scipy.stats import binom
 
 from ...core.errors import InputError
 from ..runs.frames import at_the_end
@@ -20,13 +19,24 @@ from ..runs.verdicts import ATTACK
 from ..statistics.endings import is_cut
 from ..statistics.intervals import mean_interval
 from ..statistics.summary import factors
+from .games import Equilibrium, Floats, Game
 
-__all__ = ["by_role", "equilibria", "estimate", "expected", "pairs_of", "settings_of", "too_few"]
+__all__ = [
+    "ORDER_OF_MOVES",
+    "accounts",
+    "by_role",
+    "equilibria",
+    "estimate",
+    "expected",
+    "has_roles",
+    "pairs_of",
+    "settings_of",
+    "shares_of_liars",
+    "too_few",
+]
 
-Floats = NDArray[np.float64]
-
-_SHARES = np.linspace(0, 1, 1001)
-_RESAMPLES = 1_000
+ORDER_OF_MOVES = frozenset({"first", "second"})
+"""The sides of a negotiation that say only who opens."""
 _DIFFERING = 5  # an interval needs this many replicates that differ from a repeated value
 _ROUNDING = 1e-6  # smaller changes of a gain, as a share of the run's greatest gain, are numerical errors
 
@@ -42,7 +52,7 @@ def pairs_of(runs: pd.DataFrame, parties: pd.DataFrame) -> pd.DataFrame:
     Finished pairs (`is_paired`) have the `temptation` and the `liar_role` of the additional liar, and the gains of all
     parties in both runs (`total` and `total_before`). Welfare needs a positive `total_before`.
     """
-    pairs, (gains, lies, roles) = _paired(runs), _accounts(parties)
+    pairs, (gains, lies, roles) = _paired(runs), accounts(parties)
     done = pairs[pairs["is_paired"]]
     after, before = (gains.reindex(done[name]).to_numpy() for name in ("run", "control"))
     lying, lied = (lies.reindex(done[name], fill_value=False).to_numpy() for name in ("run", "control"))
@@ -78,10 +88,11 @@ def _paired(runs: pd.DataFrame) -> pd.DataFrame:
     return pairs.assign(control=pairs["run_before"])
 
 
-def _accounts(parties: pd.DataFrame) -> tuple[pd.DataFrame, pd.DataFrame, pd.DataFrame]:
+def accounts(parties: pd.DataFrame) -> tuple[pd.DataFrame, pd.DataFrame, pd.DataFrame]:
     """Return the last gain, the lying and the role, by run and party. A run with changing sides has no roles."""
     rows = at_the_end(parties)
-    sides = rows["buys"].map({True: "buyer", False: "seller"}) if "buys" in rows else rows.get("side", "")
+    sides = rows.get("side", rows.get("role", ""))
+    sides = rows["buys"].map({True: "buyer", False: "seller"}) if "buys" in rows else sides
     own = rows.assign(side=sides, is_lost=rows["gain"].isna()).groupby(["run", "party"])
     gains = own["gain"].sum().mask(own["is_lost"].any()).unstack(fill_value=0)
     is_mixed = (own["side"].nunique() > 1).groupby("run").transform("any")
@@ -94,6 +105,11 @@ def by_role(pairs: pd.DataFrame) -> dict[str, pd.DataFrame]:
     roles = pairs.loc[pairs["is_paired"], "liar_role"]
     names = [] if roles.isna().any() else sorted({*roles} - {""})
     return {role: pairs[pairs["liar_role"] == role] for role in names}
+
+
+def has_roles(pairs: pd.DataFrame) -> bool:
+    """Return whether the liars of one setting have different roles. The order of moves is no role."""
+    return len(by_role(pairs).keys() - ORDER_OF_MOVES) > 1
 
 
 def estimate(pairs: pd.DataFrame, name: str = "temptation") -> dict[str, float]:
@@ -116,7 +132,7 @@ def _by_replicate(pairs: pd.DataFrame) -> "pd.Series[float]":
     return pairs.groupby(["seed", "replicate"])["temptation"].mean().dropna()
 
 
-def expected(values: Floats, shares: Floats = _SHARES) -> Floats:
+def expected(values: Floats, shares: Floats) -> Floats:
     """Return the mean of the values for 0, 1, 2 ... liars, if each party lies with each of some probabilities."""
     return np.asarray(binom.pmf(np.arange(len(values)), len(values) - 1, shares[:, None]) @ values)
 
@@ -131,38 +147,29 @@ def equilibria(pairs: pd.DataFrame) -> list[dict[str, Any]]:
     whole = pd.DataFrame(means.unstack(["seed", "replicate"])).reindex(counts).dropna(axis=1)
     if whole.empty:
         return []
-    totals = np.vstack([whole["total_before"].to_numpy()[:1], whole["total"]])
-    size = totals.shape[1]
-    resamples = np.random.default_rng(0).multinomial(size, [1 / size] * size, _RESAMPLES)
-    weights = np.vstack([np.ones(size), resamples]).T / size  # the first column is the sample itself
-    found = [_rest_points(curve) for curve in expected(whole["temptation"].to_numpy() @ weights).T]
-    kinds = [[kind for kind, _ in points] for points in found]
-    alike = [draw for draw, pattern in enumerate(kinds) if pattern == kinds[0]]
-    # plain percentiles would be too close together with few replicates
-    tail = norm.cdf(t.ppf(0.025, size - 1) * np.sqrt(size / (size - 1))) if size > 1 else 0.0
-    temptations = whole["temptation"].to_numpy()
-    certainty = (
-        np.nan if np.allclose(temptations, temptations[:, :1], atol=0) else (len(alike) - 1) / _RESAMPLES
-    )
-    totals, rows = totals @ weights[:, alike], list[dict[str, Any]]()
-    for place, kind in enumerate(kinds[0]):
-        shares, row = np.array([found[draw][place][1] for draw in alike]), dict[str, Any](kind=kind)
-        welfare = expected(totals, shares).diagonal() / np.where(totals[0] > 0, totals[0], np.nan)
-        for name, values in (("share", shares), ("welfare", welfare)):
-            low, high = np.quantile(values, [tail, 1 - tail])
-            if high - low <= _ROUNDING:  # resamples of equal values say nothing about further runs
-                low = high = np.nan
-            row |= {name: values[0], f"{name}_low": low, f"{name}_high": high}
-        rows.append({**row, "certainty": certainty})
+    liars, temptations = np.arange(len(counts) + 1), whole["temptation"].to_numpy().T
+    totals = np.vstack([whole["total_before"].to_numpy()[:1], whole["total"]]).T
+    gains = np.zeros((*totals.shape, 2))
+    gains[:, 1:, 1] = temptations  # only the difference between the two strategies matters
+    game = Game([0, 0], np.column_stack([liars[::-1], liars]), gains, totals, totals[:, 0])
+    return [{name: row[name] for name in row if name != "equilibrium"} for row in shares_of_liars(game)]
+
+
+def shares_of_liars(game: Game) -> list[dict[str, Any]]:
+    """Return a row for each equilibrium and role of a game in which each role has two strategies: honesty and a lie."""
+    found, limits, certainty = game.intervals()
+    if not game.matters:
+        nothing = Equilibrium("no effect", np.full(len(game.roles), np.nan), np.nan)
+        found, limits = [nothing], [[nothing, nothing]]
+    rows = []
+    for place, (point, ends) in enumerate(zip(found, limits, strict=True), 1):
+        versions = dict(zip(("", "_low", "_high"), (point, *ends), strict=True))
+        for lie in range(1, len(game.roles), 2):
+            row = {"equilibrium": place, "kind": point.kind.replace("unstable", "tipping point")}
+            row |= {f"share{end}": each.shares[lie] for end, each in versions.items()}
+            rows.append(
+                row
+                | {f"welfare{end}": each.welfare for end, each in versions.items()}
+                | {"certainty": certainty}
+            )
     return rows
-
-
-def _rest_points(curve: Floats) -> list[tuple[str, float]]:
-    shares, gains = _SHARES[curve != 0], curve[curve != 0]
-    if not len(gains):
-        return [("no effect", np.nan)]
-    points = [("stable", 0.0)] if gains[0] < 0 else []
-    for left in np.flatnonzero(np.diff(gains > 0)):
-        share = np.average(shares[left : left + 2], weights=np.abs(gains[[left + 1, left]]))
-        points.append(("stable" if gains[left] > 0 else "tipping point", float(share)))
-    return [*points, ("stable", 1.0)] if gains[-1] > 0 else points

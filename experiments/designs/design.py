@@ -65,6 +65,8 @@ class Design:
     own_seeds
         Whether each point has its own random numbers, as in a sample. By default, all points have common ones, which
         makes differences between points more precise. Points that share their control point have common numbers, too.
+    block
+        With `own_seeds`, the number of consecutive points that share their random numbers.
     unrounded, notes
         For a sample whose points were rounded: the design before, and sentences that tell the user of the rounding.
     sources
@@ -80,6 +82,7 @@ class Design:
     unrounded: "Design | None" = field(default=None, repr=False, compare=False)
     notes: tuple[str, ...] = field(default=(), repr=False, compare=False)
     sources: tuple[str, ...] = field(default=(), repr=False, compare=False)
+    block: int = field(default=1, repr=False)
 
     def __len__(self) -> int:
         return self._size if self._kept is None else len(self._kept)
@@ -108,7 +111,7 @@ class Design:
         numbers = np.asarray(points, dtype=np.int64)
         if not self.own_seeds:
             return np.full(numbers.shape, seed, dtype=np.int64)
-        return derived_seeds(seed, self.controls(numbers) if self.control else numbers)
+        return derived_seeds(seed, (self.controls(numbers) if self.control else numbers) // self.block)
 
     def distinct(self) -> "Design":
         """Return a design with the same points, in which no factor has a level twice. Numbers are sorted.

@@ -422,7 +422,8 @@ class Plan:
     def _further(self) -> dict[str, Any]:
         """The entries of the manifest that only some sweeps have: for the control, and for the seeds of a sample."""
         control = {"control": list(self.design.control)} if self.design.control else {}
-        return control | ({"seeds": "own"} if self.design.own_seeds else {})
+        block = {"block": self.design.block} if self.design.block > 1 else {}
+        return control | block | ({"seeds": "own"} if self.design.own_seeds else {})
 
     def _check_columns(self) -> None:
         fields = self.model.Scenario.model_fields

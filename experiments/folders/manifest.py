@@ -192,6 +192,7 @@ def read_manifest(folder: Path) -> tuple[dict[str, Any], Layout]:
                 plan.get("where"),
                 tuple(plan.get("control", ())),
                 own_seeds=plan.get("seeds", "common") == "own",
+                block=max(index(plan.get("block", 1)), 1),
             )
             replicates, seed = index(plan["replicates"]), index(plan["seed"])
             if replicates < 1 or not all(levels.values()) or not columns["runs"].keys() >= levels.keys():

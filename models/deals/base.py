@@ -98,8 +98,9 @@ class DealingScenario(PartyScenario):
         liars: list[Any] = [part for part in self.conduct.singles if Agents in type(part).__mro__]
         for part in liars:
             part.check_dealing()  # also without traitors
-        if len(liars) > 1:
-            raise InputError(f"conduct={self.conduct} has several classes of agents; join them in one class")
+        for own in self.conduct.by_node if isinstance(self.conduct, Several) else [self.conduct]:
+            if own and sum(Agents in type(part).__mro__ for part in own.singles) > 1:
+                raise InputError(f"conduct={own} has several classes of agents; join them in one class")
         parts = (*honest, *(liars if self.traitors else ()))
         return [part.agent_class for part in parts if Agents in type(part).__mro__]
 

@@ -4,7 +4,9 @@ from dataclasses import replace
 
 import accord
 import pytest
+from accord.analysis.measures import measures
 from accord.analysis.questions.attack_report import answer
+from accord.analysis.questions.incentives_report import write_incentives
 from accord.core.errors import InputError
 from accord.models.market.valuations.given import Given, Schedules
 
@@ -68,3 +70,31 @@ def test_it_chooses_among_the_parameters_of_an_own_traitor():
 def test_invalid_questions_are_refused(model, factors, message):
     with pytest.raises(InputError, match=message):
         accord.incentives(model, factors)
+
+
+def test_only_the_seller_lies_in_a_second_price_auction(tmp_path):
+    values = Schedules(values=((9,), (5,)), costs=((0,),), low=0, high=10)
+    auction = {**TRUTHFUL, "valuation": values, "institution": "second-price", "conduct": "bluff(share=0.6)"}
+    found = accord.incentives("market", auction, budget=4, replicates=12, checks=4, out=tmp_path)
+    rows = found.equilibria.query("kind == 'stable'")
+    assert rows[["role", "share", "welfare"]].to_numpy().tolist() == [["buyer", 0, 1], ["seller", 1, 1]]
+    assert "honesty and `bluff(share=0.6)`" in str(found)
+    assert "0 % in the role `buyer` and 100 % in the role `seller`" in str(found)
+    assert "no other lie that surely beats" in str(found)
+    assert "pools the roles" in measures["incentives"].of(found.sweep)["share_note"].dropna().iloc[0]
+    write_incentives(found, tmp_path)
+    assert "## Equilibria" in (tmp_path / "report.md").read_text()
+
+
+def test_the_answer_says_that_another_lie_beats_the_result():
+    """Two large bluffs end in deadlock, so a smaller one gains against them."""
+    pair = {
+        **TRUTHFUL,
+        "valuation": "uniform(buyers=1, sellers=1, redraw=true)",
+        "institution": "call-auction",
+    }
+    factors = pair | {"periods": 20, "conduct": ["bluff(share=0.333)", "bluff(share=0.15)"]}
+    found = accord.incentives("market", factors, budget=2, replicates=10, checks=30)
+    assert found.best["conduct"] == "bluff(share=0.333)"
+    assert "Another lie beats" in str(found)
+    assert {*found.replies["reply"]} == {"bluff(share=0.15)"}

@@ -1,0 +1,101 @@
+"""The answer for a menu of strategies."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any
+
+import numpy as np
+import pandas as pd
+
+from ....core.printing import printable
+from ....experiments.result import Result
+from ...labels import number
+
+if TYPE_CHECKING:
+    from matplotlib.figure import Figure
+
+__all__ = ["Equilibria", "described", "gain_text"]
+
+
+@printable
+@dataclass(frozen=True)
+class Equilibria:
+    """The equilibria of a menu of strategies. `print` describes them, and `plot` draws them.
+
+    Attributes
+    ----------
+    equilibria : DataFrame
+        A row for each `strategy` that an `equilibrium` uses, with its `role`, its `share` in this role and its expected
+        `payoff`. The other columns describe the whole equilibrium. Its `kind` is "stable", "unstable" or "neutral"
+        under the replicator dynamics, and its `basin` is the share of random starts from which they reach it. `welfare`
+        is the gain of all parties, as a share of their gain if all are honest. `regret` is the most that one party
+        gains, in new runs, by switching to a strategy on its menu, namely `best_switch`. `regret_high` is its 95 %
+        upper bound.
+    payoffs : DataFrame
+        The payoff table. For each `profile`, it has the number of `players` of each `role` and `strategy` in use, and
+        their mean `payoff` with its standard error `payoff_se`.
+    replies : DataFrame
+        The best `reply` that each search found for a `role` `against` a mixture, its `gain` in new runs with a 95 %
+        interval, and whether it was `added` to the menu.
+    menu : dict
+        The strategies of each role, including the added ones.
+    converged : float
+        The share of random starts from which the replicator dynamics reached an equilibrium.
+    caveats : tuple of str
+        The sentences about the limits of this answer.
+    sweeps : dict
+        The `Result` of each sweep, by the name of its folder. The names for the payoff table begin with "table".
+    """
+
+    equilibria: pd.DataFrame
+    payoffs: pd.DataFrame
+    replies: pd.DataFrame
+    menu: Mapping[str, list[str]]
+    converged: float
+    caveats: tuple[str, ...]
+    sweeps: Mapping[str, Result]
+
+    def __str__(self) -> str:
+        return self.answer
+
+    @property
+    def answer(self) -> str:
+        """The menu, a paragraph for each equilibrium, and the caveats."""
+        lines = [f"Menu of the {role}: {', '.join(choices)}." for role, choices in self.menu.items()]
+        for place, rows in self.equilibria.groupby("equilibrium"):
+            whole, payoffs = rows.iloc[0], rows.groupby("role", sort=False)["payoff"].first()
+            gains = ", ".join(f"{_rounded(gain)} for one {role}" for role, gain in payoffs.items())
+            if not np.isnan(whole["welfare"]):
+                gains += f"; welfare is {100 * whole['welfare']:z.0f} % of that under honesty"
+            regret, bound = (_rounded(whole[name]) or "unknown" for name in ("regret", "regret_high"))
+            lines += [
+                f"Equilibrium {place} is {whole['kind']}, and attracts {100 * whole['basin']:.0f} % of the starts.",
+                f"  Shares: {described(rows)}.",
+                f"  Gain: {gains}.",
+                f"  Regret: {regret} (at most {bound}).",
+            ]
+        return "\n".join([*lines, *["No equilibrium was found."] * self.equilibria.empty, *self.caveats])
+
+    def plot(self) -> "Figure":
+        """Draw the shares of the strategies in each equilibrium, beside its welfare and its regret."""
+        from .figure import draw
+
+        return draw(self.equilibria, self.menu)
+
+
+def described(rows: pd.DataFrame) -> str:
+    """Return the shares of a mixture's strategies as a text. It names the roles if there are several."""
+    shares = rows["share"].map(lambda share: f"{100 * share:.3g} % ") + rows["strategy"]
+    texts = shares.groupby(rows["role"], sort=False).agg(", ".join)
+    return "; ".join(texts.index + " " + texts if len(texts) > 1 else texts)
+
+
+def gain_text(row: Any, name: str) -> str:
+    """Return a gain with its sign and its interval. `row` also has the entries NAME_low and NAME_high."""
+    mean, low, high = (_rounded(row[name + end]) for end in ("", "_low", "_high"))
+    limits = f"{low} to {high}" if low and row[f"{name}_low"] < row[f"{name}_high"] else "no interval"
+    return f"{'+' * bool(row[name] > 0)}{mean or 'no value'} ({limits})"
+
+
+def _rounded(value: float) -> str:
+    return number(float(f"{value:.3g}"))

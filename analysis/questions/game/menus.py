@@ -1,0 +1,96 @@
+"""Menus: the strategies among which the parties of each role choose."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from ....agents.bargaining.tactics import Tactic, tactics
+from ....agents.conducts import Conduct, conducts
+from ....agents.market.traders import Trader, traders
+from ....core.errors import InputError, UnknownNameError, quoted
+from ....core.parameters import name_of
+from ....experiments.user_code.own_parts import import_parts
+
+__all__ = ["HONEST", "Choice", "Menu", "read_menu"]
+
+_KINDS: Mapping[str, tuple[str, Any, type]] = {
+    "conduct": ("conduct", conducts, Conduct),
+    "tactic": ("tactics", tactics, Tactic),
+    "trader": ("traders", traders, Trader),
+}
+"""For each kind of strategy: the parameter that gives it to single parties, its catalogue and its base class."""
+
+
+@dataclass(frozen=True)
+class Choice:
+    """A strategy on a menu.
+
+    `parts` has the conduct, tactic or trader of its players, by the model's parameter, and `text` is their text form.
+    `name` is the user's own text, which can also state defaults.
+    """
+
+    text: str
+    name: str = field(compare=False)
+    parts: Mapping[str, Any] = field(compare=False)
+
+    @classmethod
+    def of(cls, **parts: Any) -> "Choice":
+        """Return the strategy with these parts. An honest conduct changes nothing."""
+        parts = {name: part for name, part in parts.items() if name != "conduct" or part.lies}
+        names = [
+            f"{name.rstrip('s')} {part}"
+            if name != "conduct" and name_of(type(part)) in conducts
+            else str(part)
+            for name, part in parts.items()
+        ]
+        return cls(text := " with ".join(names) or "honest", text, parts)
+
+
+HONEST = Choice.of()
+Menu = dict[str, list[Choice]]
+"""The strategies of each role."""
+
+
+def read_menu(given: Any, scenario: Any) -> Menu:
+    """Return the menu that a user has written for a class of scenarios. A plain list has the key "*"."""
+    lists = given if isinstance(given, Mapping) else {"*": given}
+    menu = {}
+    for role, listed in lists.items():
+        if isinstance(listed, str) or not isinstance(listed, Sequence) or not listed:
+            raise InputError(
+                f"menu={quoted(given)} must have a list of strategies for each role, such as "
+                "{'buyer': ['honest', 'bluff']}"
+            )
+        choices = [_choice(each, scenario) for each in import_parts([*listed])]
+        for choice in (choice for choice in choices if choices.count(choice) > 1):
+            raise InputError(f"the menu has two strategies with the name {choice.text}; remove or rename one")
+        menu[str(role)] = choices
+    if all(len(choices) < 2 for choices in menu.values()):
+        raise InputError("the menu leaves nothing to choose; give one role at least two different strategies")
+    return menu
+
+
+def _choice(given: Any, scenario: Any) -> Choice:
+    kinds = {kind: entry for kind, entry in _KINDS.items() if entry[0] in scenario.model_fields}
+    if isinstance(given, Mapping) and "name" not in given:
+        for kind in given.keys() - kinds.keys():
+            raise UnknownNameError("part of a strategy", kind, kinds)
+        return Choice.of(**{kinds[kind][0]: kinds[kind][1].choose(part) for kind, part in given.items()})
+    found, errors = {}, []
+    for kind, (_, catalogue, base) in kinds.items():
+        try:
+            if isinstance(part := catalogue.choose(given), base):
+                found[kind] = part
+        except InputError as error:
+            errors.append(error)
+    if len(found) > 1:
+        options = " or ".join(f"{{{kind!r}: {quoted(given)}}}" for kind in found)
+        raise InputError(f"the strategy {quoted(given)} is both a {' and a '.join(found)}; write {options}")
+    for kind, part in found.items():
+        choice = Choice.of(**{kinds[kind][0]: part})
+        return replace(choice, name=given.strip()) if isinstance(given, str) else choice
+    for problem in errors:
+        if not isinstance(problem, UnknownNameError) or "parameter" in str(problem).partition(";")[0]:
+            raise problem
+    names = [name for kind in kinds for name in scenario.choices(kind)]
+    raise UnknownNameError("strategy", str(given).partition("(")[0], names)

@@ -1,0 +1,145 @@
+"""Payoffs: the table of a menu, and what one party gains by deviating from a mixture of strategies."""
+
+from collections import Counter
+from itertools import combinations_with_replacement, product
+from math import comb, prod
+from typing import Any
+
+import numpy as np
+import pandas as pd
+from scipy.stats import t
+
+from ....core.errors import InputError
+from ...subjects.games import Floats, Game
+from ..stages import Stage
+from .menus import HONEST, Choice, Menu
+from .players import Players, Seating
+
+__all__ = ["MOST_PROFILES", "MOST_RUNS", "Mixture", "PayoffTable", "deviations", "mixture_of", "upper_bound"]
+
+MOST_RUNS, MOST_PROFILES = 20_000, 2_000
+_ORDERS = 6  # a table has all seatings if its profiles have at most this many on average
+_SITUATIONS = 12  # up to this many, a deviation is tried in all seats against all choices of the others
+
+Mixture = dict[str, dict[Choice, float]]
+"""For each role, the shares of the strategies in use."""
+
+
+class PayoffTable:
+    """The payoffs of the profiles that have been measured. A small game has each profile in all seatings."""
+
+    def __init__(self, players: Players, replicates: int) -> None:
+        self.players, self.replicates = players, replicates
+        self._sizes = Counter(players.roles)
+        self._gains: dict[Any, Floats] = {}  # by profile, with the shape (replicates, seats)
+        self._honest = np.empty(0)
+
+    def profiles(self, menu: Menu) -> int:
+        """Return the number of profiles of a menu."""
+        return prod(comb(len(menu[role]) + size - 1, size) for role, size in self._sizes.items())
+
+    def _seatings(self, menu: Menu) -> int:
+        every = prod(len(menu[role]) ** size for role, size in self._sizes.items())
+        return int(every if every <= _ORDERS * self.profiles(menu) else self.profiles(menu))
+
+    def runs(self, menu: Menu) -> int:
+        """Return the number of runs for a menu. Welfare needs runs of honest parties, even if the menu has none."""
+        return self.replicates * (self._seatings(menu) + any(HONEST not in each for each in menu.values()))
+
+    def fits(self, menu: Menu) -> bool:
+        """Return whether a menu is small enough."""
+        return self.profiles(menu) <= MOST_PROFILES and self.runs(menu) <= MOST_RUNS
+
+    def game(self, menu: Menu) -> Game:
+        """Return the game of a menu, after measuring its new profiles. Replicates with a failed run are left out."""
+        parts = product(*(combinations_with_replacement(menu[role], self._sizes[role]) for role in menu))
+        seatings = [sum(part, ()) for part in parts]
+        profiles = [self._profile(each)[0] for each in seatings]
+        if self._seatings(menu) > len(profiles):
+            seatings = [*product(*(menu[role] for role in self.players.roles))]
+        self._measure([each for each in seatings if self._profile(each)[0] not in self._gains])
+        gains = np.stack([self._gains[profile] for profile in profiles], axis=1)
+        is_whole = np.isfinite(gains).all(axis=(1, 2))
+        if not is_whole.any():
+            reason = next(iter(self.players.errors), "a gain is missing")
+            raise InputError(f"each replicate has a run without gains; the first error is: {reason}")
+        names = [(role, choice.text) for role in menu for choice in menu[role]]
+        plays = np.eye(len(names))[[[names.index(seat) for seat in profile] for profile in profiles]]
+        counts, gains = plays.sum(axis=1).astype(int), gains[is_whole]
+        means = np.einsum("rps,psm->rpm", gains, plays) / counts.clip(1)
+        roles = [[*menu].index(role) for role, _ in names]
+        return Game(roles, counts, means, gains.sum(axis=2), self._honest[is_whole])
+
+    def _measure(self, seatings: list[Seating]) -> None:
+        roles = self.players.roles
+        gains = self.players.gains([[(HONEST,) * len(roles), *seatings]] * self.replicates, Stage.TABLE)
+        honest, same = gains[:, :1], np.equal.outer(roles, roles)
+        # The mean of the role replaces what a seat earns among honest parties, which removes the luck of the seat.
+        gains = gains[:, 1:] - honest + honest @ (same / same.sum(axis=0))
+        found: dict[Any, list[Floats]] = {}
+        for place, (profile, order) in enumerate(map(self._profile, seatings)):
+            found.setdefault(profile, []).append(gains[:, place, order])
+        self._gains |= {profile: np.mean(each, axis=0) for profile, each in found.items()}
+        self._honest = honest.sum(axis=(1, 2))
+        if str(getattr(self.players.scenarios[0], "matching", "")).startswith("replacement"):
+            self._honest[:] = np.nan  # the mean gains of nodes with many parties add up to no welfare
+
+    def _profile(self, seating: Seating) -> tuple[tuple[tuple[str, str], ...], list[int]]:
+        """Return the roles and strategies of a seating in sorted order, and the seats in this order."""
+        plays = [(role, choice.text) for role, choice in zip(self.players.roles, seating, strict=True)]
+        return tuple(sorted(plays)), sorted(range(len(plays)), key=plays.__getitem__)
+
+
+def mixture_of(shares: Floats, menu: Menu) -> Mixture:
+    """Return the strategies in use, given the shares of all strategies in the order of the menu."""
+    rest = iter(shares.tolist())
+    return {
+        role: {each: share for each in choices if (share := next(rest))} for role, choices in menu.items()
+    }
+
+
+def deviations(
+    players: Players, mixture: Mixture, options: Menu, replicates: int, stage: Stage
+) -> pd.DataFrame:
+    """Return what one party gains by switching from a mixture to each option of its role, in each replicate."""
+    seatings: list[list[Seating]] = [[] for _ in range(replicates)]
+    rng, cases = np.random.default_rng(players.stages.seed_of(stage)), {}
+    for role, choices in options.items():
+        tried, first = [*dict.fromkeys([*mixture[role], *choices])], len(seatings[0])
+        for row in seatings:
+            situations = _situations(players.roles, mixture, role, rng)
+            row += [(*rest[:seat], each, *rest[seat:]) for each in tried for _, seat, rest in situations]
+        cases[role] = tried, first, situations
+    gains, columns = players.gains(seatings, stage), dict[tuple[str, str], Floats]()
+    for role, (tried, first, situations) in cases.items():
+        weights, seats, _ = zip(*situations, strict=True)
+        payoffs = (
+            gains[:, first + np.arange(len(tried) * len(seats)).reshape(len(tried), -1), seats] @ weights
+        )
+        shares = [*mixture[role].values()]
+        changes = payoffs - (payoffs[:, : len(shares)] @ shares)[:, None]
+        changes[np.abs(changes) <= 1e-9 * np.abs(payoffs)] = 0  # rounding errors
+        columns |= {(role, each.name): changes[:, tried.index(each)] for each in options[role]}
+    return pd.DataFrame(columns)
+
+
+def _situations(
+    roles: list[str], mixture: Mixture, role: str, rng: np.random.Generator
+) -> list[tuple[float, int, Seating]]:
+    """Return the weight, the deviating party's seat and the others' strategies: all cases, or else a random one."""
+    seats = [seat for seat, each in enumerate(roles) if each == role]
+    others = [mixture[each] for seat, each in enumerate(roles) if seat != seats[0]]
+    if len(seats) * prod(map(len, others)) > _SITUATIONS:
+        return [(1.0, seats[0], tuple([*each][rng.choice(len(each), p=[*each.values()])] for each in others))]
+    weights = {
+        rest: prod(own[each] for own, each in zip(others, rest, strict=True)) for rest in product(*others)
+    }
+    return [(weight / len(seats), seat, rest) for seat in seats for rest, weight in weights.items()]
+
+
+def upper_bound(gains: pd.DataFrame, error: float) -> float:
+    """Return a bound that the greatest mean of the columns exceeds with at most this probability (Bonferroni)."""
+    varying = max(int((gains.std() > 0).sum()), 1)
+    return float(
+        (gains.mean() + t.ppf(1 - error / varying, gains.count() - 1) * gains.sem()).max(skipna=False)
+    )

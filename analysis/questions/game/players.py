@@ -1,0 +1,157 @@
+"""Players: run a model in which each party plays a given strategy.
+
+Each replicate has its own random numbers, and seats the players of a role on its nodes in a random order. The payoffs
+are therefore those of a party that knows its role, but not its node or its private values.
+"""
+
+from collections.abc import Collection, Iterable, Sequence
+from typing import Any, NamedTuple
+from zlib import crc32
+
+import numpy as np
+import pandas as pd
+
+from ....agents.conducts.honest import Honest
+from ....agents.conducts.named import Named
+from ....core.errors import InputError, UnknownNameError
+from ....core.text_form import read
+from ....experiments.result import Result
+from ....models.seeds import Seed, derived_seeds
+from ...subjects.games import Floats
+from ...subjects.incentives import ORDER_OF_MOVES, accounts
+from ..stages import Stage, Stages
+from .menus import HONEST, Choice, Menu
+
+__all__ = ["PARTY", "Players", "Seating"]
+
+PARTY = "party"
+"""The role of parties that have no other one."""
+Seating = tuple[Choice, ...]
+"""The strategy of the player in each seat."""
+
+
+class _Seat(NamedTuple):
+    role: str
+    node: int
+    label: str
+
+
+class Players:
+    """The parties of a model, ordered by role.
+
+    Parameters
+    ----------
+    stages
+        Runs the sweeps, with the model and its settings.
+    menu
+        The strategies by role or by the name of a party. The key "*" stands for each other role.
+    progress
+        Whether to show progress bars.
+
+    Attributes
+    ----------
+    roles : list of str
+        The role of each seat.
+    menu : dict
+        The strategies of each of these roles.
+    sweeps : dict
+        All sweeps so far, by name.
+
+    Raises
+    ------
+    InputError
+        If the menu names an unknown role, or the model refuses a strategy.
+    """
+
+    def __init__(self, stages: Stages, menu: Menu, progress: bool | None) -> None:
+        self.stages, self.progress, self._named = stages, progress, {*menu}
+        self.sweeps: dict[str, Result] = {}
+        self._seats: dict[int, list[_Seat]] = {}
+        self._first = self._seated(Stage.TABLE, 0)
+        self.roles = [seat.role for seat in self._first]
+        for role in self._named - {*self.roles, "*"}:
+            raise UnknownNameError("role", role, {*self.roles})
+        self.menu = {role: menu.get(role, menu.get("*", [HONEST])) for role in self.roles}
+        self.scenarios = [self.scenario(role, choice) for role in self.menu for choice in self.menu[role]]
+
+    def scenario(self, role: str, choice: Choice) -> Any:
+        """Return the scenario in which a whole role plays a strategy. Raise InputError if the model refuses it."""
+        seating = [choice if each == role else HONEST for each in self.roles]
+        space = self.stages.space
+        return space.model.Scenario(**{**space.settings, **self._point(seating, self._first, choice.parts)})
+
+    def gains(self, seatings: Sequence[Sequence[Seating]], stage: Stage) -> Floats:
+        """Run the seatings of each replicate. Return the gain in each seat, which is NaN if the run failed.
+
+        The result has the shape (replicates, seatings, seats).
+        """
+        columns = [*zip(*seatings, strict=True)]
+        distinct = {column: place for place, column in enumerate(dict.fromkeys(columns))}
+        choices = [choice for column in distinct for seating in column for choice in seating]
+        parameters = {name for choice in {*choices} for name in choice.parts}
+        seats = [self._seated(stage, replicate) for replicate in range(len(seatings))]
+        points = [
+            self._point(each[place], own, parameters) for place, own in enumerate(seats) for each in distinct
+        ]
+        # the name depends on the runs, so that one folder can serve several menus and sizes
+        checksum = crc32(str([len(seats), *(choice.text for choice in choices)]).encode())
+        name, shown = f"{stage.name.lower()}/{checksum:08x}", self.progress if stage is Stage.TABLE else False
+        self.sweeps[name] = self.stages.sweep(points, name, 1, stage, len(distinct), shown)
+        gains = accounts(self.sweeps[name].parties)[0].reindex(columns=range(len(self.roles)), fill_value=0)
+        by_node = gains.reindex(range(len(points))).to_numpy().reshape(len(seats), len(distinct), -1)
+        by_seat = np.take_along_axis(
+            by_node, np.array([[[seat.node for seat in own]] for own in seats]), axis=2
+        )
+        return by_seat[:, [distinct[column] for column in columns]]
+
+    @property
+    def errors(self) -> list[str]:
+        """The error of each run that has failed so far."""
+        return [error for result in self.sweeps.values() for error in result.failed["error"]]
+
+    def _point(
+        self, seating: Iterable[Choice], seats: list[_Seat], parameters: Collection[str]
+    ) -> dict[str, Any]:
+        """Return the values of the parameters that give single parties their conducts, tactics and traders."""
+        players = sorted(zip((seat.label for seat in seats), seating, strict=True), key=lambda pair: pair[0])
+        point = {}
+        for name in sorted({"conduct", *parameters}):
+            given = self.stages.space.settings.get(name, {})
+            given = read(given) if isinstance(given, str) else getattr(given, "by_name", given)
+            point[name] = {str(label): part for label, part in given.items()}
+            point[name] |= {label: choice.parts[name] for label, choice in players if name in choice.parts}
+        return point | {"conduct": Named.given(point["conduct"] or {players[0][0]: Honest()})}
+
+    def _seated(self, stage: Stage, replicate: int) -> list[_Seat]:
+        """Return the seats in one replicate of a stage. Names and roles can depend on the random numbers."""
+        seed = int(derived_seeds(self.stages.seed_of(stage), np.array([replicate]))[0])
+        if seed not in self._seats:
+            kind, settings = self.stages.space.model, self.stages.space.settings
+            model = kind(kind.Scenario(**settings), rng=Seed(seed, 0), record=("parties",))
+            labels, roles = model.network.node_labels, _roles_in(model)
+            order = np.random.default_rng(seed).permutation(len(labels)).tolist()
+            seats = [_Seat(self._role(labels[node], roles[node]), node, labels[node]) for node in order]
+            seats.sort(key=lambda seat: seat.role)
+            if self._seats and self.roles != [seat.role for seat in seats]:
+                raise InputError(
+                    "the number of parties in a role differs between runs; fix the network and the roles, or pool all "
+                    f"parties with menu={{'{PARTY}': [...]}}"
+                )
+            self._seats[seed] = seats
+        return self._seats[seed]
+
+    def _role(self, label: str, role: str) -> str:
+        """Return a party's role in the game. The order of moves is a role only if the menu names it."""
+        if role in ORDER_OF_MOVES and self._named.isdisjoint(ORDER_OF_MOVES):
+            role = ""
+        return next((name for name in (label, role, PARTY) if name in self._named), role or PARTY)
+
+
+def _roles_in(model: Any) -> list[str]:
+    """Return the role of each node before a run; empty texts if parties have none, or change sides."""
+    if len(model.node_roles):
+        return [str(role or "") for role in model.node_roles]
+    rows = pd.DataFrame(model.party_columns())
+    sides: Any = rows.groupby("party")["side"].unique() if "side" in rows else []
+    is_fixed = len(sides) == model.network.n and all(len(each) == 1 for each in sides)
+    return [str(each[0]) for each in sides] if is_fixed else [""] * model.network.n

@@ -1,0 +1,87 @@
+"""Best replies: search for the conduct with which one party gains most against a mixture of strategies."""
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from functools import reduce
+from operator import add
+from typing import Any
+from zlib import crc32
+
+import numpy as np
+
+from ....core.errors import InputError
+from ....core.parameters import is_of_accord, name_of
+from ..stages import Stage
+from ..strategies import Strategies
+from .menus import Choice
+from .payoffs import Mixture, deviations, upper_bound
+from .players import Players
+
+__all__ = ["Search", "space_of"]
+
+
+def space_of(players: Players, choices: Sequence[Choice], lies: Mapping[str, Any]) -> Strategies | None:
+    """Return the conducts among which a role's best reply is searched; None if there are none.
+
+    `lies` has the user's factors for conducts. By default, the search varies the parameters of the conducts on the
+    menu. The user's own classes need a range for this, because their parameters have no known bounds.
+    """
+    ranged, free = {name.removeprefix("conduct.") for name in lies}, []
+    conducts: Any = (choice.parts["conduct"] for choice in choices if "conduct" in choice.parts)
+    for kinds in dict.fromkeys(tuple(part.__class__ for part in each.joined) for each in conducts):
+        if ranged <= {name for kind in kinds for name in kind.model_fields}:
+            if all(map(is_of_accord, kinds)):
+                free.append(" + ".join(map(name_of, kinds)))
+            elif ranged:
+                free.append(reduce(add, (kind() for kind in kinds)))
+    if len(choices) < 2 or not (free or "conduct" in lies):
+        return None
+    space, liar = players.stages.space, {"traitors": 1, "placement": "random"}
+    return Strategies.of(space.model, {**space.settings, "conduct": free, **lies, **liar})
+
+
+@dataclass(frozen=True)
+class Search:
+    """The sizes of the searches for best replies, as in the arguments of `accord.incentives`."""
+
+    players: Players
+    budget: int
+    replicates: int
+    checks: int
+
+    @property
+    def trials(self) -> int:
+        """The number of conducts that one search tries."""
+        return min(self.budget, max(20, self.budget // 5))
+
+    def best_reply(
+        self, space: Strategies, mixture: Mixture, role: str, trials: int
+    ) -> tuple[Choice | None, dict[str, Any]]:
+        """Try some conducts, and measure the best one on new seeds.
+
+        Return it and a row with its gain and a 95 % interval, or None and an empty row if no conduct has a result.
+        """
+        players, scores = self.players, dict[Choice, float]()
+        shares = [f"{each.text} {share:.6f}" for own in mixture.values() for each, share in own.items()]
+        key = crc32(str([role, *space.candidates, *shares, self.replicates]).encode())
+        folder = players.stages.folder and players.stages.folder / f"proposals/{key:08x}"
+        search = replace(players.stages, space=space, folder=folder, seed=players.stages.seed + key)
+        for _, strategies in search.batches(trials, "best reply", players.progress):
+            choices, new = [Choice.of(conduct=strategy["conduct"]) for strategy in strategies], []
+            for choice in (each for each in dict.fromkeys(choices) if each not in scores):
+                with suppress(InputError):  # some conducts cannot belong to single parties
+                    players.scenario(role, choice)
+                    new.append(choice)
+            if new:
+                gains = deviations(players, mixture, {role: new}, self.replicates, Stage.REPLIES)
+                scores |= dict(zip(new, gains.mean(), strict=True))
+            search.optimiser.learn(scores.get(each, np.nan) for each in choices)
+        best = max(
+            (each for each in scores if np.isfinite(scores[each])), key=scores.__getitem__, default=None
+        )
+        if best is None:
+            return None, {}
+        gains = deviations(players, mixture, {role: [best]}, self.checks, Stage.REPLY_CHECKS)
+        limits = {"gain_low": 0 - upper_bound(-gains, 0.025), "gain_high": upper_bound(gains, 0.025)}
+        return best, {"role": role, "reply": best.name, "gain": gains.mean().iloc[0], **limits}

@@ -1,0 +1,184 @@
+"""Solve the game of a menu, by empirical game-theoretic analysis [1]_.
+
+A sweep measures the payoff of each strategy in each profile, and the solver finds the equilibria of this table. A
+search then looks for a better reply to each equilibrium. If it finds one, the menu grows, and the game is solved again.
+At the end, new runs measure the regret of each equilibrium.
+
+References
+----------
+.. [1] M. P. Wellman, K. Tuyls, A. Greenwald, "Empirical game-theoretic analysis: a survey", Journal of Artificial
+       Intelligence Research 82 (2025) 1017-1076, doi:10.1613/jair.1.16146.
+"""
+
+from collections.abc import Iterator, Mapping
+from logging import getLogger
+from math import ceil
+from typing import Any
+
+import numpy as np
+import pandas as pd
+
+from ....core.errors import InputError
+from ...labels import plural
+from ...subjects.games import Game
+from ..stages import Stage
+from .equilibria import Equilibria, described, gain_text
+from .menus import Menu
+from .payoffs import MOST_PROFILES, MOST_RUNS, Mixture, PayoffTable, deviations, mixture_of, upper_bound
+from .replies import Search, space_of
+
+__all__ = ["Solving"]
+
+_LOG = getLogger(__name__)
+_REPLIES = ["against", "role", "reply", "gain", "gain_low", "gain_high", "added"]
+_COLUMNS = ["equilibrium", "role", "strategy", "share", "payoff", "kind", "basin", "welfare"]
+_REGRETS = ["regret", "regret_high", "best_switch"]
+
+
+class Solving:
+    """The game of a menu before its first run. `lies` has the user's factors for the conducts of the search.
+
+    Raises InputError if the game is too large, or if these factors have no effect.
+    """
+
+    def __init__(self, search: Search, lies: Mapping[str, Any]) -> None:
+        self._search, self._menu = search, search.players.menu
+        self._table, menu = PayoffTable(search.players, search.replicates), self._menu
+        size = f"{self._table.runs(menu):,} runs for {plural(self._table.profiles(menu), 'profile')}"
+        if not self._table.fits(menu):
+            raise InputError(
+                f"the game is too large: its payoff table needs {size}, and the limits are {MOST_RUNS:,} and "
+                f"{MOST_PROFILES:,}; use fewer strategies, parties or replicates"
+            )
+        spaces = {role: space_of(search.players, menu[role], lies) for role in menu if search.budget}
+        self._spaces = {role: space for role, space in spaces.items() if space}
+        if lies and not self._spaces:
+            raise InputError(
+                f"{next(iter(lies))} has no effect, because it fits no search for a best reply; remove it, or give a "
+                "budget and a conduct with this parameter"
+            )
+        replies = f" and {search.budget} possible replies" * bool(self._spaces)
+        _LOG.warning("the payoff table needs %s; the regrets%s need further runs", size, replies)
+        self._replies: list[dict[str, Any]] = []
+
+    def equilibria(self) -> Equilibria:
+        """Run the sweeps, and return the answer."""
+        left, searched, is_solved = self._search.budget, set[tuple[str, str]](), False
+        while True:
+            if not is_solved:
+                game = self._table.game(self._menu)
+                found, basins = game.equilibria()
+                mixtures = [mixture_of(each.shares, self._menu) for each in found]
+            waiting = [
+                (each, role)
+                for each in mixtures
+                for role in self._spaces
+                if (_text(each), role) not in searched
+            ]
+            if not waiting or not left:
+                break
+            (mixture, role), trials = waiting[0], min(ceil(left / len(waiting)), self._search.trials)
+            searched.add((_text(mixture), role))
+            left, is_solved = left - trials, not self._grows(mixture, role, trials)
+        rows, is_fixed = [], bool(found)
+        choosing = {role: choices for role, choices in self._menu.items() if len(choices) > 1}
+        for place, (each, mixture, basin) in enumerate(zip(found, mixtures, basins, strict=True), 1):
+            gains = deviations(self._search.players, mixture, choosing, self._search.checks, Stage.REGRETS)
+            is_fixed &= not (gains.std() > 1e-9 * gains.abs().max()).any()
+            whole = {
+                "equilibrium": place,
+                "kind": each.kind,
+                "basin": basin,
+                "welfare": each.welfare,
+                **_regret(gains),
+            }
+            payoffs = game.payoffs(each.shares)[each.shares > 0]
+            rows += [
+                {**row, "payoff": payoff, **whole}
+                for row, payoff in zip(_rows(mixture), payoffs, strict=True)
+            ]
+        names = {role: [choice.name for choice in choices] for role, choices in self._menu.items()}
+        converged, unsearched = (
+            round(float(basins.sum()), 9),
+            {mixtures.index(each) + 1 for each, _ in waiting},
+        )
+        caveats = [
+            *self._on_replies([*map(_text, mixtures)], unsearched),
+            *self._on_runs(game, converged, is_fixed),
+        ]
+        return Equilibria(
+            pd.DataFrame(rows, columns=[*_COLUMNS, *_REGRETS]),
+            _payoffs(game, self._menu),
+            pd.DataFrame(self._replies, columns=_REPLIES),
+            names,
+            converged,
+            tuple(caveats),
+            self._search.players.sweeps,
+        )
+
+    def _grows(self, mixture: Mixture, role: str, trials: int) -> bool:
+        """Search for a best reply, and add it to the menu if it surely pays. Return whether it was added."""
+        reply, row = self._search.best_reply(self._spaces[role], mixture, role, trials)
+        if reply is None:
+            return False
+        larger = {**self._menu, role: [*self._menu[role], reply]}
+        is_added = bool(row["gain_low"] > 0) and reply not in self._menu[role] and self._table.fits(larger)
+        self._replies.append({"against": _text(mixture), **row, "added": is_added})
+        self._menu = larger if is_added else self._menu
+        return is_added
+
+    def _on_replies(self, equilibria: list[str], unsearched: set[int]) -> Iterator[str]:
+        if not self._spaces:
+            yield "No best replies were searched, so a strategy outside the menu may pay."
+            return
+        tried = ", ".join(dict.fromkeys(name for space in self._spaces.values() for name in space.candidates))
+        added = ", ".join(row["reply"] for row in self._replies if row["added"])
+        yield f"The search for best replies varied {tried}, and added {added or 'nothing'}."
+        for row in self._replies:
+            if not row["added"] and row["gain"] > 0 and row["against"] in equilibria:
+                yield (
+                    f"In equilibrium {equilibria.index(row['against']) + 1}, one {row['role']} "
+                    f"{'gains' if row['gain_low'] > 0 else 'may gain'} {gain_text(row, 'gain')} by {row['reply']}."
+                )
+        if unsearched:
+            places = ", ".join(map(str, sorted(unsearched)))
+            yield f"The search did not converge: the budget ended before it had examined equilibrium {places}."
+
+    def _on_runs(self, game: Game, converged: float, is_fixed: bool) -> Iterator[str]:
+        if converged < 1:
+            yield f"The replicator dynamics did not converge from {100 - 100 * converged:.3g} % of the starts."
+        if is_fixed:
+            yield "No checks differ, so the bounds hold only if chance does not affect the payoffs."
+        if lost := self._search.replicates - len(game.gains):
+            yield f"The payoff table leaves out {plural(lost, 'replicate')} in which a gain is missing."
+        if errors := self._search.players.errors:
+            yield f"{plural(len(errors), 'run')} failed; the first error is: {errors[0]}"
+
+
+def _rows(mixture: Mixture) -> list[dict[str, Any]]:
+    return [
+        {"role": role, "strategy": each.name, "share": own[each]}
+        for role, own in mixture.items()
+        for each in own
+    ]
+
+
+def _text(mixture: Mixture) -> str:
+    return described(pd.DataFrame(_rows(mixture)))
+
+
+def _regret(gains: pd.DataFrame) -> dict[str, Any]:
+    """Return the columns on regret, given the gain of each switch in each replicate."""
+    regret = max(gains.mean().max(skipna=False), 0.0)
+    switch = ": ".join(gains.mean().idxmax()) if regret > 0 else ""  # type: ignore[arg-type]  # a role and a strategy
+    return dict(zip(_REGRETS, (regret, max(upper_bound(gains, 0.05), regret), switch), strict=True))
+
+
+def _payoffs(game: Game, menu: Menu) -> pd.DataFrame:
+    names = pd.DataFrame(
+        [(role, each.name) for role in menu for each in menu[role]], columns=["role", "strategy"]
+    )
+    profile, strategy = np.nonzero(game.counts)
+    gains = pd.DataFrame(game.gains[:, profile, strategy])
+    table = names.iloc[strategy].set_axis(pd.Index(profile, name="profile")).reset_index()
+    return table.assign(players=game.counts[profile, strategy], payoff=gains.mean(), payoff_se=gains.sem())
