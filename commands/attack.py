@@ -115,9 +115,9 @@ def incentives(
 ) -> None:
     """Search for the lie that pays most for one party, and find how many will tell it.
 
-    The model must have deals. The command searches the conduct and the node of one liar among honest parties. It then
-    runs this conduct with all numbers of liars. It writes a report to results/incentives-MODEL, or to the folder given
-    with --out. If the search is interrupted, the same command continues it.
+    The model must have deals, or be a Society. The command searches the conduct and the node of one liar among honest
+    parties. It then runs this conduct with all numbers of liars. It writes a report to results/incentives-MODEL, or to
+    the folder given with --out. If the search is interrupted, the same command continues it.
 
     \b
     accord incentives market 'valuation=private-values(buyers=3)' institution=first-price trader=truthful periods=1

@@ -27,6 +27,8 @@ def write_incentives(found: Incentives, folder: Path) -> Report:
         drawn = figure_lines(figure.page(found.sweep), "Incentives", folder, "incentives", figure.caption)
     caveats = ["A more profitable lie can exist."]
     caveats += [f"A wider range may pay more: {code(f'conduct={written(wider)}')}." for wider in found.beyond]
+    if has_roles:
+        caveats.append("The figure pools the roles; the equilibria by role can differ from it.")
     if found.is_gang:
         caveats.append("The curve shows the gain from joining a gang; `gang=false` makes thieves strangers.")
     for stage, result in (("Final check", found.check), ("Curve", found.sweep)):
@@ -34,7 +36,7 @@ def write_incentives(found: Incentives, folder: Path) -> Report:
     if unknown := int(lies["temptation"].isna().sum()):
         caveats.append(f"Search: {unknown:,} of {len(lies):,} lies have no result.")
     question, answer = f"Does a lie pay in {owner_of(type(scenario))}?", replace(found, best=best.iloc[0])
-    title = f"The gain of one party from the best lie in {found.check.replicates:,} new runs."
+    title = "The gain of one party from the best lie, in the final check with new random numbers."
     table = measure.of(found.sweep.without_absolute_paths())
     write_csv(lies, folder / "strategies.csv")
     lines = []

@@ -84,6 +84,7 @@ def test_only_the_seller_lies_in_a_second_price_auction(tmp_path):
     assert "pools the roles" in measures["incentives"].of(found.sweep)["share_note"].dropna().iloc[0]
     write_incentives(found, tmp_path)
     assert "## Equilibria" in (tmp_path / "report.md").read_text()
+    assert "The figure pools the roles" in (tmp_path / "report.md").read_text()
 
 
 def test_the_answer_says_that_another_lie_beats_the_result():
