@@ -534,7 +534,7 @@ class Result(Summarised):
         identity = files.original(json.loads(json.dumps({**plan.identity(), "code": code})))
         levels = {factor: [level] for factor, level in contents.items()}
         alone = {**recorded, "factors": levels, "side_by_side": False, "where": None, "seed": seed}
-        alone = {name: each for name, each in alone.items() if name not in ("control", "seeds")}
+        alone = {name: each for name, each in alone.items() if name not in ("control", "seeds", "block")}
         changed = another_run(alone, identity)
         if changed:
             raise InputError(

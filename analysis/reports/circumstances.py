@@ -70,6 +70,8 @@ def conduct_lines(runs: pd.DataFrame) -> list[str]:
 
 def _conducts(found: Sequence[Traitors]) -> str:
     texts = dict.fromkeys(without_folders(traitors.conduct) for traitors in found)
+    if len(texts) > _CONDUCTS and any(text.startswith("{") for text in texts):
+        return f"{len(texts)} assignments to single parties"
     if not found[0].parameter:
         return ", ".join(texts)
     names = dict.fromkeys(text.partition("(")[0] if " + " not in text else text for text in texts)

@@ -30,7 +30,7 @@ def numbers(result: Result) -> list[str]:
 
 def one_replicate(result: Result) -> str:
     """Return a remark if each setting has only one run, and otherwise an empty text."""
-    if result.replicates > 1:
+    if result.replicates > 1 or len(result.design) > result.design.block > 1:  # blocks repeat their settings
         return ""
     return (
         "Each setting has only one run, with one random draw, so there are no intervals. To get means with intervals, "

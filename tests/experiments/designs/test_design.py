@@ -1,9 +1,11 @@
 """Designs: text forms of levels, grids and pairs."""
 
+from dataclasses import replace
 from pathlib import Path
 
 import numpy as np
 import pytest
+from accord import Result, sweep
 from accord.agents.opinions.rules.w_msr import WMSR
 from accord.core.errors import InputError
 from accord.experiments.designs.design import Design, grid, label, paired
@@ -185,3 +187,12 @@ def test_distinct_levels_keep_the_points() -> None:
         assert [same.point(each) for each in numbers] == [design.point(each) for each in numbers]
         if control:
             assert same.controls(numbers).tolist() == design.controls(numbers).tolist()
+
+
+def test_blocks_of_points_share_their_seed_also_in_a_replay(tmp_path) -> None:
+    design = replace(paired({"conduct": ["{0: bluff}", "{1: bluff}"] * 2}), own_seeds=True, block=2)
+    sweep("negotiation", design, out=tmp_path)
+    result = Result.open(tmp_path)
+    assert result.runs["seed"].factorize()[0].tolist() == [0, 0, 1, 1]
+    assert result.replay(3).outcome()["traitor_gain"] == result.runs["traitor_gain"][3]
+    assert "only one run" not in str(result.summary())
