@@ -30,7 +30,8 @@ from ..runs.verdicts import ATTACK
 from ..subjects.incentives import by_role, estimate, pairs_of, too_few
 from .game.equilibria import gain_text
 from .game.menus import read_menu
-from .game.one_lie import one_lie, outlook
+from .game.one_lie import one_lie
+from .game.outlook import outlook
 from .game.players import Players
 from .game.replies import Search
 from .game.solving import Solving

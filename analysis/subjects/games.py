@@ -12,13 +12,13 @@ References
 """
 
 from collections.abc import Iterator
+from functools import cached_property
 from itertools import combinations, islice
 from typing import Any, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
 from scipy.special import gammaln
-from scipy.stats import norm, t
 
 __all__ = ["Equilibrium", "Floats", "Game"]
 
@@ -26,7 +26,9 @@ Floats = NDArray[np.float64]
 
 _SUPPORTS = 1_000  # of the smallest supports, this many are all tried
 _ROUNDING = 1e-9  # smaller relative differences are rounding errors
-_RARE = 1e-4  # the smallest share in an equilibrium, and the share of mutants in the dynamics
+_SMALLEST = 1e-6  # the smallest share in an equilibrium
+_GRID = np.sin(np.linspace(0, np.pi / 2, 402)) ** 2  # the shares at which a pair of strategies is compared
+_MUTANTS = 1e-4  # the dynamics keep each strategy at this share or above
 _NEAR = 0.05  # a path of the dynamics has reached an equilibrium if no share differs by more
 _PATHS = 200
 
@@ -63,9 +65,11 @@ class Game:
     def __init__(self, roles: Any, counts: Any, gains: Floats, totals: Floats, honest: Floats) -> None:
         self.roles, self.counts, self.gains = np.asarray(roles), np.asarray(counts), gains
         self._totals, self._honest = totals, honest
+        # multiplying by this matrix adds up the values within each strategy's role
         self._same = np.equal.outer(self.roles, self.roles).astype(float)
+        # the solver needs the payoffs by the profile of the other parties
         profile, strategy = np.nonzero(self.counts)
-        others = self.counts[profile] - np.eye(len(self.roles), dtype=int)[strategy]
+        others = self.counts[profile] - np.eye(len(self.roles))[strategy]
         self._others, rows = np.unique(others, axis=0, return_inverse=True)
         table = np.zeros((len(gains), *self._others.shape))
         table[:, rows.ravel(), strategy] = gains[:, profile, strategy]
@@ -79,6 +83,11 @@ class Game:
         """Whether the choice of a strategy changes a party's mean gain in any profile."""
         return bool(self._tables(self._mean).any())
 
+    @property
+    def varies(self) -> bool:
+        """Whether the advantage of a strategy differs between the replicates."""
+        return not np.allclose(self._advantages, self._advantages[0], atol=self._rounding)
+
     def payoffs(self, mixture: Floats) -> Floats:
         """Return the expected gain of each strategy if all other parties draw theirs from a mixture."""
         return np.asarray(self._chances(mixture, self._others) @ self._payoffs)
@@ -90,59 +99,36 @@ class Game:
         range of mixtures is in equilibrium, one of them stands for the range.
         """
         table, ends = self._tables(self._mean)[0], self._paths()
-        used = np.where(ends > 20 * _RARE, ends, 0)
-        found = self._solved(
-            self._mean, np.vstack([self._starts(400), used / (used @ self._same)]), ranges=True
-        )[0]
+        survivors = np.where(ends > 20 * _MUTANTS, ends, 0)
+        starts = np.vstack([self._random_starts(400), survivors / (survivors @ self._same)])
+        (found,) = self._solved(self._mean, starts, ranges=True)
         if not found:
             return [], np.empty(0)
-        shares = np.array([each.shares for each in found])
+        shares = np.array([point.shares for point in found])
         is_isolated = self._classified(shares, table[None])[1]
-        regrets = self._excess(ends, self._chances(ends, self._others) @ table).max(axis=1)
-        is_in_range = ((used > 0)[:, None] <= (shares > 0)).all(axis=2) & ~is_isolated
-        is_in_range &= regrets[:, None] <= 0.001 * np.ptp(table)
         distances = np.abs(ends[:, None] - shares).max(axis=2)
-        distances = np.where(
-            is_in_range, _RARE / (shares > 0).sum(axis=1), distances
-        )  # the widest range wins
+        # A path can end anywhere in a range of equilibria. It counts for the widest range that has its strategies.
+        regrets = self._excess(ends, self._chances(ends, self._others) @ table).max(axis=1)
+        is_in_range = ((survivors > 0)[:, None] <= (shares > 0)).all(axis=2) & ~is_isolated
+        is_in_range &= regrets[:, None] <= 0.001 * np.ptp(table)
+        distances = np.where(is_in_range, _MUTANTS / (shares > 0).sum(axis=1), distances)
         reached = distances.argmin(axis=1)[distances.min(axis=1) < _NEAR]
         basins = np.bincount(reached, minlength=len(found)) / _PATHS
         kept = [place for place in np.argsort(-basins, kind="stable") if basins[place] or is_isolated[place]]
         return [found[place] for place in kept], basins[kept]
 
-    def intervals(self) -> tuple[list[Equilibrium], list[list[Equilibrium]], float]:
-        """Return the equilibria without the unstable pure ones, their 95 % limits, and their certainty.
-
-        The replicates are resampled. The certainty is the share of resamples with the same supports and kinds, and only
-        these resamples determine the limits. Both are NaN if the replicates do not differ.
-        """
+    def resampled(self) -> list[list[Equilibrium]]:
+        """Return the isolated equilibria of the mean table, followed by those of each resample of the replicates."""
         size, draws = len(self.gains), int(np.clip(200_000 // len(self._others), 100, 1_000))
-        weights = np.random.default_rng(0).multinomial(size, [1 / size] * size, draws) / size
-        (whole,) = self._solved(self._mean, self._starts(400))
-        starts = np.vstack([self._starts(len(self.roles) ** 3), *(each.shares for each in whole)])
-        parts = np.array_split(weights, 1 + draws * len(starts) * len(self._others) // 2_000_000)
-        found, *resampled = (
-            [each for each in points if each.kind != "unstable" or (each.shares % 1).any()]
-            for points in [
-                whole,
-                *(points for part in parts if len(part) for points in self._solved(part, starts)),
-            ]
-        )
-        patterns = [[(each.kind, *(each.shares > 0)) for each in points] for points in (found, *resampled)]
-        alike = [
-            points
-            for points, pattern in zip((found, *resampled), patterns, strict=True)
-            if pattern == patterns[0]
-        ]
-        # plain percentiles would be too close together with few replicates
-        tail = norm.cdf(t.ppf(0.025, size - 1) * np.sqrt(size / (size - 1))) if size > 1 else 0.0
-        limits = []
-        for same in zip(*alike, strict=True):
-            ends = np.quantile([[each.welfare, *each.shares] for each in same], [tail, 1 - tail], axis=0)
-            ends[:, ends[1] - ends[0] <= 1e-6] = np.nan  # equal values say nothing about further runs
-            limits.append([Equilibrium(same[0].kind, end[1:], end[0]) for end in ends])
-        is_fixed = np.allclose(self._advantages, self._advantages[0], atol=self._rounding)
-        return found, limits, np.nan if is_fixed else (len(alike) - 1) / draws
+        resamples = np.random.default_rng(0).multinomial(size, [1 / size] * size, draws) / size
+        weights, places = np.unique(resamples, axis=0, return_inverse=True)
+        (whole,) = self._solved(self._mean, self._random_starts(400))
+        starts = np.vstack([self._random_starts(16), *(point.shares for point in whole)])
+        batch = 1 + 1_000_000 // (len(starts) * len(self._others))  # limits the memory
+        found = []
+        for first in range(0, len(weights), batch):
+            found += self._solved(weights[first : first + batch], starts)
+        return [whole, *(found[place] for place in places.ravel())]
 
     def _tables(self, weights: Floats) -> Floats:
         """Return the advantages for each row of weights of the replicates, (rows, profiles of the others, m)."""
@@ -163,77 +149,110 @@ class Game:
         terms = (self._chances(mixtures, self._others)[..., None] * tables).swapaxes(1, 2)
         slopes = terms @ self._others - terms @ (self._others @ self._same) * mixtures[:, None]
         used = mixtures > 0
-        centring = used[..., None] * (
-            np.eye(len(self.roles)) - self._same * (used / (used @ self._same))[:, None]
-        )
+        role_means = self._same * (used / (used @ self._same))[:, None]
+        centring = used[..., None] * (np.eye(len(self.roles)) - role_means)
         return centring @ terms.sum(axis=2, keepdims=True), centring @ slopes
 
-    def _supports(self) -> Iterator[NDArray[np.bool_]]:
-        """Yield the supports, the smallest first."""
-        for size in range(self.roles[-1] + 1, len(self.roles) + 1):
-            for chosen in combinations(range(len(self.roles)), size):
-                if len({*self.roles[[*chosen]]}) > self.roles[-1]:
-                    yield np.isin(np.arange(len(self.roles)), chosen)
+    def _freedom(self, mixtures: NDArray[Any]) -> NDArray[np.int_]:
+        """Return the number of shares that can change independently within the support of each mixture."""
+        return np.asarray((mixtures > 0).sum(axis=1) - self.roles[-1] - 1)
 
-    def _starts(self, number: int) -> Floats:
-        """Return about this many random mixtures, but at least three for each support."""
-        supports = np.array([*islice(self._supports(), _SUPPORTS)])
-        is_mixed = supports.sum(axis=1) > self.roles[-1] + 1
-        starts = supports.repeat(np.where(is_mixed, max(3, number // max(is_mixed.sum(), 1)), 1), axis=0)
+    @cached_property
+    def _supports(self) -> NDArray[np.bool_]:
+        """The smallest sets of strategies that have one for each role, as rows of a mask."""
+        strategies, roles = range(len(self.roles)), {*self.roles}
+        subsets = (
+            subset
+            for size in range(len(roles), len(strategies) + 1)
+            for subset in combinations(strategies, size)
+        )
+        supports = (subset for subset in subsets if {*self.roles[[*subset]]} == roles)
+        return np.array([np.isin(strategies, support) for support in islice(supports, _SUPPORTS)])
+
+    def _random_starts(self, number: int) -> Floats:
+        """Return all pure mixtures, and about this many random ones on the supports with several free shares."""
+        freedom = self._freedom(self._supports)
+        copies = max(3, number // max((freedom > 1).sum(), 1))
+        starts = self._supports.repeat(np.select([freedom == 0, freedom > 1], [1, copies]), axis=0)
         starts = starts * np.random.default_rng(0).exponential(size=starts.shape)
         return np.asarray(starts / (starts @ self._same))
 
+    def _crossings(self, tables: Floats) -> Iterator[tuple[NDArray[np.int_], Floats]]:
+        """Yield the starts on each support with one free share, and their tables' numbers.
+
+        They lie where the better of the two strategies changes, because random starts would miss close equilibria.
+        """
+        for support in self._supports[self._freedom(self._supports) == 1]:
+            pair = np.flatnonzero(support & (support @ self._same == 2))
+            line = np.tile(support, (len(_GRID), 1)).astype(float)
+            line[:, pair] = np.column_stack([1 - _GRID, _GRID])
+            is_possible = ~self._others[:, ~support].any(axis=1)
+            advantages = tables[:, is_possible, pair[1]] - tables[:, is_possible, pair[0]]
+            gaps = advantages @ self._chances(line, self._others[is_possible]).T
+            owners, left = np.nonzero(np.sign(gaps[:, :-1]) != np.sign(gaps[:, 1:]))
+            yield owners, (line[left] + line[left + 1]) / 2
+
     def _solved(self, weights: Floats, starts: Floats, ranges: bool = False) -> list[list[Equilibrium]]:
         """Return the equilibria for each row of weights. With `ranges`, they need not be isolated."""
-        tables, owners = self._tables(weights), np.arange(len(weights)).repeat(len(starts))
-        mixtures, is_root = np.tile(starts, (len(weights), 1)), np.zeros(len(owners), dtype=bool)
-        active, unit = np.arange(len(owners)), np.eye(len(self.roles))
-        for _ in range(40):
-            gaps, slopes = self._linearised(mixtures[active], tables[owners[active]])
-            squares = slopes.swapaxes(1, 2) @ slopes
-            damping = 1e-12 * squares.max(axis=(1, 2), keepdims=True, initial=0) + 1e-250
-            steps = -np.linalg.solve(squares + damping * unit, slopes.swapaxes(1, 2) @ gaps)[..., 0]
-            lengths = np.abs(steps).max(axis=1, keepdims=True, initial=0)
-            moved = mixtures[active] * np.exp(steps / (lengths / 2).clip(1))
-            mixtures[active] = moved = moved / (moved @ self._same)
-            is_still, is_inside = lengths[:, 0] < 1e-9, ((moved == 0) | (moved > _RARE)).all(axis=1)
-            is_root[active] = (
-                is_still & is_inside & (np.abs(gaps).max(axis=(1, 2), initial=0) <= self._rounding)
-            )
-            if not len(active := active[~is_still & is_inside]):
-                break
-        # the shift keeps simple fractions away from the borders of the rounding
-        keys = np.column_stack([owners, (mixtures[:, ::-1] + 1e-7 * np.pi).round(5)])[is_root]
-        roots = np.flatnonzero(is_root)[np.unique(keys, axis=0, return_index=True)[1]]
-        owners, mixtures = owners[roots], mixtures[roots]
+        tables = self._tables(weights)
+        # the owner of a mixture is the number of its table
+        shared = np.arange(len(weights)).repeat(len(starts)), np.tile(starts, (len(weights), 1))
+        owners, mixtures = map(np.concatenate, zip(shared, *self._crossings(tables), strict=True))
+        owners, mixtures = self._rest_points(tables, owners, mixtures)
         kinds, is_isolated = self._classified(mixtures, tables[owners])
         honest = (weights @ self._honest)[owners]
         totals = (self._chances(mixtures, self.counts) * (weights @ self._totals)[owners]).sum(axis=1)
         welfare = totals / np.where(honest > 0, honest, np.nan)
         found: list[dict[Any, Equilibrium]] = [{} for _ in weights]
         for place in np.flatnonzero((kinds != "") & (is_isolated | ranges)):
-            key = place if is_isolated[place] else (mixtures[place] > 0).tobytes()
-            point, own = (
-                Equilibrium(str(kinds[place]), mixtures[place], float(welfare[place])),
-                found[owners[place]],
-            )
-            own[key] = min(
-                own.get(key, point), point, key=lambda each: each.shares.std()
-            )  # the most even one
+            own, shares = found[owners[place]], mixtures[place]
+            # the most even mixture of a range stands for its support
+            key = place if is_isolated[place] else (shares > 0).tobytes()
+            if key not in own or shares.std() < own[key].shares.std():
+                own[key] = Equilibrium(str(kinds[place]), shares, float(welfare[place]))
         return [[*points.values()] for points in found]
+
+    def _rest_points(
+        self, tables: Floats, owners: NDArray[np.int_], starts: Floats
+    ) -> tuple[NDArray[np.int_], Floats]:
+        """Return the distinct mixtures at which the used strategies of a role earn the same, with their owners.
+
+        Newton's method changes the logarithms of the shares, so each start keeps its support.
+        """
+        mixtures, is_root = starts.copy(), np.zeros(len(starts), dtype=bool)
+        active, unit = np.arange(len(starts)), np.eye(len(self.roles))
+        for _ in range(40):
+            gaps, slopes = self._linearised(mixtures[active], tables[owners[active]])
+            # the slopes are singular, so a step solves a slightly damped problem of least squares
+            squares = slopes.swapaxes(1, 2) @ slopes
+            damping = 1e-12 * squares.max(axis=(1, 2), keepdims=True) + 1e-250
+            steps = -np.linalg.solve(squares + damping * unit, slopes.swapaxes(1, 2) @ gaps)[..., 0]
+            lengths = np.abs(steps).max(axis=1)
+            moved = mixtures[active] * np.exp(steps / (lengths[:, None] / 2).clip(1))
+            mixtures[active] = moved = moved / (moved @ self._same)
+            is_still = lengths < 1e-9
+            is_inside = ((moved == 0) | (moved > _SMALLEST)).all(axis=1)
+            is_root[active] = is_still & is_inside & (np.abs(gaps).max(axis=(1, 2)) <= self._rounding)
+            active = active[~is_still & is_inside]
+            if not len(active):
+                break
+        # the shift keeps simple fractions away from the borders of the rounding
+        keys = np.column_stack([owners, (mixtures[:, ::-1] + 1e-7 * np.pi).round(5), mixtures > 0])
+        roots = np.flatnonzero(is_root)[np.unique(keys[is_root], axis=0, return_index=True)[1]]
+        return owners[roots], mixtures[roots]
 
     def _classified(self, mixtures: Floats, tables: Floats) -> tuple[NDArray[np.str_], NDArray[np.bool_]]:
         """Return the kind of each rest point (empty unless it is an equilibrium), and whether it is isolated."""
         disturbed = 0.99 * mixtures + 0.01 / self._same.sum(axis=0)
-        here, nearby = (
-            (self._chances(each, self._others)[..., None] * tables).sum(1) for each in (mixtures, disturbed)
-        )
+        here = (self._chances(mixtures, self._others)[..., None] * tables).sum(axis=1)
+        nearby = (self._chances(disturbed, self._others)[..., None] * tables).sum(axis=1)
         excess = self._excess(mixtures, here)
         # if an unused strategy is exactly as good as the used ones, a small disturbance decides
         is_tied, unused = np.abs(excess) <= self._rounding, mixtures == 0
         trend = np.where(is_tied, self._excess(mixtures, nearby), excess) * unused
         trend[is_tied & (np.abs(trend) <= _ROUNDING * np.abs(nearby))] = 0
-        slopes, freedom = self._linearised(mixtures, tables)[1], (~unused).sum(axis=1) - self.roles[-1] - 1
+        # within the support, the eigenvalues of the dynamics decide, unless they are as small as rounding errors
+        slopes, freedom = self._linearised(mixtures, tables)[1], self._freedom(mixtures)
         least = 1e-6 * np.abs(slopes).max(axis=(1, 2), initial=0) + 1e-3 * self._rounding
         growth = np.linalg.eigvals(slopes).real / least.clip(1e-250)[:, None]
         kinds = {
@@ -252,6 +271,6 @@ class Game:
         for pace in np.geomspace(0.3, 0.005, 1_000):
             excess = self._excess(mixtures, self._chances(mixtures, self._others) @ table)
             spread = np.sqrt((mixtures * excess**2).sum(axis=1, keepdims=True)) + self._rounding + 1e-250
-            mixtures = (mixtures * np.exp(pace * (excess / spread).clip(-1, 1))).clip(_RARE)
+            mixtures = (mixtures * np.exp(pace * (excess / spread).clip(-1, 1))).clip(_MUTANTS)
             mixtures /= mixtures @ self._same
         return mixtures

@@ -10,7 +10,7 @@ from typing import Any
 
 import numpy as np
 import pandas as pd
-from scipy.stats import binom
+from scipy.stats import binom, norm, t
 
 from ...core.errors import InputError
 from ..runs.frames import at_the_end
@@ -156,20 +156,37 @@ def equilibria(pairs: pd.DataFrame) -> list[dict[str, Any]]:
 
 
 def shares_of_liars(game: Game) -> list[dict[str, Any]]:
-    """Return a row for each equilibrium and role of a game in which each role has two strategies: honesty and a lie."""
-    found, limits, certainty = game.intervals()
+    """Return a row for each equilibrium and role of a game in which each role has two strategies: honesty and a lie.
+
+    The `certainty` is the share of resamples whose equilibria have the same kinds and strategies, and only these
+    resamples determine the 95 % limits. Unstable equilibria are left out, unless they are tipping points.
+    """
+    samples = [
+        [point for point in points if point.kind != "unstable" or (point.shares % 1).any()]
+        for points in game.resampled()
+    ]
     if not game.matters:
-        nothing = Equilibrium("no effect", np.full(len(game.roles), np.nan), np.nan)
-        found, limits = [nothing], [[nothing, nothing]]
+        samples[0] = [Equilibrium("no effect", np.full(len(game.roles), np.nan), np.nan)]
+    patterns = [[(point.kind, *(point.shares > 0)) for point in points] for points in samples]
+    alike = [points for points, pattern in zip(samples, patterns, strict=True) if pattern == patterns[0]]
+    certainty = (len(alike) - 1) / (len(samples) - 1) if game.varies else np.nan
     rows = []
-    for place, (point, ends) in enumerate(zip(found, limits, strict=True), 1):
-        versions = dict(zip(("", "_low", "_high"), (point, *ends), strict=True))
+    for place, versions in enumerate(zip(*alike, strict=True), 1):
+        whole = {"equilibrium": place, "kind": versions[0].kind.replace("unstable", "tipping point")}
+        welfare = _with_limits("welfare", [point.welfare for point in versions], len(game.gains))
         for lie in range(1, len(game.roles), 2):
-            row = {"equilibrium": place, "kind": point.kind.replace("unstable", "tipping point")}
-            row |= {f"share{end}": each.shares[lie] for end, each in versions.items()}
-            rows.append(
-                row
-                | {f"welfare{end}": each.welfare for end, each in versions.items()}
-                | {"certainty": certainty}
-            )
+            share = _with_limits("share", [point.shares[lie] for point in versions], len(game.gains))
+            rows.append({**whole, **share, **welfare, "certainty": certainty})
     return rows
+
+
+def _with_limits(name: str, values: list[float], replicates: int) -> dict[str, float]:
+    """Return an estimate with its 95 % limits, given the estimate and its values in the resamples."""
+    # plain percentiles would be too close together with few replicates
+    tail = 0.0
+    if replicates > 1:
+        tail = norm.cdf(t.ppf(0.025, replicates - 1) * np.sqrt(replicates / (replicates - 1)))
+    low, high = np.quantile(values, [tail, 1 - tail])
+    if high - low <= _ROUNDING:  # resamples of equal values say nothing about further runs
+        low = high = np.nan
+    return {name: values[0], f"{name}_low": low, f"{name}_high": high}

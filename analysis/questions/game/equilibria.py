@@ -74,7 +74,9 @@ class Equilibria:
                 f"  Gain: {gains}.",
                 f"  Regret: {regret} (at most {bound}).",
             ]
-        return "\n".join([*lines, *["No equilibrium was found."] * self.equilibria.empty, *self.caveats])
+        if self.equilibria.empty:
+            lines.append("No equilibrium was found.")
+        return "\n".join([*lines, *self.caveats])
 
     def plot(self) -> "Figure":
         """Draw the shares of the strategies in each equilibrium, beside its welfare and its regret."""
@@ -94,7 +96,8 @@ def gain_text(row: Any, name: str) -> str:
     """Return a gain with its sign and its interval. `row` also has the entries NAME_low and NAME_high."""
     mean, low, high = (_rounded(row[name + end]) for end in ("", "_low", "_high"))
     limits = f"{low} to {high}" if low and row[f"{name}_low"] < row[f"{name}_high"] else "no interval"
-    return f"{'+' * bool(row[name] > 0)}{mean or 'no value'} ({limits})"
+    sign = "+" if row[name] > 0 else ""
+    return f"{sign}{mean or 'no value'} ({limits})"
 
 
 def _rounded(value: float) -> str:

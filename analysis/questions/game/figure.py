@@ -24,9 +24,8 @@ def draw(equilibria: pd.DataFrame, menu: Mapping[str, list[str]]) -> Figure:
         )
         *by_role, welfare, regret = panels
         bars = {}
-        for ax, (role, own) in zip(
-            by_role, ((role, shown[shown["role"] == role]) for role in roles), strict=True
-        ):
+        for ax, role in zip(by_role, roles, strict=True):
+            own = shown[shown["role"] == role]
             starts = own.groupby("equilibrium")["share"].cumsum() - own["share"]
             for name, rows in own.groupby("strategy"):
                 place = names.index(str(name))
@@ -34,7 +33,9 @@ def draw(equilibria: pd.DataFrame, menu: Mapping[str, list[str]]) -> Figure:
                 bars[name] = ax.barh(
                     rows["equilibrium"], rows["share"], 0.7, starts[rows.index], color=colour, hatch=hatch
                 )
-                texts = [f"{100 * share:.0f} %" * (share > 0.1 * len(roles)) for share in rows["share"]]
+                texts = [
+                    f"{100 * share:.0f} %" if share > 0.1 * len(roles) else "" for share in rows["share"]
+                ]
                 ax.bar_label(bars[name], texts, label_type="center", color=ink(colour))
             ax.set(
                 xlim=(0, 1), xlabel="Share of the parties" if len(menu) == 1 else f"Share in the role {role}"

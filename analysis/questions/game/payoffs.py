@@ -15,11 +15,20 @@ from ..stages import Stage
 from .menus import HONEST, Choice, Menu
 from .players import Players, Seating
 
-__all__ = ["MOST_PROFILES", "MOST_RUNS", "Mixture", "PayoffTable", "deviations", "mixture_of", "upper_bound"]
+__all__ = [
+    "MOST_PROFILES",
+    "MOST_RUNS",
+    "SITUATIONS",
+    "Mixture",
+    "PayoffTable",
+    "deviations",
+    "mixture_of",
+    "upper_bound",
+]
 
 MOST_RUNS, MOST_PROFILES = 20_000, 2_000
 _ORDERS = 6  # a table has all seatings if its profiles have at most this many on average
-_SITUATIONS = 12  # up to this many, a deviation is tried in all seats against all choices of the others
+SITUATIONS = 12
 
 Mixture = dict[str, dict[Choice, float]]
 """For each role, the shares of the strategies in use."""
@@ -44,7 +53,9 @@ class PayoffTable:
 
     def runs(self, menu: Menu) -> int:
         """Return the number of runs for a menu. Welfare needs runs of honest parties, even if the menu has none."""
-        return self.replicates * (self._seatings(menu) + any(HONEST not in each for each in menu.values()))
+        return self.replicates * (
+            self._seatings(menu) + any(HONEST not in choices for choices in menu.values())
+        )
 
     def fits(self, menu: Menu) -> bool:
         """Return whether a menu is small enough."""
@@ -54,10 +65,10 @@ class PayoffTable:
         """Return the game of a menu, after measuring its new profiles. Replicates with a failed run are left out."""
         parts = product(*(combinations_with_replacement(menu[role], self._sizes[role]) for role in menu))
         seatings = [sum(part, ()) for part in parts]
-        profiles = [self._profile(each)[0] for each in seatings]
+        profiles = [self._profile(seating)[0] for seating in seatings]
         if self._seatings(menu) > len(profiles):
             seatings = [*product(*(menu[role] for role in self.players.roles))]
-        self._measure([each for each in seatings if self._profile(each)[0] not in self._gains])
+        self._measure([seating for seating in seatings if self._profile(seating)[0] not in self._gains])
         gains = np.stack([self._gains[profile] for profile in profiles], axis=1)
         is_whole = np.isfinite(gains).all(axis=(1, 2))
         if not is_whole.any():
@@ -79,7 +90,7 @@ class PayoffTable:
         found: dict[Any, list[Floats]] = {}
         for place, (profile, order) in enumerate(map(self._profile, seatings)):
             found.setdefault(profile, []).append(gains[:, place, order])
-        self._gains |= {profile: np.mean(each, axis=0) for profile, each in found.items()}
+        self._gains |= {profile: np.mean(rows, axis=0) for profile, rows in found.items()}
         self._honest = honest.sum(axis=(1, 2))
         if str(getattr(self.players.scenarios[0], "matching", "")).startswith("replacement"):
             self._honest[:] = np.nan  # the mean gains of nodes with many parties add up to no welfare
@@ -94,45 +105,49 @@ def mixture_of(shares: Floats, menu: Menu) -> Mixture:
     """Return the strategies in use, given the shares of all strategies in the order of the menu."""
     rest = iter(shares.tolist())
     return {
-        role: {each: share for each in choices if (share := next(rest))} for role, choices in menu.items()
+        role: {choice: share for choice in choices if (share := next(rest))} for role, choices in menu.items()
     }
 
 
 def deviations(
-    players: Players, mixture: Mixture, options: Menu, replicates: int, stage: Stage
+    players: Players, mixture: Mixture, options: Menu, replicates: int, stage: Stage, most: int = SITUATIONS
 ) -> pd.DataFrame:
-    """Return what one party gains by switching from a mixture to each option of its role, in each replicate."""
+    """Return what one party gains by switching from a mixture to each option of its role, in each replicate.
+
+    A *situation* is the party's seat together with the strategies of the others. A replicate averages over all
+    situations, or draws a single one if their number exceeds `most`.
+    """
     seatings: list[list[Seating]] = [[] for _ in range(replicates)]
     rng, cases = np.random.default_rng(players.stages.seed_of(stage)), {}
     for role, choices in options.items():
         tried, first = [*dict.fromkeys([*mixture[role], *choices])], len(seatings[0])
         for row in seatings:
-            situations = _situations(players.roles, mixture, role, rng)
-            row += [(*rest[:seat], each, *rest[seat:]) for each in tried for _, seat, rest in situations]
-        cases[role] = tried, first, situations
+            situations = _situations(players.roles, mixture, role, rng, most)
+            row += [(*rest[:seat], choice, *rest[seat:]) for choice in tried for _, seat, rest in situations]
+        weights, seats, _ = zip(*situations, strict=True)  # these are the same in all replicates
+        places = np.arange(first, len(seatings[0])).reshape(len(tried), -1)
+        cases[role] = tried, places, seats, weights
     gains, columns = players.gains(seatings, stage), dict[tuple[str, str], Floats]()
-    for role, (tried, first, situations) in cases.items():
-        weights, seats, _ = zip(*situations, strict=True)
-        payoffs = (
-            gains[:, first + np.arange(len(tried) * len(seats)).reshape(len(tried), -1), seats] @ weights
-        )
-        shares = [*mixture[role].values()]
+    for role, (tried, places, seats, weights) in cases.items():
+        payoffs, shares = gains[:, places, seats] @ weights, [*mixture[role].values()]
         changes = payoffs - (payoffs[:, : len(shares)] @ shares)[:, None]
         changes[np.abs(changes) <= 1e-9 * np.abs(payoffs)] = 0  # rounding errors
-        columns |= {(role, each.name): changes[:, tried.index(each)] for each in options[role]}
+        columns |= {(role, choice.name): changes[:, tried.index(choice)] for choice in options[role]}
     return pd.DataFrame(columns)
 
 
 def _situations(
-    roles: list[str], mixture: Mixture, role: str, rng: np.random.Generator
+    roles: list[str], mixture: Mixture, role: str, rng: np.random.Generator, most: int
 ) -> list[tuple[float, int, Seating]]:
-    """Return the weight, the deviating party's seat and the others' strategies: all cases, or else a random one."""
-    seats = [seat for seat, each in enumerate(roles) if each == role]
-    others = [mixture[each] for seat, each in enumerate(roles) if seat != seats[0]]
-    if len(seats) * prod(map(len, others)) > _SITUATIONS:
-        return [(1.0, seats[0], tuple([*each][rng.choice(len(each), p=[*each.values()])] for each in others))]
+    """Return the weight, the deviating party's seat and the others' strategies in each situation of a replicate."""
+    seats = [seat for seat, name in enumerate(roles) if name == role]
+    others = [mixture[name] for seat, name in enumerate(roles) if seat != seats[0]]
+    if len(seats) * prod(map(len, others)) > most:
+        drawn = tuple([*shares][rng.choice(len(shares), p=[*shares.values()])] for shares in others)
+        return [(1.0, seats[0], drawn)]  # each replicate puts this seat on a random node
     weights = {
-        rest: prod(own[each] for own, each in zip(others, rest, strict=True)) for rest in product(*others)
+        rest: prod(shares[choice] for shares, choice in zip(others, rest, strict=True))
+        for rest in product(*others)
     }
     return [(weight / len(seats), seat, rest) for seat in seats for rest, weight in weights.items()]
 

@@ -94,7 +94,7 @@ class Players:
             self._point(each[place], own, parameters) for place, own in enumerate(seats) for each in distinct
         ]
         # the name depends on the runs, so that one folder can serve several menus and sizes
-        checksum = crc32(str([len(seats), *(choice.text for choice in choices)]).encode())
+        checksum = crc32(str([len(seats), *self.roles, *(choice.text for choice in choices)]).encode())
         name, shown = f"{stage.name.lower()}/{checksum:08x}", self.progress if stage is Stage.TABLE else False
         self.sweeps[name] = self.stages.sweep(points, name, 1, stage, len(distinct), shown)
         gains = accounts(self.sweeps[name].parties)[0].reindex(columns=range(len(self.roles)), fill_value=0)

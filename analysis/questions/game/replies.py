@@ -15,7 +15,7 @@ from ....core.parameters import is_of_accord, name_of
 from ..stages import Stage
 from ..strategies import Strategies
 from .menus import Choice
-from .payoffs import Mixture, deviations, upper_bound
+from .payoffs import SITUATIONS, Mixture, deviations, upper_bound
 from .players import Players
 
 __all__ = ["Search", "space_of"]
@@ -43,12 +43,13 @@ def space_of(players: Players, choices: Sequence[Choice], lies: Mapping[str, Any
 
 @dataclass(frozen=True)
 class Search:
-    """The sizes of the searches for best replies, as in the arguments of `accord.incentives`."""
+    """The sizes of the searches for best replies, as in `accord.incentives`. `situations` limits `deviations`."""
 
     players: Players
     budget: int
     replicates: int
     checks: int
+    situations: int = SITUATIONS
 
     @property
     def trials(self) -> int:
@@ -63,7 +64,7 @@ class Search:
         Return it and a row with its gain and a 95 % interval, or None and an empty row if no conduct has a result.
         """
         players, scores = self.players, dict[Choice, float]()
-        shares = [f"{each.text} {share:.6f}" for own in mixture.values() for each, share in own.items()]
+        shares = [f"{choice.text} {share:.6f}" for own in mixture.values() for choice, share in own.items()]
         key = crc32(str([role, *space.candidates, *shares, self.replicates]).encode())
         folder = players.stages.folder and players.stages.folder / f"proposals/{key:08x}"
         search = replace(players.stages, space=space, folder=folder, seed=players.stages.seed + key)
@@ -74,14 +75,15 @@ class Search:
                     players.scenario(role, choice)
                     new.append(choice)
             if new:
-                gains = deviations(players, mixture, {role: new}, self.replicates, Stage.REPLIES)
+                gains = deviations(
+                    players, mixture, {role: new}, self.replicates, Stage.REPLIES, self.situations
+                )
                 scores |= dict(zip(new, gains.mean(), strict=True))
-            search.optimiser.learn(scores.get(each, np.nan) for each in choices)
-        best = max(
-            (each for each in scores if np.isfinite(scores[each])), key=scores.__getitem__, default=None
-        )
-        if best is None:
+            search.optimiser.learn(scores.get(choice, np.nan) for choice in choices)
+        scored = [choice for choice in scores if np.isfinite(scores[choice])]
+        if not scored:
             return None, {}
-        gains = deviations(players, mixture, {role: [best]}, self.checks, Stage.REPLY_CHECKS)
+        best = max(scored, key=scores.__getitem__)
+        gains = deviations(players, mixture, {role: [best]}, self.checks, Stage.REPLY_CHECKS, self.situations)
         limits = {"gain_low": 0 - upper_bound(-gains, 0.025), "gain_high": upper_bound(gains, 0.025)}
         return best, {"role": role, "reply": best.name, "gain": gains.mean().iloc[0], **limits}

@@ -20,7 +20,7 @@ import pandas as pd
 
 from ....core.errors import InputError
 from ...labels import plural
-from ...subjects.games import Game
+from ...subjects.games import Equilibrium, Game
 from ..stages import Stage
 from .equilibria import Equilibria, described, gain_text
 from .menus import Menu
@@ -57,64 +57,56 @@ class Solving:
                 f"{next(iter(lies))} has no effect, because it fits no search for a best reply; remove it, or give a "
                 "budget and a conduct with this parameter"
             )
-        replies = f" and {search.budget} possible replies" * bool(self._spaces)
-        _LOG.warning("the payoff table needs %s; the regrets%s need further runs", size, replies)
+        further = f"regrets and {search.budget} possible replies" if self._spaces else "regrets"
+        _LOG.warning("the payoff table needs %s; the %s need further runs", size, further)
         self._replies: list[dict[str, Any]] = []
 
     def equilibria(self) -> Equilibria:
         """Run the sweeps, and return the answer."""
-        left, searched, is_solved = self._search.budget, set[tuple[str, str]](), False
-        while True:
-            if not is_solved:
+        left, searched = self._search.budget, set[tuple[str, str]]()
+        game = self._table.game(self._menu)
+        found, basins = game.equilibria()
+        while (waiting := self._waiting(found, searched)) and left:
+            _, mixture, role = waiting[0]
+            trials = min(ceil(left / len(waiting)), self._search.trials)
+            searched.add((_text(mixture), role))
+            left -= trials
+            if self._grows(mixture, role, trials):
                 game = self._table.game(self._menu)
                 found, basins = game.equilibria()
-                mixtures = [mixture_of(each.shares, self._menu) for each in found]
-            waiting = [
-                (each, role)
-                for each in mixtures
-                for role in self._spaces
-                if (_text(each), role) not in searched
-            ]
-            if not waiting or not left:
-                break
-            (mixture, role), trials = waiting[0], min(ceil(left / len(waiting)), self._search.trials)
-            searched.add((_text(mixture), role))
-            left, is_solved = left - trials, not self._grows(mixture, role, trials)
+        mixtures = [mixture_of(point.shares, self._menu) for point in found]
         rows, is_fixed = [], bool(found)
         choosing = {role: choices for role, choices in self._menu.items() if len(choices) > 1}
-        for place, (each, mixture, basin) in enumerate(zip(found, mixtures, basins, strict=True), 1):
+        for place, (point, mixture, basin) in enumerate(zip(found, mixtures, basins, strict=True), 1):
             gains = deviations(self._search.players, mixture, choosing, self._search.checks, Stage.REGRETS)
             is_fixed &= not (gains.std() > 1e-9 * gains.abs().max()).any()
-            whole = {
-                "equilibrium": place,
-                "kind": each.kind,
-                "basin": basin,
-                "welfare": each.welfare,
-                **_regret(gains),
-            }
-            payoffs = game.payoffs(each.shares)[each.shares > 0]
-            rows += [
-                {**row, "payoff": payoff, **whole}
-                for row, payoff in zip(_rows(mixture), payoffs, strict=True)
-            ]
-        names = {role: [choice.name for choice in choices] for role, choices in self._menu.items()}
-        converged, unsearched = (
-            round(float(basins.sum()), 9),
-            {mixtures.index(each) + 1 for each, _ in waiting},
-        )
-        caveats = [
-            *self._on_replies([*map(_text, mixtures)], unsearched),
-            *self._on_runs(game, converged, is_fixed),
-        ]
+            whole = {"equilibrium": place, "kind": point.kind, "basin": basin, "welfare": point.welfare}
+            whole |= _regret(gains)
+            for row, payoff in zip(_rows(mixture), game.payoffs(point.shares)[point.shares > 0], strict=True):
+                rows.append({**row, "payoff": payoff, **whole})
+        converged = round(float(basins.sum()), 9)
+        unsearched = {place for place, _, _ in waiting}
         return Equilibria(
-            pd.DataFrame(rows, columns=[*_COLUMNS, *_REGRETS]),
-            _payoffs(game, self._menu),
-            pd.DataFrame(self._replies, columns=_REPLIES),
-            names,
-            converged,
-            tuple(caveats),
-            self._search.players.sweeps,
+            equilibria=pd.DataFrame(rows, columns=[*_COLUMNS, *_REGRETS]),
+            payoffs=_payoffs(game, self._menu),
+            replies=pd.DataFrame(self._replies, columns=_REPLIES),
+            menu={role: [choice.name for choice in choices] for role, choices in self._menu.items()},
+            converged=converged,
+            caveats=(*self._on_replies(mixtures, unsearched), *self._on_runs(game, converged, is_fixed)),
+            sweeps=self._search.players.sweeps,
         )
+
+    def _waiting(
+        self, found: list[Equilibrium], searched: set[tuple[str, str]]
+    ) -> list[tuple[int, Mixture, str]]:
+        """Return the remaining searches, each with the number of its equilibrium, the mixture and the role."""
+        mixtures = (mixture_of(point.shares, self._menu) for point in found)
+        return [
+            (place, mixture, role)
+            for place, mixture in enumerate(mixtures, 1)
+            for role in self._spaces
+            if (_text(mixture), role) not in searched
+        ]
 
     def _grows(self, mixture: Mixture, role: str, trials: int) -> bool:
         """Search for a best reply, and add it to the menu if it surely pays. Return whether it was added."""
@@ -127,13 +119,14 @@ class Solving:
         self._menu = larger if is_added else self._menu
         return is_added
 
-    def _on_replies(self, equilibria: list[str], unsearched: set[int]) -> Iterator[str]:
+    def _on_replies(self, mixtures: list[Mixture], unsearched: set[int]) -> Iterator[str]:
         if not self._spaces:
             yield "No best replies were searched, so a strategy outside the menu may pay."
             return
         tried = ", ".join(dict.fromkeys(name for space in self._spaces.values() for name in space.candidates))
         added = ", ".join(row["reply"] for row in self._replies if row["added"])
         yield f"The search for best replies varied {tried}, and added {added or 'nothing'}."
+        equilibria = [*map(_text, mixtures)]
         for row in self._replies:
             if not row["added"] and row["gain"] > 0 and row["against"] in equilibria:
                 yield (
@@ -148,7 +141,7 @@ class Solving:
         if converged < 1:
             yield f"The replicator dynamics did not converge from {100 - 100 * converged:.3g} % of the starts."
         if is_fixed:
-            yield "No checks differ, so the bounds hold only if chance does not affect the payoffs."
+            yield "All checks gave the same gains, so the bounds hold only if chance does not affect the payoffs."
         if lost := self._search.replicates - len(game.gains):
             yield f"The payoff table leaves out {plural(lost, 'replicate')} in which a gain is missing."
         if errors := self._search.players.errors:
@@ -157,9 +150,9 @@ class Solving:
 
 def _rows(mixture: Mixture) -> list[dict[str, Any]]:
     return [
-        {"role": role, "strategy": each.name, "share": own[each]}
-        for role, own in mixture.items()
-        for each in own
+        {"role": role, "strategy": choice.name, "share": share}
+        for role, shares in mixture.items()
+        for choice, share in shares.items()
     ]
 
 
@@ -176,7 +169,7 @@ def _regret(gains: pd.DataFrame) -> dict[str, Any]:
 
 def _payoffs(game: Game, menu: Menu) -> pd.DataFrame:
     names = pd.DataFrame(
-        [(role, each.name) for role in menu for each in menu[role]], columns=["role", "strategy"]
+        [(role, choice.name) for role in menu for choice in menu[role]], columns=["role", "strategy"]
     )
     profile, strategy = np.nonzero(game.counts)
     gains = pd.DataFrame(game.gains[:, profile, strategy])

@@ -85,3 +85,20 @@ def test_a_random_game_has_an_odd_number_of_equilibria(seed):
         assert ((first @ y).max(), (x @ second).max()) == pytest.approx(
             (x @ first @ y, x @ second @ y), rel=1e-6, abs=0
         )
+
+
+def test_an_equilibrium_with_a_tiny_share_is_found():
+    """A hawk gains 1 against a dove, and loses 49,999 against a hawk."""
+    (found,), _ = symmetric([[0, 0], [1, -49_999]]).equilibria()
+    assert (found.kind, found.shares[1]) == ("stable", pytest.approx(1 / 50_000))
+
+
+def test_each_resample_finds_its_own_close_equilibria():
+    """Among three parties, a lie gains (p - 0.3)^2 + shift, so a negative mean shift gives two mixed equilibria."""
+    shifts, liars = np.array([-0.0004, 0.0006]), np.arange(4)
+    gains = np.zeros((2, 4, 2))
+    gains[:, 1:, 1] = np.add.outer(shifts, [0.09, -0.21, 0.49])
+    played = Game([0, 0], np.column_stack([3 - liars, liars]), gains, np.ones((2, 4)), np.ones(2))
+    whole, *resamples = (tuple(point.shares[1].round(6) for point in points) for points in played.resampled())
+    assert whole == (1,)
+    assert resamples.count((0.28, 0.32, 1)) / len(resamples) == pytest.approx(1 / 4, abs=0.04)
