@@ -1,11 +1,15 @@
-"""Bluffs: whether a bluff pays on a network, and how many parties will bluff.
+"""Bluffs: whether a bluff pays in a negotiation, and how many parties will bluff.
 
-**Question.** A bluffer gets more from an honest neighbour, but two bluffers can fail to agree. Which share of the
-parties bluffs if each of them chooses for itself, and what does this cost?
+**Question.** A bluffer gets more from an honest neighbour, but two bluffers can end in deadlock. Which share of the
+parties bluffs if each of them chooses between honesty and one bluff, and what does this cost?
 **Design.** Ten parties on a ring divide a pie of 24 with each neighbour. The earlier node of a link opens and concedes
-at a constant rate, and the other one concedes late. None to all of them refuse less than 40, 60 or 75 % of the pie.
-**Theory.** The sessions are independent, so the game of two parties gives the exact curve. The stable shares are 1,
-1/2 and 2/3, and the parties then keep 1, 3/4 and 5/9 of their gains.
+at a constant rate, and the other one concedes late. None to all of them refuse less than 40, 60 or 75 % of the pie,
+which gives three separate games. This bluff is a commitment, and nothing false is told.
+**Theory.** The sessions are independent, so the network has no effect, and the game of two parties gives the exact
+curve. The two larger bluffs give hawk–dove games. The stable shares are 1, 1/2 and 2/3, and the parties then keep 1,
+3/4 and 5/9 of their gains.
+**Limits.** The shares change with the deadline and with the choices on offer. The study's page in the manual also
+solves games with several bluffs, tough honest tactics and alternative partners.
 """
 
 from ..study import Answer, Small, Study, cell
@@ -16,7 +20,7 @@ _SMALL, _MEDIUM, _LARGE = (f"bluff(share={share})" for share in (0.4, 0.6, 0.75)
 
 bluffs = Study(
     name="bluffs",
-    question="Does a bluff pay on a network, and how many will bluff?",
+    question="Does a bluff pay in a negotiation, and how many will bluff?",
     model="negotiation",
     factors={
         "network": "ring(n=10)",
@@ -33,9 +37,9 @@ bluffs = Study(
     figures=("incentives",),
     small=Small(factors={"network": "ring(n=3)", "traitors": list(range(4))}, replicates=4),
     answer=Answer(
-        "Yes, among honest parties. {small:.0%} choose a small bluff, which costs nothing. Larger bluffs break deals "
-        "between bluffers: {medium:.0%} choose a medium one and {large:.0%} a large one. The parties then keep "
-        "{kept:.0%} and {left:.0%} of their gains.",
+        "Yes, against these honest tactics. In three separate games between honesty and one bluff, {small:.0%} choose "
+        "a small bluff, {medium:.0%} a medium one and {large:.0%} a large one. The small bluff costs nothing. The "
+        "others give hawk–dove games, in which deadlocks leave the parties {kept:.0%} and {left:.0%} of their gains.",
         first=cell("temptation_low", kind="one more liar", others=0, of_rows="least"),
         small=cell("share", kind="stable", conduct=_SMALL),
         medium=cell("share", kind="stable", conduct=_MEDIUM),

@@ -30,3 +30,11 @@ def test_the_curve_on_a_ring_is_that_of_two_such_games():
     assert point.kind == "stable"
     assert point.share_low < 0.5 < point.share_high
     assert point.welfare_low < 0.75 < point.welfare_high
+
+
+def test_a_large_bluff_survives_a_tough_tactic_if_the_deadline_is_long():
+    """Against the tactic, the bluff earns 19 rather than 12; against itself, it earns 0 rather than 5."""
+    factors = {"domain": STUDY.factors["domain"], "tactic": STUDY.factors["tactic"], "deadline": 100}
+    menu = ["bluff(share=0.75)", "time-dependent(beta=0.05)"]
+    game = accord.incentives("negotiation", factors, menu=menu, budget=0, replicates=1, checks=2)
+    assert game.equilibria["share"].round(4).tolist() == [0.5833, 0.4167]
