@@ -158,8 +158,8 @@ def equilibria(pairs: pd.DataFrame) -> list[dict[str, Any]]:
 def shares_of_liars(game: Game) -> list[dict[str, Any]]:
     """Return a row for each equilibrium and role of a game in which each role has two strategies: honesty and a lie.
 
-    The `certainty` is the share of resamples whose equilibria have the same kinds and strategies, and only these
-    resamples determine the 95 % limits. Unstable equilibria are left out, unless they are tipping points.
+    The `certainty` is the share of resamples with the same pattern of equilibria, and only these resamples determine
+    the 95 % limits. Unstable equilibria are left out, unless they are tipping points.
     """
     samples = [
         [point for point in points if point.kind != "unstable" or (point.shares % 1).any()]
@@ -167,7 +167,12 @@ def shares_of_liars(game: Game) -> list[dict[str, Any]]:
     ]
     if not game.matters:
         samples[0] = [Equilibrium("no effect", np.full(len(game.roles), np.nan), np.nan)]
-    patterns = [[(point.kind, *(point.shares > 0)) for point in points] for points in samples]
+    if (
+        game.roles.any()
+    ):  # equilibria of several roles have no natural order, so their strategies identify them
+        patterns = [[f"{point.kind} {(point.shares > 0).tolist()}" for point in points] for points in samples]
+    else:
+        patterns = [[point.kind for point in points] for points in samples]
     alike = [points for points, pattern in zip(samples, patterns, strict=True) if pattern == patterns[0]]
     certainty = (len(alike) - 1) / (len(samples) - 1) if game.varies else np.nan
     rows = []

@@ -5,6 +5,7 @@ from itertools import combinations_with_replacement, product
 import numpy as np
 import pytest
 from accord.analysis.subjects.games import Game
+from accord.analysis.subjects.incentives import shares_of_liars
 
 
 def game(payoff, *roles):
@@ -102,3 +103,13 @@ def test_each_resample_finds_its_own_close_equilibria():
     whole, *resamples = (tuple(point.shares[1].round(6) for point in points) for points in played.resampled())
     assert whole == (1,)
     assert resamples.count((0.28, 0.32, 1)) / len(resamples) == pytest.approx(1 / 4, abs=0.04)
+
+
+def test_the_interval_of_a_stable_share_can_reach_the_border():
+    """A lie gains 1 against honesty, and 3 or -1 against a lie. The stable share is 1, or else 1/2."""
+    gains = np.zeros((2, 3, 2))
+    gains[:, 1:, 1] = [[1, 3], [1, -1]]
+    (row,) = shares_of_liars(Game([0, 0], [[2, 0], [1, 1], [0, 2]], gains, np.ones((2, 3)), np.ones(2)))
+    assert [row[name] for name in ("share", "share_low", "share_high", "certainty")] == pytest.approx(
+        [1, 0.5, 1, 1]
+    )
