@@ -173,8 +173,8 @@ class Game:
         """Return all pure mixtures, and about this many random ones on the supports with several free shares."""
         freedom = self._freedom(self._supports)
         copies = max(3, number // max((freedom > 1).sum(), 1))
-        starts = self._supports.repeat(np.select([freedom == 0, freedom > 1], [1, copies]), axis=0)
-        starts = starts * np.random.default_rng(0).exponential(size=starts.shape)
+        supports = self._supports.repeat(np.select([freedom == 0, freedom > 1], [1, copies]), axis=0)
+        starts = supports * np.random.default_rng(0).exponential(size=supports.shape)
         return np.asarray(starts / (starts @ self._same))
 
     def _crossings(self, tables: Floats) -> Iterator[tuple[NDArray[np.int_], Floats]]:
