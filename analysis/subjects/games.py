@@ -17,6 +17,7 @@ from itertools import combinations, islice
 from typing import Any, NamedTuple
 
 import numpy as np
+import pandas as pd
 from numpy.typing import NDArray
 from scipy.special import gammaln
 
@@ -73,7 +74,7 @@ class Game:
         self._others, rows = np.unique(others, axis=0, return_inverse=True)
         table = np.zeros((len(gains), *self._others.shape))
         table[:, rows.ravel(), strategy] = gains[:, profile, strategy]
-        self._payoffs = table.mean(axis=0)
+        self._payoffs = table
         self._advantages = table - table[..., self._same.argmax(axis=0)]  # over the role's first strategy
         self._rounding = _ROUNDING * np.abs(table).max()
         self._mean = np.full((1, len(gains)), 1 / len(gains))
@@ -90,7 +91,18 @@ class Game:
 
     def payoffs(self, mixture: Floats) -> Floats:
         """Return the expected gain of each strategy if all other parties draw theirs from a mixture."""
-        return np.asarray(self._chances(mixture, self._others) @ self._payoffs)
+        return np.asarray(self._chances(mixture, self._others) @ self._payoffs.mean(axis=0))
+
+    def errors(self, point: Equilibrium) -> tuple[Floats, float]:
+        """Return the standard errors of the payoffs and of the welfare, if the shares of an equilibrium are given."""
+        payoffs = self._chances(point.shares, self._others) @ self._payoffs
+        misses = self._totals @ self._chances(point.shares, self.counts) - point.welfare * self._honest
+        errors = (
+            pd.DataFrame(np.column_stack([payoffs, misses / (self._honest.mean() or np.nan)]))
+            .sem()
+            .to_numpy()
+        )
+        return errors[:-1], float(errors[-1])
 
     def equilibria(self) -> tuple[list[Equilibrium], Floats]:
         """Return the equilibria of the mean table, and the share of random starts that the dynamics lead to each.

@@ -30,7 +30,7 @@ class Equilibria:
         under the replicator dynamics, and its `basin` is the share of random starts from which they reach it. `welfare`
         is the gain of all parties, as a share of their gain if all are honest. `regret` is the most that one party
         gains, in new runs, by switching to a strategy on its menu, namely `best_switch`. `regret_high` is its 95 %
-        upper bound.
+        upper bound. `payoff_se` and `welfare_se` are standard errors that take the shares as given.
     payoffs : DataFrame
         The payoff table. For each `profile`, it has the number of `players` of each `role` and `strategy` in use, and
         their mean `payoff` with its standard error `payoff_se`.
@@ -63,10 +63,14 @@ class Equilibria:
         """The menu, a paragraph for each equilibrium, and the caveats."""
         lines = [f"Menu of the {role}: {', '.join(choices)}." for role, choices in self.menu.items()]
         for place, rows in self.equilibria.groupby("equilibrium"):
-            whole, payoffs = rows.iloc[0], rows.groupby("role", sort=False)["payoff"].first()
-            gains = ", ".join(f"{_rounded(gain)} for one {role}" for role, gain in payoffs.items())
+            whole, payoffs = rows.iloc[0], rows.drop_duplicates("role")
+            gains = ", ".join(
+                f"{_rounded(row['payoff'])}{_error(row['payoff_se'], row['payoff'])} for one {row['role']}"
+                for _, row in payoffs.iterrows()
+            )
             if not np.isnan(whole["welfare"]):
-                gains += f"; welfare is {100 * whole['welfare']:z.0f} % of that under honesty"
+                error = _error(100 * whole["welfare_se"], 100)
+                gains += f"; welfare is {100 * whole['welfare']:z.0f}{error} % of that under honesty"
             regret, bound = (_rounded(whole[name]) or "unknown" for name in ("regret", "regret_high"))
             lines += [
                 f"Equilibrium {place} is {whole['kind']}, and attracts {100 * whole['basin']:.0f} % of the starts.",
@@ -74,6 +78,8 @@ class Equilibria:
                 f"  Gain: {gains}.",
                 f"  Regret: {regret} (at most {bound}).",
             ]
+        if " ± " in "".join(lines):
+            lines.append("± marks a standard error.")
         if self.equilibria.empty:
             lines.append("No equilibrium was found.")
         return "\n".join([*lines, *self.caveats])
@@ -98,6 +104,11 @@ def gain_text(row: Any, name: str) -> str:
     limits = f"{low} to {high}" if low and row[f"{name}_low"] < row[f"{name}_high"] else "no interval"
     sign = "+" if row[name] > 0 else ""
     return f"{sign}{mean or 'no value'} ({limits})"
+
+
+def _error(error: float, scale: float) -> str:
+    """Return a standard error as a text; empty if it is unknown or a rounding error."""
+    return f" ± {number(float(f'{error:.2g}'))}" if error > 1e-9 * abs(scale) else ""
 
 
 def _rounded(value: float) -> str:

@@ -31,7 +31,18 @@ __all__ = ["Solving"]
 
 _LOG = getLogger(__name__)
 _REPLIES = ["against", "role", "reply", "gain", "gain_low", "gain_high", "added"]
-_COLUMNS = ["equilibrium", "role", "strategy", "share", "payoff", "kind", "basin", "welfare"]
+_COLUMNS = [
+    "equilibrium",
+    "role",
+    "strategy",
+    "share",
+    "payoff",
+    "payoff_se",
+    "kind",
+    "basin",
+    "welfare",
+    "welfare_se",
+]
 _REGRETS = ["regret", "regret_high", "best_switch"]
 
 
@@ -82,8 +93,10 @@ class Solving:
             is_fixed &= not (gains.std() > 1e-9 * gains.abs().max()).any()
             whole = {"equilibrium": place, "kind": point.kind, "basin": basin, "welfare": point.welfare}
             whole |= _regret(gains)
-            for row, payoff in zip(_rows(mixture), game.payoffs(point.shares)[point.shares > 0], strict=True):
-                rows.append({**row, "payoff": payoff, **whole})
+            errors, whole["welfare_se"] = game.errors(point)
+            payoffs = np.column_stack([game.payoffs(point.shares), errors])[point.shares > 0]
+            for row, (payoff, error) in zip(_rows(mixture), payoffs, strict=True):
+                rows.append({**row, "payoff": payoff, "payoff_se": error, **whole})
         converged = round(float(basins.sum()), 9)
         unsearched = {place for place, _, _ in waiting}
         return Equilibria(
@@ -139,7 +152,10 @@ class Solving:
 
     def _on_runs(self, game: Game, converged: float, is_fixed: bool) -> Iterator[str]:
         if converged < 1:
-            yield f"The replicator dynamics did not converge from {100 - 100 * converged:.3g} % of the starts."
+            yield (
+                f"The replicator dynamics did not converge from {100 - 100 * converged:.3g} % of the starts, usually "
+                "because the shares cycle. Each equilibrium above is still a Nash equilibrium of the payoff table."
+            )
         if is_fixed:
             yield "All checks gave the same gains, so the bounds hold only if chance does not affect the payoffs."
         if lost := self._search.replicates - len(game.gains):

@@ -85,6 +85,7 @@ def test_both_sides_of_a_double_auction_bluff_a_little():
     found = accord.incentives("market", auction, menu=bluffs(0.1, 0.2, 0.333), **EXACT | {"replicates": 12})
     assert used(found) == [[("buyer", "bluff(share=0.2)"), ("seller", "bluff(share=0.2)")]]
     assert found.equilibria["welfare"][0] == pytest.approx(27 / 32, abs=0.03)
+    assert 0.005 < found.equilibria["welfare_se"][0] < 0.02
 
 
 def test_random_seats_on_a_ring_give_the_game_of_two():
