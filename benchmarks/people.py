@@ -4,7 +4,7 @@ python -m benchmarks.people FOLDER         repeat docs/compared-with-people.md, 
 python -m benchmarks.people FOLDER tune    also compare settings on the odd games and the first half of the talks
 
 FOLDER has the authors' repositories Trading-in-a-Black-Box and CaSiNo. The script runs the two blocks of the page, and
-adds the distances and the baselines.
+adds the distances, the baselines and the markets without an order book.
 """
 
 import re
@@ -35,26 +35,38 @@ def _rms(errors: Any) -> Any:
     return np.sqrt((errors**2).mean())
 
 
-def _odd_games(page: dict[str, Any], setting: dict[str, str] | None = None) -> pd.DataFrame:
-    """Return the mean paths in the odd games, in percent: those of a setting, or else those of the people."""
-    parts = []
-    for market, (_, rows) in enumerate(page["quotes"].query("game % 2 == 1").groupby(["treatment", "game"])):
+def _steps(page: dict[str, Any], quotes: pd.DataFrame, setting: dict[str, str] | None = None) -> pd.DataFrame:
+    """Return the periods of each market: those of a setting of the traders, or else those of the people."""
+    parts = {}
+    for market, (_, rows) in enumerate(quotes.groupby(["treatment", "game"])):
         values, periods = rows.drop_duplicates("trader")[["trader", "side", "value"]], rows.period.max()
         if setting is None:
             deals = rows.query("side == 'Buyer' and price.notna()")
             deals = deals.assign(buyer=deals.trader, seller=deals.match_id)
-            parts.append(accord.observed_deals("market", deals, valuation=values, periods=periods).steps)
+            parts[market] = accord.observed_deals("market", deals, valuation=values, periods=periods).steps
         else:
             factors = {**page["rules"], **setting, "valuation": values, "shouts": round(len(rows) / periods)}
-            parts.append(accord.sweep("market", factors, replicates=12, seed=market, workers=1).steps)
-    steps = pd.concat(parts, ignore_index=True).query("step > 0")
+            parts[market] = accord.sweep("market", factors, replicates=12, seed=market, workers=1).steps
+    steps = pd.concat(parts, names=["market"]).query("step > 0")
     steps[GAP] = 100 * (steps.price / steps.equilibrium_price - 1)
+    return steps
+
+
+def _odd_games(page: dict[str, Any], setting: dict[str, str] | None = None) -> pd.DataFrame:
+    """Return the mean paths in the odd games, in percent."""
+    steps = _steps(page, page["quotes"].query("game % 2 == 1"), setting)
     return steps.groupby("step")[[GAP, "alpha", "efficiency"]].mean() * [1, 1, 100]
 
 
-def _markets(page: dict[str, Any]) -> pd.DataFrame:
-    """Return the prices in the held-out markets, and their distance from those of the people."""
-    steps = page["steps"]
+def _without_book(page: dict[str, Any]) -> pd.DataFrame:
+    """Return the periods of the markets without an order book, for the people and the tuned traders."""
+    quotes = page["all_quotes"].query("treatment in ['BB', 'BBMoreB', 'BBMoreS', 'BBLargeCE']")
+    settings = {"people": None, "zip, tuned": page["traders"]["zip, tuned"]}
+    return pd.concat({who: _steps(page, quotes, setting) for who, setting in settings.items()}, names=["who"])
+
+
+def _markets(page: dict[str, Any], steps: pd.DataFrame) -> pd.DataFrame:
+    """Return the prices in held-out markets, their distance from those of the people, and the first efficiency."""
     paths = steps.pivot_table(GAP, "step", "who")
     cells = steps.pivot_table(GAP, ["market", "step"], "who")
     for name, guess in (("equilibrium", 0 * paths.people), ("mean of the odd games", _odd_games(page)[GAP])):
@@ -65,6 +77,7 @@ def _markets(page: dict[str, Any]) -> pd.DataFrame:
         "periods 8 to 10": paths.loc[8:].mean(),
         "error of the path": _rms(paths.sub(paths.people, axis=0)),
         "error in single markets": _rms(cells.sub(cells.people, axis=0)),
+        "efficiency in period 1": steps.query("step == 1").groupby("who").efficiency.mean(),
     }
     return pd.DataFrame(columns)
 
@@ -144,9 +157,13 @@ def main(arguments: list[str]) -> None:
     with chdir(arguments[0]):
         for block in re.findall(r"^```py\n(.*?)^```", PAGE.read_text("utf-8"), re.DOTALL | re.MULTILINE):
             exec(block, page)
-    tables = [_markets(page), _negotiations(page["talks"])]
-    for table in tables:
-        sys.stdout.write(f"\n{table.round(3).to_string()}\n")
+    tables = {
+        "Markets with an order book": _markets(page, page["steps"]),
+        "Markets without an order book": _markets(page, _without_book(page)),
+        "Negotiations": _negotiations(page["talks"]),
+    }
+    for title, table in tables.items():
+        sys.stdout.write(f"\n{title}\n{table.round(3).to_string()}\n")
     for line in _tuning(page) if arguments[1:] else ():
         sys.stdout.write(f"{line}\n")
 
