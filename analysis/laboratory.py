@@ -1,24 +1,34 @@
 """Observed deals, such as those of a laboratory, with the columns that the models compute for simulated deals."""
 
+import re
+from collections.abc import Iterable
+from dataclasses import replace
+from itertools import product
+from logging import getLogger
+from math import prod
 from operator import attrgetter
 from typing import Any, NamedTuple
 from warnings import warn
 
 import numpy as np
 import pandas as pd
+from numpy.typing import NDArray
 
-from ..agents.bargaining.outcomes import Issue
+from ..agents.bargaining.outcomes import Continuous, Integer, Issue, Space
 from ..core.errors import InputError, SettingWarning, UnknownNameError, quoted
+from ..models.bargaining.bargain import Bargain
 from ..models.bargaining.deal_quality import gained
-from ..models.bargaining.history import RecordedSession
+from ..models.bargaining.history import Discounting, RecordedSession
 from ..models.bargaining.scenario import NegotiationScenario
 from ..models.bargaining.stability import realised_efficiency
 from ..models.deals.deal import Deal, Ending
 from ..models.market.results import Benchmark, Results, early_periods
 from ..models.market.scenario import MarketScenario
 from ..models.networks.names import spelled_like
-from ..models.spreadsheets import Spreadsheet, checked_table
+from ..models.spreadsheets import Spreadsheet
 from ..models.spreadsheets.decimals import is_missing, number_in
+from .questions.fitting.exports import OTREE_GROUP, Export, truth_in
+from .questions.fitting.reader import read_export, reading
 
 __all__ = ["observed_deals"]
 
@@ -26,7 +36,7 @@ _PARAMETERS = {
     "market": ("valuation", "periods", "tax", "ceiling", "floor", "tick"),
     "negotiation": ("domain", "discounting"),
 }
-_KNOWN = ("period", "buyer", "seller", "price", "ending", "round")
+_MARKET = ["period", "buyer", "seller", "price", "quantity", "ending"]
 _MOST_PERIODS = 100_000
 _UNKNOWN = ["shouts_made", "network_surplus", "network_efficiency"]  # deals do not show them
 
@@ -38,17 +48,40 @@ class Frames(NamedTuple):
     steps: pd.DataFrame
 
 
-def observed_deals(model: str, deals: Any, **parameters: Any) -> Frames:
+class _ObservedSession(RecordedSession):
+    """A negotiation whose deal can lie between outcomes. `weights` has the weight of each neighbouring outcome."""
+
+    weights: dict[int, float]
+
+    def agreed_utilities(self) -> NDArray[np.float64]:
+        return np.asarray([*self.weights.values()] @ self.bargain.utilities[[*self.weights]])
+
+
+def observed_deals(
+    model: str,
+    deals: Any,
+    *,
+    columns: Iterable[str] = (),
+    sheet: str | int | None = None,
+    where: str | None = None,
+    keep: Iterable[str] = (),
+    **parameters: Any,
+) -> Frames:
     """Give observed deals the columns of simulated ones, such as efficiency and Smith's alpha.
 
-    `model` is "market" or "negotiation". The result has the data frames `runs`, with a row for the market or for each
-    negotiation, and `steps`, with a row for each period of the market.
+    `model` is "market" or "negotiation". The result has the data frames `runs`, with a row for each market or
+    negotiation, and `steps`, with a row for each period of a market. Each session and group is a market of its own.
 
     Parameters
     ----------
     deals
-        A data frame or a file. For one session of a market, it has a row for each deal, with `period`, `buyer`,
-        `seller` and `price`. For negotiations, each row has the agreed value of each issue, or nothing without a deal.
+        A data frame, a file, or a list of them. For a market, it has a row for each deal, with `period`, `buyer`,
+        `seller`, `price` and perhaps `quantity`. For negotiations, each row has the agreed value of each issue, or
+        nothing without a deal.
+    columns
+        The columns that have other names in the file, such as ["price=group.price"].
+    sheet, where, keep
+        The table and its rows, as in `accord.fit`.
     **parameters
         A market needs `valuation`, such as a table of values, and accepts `periods`, `tax`, `ceiling`, `floor` and
         `tick`. Negotiations need `domain`, and accept `discounting`.
@@ -62,17 +95,48 @@ def observed_deals(model: str, deals: Any, **parameters: Any) -> Frames:
         raise UnknownNameError("model for observed deals", model, _PARAMETERS)
     for name in sorted(parameters.keys() - _PARAMETERS[model]):
         raise UnknownNameError("parameter of observed deals", name, _PARAMETERS[model])
-    if isinstance(deals, pd.DataFrame):
-        table = Spreadsheet.of_frame(deals, _KNOWN)
-    else:
-        table = Spreadsheet.of(checked_table(str(deals), 2**24, "one session"), _KNOWN)
-    if table.notes:
-        warn(f"notes on {table.file.name}: {'; '.join(table.notes)}", SettingWarning, stacklevel=2)
-    return (_market if model == "market" else _negotiations)(table, parameters)
+    options: dict[str, Any] = {"columns": columns, "sheet": sheet, "where": where, "keep": keep}
+    with reading(deals, sheet):
+        frames, table = (_markets if model == "market" else _negotiations)(deals, options, parameters)
+    message = f"notes on {table.file.name}: {'; '.join(table.notes)}"
+    if "left out" in message:
+        warn(message, SettingWarning, stacklevel=2)
+    elif table.notes:
+        getLogger(__name__).warning(message)
+    return frames
 
 
-def _market(table: Spreadsheet, parameters: dict[str, Any]) -> Frames:
-    _require(table, ["period", "buyer", "seller", "price"])
+def _markets(deals: Any, options: dict[str, Any], parameters: dict[str, Any]) -> tuple[Frames, Export]:
+    table = read_export(deals, _MARKET, needed=_MARKET, is_market=True, **options)
+    _require(table, _MARKET[:4])
+    if all(re.search(r"\bgroup\.", table.sources[name][0]) for name in ("buyer", "seller", "price")):
+        table = _merged(table)
+    names = [name for name in ("session", "group") if name in table.columns]
+    groups = {*table.keys(*names)}
+    traders = [({*table.keys("session", side)}, {*table.keys(*names, side)}) for side in ("buyer", "seller")]
+    if len(groups) > len({*table.keys("session")}) and all(len(one) == len(other) for one, other in traders):
+        names.remove("group")  # the values then describe the whole session, and cannot be divided
+        note = "the groups have different traders, and count as one market (where chooses one group)"
+        table = replace(table, notes=(*table.notes, note))
+    rows: dict[tuple[str, ...], set[int]] = {}
+    for row, key in enumerate(table.keys(*names)):
+        rows.setdefault(key, set()).add(row)
+    if len(rows) <= 1:
+        return _market(table, parameters), table
+    markets = {
+        key: _market(table.without({*range(len(table.rows))} - own, ""), parameters)
+        for key, own in rows.items()
+    }
+    stacked = (
+        pd.concat(frames, keys=[*markets], names=names) for frames in zip(*markets.values(), strict=True)
+    )
+    return Frames(*(frame.reset_index(names).reset_index(drop=True) for frame in stacked)), table
+
+
+def _market(table: Export, parameters: dict[str, Any]) -> Frames:
+    counts = np.array(
+        _numbers(table, "quantity", least=0) if "quantity" in table.columns else [1] * len(table.rows)
+    )
     periods, prices = _numbers(table, "period", least=1), np.array(_numbers(table, "price"))
     last = int(max(periods, default=1))
     if last > _MOST_PERIODS:  # probably a date
@@ -94,12 +158,16 @@ def _market(table: Spreadsheet, parameters: dict[str, Any]) -> Frames:
             if (node := nodes.get(name)) is None:
                 raise table.fault(row, str(UnknownNameError(side, name, nodes, most=80)))
             units = stages[at].values[node] if side == "buyer" else stages[at].costs[node - start]
-            if used[at, node] == len(units):
+            if used[at, node] + counts[row] > len(units):
                 fault = f"the {side} {quoted(name)} has no unit left in period {at + 1}"
-                raise table.fault(row, f"{fault}; give one session, one row for each deal, and all values")
-            margin = units[used[at, node]] - prices[row]
-            gains[at, node] += margin if side == "buyer" else -margin - scenario.tax
-            used[at, node] += 1
+                raise table.fault(
+                    row,
+                    f"{fault}; give one row for each deal, its session, and all values",
+                )
+            margins = np.asarray(units[used[at, node] :][: int(counts[row])]) - prices[row]
+            gains[at, node] += (margins if side == "buyer" else -margins - scenario.tax).sum()
+            used[at, node] += len(margins)
+    places, prices = (np.repeat(column, counts.astype(int)) for column in (places, prices))
     predictions = [scenario.interventions.applied(stage, scenario.tick) for stage in stages]
     held = predictions if first.changes else predictions[:1]
     fields = ("dues", "equilibrium.price", "equilibrium.quantity", "equilibrium.surplus", "greatest")
@@ -119,32 +187,102 @@ def _market(table: Spreadsheet, parameters: dict[str, Any]) -> Frames:
     return Frames(runs, steps)
 
 
-def _negotiations(table: Spreadsheet, parameters: dict[str, Any]) -> Frames:
+def _negotiations(deals: Any, options: dict[str, Any], parameters: dict[str, Any]) -> tuple[Frames, Export]:
     scenario = NegotiationScenario(**parameters)
     if "domain" not in parameters or scenario.domain.is_random:
         raise InputError("observed deals need known preferences; give a domain that is not random")
     bargain, rows = scenario.domain.build(), []
-    space, nodes = bargain.space, range(len(bargain.profiles))
+    space = bargain.space
     is_discounted = any(profile.discount < 1 for profile in bargain.profiles)
+    known = [
+        *space.names,
+        *(f"issue_{name}" for name in space.names),
+        "period",
+        "round",
+        "ending",
+        "accepted",
+    ]
+    table = read_export(deals, known, needed=known, **options)
+    if table.ztree == "subjects" or any(map(OTREE_GROUP.fullmatch, table.sources.get("group", ()))):
+        table = _merged(table)
     names = [f"issue_{name}" if f"issue_{name}" in table.columns else name for name in space.names]
     _require(table, [*names, "round"] if is_discounted else names)
     rounds = _numbers(table, "round", least=0) if is_discounted else [0] * len(table.rows)
-    if table.labels is None and set(table.columns) <= {*names}:  # empty rows of a file are left out
+    if table.labels is None and table.width <= len(names):  # empty rows of a file are left out
         raise InputError(f"{table.file}: rows without a deal would be lost; number the rows in a column talk")
     columns = [_values(table, name, issue) for name, issue in zip(names, space.issues, strict=True)]
     for row, (is_broken, *values) in enumerate(zip(_lacks_deal(table), *columns, strict=True)):
         given = {name: value for name, value in zip(space.names, values, strict=True) if value != ""}
         try:
-            outcome = space.index(given) if given and not is_broken else None
+            weights = _neighbours(space, given) if given and not is_broken else {}
         except InputError as error:
             raise table.fault(row, str(error)) from None
-        session = RecordedSession(nodes, bargain, bargain.profiles, scenario.discounting, "")
-        ending = Ending.LEFT if outcome is None else Ending.AGREED
-        session.deal = Deal(session.nodes, outcome, int(rounds[row]), ending)
-        own = {"deals": int(outcome is not None), "total_gain": session.gains().sum()}
-        rows.append({**own, **gained(session), "realised_efficiency": realised_efficiency([session])})
-    labels = [table.labels[line] for line in table.lines] if table.labels else None
-    return Frames(pd.DataFrame(rows, index=labels), pd.DataFrame())
+        rows.append(_outcomes(bargain, scenario.discounting, weights, int(rounds[row])))
+    runs = pd.DataFrame(rows, index=[table.labels[line] for line in table.lines] if table.labels else None)
+    for name in ("period", "group", "session"):
+        if name in table.columns and name not in names:
+            runs.insert(0, name, table.entries(name))
+    return Frames(runs, pd.DataFrame()), table
+
+
+def _outcomes(
+    bargain: Bargain, discounting: Discounting, weights: dict[int, float], last: int
+) -> dict[str, float]:
+    """Return the columns of a negotiation that ended in the round `last`. Without a deal, `weights` is empty."""
+    session = _ObservedSession(range(len(bargain.profiles)), bargain, bargain.profiles, discounting, "")
+    session.weights = weights
+    session.deal = Deal(
+        session.nodes, next(iter(weights), None), last, Ending.AGREED if weights else Ending.LEFT
+    )
+    own = {"deals": int(bool(weights)), "total_gain": session.gains().sum(), **gained(session)}
+    if (
+        len(weights) > 1
+    ):  # the frontier has only outcomes of the grid, and a deal between two of them lies on it too
+        distances = [
+            _outcomes(bargain, discounting, {outcome: 1}, last)["frontier_distance"] for outcome in weights
+        ]
+        own["frontier_distance"] = np.dot(distances, [*weights.values()])
+    return {**own, "realised_efficiency": realised_efficiency([session])}
+
+
+def _neighbours(space: Space, given: dict[str, Any]) -> dict[int, float]:
+    """Return the outcomes around a deal, with their weights in a linear interpolation."""
+    choices = {name: {value: 1.0} for name, value in given.items()}
+    for issue in space.issues:
+        value = given.get(issue.name)
+        if (
+            isinstance(issue, Continuous | Integer)
+            and isinstance(value, int | float)
+            and issue.low < value < issue.high
+        ):
+            place = (value - issue.low) / (issue.high - issue.low) * ((issue.size or 1) - 1)
+            level, rest = divmod(round(place, 9), 1)
+            choices[issue.name] = {
+                issue.value(int(level) + up): weight for up, weight in enumerate((1 - rest, rest)) if weight
+            }
+    return {
+        space.index({name: value for name, (value, _) in zip(choices, corner, strict=True)}): prod(
+            weight for _, weight in corner
+        )
+        for corner in product(*(choice.items() for choice in choices.values()))
+    }
+
+
+def _merged(table: Export) -> Export:
+    """Return one row for each group and period of an export that has a row for each person."""
+    firsts: dict[tuple[str, ...], int] = {}
+    rows = [[*row] for row in table.rows]
+    for row, key in enumerate(table.keys("session", "group", "period")):
+        first = rows[firsts.setdefault(key, row)]
+        for place, entry in enumerate(rows[row]):
+            if entry and first[place] not in ("", entry):
+                fault = f"its group has two values of {table.columns[place]}, {first[place]} and {entry}"
+                raise table.fault(row, f"{fault}; choose one person of each group with where")
+            first[place] = first[place] or entry
+    lines, kept = [table.lines[row] for row in firsts.values()], [rows[row] for row in firsts.values()]
+    return replace(
+        table, lines=lines, rows=kept, notes=(*table.notes, "the rows of a group and period count as one")
+    )
 
 
 def _values(table: Spreadsheet, column: str, issue: Issue) -> list[Any]:
@@ -157,17 +295,27 @@ def _values(table: Spreadsheet, column: str, issue: Issue) -> list[Any]:
 
 
 def _lacks_deal(table: Spreadsheet) -> list[bool]:
-    """Return for each row whether the column `ending`, if there is one, says that no deal was honoured."""
+    """Return for each row whether a column `ending` or `accepted` says that no deal was honoured."""
     endings = table.entries("ending") if "ending" in table.columns else [Ending.AGREED] * len(table.rows)
     for row, ending in enumerate(endings):
         if ending not in tuple(Ending):
             raise table.fault(row, str(UnknownNameError("ending", ending, map(str, Ending))))
-    return [ending != Ending.AGREED for ending in endings]
+    answers = table.entries("accepted") if "accepted" in table.columns else ["yes"] * len(table.rows)
+    for row, answer in enumerate(answers):
+        if truth_in(answer) is None and not is_missing(answer):
+            raise table.fault(row, f"accepted is {quoted(answer)}; write 1, true or yes, or 0, false or no")
+    return [
+        ending != Ending.AGREED or not truth_in(answer)
+        for ending, answer in zip(endings, answers, strict=True)
+    ]
 
 
 def _require(table: Spreadsheet, columns: list[str]) -> None:
     if lacking := [name for name in columns if name not in table.columns]:
-        raise InputError(f"{table.file}: there is no column {quoted(lacking[0])}; give {', '.join(columns)}")
+        advice = f"name yours with columns=['{lacking[0]}=COLUMN']"
+        raise InputError(
+            f"{table.file}: there is no column {quoted(lacking[0])}; give {', '.join(columns)}, or {advice}"
+        )
 
 
 def _numbers(table: Spreadsheet, column: str, least: int | None = None) -> list[float]:

@@ -29,11 +29,11 @@ __all__ = ["fit"]
 def fit(
     model: ModelName,
     data: Annotated[
-        Path,
+        list[Path],
         typer.Option(
             metavar="FILE.csv",
             help="The observed data: rows for groups, deals or persons, and columns with the names of results, such as "
-            "final_mean, or disagreement@4 for the value at step 4.",
+            "final_mean, or disagreement@4 for the value at step 4. You can repeat this option.",
         ),
     ],
     more: MoreSettings = None,
@@ -60,12 +60,19 @@ def fit(
     sheet: Annotated[
         str | None,
         typer.Option(
-            metavar="NAME", help="The sheet with the data, by its name or number, or the table of z-Tree."
+            metavar="NAME",
+            help="The sheet with the data, by its name or number; z-Tree's table; or oTree's app.",
         ),
     ] = None,
     where: Annotated[
         list[str] | None,
         typer.Option(metavar="CONDITION", help="Use only these rows of the data, such as 'wave == 2'."),
+    ] = None,
+    keep: Annotated[
+        list[str] | None,
+        typer.Option(
+            metavar="KINDS", help="Keep rows that are otherwise left out: demo, absent, open or rejected."
+        ),
     ] = None,
     runs: Annotated[int, typer.Option(metavar="N", help="Number of runs for each setting.")] = 500,
     error: Annotated[
@@ -95,10 +102,11 @@ def fit(
     from accord.analysis.questions.fitting.fit import fit as fit_
     from accord.analysis.questions.fitting.report import write_fit
 
+    name = data[0].stem if len(data) == 1 else f"{data[0].stem}-and-{len(data) - 1}-more"
     found = fit_(
         model,
         _ranges(settings, more),
-        data,
+        data[0] if len(data) == 1 else data,
         against=[_ranges(_split(each), None) for each in against or ()],
         runs=runs,
         error=error,
@@ -106,9 +114,10 @@ def fit(
         ignore=items_of(ignore),
         sheet=sheet,
         where=condition_of(where),
+        keep=items_of(keep),
         seed=seed or 0,
         workers=workers,
-        out=out or Path("results") / file_name(f"fit-{model.rpartition(':')[2].lower()}-{data.stem}"),
+        out=out or Path("results") / file_name(f"fit-{model.rpartition(':')[2].lower()}-{name}"),
         overwrite=overwrite,
         time_limit=time_limit,
     )

@@ -138,7 +138,7 @@ def gained(table: RecordedSession) -> dict[str, float]:
             "share": nan,
             **distances,
         }
-    theory, utilities = standing(table.bargain), table.bargain.utilities[table.agreed]
+    theory, utilities = standing(table.bargain), table.agreed_utilities()
     # the same numbers as from `np.linalg.norm`, whose checks take longer than these short sums
     distances["frontier_distance"] = sqrt(np.square(theory.frontier - utilities).sum(axis=1).min())
     for name, point in zip(_DISTANCES, theory.points, strict=True):

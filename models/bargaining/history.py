@@ -142,6 +142,11 @@ class RecordedSession:
         """The outcome of the deal; None if there is no deal or a party broke the deal."""
         return self.deal.outcome if self.deal is not None and self.deal.ending is Ending.AGREED else None
 
+    def agreed_utilities(self) -> NDArray[np.float64]:
+        """Return each party's true undiscounted utility of the deal, (parties,). There must be a deal."""
+        utilities: NDArray[np.float64] = self.bargain.utilities[self.agreed]
+        return utilities
+
     def worth(self, seat: int, outcome: int) -> float:
         """Return the undiscounted utility of an outcome in a party's claimed profile."""
         return float(self.profiles[seat].utilities[outcome])
@@ -175,7 +180,7 @@ class RecordedSession:
         """
         if self.agreed is None:
             return self.no_deal()
-        return np.asarray(self.bargain.utilities[self.agreed] * self.discounts())
+        return np.asarray(self.agreed_utilities() * self.discounts())
 
     def gains(self) -> NDArray[np.float64]:
         """Return each party's payoff minus the utility of no deal at that time, (parties,)."""

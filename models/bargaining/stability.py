@@ -127,7 +127,7 @@ def realised_efficiency(tables: Sequence[RecordedSession], possible: float | Non
         if table.deal is None:
             return nan
         if table.agreed is not None:
-            realised += float((table.bargain.utilities[table.agreed] - table.bargain.disagreement).sum())
+            realised += float((table.agreed_utilities() - table.bargain.disagreement).sum())
     possible = sum(_best_gains(tables).tolist()) if possible is None else possible
     return realised / possible if possible > 0 else nan
 

@@ -18,6 +18,7 @@ Where = Annotated[
 ]
 
 _NAME: Final = re.compile(r"""'[^']*'|"[^"]*"|`([^`]*)`|(?<![.\w])([^\W\d]\w*)(?![\w(])""")
+_DOTTED: Final = re.compile(r"""'[^']*'|"[^"]*"|`[^`]*`|(?<![.\w])([^\W\d]\w*(?:\.(?!str\.)\w+)+)""")
 _TRUTHS: Final = {"true": True, "false": False}
 
 
@@ -52,7 +53,7 @@ def choose(source: object, header: Sequence[str], rows: Rows, where: str, left: 
                 places[name], entries = pd.factorize(np.array(columns[place], dtype=object))
                 levels[name] = pd.Series(_values(name, entries.tolist()))
                 named.add(place)
-        is_kept = evaluated(where, levels, places)
+        is_kept = evaluated(_with_backquotes(where), levels, places)
         if not (isinstance(is_kept, pd.Series) and pd.api.types.is_bool_dtype(is_kept)):
             raise TypeError("it must be true or false in each row")
     except Exception as error:  # pandas raises exceptions of many types
@@ -79,7 +80,14 @@ def in_condition(name: str) -> str:
 
 def names_in(where: str) -> list[str]:
     """Return the words of a condition that can name columns."""
-    return [*dict.fromkeys(filter(None, map("".join, _NAME.findall(where))))]
+    return [*dict.fromkeys(filter(None, map("".join, _NAME.findall(_with_backquotes(where)))))]
+
+
+def _with_backquotes(where: str) -> str:
+    """Return a condition whose names with dots, such as oTree's group.price, are in backquotes."""
+    return _DOTTED.sub(
+        lambda found: f"`{found[1]}`" if found[1] and where[found.end() :][:1] != "(" else found[0], where
+    )
 
 
 def _values(name: str, entries: list[str]) -> list[Any]:

@@ -130,3 +130,61 @@ def test_a_file_loses_no_negotiation_without_a_deal(tmp_path: Path) -> None:
         accord.observed_deals("negotiation", file, domain="pie")
     file.write_text("talk,share\n1,0.5\n2,\n3,0.7\n4,\n")
     assert accord.observed_deals("negotiation", file, domain="pie").runs.deals.tolist() == [1, 0, 1, 0]
+
+
+def test_a_quantity_counts_as_several_deals() -> None:
+    single = DEALS.assign(price=[70, 55, 55])
+    found = accord.observed_deals("market", single[:2].assign(Quantity=[1, 2]), valuation=VALUES, tax=3)
+    for frame, own in zip(
+        found, accord.observed_deals("market", single, valuation=VALUES, tax=3), strict=True
+    ):
+        assert_equal(frame, own)
+
+
+def test_each_session_is_a_market(caplog: pytest.LogCaptureFixture) -> None:
+    deals = pd.concat([DEALS.assign(session="b"), DEALS[1:2].assign(session="a")]).assign(remark="")
+    runs, steps = accord.observed_deals("market", deals, valuation=VALUES)
+    assert runs.session.tolist() == ["b", "a"]
+    assert steps.efficiency.tolist() == pytest.approx([108 / 137, 0, 29 / 137, 83 / 137])
+    assert "read 4 rows, 2 sessions, 2 periods; columns not used: remark" in caplog.text
+
+
+def test_groups_are_markets_unless_their_traders_differ() -> None:
+    assert len(accord.observed_deals("market", DEALS.assign(group=[1, 1, 2]), valuation=VALUES).runs) == 2
+    assert len(accord.observed_deals("market", DEALS.assign(group=[1, 2, 2]), valuation=VALUES).runs) == 1
+
+
+def test_a_raw_file_of_ztree(tmp_path: Path) -> None:
+    rows = ["0 3 1 99 1", "1 3 1 40 1", "1 -1 2 10 1", "1 4 2 50 0", "1 3 1 60 1"]
+    lines = [
+        "globals Period N",
+        "contracts Period Seller Buyer P Accepted",
+        *(f"contracts {row}" for row in rows),
+    ]
+    (file := tmp_path / "a.xls").write_text(
+        "".join(f"250304_1010 1 {line}\n" for line in lines).replace(" ", "\t")
+    )
+    options: dict[str, Any] = {"sheet": "contracts", "columns": ["price=p"], "where": "period > 0"}
+    with pytest.warns(SettingWarning, match="without both parties.*not accepted"):
+        steps = accord.observed_deals("market", file, valuation=VALUES, **options).steps
+    assert steps.efficiency.tolist() == pytest.approx([108 / 137])
+
+
+def test_the_persons_of_a_group_and_round_have_one_negotiation() -> None:
+    names = ["group.share", "group.deal", "group.id_in_subsession", "subsession.round_number"]
+    talks = pd.DataFrame([(0.7, 1, 1, 1), (0.2, 0, 2, 1), (0.4, 1, 1, 2)] * 2, columns=names)
+    columns = ["share=group.share", "accepted=group.deal"]
+    runs = accord.observed_deals("negotiation", talks, domain="pie", columns=columns).runs
+    assert runs.utility.tolist() == pytest.approx([0.7, 0, 0.4])
+    talks.loc[5, "group.share"] = 0.6
+    with pytest.raises(accord.InputError, match="row 5: its group has two values of share"):
+        accord.observed_deals("negotiation", talks, domain="pie", columns=columns)
+
+
+def test_a_deal_between_two_steps_has_the_columns_of_a_finer_grid() -> None:
+    talks = pd.DataFrame({"Share": [0.73, 0.01]})
+    found, fine = (
+        accord.observed_deals("negotiation", talks, domain=f"pie(steps={steps})").runs for steps in (10, 100)
+    )
+    assert found.utility.tolist() == pytest.approx([0.73, 0.01])
+    assert_equal(found.drop(columns="utilitarian_distance"), fine)  # every outcome is utilitarian

@@ -1,24 +1,100 @@
-"""Exports of laboratories: the tables in a raw file of z-Tree, and the choice among the many columns of a table."""
+"""Exports of oTree and z-Tree: their tables, their groups, and their rows that are no observations."""
 
 import re
-from collections.abc import Iterable
-from dataclasses import replace
+from collections.abc import Callable, Collection, Sequence
+from dataclasses import dataclass, field, replace
 from pathlib import Path
+from typing import Self
 
-from ....core.errors import InputError, UnknownNameError, quoted
+from ....core.errors import InputError, UnknownNameError
 from ....core.shell import command
 from ....models import files
 from ....models.files.unpacking import beginning
 from ....models.spreadsheets import Spreadsheet
+from ....models.spreadsheets.decimals import is_missing, number_in
+from ....models.spreadsheets.sources import refuse_sheet
 
-__all__ = ["OTREE_GROUP", "PERIOD", "how_to_choose", "with_columns", "ztree_table"]
+__all__ = [
+    "GROUP",
+    "KINDS",
+    "OTREE_GROUP",
+    "PERIOD",
+    "WIDE",
+    "Export",
+    "Sources",
+    "counted",
+    "how_to_choose",
+    "observations",
+    "otree_app",
+    "truth_in",
+    "with_groups",
+    "ztree_table",
+]
 
 PERIOD = re.compile(r"period|(?:subsession\.)?round(?:_number)?", re.IGNORECASE)
-OTREE_GROUP = re.compile(r"(?:.*\.)?group\.id_in_subsession")
-_SESSIONS = ("session", "session.code", "treatment")  # each one numbers its groups from 1
+OTREE_GROUP = re.compile(r"(?:.*\.)?group\.id_in_subsession", re.IGNORECASE)
+GROUP = re.compile(f"group|{OTREE_GROUP.pattern}", re.IGNORECASE)
+WIDE = re.compile(r"(\w+)\.(\d+)\.((?:player|group|subsession)\..+)", re.IGNORECASE)  # app, round and field
+KINDS = {
+    "demo": "demo sessions",
+    "absent": "participants who never came",
+    "open": "contracts without both parties",
+    "rejected": "offers that were not accepted",
+}
+
+Sources = dict[str, list[str]]
+"""For the name of each column, its columns in the file."""
 
 
-def ztree_table(file: Path, known: list[str], name: str | None, most: int) -> Spreadsheet | None:
+@dataclass(frozen=True)
+class Export(Spreadsheet):
+    """A table of observed data.
+
+    Parameters
+    ----------
+    ztree
+        The name of the table in a raw file of z-Tree; None for other data.
+    origins
+        For several files, the name of the file and the place in it for each of the `lines`.
+    sources
+        For each column that was chosen or found, its columns in the file.
+    requested
+        The names that the user chose, or that the caller needs.
+    width
+        The number of columns before any was chosen.
+    """
+
+    ztree: str | None = None
+    origins: Sequence[tuple[str, str]] = ()
+    sources: Sources = field(default_factory=dict)
+    requested: tuple[str, ...] = ()
+    width: int = 0
+
+    def place(self, row: int) -> str:
+        """Return the place of a row in words, such as "line 5 of monday.csv"."""
+        return " of ".join(self.origins[self.lines[row]][::-1]) if self.origins else super().place(row)
+
+    def find(self, name: str) -> str | None:
+        """Return the column with this name in any letter case; None if there is none."""
+        if name in self.columns:
+            return name
+        return next((column for column in self.columns if column.lower() == name.lower()), None)
+
+    def keys(self, *columns: str) -> list[tuple[str, ...]]:
+        """Return the entries of each row in those of the columns that the table has."""
+        places = [self.columns.index(column) for column in columns if column in self.columns]
+        return [tuple(row[at] for at in places) for row in self.rows]
+
+    def without(self, rows: Collection[int], what: str) -> Self:
+        """Return the table without some rows, and with a note on them."""
+        kept = [row for row in range(len(self.rows)) if row not in rows]
+        notes = (*self.notes, f"{counted(len(rows), 'row')} left out: {what}") if rows else self.notes
+        return replace(
+            self, lines=[self.lines[at] for at in kept], rows=[self.rows[at] for at in kept], notes=notes
+        )
+
+
+def ztree_table(file: Path, known: list[str], name: str | None, most: int) -> Export | None:
     """Return a table of a raw file of z-Tree; None for other files, and for a table with only one header."""
     # each line begins with the session, the treatment and the name of its table, and each period repeats the headers
     if not re.match(rb"[^\t\n]+\t\d+\t\w+\tPeriod\t", beginning(file, 200)):
@@ -42,36 +118,117 @@ def ztree_table(file: Path, known: list[str], name: str | None, most: int) -> Sp
     columns = [*dict.fromkeys(column for row in rows.values() for column in row if column)]
     # z-Tree writes a dash for a variable that a period lacks
     entries = [[re.sub("^-$", "", row.get(column, "")) for column in columns] for row in rows.values()]
-    return Spreadsheet(file, 1, columns, [*rows], entries).named(known)
+    return Export(file, 1, columns, [*rows], entries, ztree=name).named(known)
 
 
-def with_columns(table: Spreadsheet, chosen: Iterable[str], known: list[str]) -> Spreadsheet:
-    """Return a table with its groups, steps and parties, and the `chosen` columns, each as COLUMN or NAME=COLUMN."""
-    columns, sources = table.columns, dict[str, list[str]]()
-    spellings = {column.lower(): column for column in columns}
-    for item in dict.fromkeys(chosen):
-        name, _, given = (part.strip() for part in item.rpartition("="))
-        if (column := given if given in columns else spellings.get(given.lower())) is None:
-            raise UnknownNameError("column", given, columns)
-        name = "step" if PERIOD.fullmatch(name or column) else name or column
-        name = name.lower() if name.lower() in known else name
-        if name in sources and name != "group":
-            raise InputError(f"{sources[name][0]} and {column} both have the name {quoted(name)}; choose one")
-        sources.setdefault(name, []).append(column)
-    if not sources:
+def otree_app(table: Export, app: str) -> Export:
+    """Return one app of oTree's wide export in the form of its own export, with a row for each person and round."""
+    wide = [found for column in table.columns if (found := WIDE.fullmatch(column))]
+    if not wide:
+        refuse_sheet(table.file, app)
+    rounds: dict[str, dict[str, str]] = {}
+    for found in wide:
+        if found[1].lower() == app.lower():
+            rounds.setdefault(found[2], {})[found[3]] = found[0]
+    if not rounds:
+        raise UnknownNameError("app", app, dict.fromkeys(found[1] for found in wide))
+    table, numbers = _by_round(
+        table, rounds, [column for column in table.columns if not WIDE.fullmatch(column)]
+    )
+    if table.find("subsession.round_number"):
         return table
-    groups = [column for column in columns if column == "group" or OTREE_GROUP.fullmatch(column)][:1]
-    found = {
-        "group": groups and [*(column for column in columns if column.lower() in _SESSIONS), *groups],
-        "step": ["step"] if "step" in columns else [*filter(PERIOD.fullmatch, columns)][:1],
-        "party": ["party"] if "party" in columns and "party" in known else [],
+    rows = [[*row, number] for row, number in zip(table.rows, numbers, strict=True)]
+    return replace(table, columns=[*table.columns, "subsession.round_number"], rows=rows)
+
+
+def _by_round(
+    table: Export, rounds: dict[str, dict[str, str]], shared: list[str]
+) -> tuple[Export, list[str]]:
+    """Return a table with a row for each person and round of a wide one, and the round of each row.
+
+    `rounds` has the new and the old names of each round's columns. The `shared` columns are repeated.
+    """
+    names = [*dict.fromkeys(name for fields in rounds.values() for name in fields)]
+    lines, rows, numbers, common = [], [], [], table.keys(*shared)
+    for number, fields in rounds.items():
+        for line, start, entries in zip(table.lines, common, table.keys(*fields.values()), strict=True):
+            if any(entries):  # all are empty if the session did not have this round
+                own = dict(zip(fields, entries, strict=True))
+                rows.append([*start, *(own.get(name, "") for name in names)])
+                lines.append(line)
+                numbers.append(number)
+    return replace(table, columns=[*shared, *names], lines=lines, rows=rows), numbers
+
+
+def with_groups(table: Export, chosen: Sources) -> tuple[Export, list[str]]:
+    """Return the table and its columns of groups. In a wide export, each app and round has its own groups."""
+    groups = [column for column in table.columns if GROUP.fullmatch(column)]
+    if "group" in chosen or not groups or not WIDE.fullmatch(groups[0]):
+        return table, chosen.get("group", groups[:1])
+    used = [column for source in chosen.values() for column in source]
+    app = {column: column.partition(".")[0] for column in (*groups, *used)}
+    rounds = {
+        group: [name for name in used if name.split(".")[:2] == group.split(".")[:2]] for group in groups
     }
-    sources = {name: parts for name, parts in found.items() if parts} | sources
-    places = [[*map(columns.index, parts)] for parts in sources.values()]
-    rows = [[" ".join(row[at] for at in parts).strip() for parts in places] for row in table.rows]
-    notes = [f"{name} is {' with '.join(parts)}" for name, parts in sources.items() if parts != [name]]
-    notes += table.notes_with(sorted({*columns}.difference(*sources.values())))
-    return replace(table, columns=[*sources], rows=rows, notes=tuple(notes), tested=()).named(known)
+    of_apps = [group for group in groups if app[group] in map(app.get, used)]
+    candidates = [group for group in groups if rounds[group]] or of_apps or groups
+    # a condition can come from an app in which everybody is in one group
+    finest = max(candidates, key=lambda group: len({*table.entries(group)}))
+    own = [group for group in candidates if rounds[group] and app[group] == app[finest]]
+    if all(table.entries(group) == table.entries(finest) for group in own):
+        others = {row for row, group in enumerate(table.entries(finest)) if not group}
+        return table.without(others, f"sessions without the app {app[finest]}"), [finest]
+    name = "group.id_in_subsession"
+    fields = {group: {name: group, **{column: column for column in rounds[group]}} for group in own}
+    moved = {column for columns in fields.values() for column in columns.values()}
+    table = replace(table, notes=(*table.notes, f"the groups of {app[finest]} change between rounds"))
+    return _by_round(table, fields, [column for column in table.columns if column not in moved])[0], [name]
+
+
+def observations(table: Export, chosen: Sources, keep: Collection[str], *, has_prices: bool) -> Export:
+    """Return the table without the rows that are no observations. With `has_prices`, its rows are a market's deals."""
+
+    def is_nobody(entry: str) -> bool:  # z-Tree numbers its subjects from 1, and accord its nodes from 0
+        number = number_in(entry)
+        return not entry or (number is not None and number < (1 if table.ztree else 0))
+
+    rules: dict[str, tuple[list[str], Callable[[str], bool]]] = {
+        "demo": (["session.is_demo"], lambda entry: bool(truth_in(entry))),
+        "absent": (["participant.visited"], lambda entry: truth_in(entry) is False),
+    }
+    if table.ztree != "subjects" and (has_prices or table.ztree):
+        rules["open"] = (["buyer", "seller"], is_nobody)
+    if has_prices:
+        rules["rejected"] = (["accepted"], lambda entry: truth_in(entry) is False or is_missing(entry))
+    for kind, (names, applies) in rules.items():
+        columns = [chosen[name][0] if name in chosen else table.find(name) or "" for name in names]
+        if not all(columns) or kind in keep:
+            continue
+        rows = {row for row, entries in enumerate(table.keys(*columns)) if any(map(applies, entries))}
+        if kind == "demo" and len(rows) == len(table.rows):  # some laboratories run their sessions as demos
+            table = replace(table, notes=(*table.notes, "all sessions are demos, and count as data"))
+        elif kind == "rejected" and any(
+            truth_in(entry) is None and not applies(entry) for entry in table.entries(columns[0])
+        ):
+            raise InputError(
+                f"{table.file}: {columns[0]} must be 1, true or yes, or 0, false or no; keep=rejected counts all rows"
+            )
+        else:
+            table = table.without(rows, f"{KINDS[kind]} (keep={kind} keeps them)")
+            table = replace(table, tested=(*table.tested, *columns))
+    return table
+
+
+def truth_in(entry: str) -> bool | None:
+    """Return whether an entry means yes or no; None if it means neither."""
+    if (number := number_in(entry)) is not None:
+        return number > 0
+    return {"true": True, "yes": True, "false": False, "no": False}.get(entry.lower())
+
+
+def counted(number: int, noun: str) -> str:
+    """Return a number with its noun, such as "2 rows"."""
+    return f"{number:,} {noun}{'' if number == 1 else 's'}"
 
 
 def how_to_choose(columns: list[str], usable: list[str]) -> str:

@@ -36,10 +36,11 @@ from ..response import needed_record, statistic_outcome, statistic_values
 from ..tally import marks_of, tally_of
 from .diagnosis import FITS, UNBIASED, bias_of, check_of, p_value, table_of, warnings_of
 from .fit_answer import Fit
-from .observed import Observed, read_observed, reading
+from .observed import Observed, read_observed
 from .own_statistics import OwnStatistics
 from .panel import panel_values, read_panel
 from .panel_waves import PanelWaves
+from .reader import reading
 from .settings import settings_of
 from .waves import LEAST_RUNS, Condition, Explored, Waves
 
@@ -55,7 +56,7 @@ _DRAWS = 2000
 def fit(
     model: Any,
     parameters: Mapping[str, Any],
-    data: pd.DataFrame | Path | str,
+    data: pd.DataFrame | Path | str | Sequence[pd.DataFrame | Path | str],
     *,
     against: Sequence[Mapping[str, Any]] = (),
     runs: int = 500,
@@ -64,6 +65,7 @@ def fit(
     ignore: Iterable[str] = (),
     sheet: str | int | None = None,
     where: str | None = None,
+    keep: Iterable[str] = (),
     statistics: Callable[[Result], pd.DataFrame] | None = None,
     seed: int = 0,
     workers: int = 1,
@@ -87,7 +89,7 @@ def fit(
     data
         A file or a DataFrame with the observed groups. Its columns are statistics, such as "final_mean"
         or "disagreement@4", and conditions, which have the names of parameters. Cells of statistics can be empty.
-        Rows that share a group and a step count as their mean.
+        Rows that share a group and a step count as their mean. In a list of files, each file has its own groups.
     against
         For each competing setting, its changes to `parameters`. If it changes a part, such as "trader", it drops the
         parameters of this part, such as "trader.spread".
@@ -101,9 +103,13 @@ def fit(
     ignore
         Columns of the data that are neither statistics nor conditions.
     sheet
-        The name or the number of the sheet with the data, if the file is a workbook. For z-Tree, its table.
+        The name or the number of the sheet with the data, if the file is a workbook. For z-Tree, its table, and for
+        oTree's wide export, an app.
     where
         A condition that chooses rows of the data, such as "lab == 'Bonn'".
+    keep
+        Kinds of rows to keep, which are otherwise left out: "demo" (demo sessions), "absent" (participants who never
+        came), "open" (contracts without both parties) and "rejected" (offers that were not accepted).
     statistics
         A function that computes your own statistics. It gets the `Result` of a sweep, and returns a DataFrame with a
         column for each statistic, and the numbers of the runs as its index.
@@ -139,6 +145,7 @@ def fit(
     ignore = [ignore] if isinstance(ignore, str) else list(ignore)
     columns = [columns] if isinstance(columns, str) else list(map(str, columns))
     asked: dict[str, Any] = {"columns": columns, "ignore": ignore, "sheet": sheet, "where": where}
+    asked["keep"] = [keep] if isinstance(keep, str) else list(keep)
     asked["own"] = own.names if own else ()
     with reading(data, sheet):
         observed = read_panel(data, kind, parameters, **asked) or read_observed(data, kind, **asked)

@@ -2,7 +2,7 @@
 
 The name of a column decides what it is:
 
-* `group` has the names of the groups.
+* `group` has the names of the groups. Each `session` has its own groups.
 * A column of the model's runs, such as `final_mean`, is a statistic. So is `disagreement@4`, the value of a column of
   the steps at step 4. Truth values and verdicts are 1 (true, yes, held) or 0 (false, no, violated). The
   verdicts "inconclusive" and "not tested" count as empty cells.
@@ -11,37 +11,34 @@ The name of a column decides what it is:
 * `step` makes the table a long one, with a row for each group and step. z-Tree calls this column `Period`, and oTree
   `round_number`.
 
-Rows that share a group and a step, such as those of deals or persons, count as their mean.
-`docs/tables.md` has the rules for all tables.
+Rows that share a group and a step, such as those of deals or persons, count as their mean. `reader.py` reads the
+files, and `docs/tables.md` has the rules for all tables.
 """
 
 import hashlib
 import json
 import math
-import os
 import re
 from collections.abc import Iterable
-from contextlib import AbstractContextManager, nullcontext, suppress
-from dataclasses import dataclass, replace
+from contextlib import suppress
+from dataclasses import dataclass
 from difflib import get_close_matches
+from fractions import Fraction
 from logging import getLogger
-from statistics import mean
 from typing import Any
 
 import pandas as pd
 
 from ....core.errors import InputError, UnknownNameError, quoted
 from ....core.parameters import name_of
-from ....experiments.designs.levels import label
-from ....experiments.designs.tables import parts_of_table
 from ....models import files
+from ....models.catalogue.negotiation import Negotiation
 from ....models.mesa_model import MesaModel
-from ....models.spreadsheets import Spreadsheet, checked_table
+from ....models.spreadsheets import Spreadsheet
 from ....models.spreadsheets.decimals import is_missing
-from ....models.spreadsheets.sources import refuse_sheet
-from ....models.spreadsheets.workbook import with_other_sheets
 from ..response import check_statistic, outcomes_of, step_outcomes_of
-from .exports import OTREE_GROUP, PERIOD, how_to_choose, with_columns, ztree_table
+from .exports import PERIOD, Export, how_to_choose
+from .reader import read_export
 
 __all__ = [
     "Observed",
@@ -51,12 +48,9 @@ __all__ = [
     "how_to_ignore",
     "number_in",
     "read_observed",
-    "reading",
     "step_in",
-    "table_of",
 ]
 
-_MOST_BYTES = 50_000_000
 _WORDS = {"true": 1.0, "yes": 1.0, "held": 1.0, "false": 0.0, "no": 0.0, "violated": 0.0}
 _UNDECIDED = ("inconclusive", "not tested")
 _SUBJECT = re.compile(
@@ -101,7 +95,7 @@ class Observed:
 
 
 def read_observed(
-    data: pd.DataFrame | str | os.PathLike[str],
+    data: Any,
     model: Any,
     *,
     columns: Iterable[str] = (),
@@ -109,11 +103,12 @@ def read_observed(
     own: Iterable[str] = (),
     sheet: str | int | None = None,
     where: str | None = None,
+    keep: Iterable[str] = (),
 ) -> Observed:
     """Read observed data, and check them against the columns of a model.
 
-    `data` is a DataFrame, the path of a table, or a form such as ``file(path=sessions.xlsx, sheet=2)``. The condition
-    `where` chooses rows, and `columns` and `ignore` choose columns. `own` names the statistics that the user
+    `data` is a DataFrame, the path of a table, a form such as ``file(path=sessions.xlsx, sheet=2)``, or a list of them.
+    `where` and `keep` choose rows, and `columns` and `ignore` choose columns. `own` names the statistics that the user
     computes. A Mesa model declares no columns, so every unknown name counts as a statistic.
 
     Raises InputError if a column is unknown, a cell is no number, or a condition is empty or differs within a group.
@@ -132,13 +127,24 @@ def read_observed(
     parameters = list(model.Scenario.model_fields)
     of_runs, of_steps = [*outcomes_of(model), *own], step_outcomes_of(model)
     known = ["group", "step", *of_runs, *of_steps, *parameters]
-    table = with_columns(table_of(data, known, None if sheet is None else str(sheet), where), columns, known)
+    is_market = not issubclass(model, MesaModel | Negotiation)  # if its data have prices
+    options: dict[str, Any] = {"columns": columns, "sheet": sheet, "where": where, "keep": keep}
+    table = read_export(data, known, **options, ignore=ignore, is_market=is_market)
     source = table.file.name
     cells, notes = cells_of(table, known, ignore, parameters, is_open=issubclass(model, MesaModel))
     is_long = "step" in cells
+    is_weighted = is_market and {"price", "quantity"} <= {*cells} and "quantity" not in known
+    quantities = cells.pop("quantity") if is_weighted else []
     conditions = [name for name in cells if name.partition(".")[0] in parameters and name not in own]
     conditions = [name for name in conditions if not (is_long and name in of_steps)]
-    measured = [name for name in cells if name not in ("group", "step", *conditions)]
+    measured = [name for name in cells if name not in ("session", "group", "step", *conditions)]
+    if is_long and issubclass(model, Negotiation) and _has_repetitions(table, measured, of_runs, of_steps):
+        rounds, is_long = cells.pop("step"), False
+        if "group" in cells:
+            cells["group"] = [
+                f"{group} round {number}" for group, number in zip(cells["group"], rounds, strict=True)
+            ]
+        notes = (*notes, "each round is a new negotiation (step=COLUMN makes the rounds steps of one)")
     advice = how_to_choose([*cells], [*of_runs, *of_steps, *conditions])
     with files.at(source):
         for name in measured:
@@ -148,7 +154,9 @@ def read_observed(
         of_steps = [name for name in measured if name not in of_runs and "@" not in name]
 
     groups: dict[Any, dict[str, Any]] = {}
-    values: dict[tuple[str, int, str], list[float]] = {}  # by group, step and statistic
+    values: dict[
+        tuple[str, int, str], list[tuple[float, float]]
+    ] = {}  # with weights, by group, step and statistic
     steps: dict[str, tuple[int, int]] = {}  # the place of each statistic among the columns
     for row in range(len(next(iter(cells.values()), ()))):
         try:
@@ -158,16 +166,27 @@ def read_observed(
             _add(groups, group, found)
             for place, column in enumerate(measured):
                 name = f"{column}@{step}" if is_long and column in of_steps else column
-                if not math.isnan(value := number_in(column, cells[column][row])):
+                if math.isnan(value := number_in(column, cells[column][row])):
+                    continue
+                if weight := _quantity_in(quantities[row]) if is_weighted and column == "price" else 1:
                     steps[name] = place, step
-                    values.setdefault((group, step, name), []).append(value)
+                    values.setdefault((group, step, name), []).append((value, weight))
         except InputError as error:
             raise table.fault(row, str(error)) from None
     with files.at(source):
         for (group, _, name), shared in values.items():
-            _add(groups, group, {name: mean(shared)})  # this mean of equal values is exact
+            total = sum(
+                Fraction(value) * Fraction(weight) for value, weight in shared
+            )  # equal values stay exact
+            _add(groups, group, {name: float(total / sum(Fraction(weight) for _, weight in shared))})
+    if is_weighted:
+        notes = (*notes, "prices are weighted by quantity")
     if (most := max(map(len, values.values()), default=1)) > 1:
-        unnamed = "" if "group" in cells else " (without a column group, equal conditions make one group)"
+        unnamed = (
+            ""
+            if {"group", "session"} & {*cells}
+            else " (without a column group, equal conditions make one group)"
+        )
         notes = (*notes, f"up to {most} rows of one group and step count as their mean{unnamed}")
     statistics = sorted(steps, key=steps.__getitem__)
     empty = [name for place, name in enumerate(measured) if all(place != each for each, _ in steps.values())]
@@ -175,6 +194,7 @@ def read_observed(
         raise InputError(
             f"{source} has no observed values; give one row for each group, and columns such as "
             f"{', '.join([*of_runs[-2:], *(f'{each}@4' for each in of_steps[:1])])}"
+            + "".join(f"; {note}" for note in notes if "keep=" in note)
         )
     if empty:
         raise InputError(f"{source}: the column {quoted(empty[0])} is empty; {how_to_ignore(empty[0])}")
@@ -192,41 +212,18 @@ def read_observed(
     )
 
 
-def reading(data: Any, sheet: str | int | None) -> AbstractContextManager[None]:
-    """Return a block in which a refusal names the other sheets, if the data are a workbook."""
-    if not isinstance(data, str | os.PathLike):
-        return nullcontext()
-    path, named, _ = parts_of_table(data)
-    file = checked_table(path, _MOST_BYTES, "one row for each group")
-    return with_other_sheets(file, named if sheet is None else str(sheet))
+def _has_repetitions(table: Export, measured: list[str], of_runs: list[str], of_steps: list[str]) -> bool:
+    """Return whether the periods of a table of negotiations are repetitions, as in a laboratory, and not steps."""
+    periods = table.sources.get("step", table.columns)
+    if "step" in table.requested or "step" in periods or not {*measured} <= {*of_runs}:
+        return False
+    return {*measured}.isdisjoint(of_steps) or "round" not in map(str.lower, periods)
 
 
-def table_of(data: Any, known: list[str], sheet: str | None, where: str | None = None) -> Spreadsheet:
-    """Return the table of a file or of a data frame. The index of a data frame can have the names of the groups."""
-    if isinstance(data, pd.DataFrame):
-        refuse_sheet("DataFrame", sheet)
-        is_used = any(str(each).lower() in known or PERIOD.fullmatch(str(each)) for each in data.index.names)
-        frame = data.reset_index() if is_used else data
-        is_arranged = any(
-            each.lower() in ("group", "step")
-            or (each not in known and PERIOD.fullmatch(each))
-            or OTREE_GROUP.fullmatch(each)
-            for each in map(str, frame.columns)
-        )
-        if not is_arranged and frame.index.is_unique:
-            frame = frame.assign(group=list(map(str, frame.index)))
-        frame = frame.reset_index(drop=True).map(lambda each: label(each) if isinstance(each, dict) else each)
-        return replace(Spreadsheet.of_frame(frame, known), labels=[*data.index]).chosen(where)
-    if not isinstance(data, str | os.PathLike):
-        raise InputError(f"data={quoted(data)} must be a DataFrame or the path of a file")
-    path, named, condition = parts_of_table(data)
-    for what, given in (("sheet", {sheet, named}), ("condition", {where, condition})):
-        if len(given - {None}) > 1:
-            raise InputError(f"the {what} is given twice; give it once")
-    file = checked_table(path, _MOST_BYTES, "one row for each group")
-    table = ztree_table(file, known, sheet or named, _MOST_BYTES)
-    table = table or Spreadsheet.of(file, known, sheet=sheet or named, most=_MOST_BYTES)
-    return table.chosen(where or condition)
+def _quantity_in(text: str) -> float:
+    if not (quantity := number_in("quantity", text)) >= 0:
+        raise InputError(f"quantity is {quoted(text)}; give the number of units of each deal")
+    return quantity
 
 
 def cells_of(
@@ -255,7 +252,7 @@ def cells_of(
         names["index"] = "group"
     cells = {
         name: table.entries(column)
-        if name == "group"
+        if name in ("session", "group")
         else table.numbers(column, money=name.partition(".")[0] not in parameters)
         for column, name in names.items()
     }
@@ -342,12 +339,15 @@ def step_in(text: str) -> int:
 
 
 def group_in(cells: dict[str, list[str]], row: int, conditions: dict[str, Any]) -> str:
-    """Return the name of a row's group. Without names, a long table has one group for each condition."""
+    """Return the name of a row's group. Without names, a long table has one group for each session and condition."""
+    session = cells["session"][row] if "session" in cells else ""
     if "group" not in cells:
-        return str(row + 1) if "step" not in cells else ", ".join(map(str, conditions.values())) or "1"
+        if "step" not in cells:
+            return str(row + 1)
+        return f"{session} {', '.join(map(str, conditions.values()))}".strip() or "1"
     if not cells["group"][row]:
         raise InputError("the group has no name; give one in every row")
-    return cells["group"][row]
+    return f"{session} {cells['group'][row]}".strip()
 
 
 def _add(groups: dict[Any, dict[str, Any]], group: str, found: dict[str, Any]) -> None:

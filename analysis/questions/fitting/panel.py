@@ -30,8 +30,9 @@ from ....models.parties.gaps import listed
 from ....models.parties.tables.given import Given as GivenParties
 from ....models.spreadsheets import Spreadsheet
 from ..response import outcomes_of
-from .exports import how_to_choose, with_columns
-from .observed import Observed, cells_of, condition_in, group_in, how_to_ignore, number_in, step_in, table_of
+from .exports import how_to_choose
+from .observed import Observed, cells_of, condition_in, group_in, how_to_ignore, number_in, step_in
+from .reader import read_export
 from .settings import settings_of
 
 __all__ = ["errors_of", "panel_values", "persons_of", "read_panel"]
@@ -52,6 +53,7 @@ def read_panel(
     own: Iterable[str] = (),
     sheet: str | int | None = None,
     where: str | None = None,
+    keep: Iterable[str] = (),
 ) -> Observed | None:
     """Read a panel, and join it to the network. Return None if the table has no opinions of single persons.
 
@@ -67,7 +69,7 @@ def read_panel(
         return None
     fields = list(model.Scenario.model_fields)
     known = ["group", *_COLUMNS, *fields]
-    table = with_columns(table_of(data, known, None if sheet is None else str(sheet), where), columns, known)
+    table = read_export(data, known, columns=columns, sheet=sheet, where=where, keep=keep, ignore=ignore)
     ignore = [ignore] if isinstance(ignore, str) else list(ignore)
     if "opinion" not in table.columns or "opinion" in map(str.lower, ignore):
         return None
@@ -75,7 +77,7 @@ def read_panel(
     source, notes = table.file.name, list(read)
     conditions = [name for name in cells if name.partition(".")[0] in fields]
     with files.at(source):
-        _check_columns(model, [name for name in cells if name not in ("group", *conditions)])
+        _check_columns(model, [name for name in cells if name not in ("session", "group", *conditions)])
     rows, levels = _rows(table, cells, conditions)
     answers = []
     for group, each in rows.groupby("group", sort=False):

@@ -9,7 +9,7 @@ import pytest
 from accord.analysis.questions.fitting.observed import read_observed
 from accord.analysis.questions.fitting.panel import read_panel
 from accord.core.errors import InputError
-from accord.models import Averaging, Market
+from accord.models import Averaging, Market, Negotiation
 
 OTREE = pd.DataFrame(
     {
@@ -116,3 +116,87 @@ def test_a_condition_stays_if_it_also_chooses_rows(where: str, sizes: list[int])
 def test_one_chosen_period_is_compared_with_this_step() -> None:
     data = pd.DataFrame({"group": [1, 1, 2, 2], "Period": [1, 5, 1, 5], "price": [1.0, 2.0, 3.0, 4.0]})
     assert read_observed(data, Market, where="Period == 5").frame.to_dict("list") == {"price@5": [2, 4]}
+
+
+def test_contracts_without_both_parties_are_left_out_and_quantities_count(tmp_path: Path) -> None:
+    rows = ["Period Seller Buyer Price Quantity", "1 3 1 48 3", "1 -1 2 10 1", "1 4 0 90 1", "1 4 2 52 1"]
+    lines = ["globals Period NumPeriods", "globals 1 1", *(f"contracts {row}" for row in rows)]
+    (file := tmp_path / "a.xls").write_text(
+        "".join(f"250304_1010 1 {line}\n" for line in lines).replace(" ", "\t")
+    )
+    found = read_observed(file, Market, sheet="contracts", columns=["PRICE"])
+    assert found.frame["price@1"].tolist() == [49]
+    assert found.notes[0] == "read 2 rows, 1 session, 1 group, 1 period"
+    assert "2 rows left out: contracts without both parties (keep=open keeps them)" in found.notes
+    assert [*read(file, sheet="contracts", columns=["price"], keep="open").values()] == [[296 / 6]]
+
+
+def test_rejected_offers_are_no_prices_and_the_node_0_is_a_trader() -> None:
+    offers = pd.DataFrame({"period": 1, "buyer": 0, "seller": 1, "price": [4, 9], "Accepted": ["yes", "no"]})
+    assert read(offers, columns=["price"]) == {"1": [4]}
+    with pytest.raises(InputError, match="Accepted must be 1, true or yes"):
+        read(offers.assign(Accepted="perhaps"), columns=["price"])
+
+
+@pytest.mark.parametrize(
+    ("keep", "prices"),
+    [([], {"b 1": 13.5}), (["demo"], {"a 1": 3.5, "b 1": 13.5}), (["absent"], {"b 1": 18})],
+)
+def test_demo_sessions_and_absent_participants_are_left_out(
+    keep: list[str], prices: dict[str, float]
+) -> None:
+    marks = {
+        "session.is_demo": OTREE["session.code"] == "a",
+        "participant.visited": OTREE["player.id_in_group"] < 4,
+    }
+    data = OTREE.assign(**marks).astype(dict.fromkeys(marks, int))
+    found = read_observed(data, Market, columns=["price=player.price"], keep=keep)
+    assert found.frame["price@1"].to_dict() == prices
+
+
+def test_sessions_that_are_all_demos_count() -> None:
+    found = read_observed(OTREE.assign(**{"session.is_demo": 1}), Market, columns=["price=player.price"])
+    assert len(found.frame) == 2
+    assert "all sessions are demos, and count as data" in found.notes
+
+
+def test_a_wide_export_has_the_groups_of_each_app_and_round(tmp_path: Path) -> None:
+    wide = {"session.code": "a", "consent.1.group.id_in_subsession": 1}
+    wide |= {"m.1.player.price": [1, 2, 4, 8], "m.1.group.id_in_subsession": [1, 1, 2, 2]}
+    wide |= {"m.2.player.price": [10, 20, 40, 80], "m.2.group.id_in_subsession": [1, 2, 1, 2]}
+    pd.DataFrame(wide).to_csv(file := tmp_path / "wide.csv", index=False)
+    assert read(file, columns=["price=m.2.player.price"]) == {"a 1": [25], "a 2": [50]}
+    both = {"a 1": [1.5, 25], "a 2": [6, 50]}
+    assert read(file, columns=["price@1=m.1.player.price", "price@2=m.2.player.price"]) == both
+    assert read(file, sheet="m", columns=["price=player.price"]) == both
+    with pytest.raises(InputError, match="consent"):
+        read(file, sheet="market")
+
+
+def test_each_round_is_a_new_negotiation() -> None:
+    found = read_observed(OTREE, Negotiation, columns=["honest_gain=player.price"])
+    expected = {"a 1 round 1": 8, "a 1 round 2": 9, "b 1 round 1": 18, "b 1 round 2": 19}
+    assert found.frame["honest_gain"].to_dict() == expected
+
+
+def test_a_condition_can_have_names_with_dots() -> None:
+    where = "Player.id_in_group < 2.5 and session.code.str.contains('b') and participant.code != 'b.2'"
+    assert read(OTREE, columns=["price=player.price"], where=where) == {"b 1": [13.5, 14.5]}
+
+
+def test_sessions_stay_apart() -> None:
+    deals = pd.DataFrame({"Session": [*"xy"], "period": 1, "price": [2, 7]})
+    assert read(deals, columns=["price"]) == {"x": [2], "y": [7]}
+    assert read(deals.assign(group=1)) == {"x 1": [2], "y 1": [7]}
+    assert read(deals.assign(group=1), columns=["price", "group=group"]) == {"x 1": [2], "y 1": [7]}
+
+
+def test_each_file_has_its_own_groups_spelling_and_decimal_sign(tmp_path: Path) -> None:
+    (first := tmp_path / "a.csv").write_text("group;period;Paid\n1;1;1,5\n")
+    (second := tmp_path / "b.csv").write_text("Period,Group,paid\n1,1,1.125\n")
+    assert read([first, second], columns=["price=paid"]) == {"a.csv 1": [1.5], "b.csv 1": [1.125]}
+    second.write_text("period,group,paid\n1,1,2\n1,1,much\n")
+    with pytest.raises(InputError, match=r"line 3 of b\.csv"):
+        read([first, second], columns=["price=paid"])
+    with pytest.raises(InputError, match="both have the session 'b'"):
+        read([OTREE, OTREE[6:]], columns=["price=player.price"])

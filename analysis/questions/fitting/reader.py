@@ -1,0 +1,232 @@
+"""The reader of observed data, which `fit` and `observed_deals` share. `exports.py` knows oTree and z-Tree.
+
+1. Each file gives one table. `sheet` chooses it in a workbook, a raw file of z-Tree or a wide export of oTree, and
+   `where` chooses its rows.
+2. The tables of several files are stacked.
+3. Rows that are no observations are left out, unless `keep` names their kind.
+4. `columns` chooses and renames columns. The session, the group and the period are found by their usual names.
+"""
+
+import os
+import re
+from collections.abc import Iterable
+from contextlib import AbstractContextManager, nullcontext
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+import pandas as pd
+
+from ....core.errors import InputError, UnknownNameError, quoted, shortened
+from ....experiments.designs.levels import label
+from ....experiments.designs.tables import parts_of_table
+from ....models.files.unpacking import beginning
+from ....models.spreadsheets import checked_table
+from ....models.spreadsheets.decimals import has_two_readings, with_points
+from ....models.spreadsheets.workbook import with_other_sheets
+from .exports import (
+    GROUP,
+    KINDS,
+    PERIOD,
+    WIDE,
+    Export,
+    Sources,
+    counted,
+    observations,
+    otree_app,
+    with_groups,
+    ztree_table,
+)
+
+__all__ = ["read_export", "reading"]
+
+_SESSIONS = ("session", "session.code", "treatment")  # each one numbers its groups from 1
+_MOST_BYTES = 50_000_000
+
+
+def read_export(
+    data: Any,
+    known: list[str],
+    *,
+    columns: Iterable[str] = (),
+    sheet: str | int | None = None,
+    where: str | None = None,
+    keep: Iterable[str] = (),
+    ignore: Iterable[str] = (),
+    needed: Iterable[str] = (),
+    is_market: bool = False,
+) -> Export:
+    """Return the table of a data frame, a file or a list of them. `fit` explains the options.
+
+    `known` has the names that the caller understands, and `needed` those that are read without being chosen. Unless
+    columns are chosen or needed, all of them stay. The periods get the name `period` if that is known, and else `step`.
+    With `is_market`, rows with a price are deals or offers.
+    """
+    columns, keep, ignore = (
+        [names] if isinstance(names, str) else [*map(str, names)] for names in (columns, keep, ignore)
+    )
+    for kind in sorted({*keep} - KINDS.keys()):
+        raise UnknownNameError("kind of rows to keep", kind, KINDS)
+    parts = list(data) if isinstance(data, list | tuple) and data else [data]
+    tables = [_table(part, known, None if sheet is None else str(sheet), where) for part in parts]
+    table = _stacked(tables) if len(tables) > 1 else tables[0]
+    chosen = _chosen(table, columns, known)
+    for name in needed:
+        if (column := table.find(name)) and name not in chosen:
+            chosen[name] = [column]
+    for part in tables:
+        for column in (column for source in chosen.values() for column in source if not part.find(column)):
+            raise InputError(
+                f"{part.file}: there is no column {quoted(column)}; all files need the chosen columns"
+            )
+    has_prices = is_market and "price" in (chosen or table.columns)
+    table = observations(table, chosen, keep, has_prices=has_prices)
+    if has_prices and chosen:
+        is_contract = all(name in chosen or table.find(name) for name in ("buyer", "seller"))
+        if is_contract and (quantity := table.find("quantity")) and "quantity" not in known:
+            chosen.setdefault("quantity", [quantity])
+        for name in {"buyer", "seller", "accepted"} - {*known}:  # these have only chosen the rows
+            chosen.pop(name, None)
+    return _arranged(table, chosen, known, [name.lower() for name in ignore])
+
+
+def reading(data: Any, sheet: str | int | None) -> AbstractContextManager[None]:
+    """Return a block in which a refusal names the other sheets, if the data are a workbook."""
+    if isinstance(data, list | tuple) and len(data) == 1:
+        data = data[0]
+    if not isinstance(data, str | os.PathLike):
+        return nullcontext()
+    path, named, _ = parts_of_table(data)
+    file = checked_table(path, _MOST_BYTES, "one row for each group")
+    return with_other_sheets(file, named if sheet is None else str(sheet))
+
+
+def _table(data: Any, known: list[str], sheet: str | None, where: str | None) -> Export:
+    """Return the chosen rows of one file or data frame. The index of a data frame can have the names of the groups."""
+    if isinstance(data, pd.DataFrame):
+        names = [*known, "group", "session"] if "period" in known else known
+        levels = [name for name in data.index.names if name not in data.columns]
+        is_used = any(str(name).lower() in names or PERIOD.fullmatch(str(name)) for name in levels)
+        frame = data.reset_index(levels) if is_used else data
+        is_arranged = "period" in known or any(
+            name.lower() == "step" or GROUP.fullmatch(name) or (name not in known and PERIOD.fullmatch(name))
+            for name in map(str, frame.columns)
+        )
+        if not is_arranged and frame.index.is_unique:
+            frame = frame.assign(group=list(map(str, frame.index)))
+        frame = frame.reset_index(drop=True).map(
+            lambda entry: label(entry) if isinstance(entry, dict) else entry
+        )
+        table = replace(Export.of_frame(frame, known), labels=[*data.index])
+        return (table if sheet is None else otree_app(table, sheet)).chosen(where)
+    if not isinstance(data, str | os.PathLike):
+        raise InputError(f"data={quoted(data)} must be a DataFrame or the path of a file")
+    path, named, condition = parts_of_table(data)
+    for what, given in (("sheet", {sheet, named}), ("condition", {where, condition})):
+        if len(given - {None}) > 1:
+            raise InputError(f"the {what} is given twice; give it once")
+    file, sheet = checked_table(path, _MOST_BYTES, "one row for each group"), sheet or named
+    if sheet and re.search(rb"\.1\.(?:player|group)\.", beginning(file, 2**16).partition(b"\n")[0]):
+        return otree_app(Export.of(file, known, most=_MOST_BYTES), sheet).chosen(where or condition)
+    table = ztree_table(file, known, sheet, _MOST_BYTES) or Export.of(
+        file, known, sheet=sheet, most=_MOST_BYTES
+    )
+    return table.chosen(where or condition)
+
+
+def _stacked(tables: list[Export]) -> Export:
+    """Return one table with the rows of all files. Raise InputError if it would have a session twice."""
+    names = [table.file.name for table in tables]
+    if len({*names}) < len(names):
+        names = [f"{name} ({number})" for number, name in enumerate(names, 1)]
+    columns: list[str] = []
+    for table in tables:
+        earlier = {column.lower() for column in columns}
+        columns += [column for column in table.columns if column.lower() not in earlier]
+    rows, origins, seen = [], [], dict[Any, str]()
+    for name, table in zip(names, tables, strict=True):
+        code = table.find("session.code")  # z-Tree names sessions by their minute, which two can share
+        for key in dict.fromkeys(table.entries(code)) if code else [repr(table.rows)]:
+            if seen.setdefault(key, name) != name:
+                what = f"the session {quoted(key)}" if code else "the same rows"
+                raise InputError(f"{seen[key]} and {name} both have {what}; give each session once")
+        entries = []
+        for column in map(table.find, columns):  # each file has its own decimal sign
+            numbers = with_points(table.entries(column), money=False) if column else [""] * len(table.rows)
+            entries.append(
+                [f"{text}0" if "." in text and has_two_readings(text) else text for text in numbers]
+            )
+        rows += map(list, zip(*entries, strict=True))
+        origins += [(name, table.place(row)) for row in range(len(table.rows))]
+    notes = [f"{name}: {note}" for name, table in zip(names, tables, strict=True) for note in table.notes]
+    stacked = Export(Path(shortened(", ".join(names))), 1, columns, [*range(len(rows))], rows, tuple(notes))
+    tested = tuple(name for table in tables for name in table.tested)
+    return replace(stacked, tested=tested, ztree=tables[0].ztree, origins=origins)
+
+
+def _chosen(table: Export, items: list[str], known: list[str]) -> Sources:
+    """Return the columns of the file for each name. An item is COLUMN or NAME=COLUMN."""
+    sources: Sources = {}
+    spellings = {
+        name.lower(): name for name in (*_SESSIONS, "buyer", "seller", "accepted", "quantity", *known)
+    }
+    for item in dict.fromkeys(items):
+        name, _, given = (part.strip() for part in item.rpartition("="))
+        if (column := table.find(given)) is None:
+            raise UnknownNameError("column", given, table.columns)
+        name = spellings.get((name or column).lower(), name or column)
+        if PERIOD.fullmatch(name) and not {"period", name} <= {*known}:
+            name = "period" if "period" in known else "step"
+        if name in sources and name not in ("group", "session"):
+            advice = f", or all rounds with --sheet {found[1]}" if (found := WIDE.fullmatch(column)) else ""
+            raise InputError(
+                f"{sources[name][0]} and {column} both have the name {quoted(name)}; choose one{advice}"
+            )
+        sources.setdefault(name, []).append(column)
+    return sources
+
+
+def _arranged(table: Export, chosen: Sources, known: list[str], ignore: list[str]) -> Export:
+    """Return the chosen columns under their names, after the session, the group and the period."""
+    time = "period" if "period" in known else "step"
+    table, groups = with_groups(table, chosen)
+    used = [column for source in chosen.values() for column in source]
+    free = [column for column in table.columns if column not in used and column.lower() not in ignore]
+    periods = [
+        column for column in free if PERIOD.fullmatch(column) and not (time == "period" and column in known)
+    ]
+    has_numbered_groups = all(map(GROUP.fullmatch, groups))
+    # without groups, a treatment can belong to single persons, and a session to a wave of a panel
+    kinds = _SESSIONS if groups else () if "party" in known else _SESSIONS[:2]
+    found = {
+        "session": [
+            name for name in free if name.lower() in kinds and name not in known and has_numbered_groups
+        ],
+        "group": groups,
+        time: [time] if time in free else periods[:1] if chosen else [],
+        "party": ["party"] if "party" in free and "party" in known else [],
+    }
+    sources = {name: source for name, source in found.items() if source} | chosen
+    unused = [column for column in table.columns if not any(column in source for source in sources.values())]
+    if not chosen:
+        sources |= {column: [column] for column in unused}
+        sources, unused = dict(sorted(sources.items(), key=lambda item: table.columns.index(item[1][0]))), []
+    entries = {
+        name: [" ".join(key).strip() for key in table.keys(*source)] for name, source in sources.items()
+    }
+    if table.origins:
+        sessions = zip(table.lines, entries.get("session", [""] * len(table.rows)), strict=True)
+        entries["session"] = [f"{table.origins[line][0]} {session}".strip() for line, session in sessions]
+    notes = [f"{name} is {' with '.join(source)}" for name, source in sources.items() if source != [name]]
+    notes += table.notes_with(
+        sorted(unused, key=lambda name: name.lower().startswith(("participant.", "session.")))
+    )
+    rows = [*map(list, zip(*entries.values(), strict=True))]
+    tested = () if chosen else tuple(name for name in table.tested if name != "session")
+    table = replace(table, sources=sources, requested=(*chosen,), width=len(table.columns))
+    table = replace(table, columns=[*entries], rows=rows, tested=tested)
+    if "session" in entries or (chosen and (notes or table.labels is None)):
+        keys = {"session": ["session"], "group": ["session", "group"], "period": [time]}
+        counts = [counted(len({*table.keys(*key)}), unit) for unit, key in keys.items() if key[-1] in entries]
+        notes.insert(0, f"read {', '.join([counted(len(rows), 'row'), *counts])}")
+    return replace(table, notes=tuple(notes)).named(known)
