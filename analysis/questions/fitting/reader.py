@@ -143,7 +143,7 @@ def _stacked(tables: list[Export]) -> Export:
     for table in tables:
         earlier = {column.lower() for column in columns}
         columns += [column for column in table.columns if column.lower() not in earlier]
-    rows, origins, seen = [], [], dict[Any, str]()
+    rows, origins, seen = list[list[str]](), list[tuple[str, str]](), dict[str, str]()
     for name, table in zip(names, tables, strict=True):
         code = table.find("session.code")  # z-Tree names sessions by their minute, which two can share
         for key in dict.fromkeys(table.entries(code)) if code else [repr(table.rows)]:
