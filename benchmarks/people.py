@@ -42,7 +42,9 @@ def _steps(page: dict[str, Any], quotes: pd.DataFrame, setting: dict[str, str] |
         values, periods = rows.drop_duplicates("trader")[["trader", "side", "value"]], rows.period.max()
         if setting is None:
             deals = rows.query("side == 'Buyer' and price.notna()")
-            deals = deals.assign(buyer=deals.trader, seller=deals.match_id)
+            deals = deals.assign(buyer=deals.trader, seller=deals.match_id)[
+                ["period", "buyer", "seller", "price"]
+            ]
             parts[market] = accord.observed_deals("market", deals, valuation=values, periods=periods).steps
         else:
             factors = {**page["rules"], **setting, "valuation": values, "shouts": round(len(rows) / periods)}
@@ -83,9 +85,8 @@ def _markets(page: dict[str, Any], steps: pd.DataFrame) -> pd.DataFrame:
 
 
 def _observed(talks: pd.DataFrame) -> pd.DataFrame:
-    parts = [
-        accord.observed_deals("negotiation", own, domain=name).runs for name, own in talks.groupby("domain")
-    ]
+    domains = talks.drop(columns="domain").groupby(talks.domain)
+    parts = [accord.observed_deals("negotiation", own, domain=name).runs for name, own in domains]
     return pd.concat(parts).sort_index()
 
 
