@@ -7,8 +7,11 @@ from collections import Counter
 from functools import cache
 from pathlib import Path
 
+from docutils import nodes
+from latex2mathml.converter import convert
 from pygments.lexers import TextLexer
 from sphinx.search.en import SearchEnglish
+from sphinx.util.logging import getLogger
 
 ROOT = Path(__file__).resolve().parents[1]
 # the pages that are the index of a folder
@@ -23,7 +26,8 @@ include_patterns += [
     f"{name}/README.md" for name in ("agents", "models", "experiments", "analysis", "benchmarks")
 ]
 exclude_patterns = [".*", "build", "results"]  # Sphinx would search these large folders
-myst_enable_extensions = ["html_image"]
+myst_enable_extensions = ["dollarmath", "html_image"]
+myst_dmath_allow_space = myst_dmath_allow_digits = False  # as on GitHub, "$5 or $6" is not an equation
 myst_heading_anchors = 6
 highlight_language = "none"
 smartquotes = False  # it would turn --out into a dash
@@ -36,6 +40,7 @@ html_sidebars = {"**": ["manual"]}
 html_static_path = ["site/static"]
 html_css_files = ["manual.css"]
 html_extra_path = ["site/root"]
+html_math_renderer = "mathml"
 html_search_scorer = str(ROOT / "docs/site/scorer.js")
 html_copy_source = html_use_index = False
 
@@ -71,8 +76,20 @@ def add_word_counts(app, page, *_):
         app.add_js_file(None, body=f"const WORD_COUNTS = {json.dumps(counts, separators=(',', ':'))};")
 
 
+def write_equation(writer, node):
+    """Write an equation as MathML, which browsers typeset without scripts or fonts from the network."""
+    tag, display = ("div", "block") if isinstance(node, nodes.math_block) else ("span", "inline")
+    # GitHub's environment `aligned` is unknown to latex2mathml, which has the equivalent `split`
+    mathml = convert(node.astext().replace("{aligned}", "{split}"), display=display)
+    if unknown := re.findall(r"\\[a-zA-Z]+|&(?!#?\w+;)", mathml):
+        getLogger(__name__).warning("cannot typeset %s in an equation", ", ".join(unknown), location=node)
+    writer.body.append(f'<{tag} class="equation">{mathml}</{tag}>')
+    raise nodes.SkipNode
+
+
 def setup(app):
     """Register the functions above."""
     app.add_lexer("csv", TextLexer)
+    app.add_html_math_renderer("mathml", (write_equation, None), (write_equation, None))
     app.connect("source-read", add_navigation)
     app.connect("html-page-context", add_word_counts)
