@@ -12,7 +12,9 @@ from .outputs import ROOT
 
 PAGE = r"""# Prices
 
-The bid $b_k$ is $5 or $6, from $5-$6, and `$HOME/$USER` is a folder.
+The bid $b_k$ is $5 or $6, that is $5-$6.
+
+The folder is `$HOME/$USER`.
 
 $$
 \begin{aligned} b &= \frac{v}{3} \\ a &< 7 \end{aligned}
@@ -36,7 +38,7 @@ def test_equations_become_mathml_and_prices_stay_text(tmp_path: Path) -> None:
     assert 'display="block"' in block
     rows = [unescape(re.sub(r"<[^>]*>", "", row)) for row in re.findall(r"<mtr>.*?</mtr>", block)]
     assert rows == ["b=v3", "a<7"]
-    assert "is $5 or $6, from $5-$6, and" in page
+    assert "is $5 or $6, that is $5-$6." in page
     assert "$HOME/$USER" in page
     assert not re.search(r'<(script|link)[^>]*"https?:', page)
     assert re.findall(r"cannot typeset (.*) in", warnings) == [r"\nonsense"]
