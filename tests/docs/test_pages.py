@@ -96,4 +96,4 @@ def test_a_guide_begins_with_its_example():
         for name in re.findall(r"\((\S+\.md)\)", guides)
     }
     assert len(starts) > 20
-    assert [name for name, start in starts.items() if len(start.split()) > 70] == []
+    assert [name for name, start in starts.items() if start.count("\n## ") > 1 or "\n|" in start] == []

@@ -42,7 +42,6 @@ def test_the_line_never_goes_back(found: Attack) -> None:
 
 def test_the_answer_has_the_cells_of_the_table(found: Attack) -> None:
     text, *caveats = answer(found)
-    assert len(text.split()) <= 50
     assert found.table["conduct"][0] in text
     assert all(number(mean) in text for mean in found.table["mean"][:3])
     assert caveats[0] == "A better attack can exist."

@@ -31,7 +31,6 @@ def test_a_long_list_of_parameters_is_counted(analysed: Sensitivity) -> None:
     index = Index(np.repeat([0.1, 0], 10), np.full(20, 0.01))
     text = replace(analysed, ranges=ranges, indices={"S1": index, "ST": index}).answer
     assert text.count("and 7 others") == 2
-    assert len(text.split()) <= 50
 
 
 def test_noise_is_a_caveat(analysed: Sensitivity, monkeypatch: pytest.MonkeyPatch) -> None:

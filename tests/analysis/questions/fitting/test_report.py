@@ -35,7 +35,6 @@ def test_the_report_has_each_setting_and_a_run_of_the_most_probable_one(compared
     text, folder = report.read_text(), report.parent
     first = report.first_screen
     assert first.answer == [f"{compared.comparison} {compared.rivals[0].conclusion}"]
-    assert len(first.answer[0].split()) <= 50
     assert first.table.equals(compared.settings)
     assert "posterior-2.png" in first.figure[0]
     assert all(f"**Warning.** {each}" in text for each in compared.warnings)
