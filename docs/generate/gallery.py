@@ -1,6 +1,7 @@
-"""The index of the gallery, docs/results.md: the question, answer and figure of each page in docs/studies."""
+"""The gallery, docs/results.md: a grid with the figure, question and answer of each page in docs/studies."""
 
 import re
+from html import escape
 from pathlib import Path
 
 PAGES = Path(__file__).parents[1] / "studies"
@@ -9,12 +10,28 @@ HEAD = """# Gallery of results
 
 <!-- Written by `make generate` from the pages in docs/studies. -->
 
-A *study* runs a model with many settings to answer a question. Each heading is the command that runs a study, and
-writes its tables and figures to `results/NAME/report.md`. Add `--small` for a quick version, `--out FOLDER` for
-another folder, and `--workers N` for parallel processes. `accord show NAME` prints the design. Each question links to
-a page with the reasons and limits of the answer. [Terms](terms.md) defines words such as *traitor*, *safety* and
-*inconclusive*.
+A *study* answers a question by running a model with many settings. Open a short answer below, or follow a question to
+the page with its reasons and limits. [Terms](terms.md) defines words such as *traitor*, *safety* and *inconclusive*.
+
+The command below each question runs the study, and writes its tables and figures to `results/NAME/report.md`. Add
+`--small` for a quick version, `--out FOLDER` for another folder, or `--workers N` for parallel processes.
+`accord show NAME` prints the design.
 """
+# A table is the only grid that GitHub shows. On the site, docs/site/static/manual.css fits its cells to the window.
+COLUMNS = 3
+CARD = """<td width="33%" valign="top"><a id="accord-run-{name}"></a>
+
+[<img src="{figure}" width="250" class="no-scaled-link" alt="{alt}">](studies/{name}.md)
+
+**[{question}](studies/{name}.md)**
+
+`accord run {name}`
+
+<details><summary>Answer</summary>
+
+{answer}
+</details>
+</td>"""
 GROUPS = {
     "Averaging, quorum voting and Merkle proofs": "mechanisms",
     "Negotiations": "bluffs alternatives stable-wages tournament concession opposition rubinstein double-auction "
@@ -35,13 +52,16 @@ def gallery() -> str:
     """Return the text of the index."""
     parts = [HEAD]
     for group, names in GROUPS.items():
-        parts.append(f"## {group}\n")
-        for name in names.split():
-            page = START.match((PAGES / f"{name}.md").read_text(encoding="utf-8"))
-            if page is None:
-                raise ValueError(f"docs/studies/{name}.md must begin with a title, a paragraph and a figure")
-            parts.append(
-                f"### `accord run {name}`\n\n**[{page['question']}](studies/{name}.md)**\n\n{page['answer']}\n"
-                f'<img src="{page["figure"]}" width="420" alt="{page["alt"]}">\n'
-            )
+        cards = [_card(name) for name in names.split()]
+        parts.append(f'## {group}\n\n<table class="gallery">')
+        for first in range(0, len(cards), COLUMNS):
+            parts += ["<tr>", *cards[first : first + COLUMNS], "</tr>"]
+        parts.append("</table>\n")
     return "\n".join(parts)
+
+
+def _card(name: str) -> str:
+    page = START.match((PAGES / f"{name}.md").read_text(encoding="utf-8"))
+    if page is None:
+        raise ValueError(f"docs/studies/{name}.md must begin with a title, a paragraph and a figure")
+    return CARD.format_map(page.groupdict() | {"name": name, "alt": escape(page["alt"])})

@@ -62,3 +62,12 @@ def test_a_search_finds_the_right_page_among_the_first_three(phone: Any, word: s
 def test_a_page_is_no_wider_than_a_phone(phone: Any, page: str) -> None:
     phone.goto((SITE / f"{page}.html").as_uri())
     assert phone.evaluate("document.documentElement.scrollWidth") <= 390
+
+
+def test_an_anchor_of_the_gallery_leads_to_a_study_with_its_answer(phone: Any) -> None:
+    phone.goto(f"{(SITE / 'docs/results.html').as_uri()}#accord-run-bluffs")
+    card = phone.locator("td:has(:target)")
+    assert card.locator("a[href='studies/bluffs.html'] img").count() == 1
+    assert not card.locator("details p").is_visible()
+    card.get_by_text("Answer", exact=True).click()
+    assert card.locator("details p").is_visible()

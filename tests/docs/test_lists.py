@@ -80,7 +80,7 @@ PASSAGES: list[tuple[str, str, str, Callable[[], Iterable[str]]]] = [
             if not {"traitors", "liars", "attack"} & {*each.Scenario.model_fields}
         },
     ),
-    ("results.md", r"(?m)^### .*", r"accord run ([\w-]+)", kind("study")),
+    ("results.md", r"(?m)^`accord run .*", r"accord run ([\w-]+)", kind("study")),
     ("people.md", r"These models take no table.*", NAME, lambda: {*MODELS} - having("model", "parties")),
     (
         "reputation.md",
