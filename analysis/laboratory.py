@@ -27,7 +27,8 @@ from ..models.market.scenario import MarketScenario
 from ..models.networks.names import spelled_like
 from ..models.spreadsheets import Spreadsheet
 from ..models.spreadsheets.decimals import is_missing, number_in
-from .questions.fitting.exports import OTREE_GROUP, Export, truth_in
+from .questions.fitting.exclusions import acceptances
+from .questions.fitting.exports import OTREE_GROUP, Export
 from .questions.fitting.reader import read_export, reading
 
 __all__ = ["observed_deals"]
@@ -36,7 +37,7 @@ _PARAMETERS = {
     "market": ("valuation", "periods", "tax", "ceiling", "floor", "tick"),
     "negotiation": ("domain", "discounting"),
 }
-_MARKET = ["period", "buyer", "seller", "price", "quantity", "ending"]
+_MARKET = ["period", "buyer", "seller", "price", "ending"]
 _MOST_PERIODS = 100_000
 _UNKNOWN = ["shouts_made", "network_surplus", "network_efficiency"]  # deals do not show them
 
@@ -107,7 +108,8 @@ def observed_deals(
 
 
 def _markets(deals: Any, options: dict[str, Any], parameters: dict[str, Any]) -> tuple[Frames, Export]:
-    table = read_export(deals, _MARKET, needed=_MARKET, is_market=True, **options)
+    known, optional = [*_MARKET, "quantity"], ["quantity", "accepted"]
+    table = read_export(deals, known, needed=_MARKET, optional=optional, is_market=True, **options)
     _require(table, _MARKET[:4])
     if all(re.search(r"\bgroup\.", table.sources[name][0]) for name in ("buyer", "seller", "price")):
         table = _merged(table)
@@ -118,6 +120,11 @@ def _markets(deals: Any, options: dict[str, Any], parameters: dict[str, Any]) ->
         names.remove("group")  # the values then describe the whole session, and cannot be divided
         note = "the groups have different traders, and count as one market (where chooses one group)"
         table = replace(table, notes=(*table.notes, note))
+    if len({*table.keys(*names)}) > 1 and len({*table.keys(*names, "period")}) == len(
+        {*table.keys("period")}
+    ):
+        note = f"the {names[-1]}s share no period, and count as consecutive parts of one market"
+        table, names = replace(table, notes=(*table.notes, note)), []
     rows: dict[tuple[str, ...], set[int]] = {}
     for row, key in enumerate(table.keys(*names)):
         rows.setdefault(key, set()).add(row)
@@ -160,10 +167,7 @@ def _market(table: Export, parameters: dict[str, Any]) -> Frames:
             units = stages[at].values[node] if side == "buyer" else stages[at].costs[node - start]
             if used[at, node] + counts[row] > len(units):
                 fault = f"the {side} {quoted(name)} has no unit left in period {at + 1}"
-                raise table.fault(
-                    row,
-                    f"{fault}; give one row for each deal, its session, and all values",
-                )
+                raise table.fault(row, f"{fault}; give each deal once, with its session, and all values")
             margins = np.asarray(units[used[at, node] :][: int(counts[row])]) - prices[row]
             gains[at, node] += (margins if side == "buyer" else -margins - scenario.tax).sum()
             used[at, node] += len(margins)
@@ -194,24 +198,20 @@ def _negotiations(deals: Any, options: dict[str, Any], parameters: dict[str, Any
     bargain, rows = scenario.domain.build(), []
     space = bargain.space
     is_discounted = any(profile.discount < 1 for profile in bargain.profiles)
-    known = [
-        *space.names,
-        *(f"issue_{name}" for name in space.names),
-        "period",
-        "round",
-        "ending",
-        "accepted",
-    ]
-    table = read_export(deals, known, needed=known, **options)
-    if table.ztree == "subjects" or any(map(OTREE_GROUP.fullmatch, table.sources.get("group", ()))):
+    needed = [*space.names, *(f"issue_{name}" for name in space.names), "period", "round", "ending"]
+    table = read_export(deals, [*needed, "accepted"], needed=needed, optional=["accepted"], **options)
+    if _has_persons(table):
         table = _merged(table)
     names = [f"issue_{name}" if f"issue_{name}" in table.columns else name for name in space.names]
     _require(table, [*names, "round"] if is_discounted else names)
     rounds = _numbers(table, "round", least=0) if is_discounted else [0] * len(table.rows)
-    if table.labels is None and table.width <= len(names):  # empty rows of a file are left out
+    if table.labels is None and len(table.original) <= len(names):  # empty rows of a file are left out
         raise InputError(f"{table.file}: rows without a deal would be lost; number the rows in a column talk")
     columns = [_values(table, name, issue) for name, issue in zip(names, space.issues, strict=True)]
-    for row, (is_broken, *values) in enumerate(zip(_lacks_deal(table), *columns, strict=True)):
+    failures = _lacks_deal(table)
+    if "accepted" in table.columns and "accepted" not in names:
+        failures = (np.array(failures, dtype=bool) | np.logical_not(acceptances(table, "accepted"))).tolist()
+    for row, (is_broken, *values) in enumerate(zip(failures, *columns, strict=True)):
         given = {name: value for name, value in zip(space.names, values, strict=True) if value != ""}
         try:
             weights = _neighbours(space, given) if given and not is_broken else {}
@@ -235,9 +235,7 @@ def _outcomes(
         session.nodes, next(iter(weights), None), last, Ending.AGREED if weights else Ending.LEFT
     )
     own = {"deals": int(bool(weights)), "total_gain": session.gains().sum(), **gained(session)}
-    if (
-        len(weights) > 1
-    ):  # the frontier has only outcomes of the grid, and a deal between two of them lies on it too
+    if len(weights) > 1:  # the frontier is known only on the grid, so this distance is interpolated too
         distances = [
             _outcomes(bargain, discounting, {outcome: 1}, last)["frontier_distance"] for outcome in weights
         ]
@@ -268,6 +266,13 @@ def _neighbours(space: Space, given: dict[str, Any]) -> dict[int, float]:
     }
 
 
+def _has_persons(table: Export) -> bool:
+    """Return whether a table is an export of oTree or z-Tree with a row for each person."""
+    fields = [name for name in table.original if re.search(r"\b(?:participant|player|group)\.", name)]
+    has_groups = any(map(OTREE_GROUP.fullmatch, table.sources.get("group", ())))
+    return table.ztree == "subjects" or (has_groups and not all(map(OTREE_GROUP.fullmatch, fields)))
+
+
 def _merged(table: Export) -> Export:
     """Return one row for each group and period of an export that has a row for each person."""
     firsts: dict[tuple[str, ...], int] = {}
@@ -295,19 +300,12 @@ def _values(table: Spreadsheet, column: str, issue: Issue) -> list[Any]:
 
 
 def _lacks_deal(table: Spreadsheet) -> list[bool]:
-    """Return for each row whether a column `ending` or `accepted` says that no deal was honoured."""
+    """Return for each row whether the column `ending`, if there is one, says that no deal was honoured."""
     endings = table.entries("ending") if "ending" in table.columns else [Ending.AGREED] * len(table.rows)
     for row, ending in enumerate(endings):
         if ending not in tuple(Ending):
             raise table.fault(row, str(UnknownNameError("ending", ending, map(str, Ending))))
-    answers = table.entries("accepted") if "accepted" in table.columns else ["yes"] * len(table.rows)
-    for row, answer in enumerate(answers):
-        if truth_in(answer) is None and not is_missing(answer):
-            raise table.fault(row, f"accepted is {quoted(answer)}; write 1, true or yes, or 0, false or no")
-    return [
-        ending != Ending.AGREED or not truth_in(answer)
-        for ending, answer in zip(endings, answers, strict=True)
-    ]
+    return [ending != Ending.AGREED for ending in endings]
 
 
 def _require(table: Spreadsheet, columns: list[str]) -> None:

@@ -188,3 +188,23 @@ def test_a_deal_between_two_steps_has_the_columns_of_a_finer_grid() -> None:
     )
     assert found.utility.tolist() == pytest.approx([0.73, 0.01])
     assert_equal(found.drop(columns="utilitarian_distance"), fine)  # every outcome is utilitarian
+
+
+@pytest.mark.parametrize("others", [{"accepted": "bid"}, {"accepted": None}, {"quantity": None}])
+def test_a_column_without_usable_entries_is_left_out(others: dict[str, Any]) -> None:
+    with pytest.warns(SettingWarning, match="no usable entries"):
+        found = accord.observed_deals("market", DEALS.assign(**others), valuation=VALUES)
+    assert_equal(found.runs, accord.observed_deals("market", DEALS, valuation=VALUES).runs)
+
+
+def test_sessions_that_share_no_period_are_one_market() -> None:
+    deals = DEALS.assign(period=[1, 2, 2])
+    found = accord.observed_deals("market", deals.assign(session=deals.period), valuation=VALUES)
+    assert_equal(found.steps, accord.observed_deals("market", deals, valuation=VALUES).steps)
+
+
+def test_a_table_without_persons_has_a_negotiation_in_each_row() -> None:
+    talks = pd.DataFrame({"share": [0.5, 0.7], "group.id_in_subsession": 1})
+    assert accord.observed_deals("negotiation", talks, domain="pie").runs.utility.tolist() == pytest.approx(
+        [0.5, 0.7]
+    )

@@ -1,7 +1,7 @@
-"""Exports of oTree and z-Tree: their tables, their groups, and their rows that are no observations."""
+"""Exports of oTree and z-Tree: their tables and their groups."""
 
 import re
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Self
@@ -11,12 +11,10 @@ from ....core.shell import command
 from ....models import files
 from ....models.files.unpacking import beginning
 from ....models.spreadsheets import Spreadsheet
-from ....models.spreadsheets.decimals import is_missing, number_in
 from ....models.spreadsheets.sources import refuse_sheet
 
 __all__ = [
     "GROUP",
-    "KINDS",
     "OTREE_GROUP",
     "PERIOD",
     "WIDE",
@@ -24,9 +22,7 @@ __all__ = [
     "Sources",
     "counted",
     "how_to_choose",
-    "observations",
     "otree_app",
-    "truth_in",
     "with_groups",
     "ztree_table",
 ]
@@ -35,12 +31,6 @@ PERIOD = re.compile(r"period|(?:subsession\.)?round(?:_number)?", re.IGNORECASE)
 OTREE_GROUP = re.compile(r"(?:.*\.)?group\.id_in_subsession", re.IGNORECASE)
 GROUP = re.compile(f"group|{OTREE_GROUP.pattern}", re.IGNORECASE)
 WIDE = re.compile(r"(\w+)\.(\d+)\.((?:player|group|subsession)\..+)", re.IGNORECASE)  # app, round and field
-KINDS = {
-    "demo": "demo sessions",
-    "absent": "participants who never came",
-    "open": "contracts without both parties",
-    "rejected": "offers that were not accepted",
-}
 
 Sources = dict[str, list[str]]
 """For the name of each column, its columns in the file."""
@@ -60,15 +50,15 @@ class Export(Spreadsheet):
         For each column that was chosen or found, its columns in the file.
     requested
         The names that the user chose, or that the caller needs.
-    width
-        The number of columns before any was chosen.
+    original
+        The columns before any was chosen.
     """
 
     ztree: str | None = None
     origins: Sequence[tuple[str, str]] = ()
     sources: Sources = field(default_factory=dict)
     requested: tuple[str, ...] = ()
-    width: int = 0
+    original: Sequence[str] = ()
 
     def place(self, row: int) -> str:
         """Return the place of a row in words, such as "line 5 of monday.csv"."""
@@ -183,47 +173,6 @@ def with_groups(table: Export, chosen: Sources) -> tuple[Export, list[str]]:
     moved = {column for columns in fields.values() for column in columns.values()}
     table = replace(table, notes=(*table.notes, f"the groups of {app[finest]} change between rounds"))
     return _by_round(table, fields, [column for column in table.columns if column not in moved])[0], [name]
-
-
-def observations(table: Export, chosen: Sources, keep: Collection[str], *, has_prices: bool) -> Export:
-    """Return the table without the rows that are no observations. With `has_prices`, its rows are a market's deals."""
-
-    def is_nobody(entry: str) -> bool:  # z-Tree numbers its subjects from 1, and accord its nodes from 0
-        number = number_in(entry)
-        return not entry or (number is not None and number < (1 if table.ztree else 0))
-
-    rules: dict[str, tuple[list[str], Callable[[str], bool]]] = {
-        "demo": (["session.is_demo"], lambda entry: bool(truth_in(entry))),
-        "absent": (["participant.visited"], lambda entry: truth_in(entry) is False),
-    }
-    if table.ztree != "subjects" and (has_prices or table.ztree):
-        rules["open"] = (["buyer", "seller"], is_nobody)
-    if has_prices:
-        rules["rejected"] = (["accepted"], lambda entry: truth_in(entry) is False or is_missing(entry))
-    for kind, (names, applies) in rules.items():
-        columns = [chosen[name][0] if name in chosen else table.find(name) or "" for name in names]
-        if not all(columns) or kind in keep:
-            continue
-        rows = {row for row, entries in enumerate(table.keys(*columns)) if any(map(applies, entries))}
-        if kind == "demo" and len(rows) == len(table.rows):  # some laboratories run their sessions as demos
-            table = replace(table, notes=(*table.notes, "all sessions are demos, and count as data"))
-        elif kind == "rejected" and any(
-            truth_in(entry) is None and not applies(entry) for entry in table.entries(columns[0])
-        ):
-            raise InputError(
-                f"{table.file}: {columns[0]} must be 1, true or yes, or 0, false or no; keep=rejected counts all rows"
-            )
-        else:
-            table = table.without(rows, f"{KINDS[kind]} (keep={kind} keeps them)")
-            table = replace(table, tested=(*table.tested, *columns))
-    return table
-
-
-def truth_in(entry: str) -> bool | None:
-    """Return whether an entry means yes or no; None if it means neither."""
-    if (number := number_in(entry)) is not None:
-        return number > 0
-    return {"true": True, "yes": True, "false": False, "no": False}.get(entry.lower())
 
 
 def counted(number: int, noun: str) -> str:

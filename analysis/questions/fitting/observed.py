@@ -34,7 +34,6 @@ from ....core.parameters import name_of
 from ....models import files
 from ....models.catalogue.negotiation import Negotiation
 from ....models.mesa_model import MesaModel
-from ....models.spreadsheets import Spreadsheet
 from ....models.spreadsheets.decimals import is_missing
 from ..response import check_statistic, outcomes_of, step_outcomes_of
 from .exports import PERIOD, Export, how_to_choose
@@ -154,9 +153,8 @@ def read_observed(
         of_steps = [name for name in measured if name not in of_runs and "@" not in name]
 
     groups: dict[Any, dict[str, Any]] = {}
-    values: dict[
-        tuple[str, int, str], list[tuple[float, float]]
-    ] = {}  # with weights, by group, step and statistic
+    # the values with their weights, by group, step and statistic
+    values: dict[tuple[str, int, str], list[tuple[float, float]]] = {}
     steps: dict[str, tuple[int, int]] = {}  # the place of each statistic among the columns
     for row in range(len(next(iter(cells.values()), ()))):
         try:
@@ -175,9 +173,8 @@ def read_observed(
             raise table.fault(row, str(error)) from None
     with files.at(source):
         for (group, _, name), shared in values.items():
-            total = sum(
-                Fraction(value) * Fraction(weight) for value, weight in shared
-            )  # equal values stay exact
+            # with fractions, the mean of equal values is exact
+            total = sum(Fraction(value) * Fraction(weight) for value, weight in shared)
             _add(groups, group, {name: float(total / sum(Fraction(weight) for _, weight in shared))})
     if is_weighted:
         notes = (*notes, "prices are weighted by quantity")
@@ -227,10 +224,12 @@ def _quantity_in(text: str) -> float:
 
 
 def cells_of(
-    table: Spreadsheet, known: list[str], ignore: list[str], parameters: list[str], *, is_open: bool
+    table: Export, known: list[str], ignore: list[str], parameters: list[str], *, is_open: bool
 ) -> tuple[dict[str, list[str]], tuple[str, ...]]:
     """Return the texts in each column that is used, and notes. With `is_open`, any name can be that of a statistic."""
-    kept = _kept(table.columns, ignore)
+    used = [*table.columns, *(column for source in table.sources.values() for column in source)]
+    dropped = {*map(str.lower, table.original)} - {*map(str.lower, used)}  # the reader has left these out
+    kept = _kept(table.columns, [name for name in ignore if name.lower() not in dropped])
     for name in {*kept} & {*table.tested} - {*known}:  # a column such as lab or wave only chooses the rows
         is_measured = (is_open or PERIOD.fullmatch(name)) and len({*table.entries(name)}) > 1
         times = [column for column in kept if column == "step" or PERIOD.fullmatch(column)]

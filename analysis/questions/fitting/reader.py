@@ -3,7 +3,7 @@
 1. Each file gives one table. `sheet` chooses it in a workbook, a raw file of z-Tree or a wide export of oTree, and
    `where` chooses its rows.
 2. The tables of several files are stacked.
-3. Rows that are no observations are left out, unless `keep` names their kind.
+3. Rows that are not observations are left out, unless `keep` names their kind.
 4. `columns` chooses and renames columns. The session, the group and the period are found by their usual names.
 """
 
@@ -24,15 +24,14 @@ from ....models.files.unpacking import beginning
 from ....models.spreadsheets import checked_table
 from ....models.spreadsheets.decimals import has_two_readings, with_points
 from ....models.spreadsheets.workbook import with_other_sheets
+from .exclusions import KINDS, marker, observations
 from .exports import (
     GROUP,
-    KINDS,
     PERIOD,
     WIDE,
     Export,
     Sources,
     counted,
-    observations,
     otree_app,
     with_groups,
     ztree_table,
@@ -54,40 +53,53 @@ def read_export(
     keep: Iterable[str] = (),
     ignore: Iterable[str] = (),
     needed: Iterable[str] = (),
+    optional: Iterable[str] = (),
     is_market: bool = False,
 ) -> Export:
     """Return the table of a data frame, a file or a list of them. `fit` explains the options.
 
-    `known` has the names that the caller understands, and `needed` those that are read without being chosen. Unless
-    columns are chosen or needed, all of them stay. The periods get the name `period` if that is known, and else `step`.
-    With `is_market`, rows with a price are deals or offers.
+    `known` has the names that the caller understands. The `needed` columns are read without being chosen, and so are
+    the `optional` ones if they have usable entries. If no column is chosen or needed, all columns stay. The periods get
+    the name `period` if that is known, and otherwise `step`. With `is_market`, rows with a price are deals or offers.
     """
     columns, keep, ignore = (
         [names] if isinstance(names, str) else [*map(str, names)] for names in (columns, keep, ignore)
     )
+    ignore = [name.lower() for name in ignore]
     for kind in sorted({*keep} - KINDS.keys()):
         raise UnknownNameError("kind of rows to keep", kind, KINDS)
     parts = list(data) if isinstance(data, list | tuple) and data else [data]
     tables = [_table(part, known, None if sheet is None else str(sheet), where) for part in parts]
+    notes = []
+    if len(distinct := [*{repr((part.columns, part.rows)): part for part in tables}.values()]) < len(tables):
+        tables, notes = (
+            distinct,
+            [f"{counted(len(tables) - len(distinct), 'file')} left out: the same rows as another"],
+        )
     table = _stacked(tables) if len(tables) > 1 else tables[0]
     chosen = _chosen(table, columns, known)
-    for name in needed:
+    for name in (*needed, *optional):
         if (column := table.find(name)) and name not in chosen:
-            chosen[name] = [column]
+            if name in needed or marker(table, name, ignore):
+                chosen[name] = [column]
+            elif table.rows:
+                notes.append(f"the column {column} is left out, because it has no usable entries")
     for part in tables:
         for column in (column for source in chosen.values() for column in source if not part.find(column)):
             raise InputError(
                 f"{part.file}: there is no column {quoted(column)}; all files need the chosen columns"
             )
     has_prices = is_market and "price" in (chosen or table.columns)
-    table = observations(table, chosen, keep, has_prices=has_prices)
+    table = observations(
+        replace(table, notes=(*table.notes, *notes)), chosen, keep, ignore, has_prices=has_prices
+    )
     if has_prices and chosen:
         is_contract = all(name in chosen or table.find(name) for name in ("buyer", "seller"))
-        if is_contract and (quantity := table.find("quantity")) and "quantity" not in known:
+        if is_contract and (quantity := marker(table, "quantity", ignore)) and "quantity" not in known:
             chosen.setdefault("quantity", [quantity])
         for name in {"buyer", "seller", "accepted"} - {*known}:  # these have only chosen the rows
             chosen.pop(name, None)
-    return _arranged(table, chosen, known, [name.lower() for name in ignore])
+    return _arranged(table, chosen, known, ignore)
 
 
 def reading(data: Any, sheet: str | int | None) -> AbstractContextManager[None]:
@@ -135,7 +147,7 @@ def _table(data: Any, known: list[str], sheet: str | None, where: str | None) ->
 
 
 def _stacked(tables: list[Export]) -> Export:
-    """Return one table with the rows of all files. Raise InputError if it would have a session twice."""
+    """Return one table with the rows of all files. Raise InputError if two of them have the same session of oTree."""
     names = [table.file.name for table in tables]
     if len({*names}) < len(names):
         names = [f"{name} ({number})" for number, name in enumerate(names, 1)]
@@ -144,12 +156,17 @@ def _stacked(tables: list[Export]) -> Export:
         earlier = {column.lower() for column in columns}
         columns += [column for column in table.columns if column.lower() not in earlier]
     rows, origins, seen = list[list[str]](), list[tuple[str, str]](), dict[str, str]()
+    notes = [f"{name}: {note}" for name, table in zip(names, tables, strict=True) for note in table.notes]
     for name, table in zip(names, tables, strict=True):
-        code = table.find("session.code")  # z-Tree names sessions by their minute, which two can share
-        for key in dict.fromkeys(table.entries(code)) if code else [repr(table.rows)]:
-            if seen.setdefault(key, name) != name:
-                what = f"the session {quoted(key)}" if code else "the same rows"
-                raise InputError(f"{seen[key]} and {name} both have {what}; give each session once")
+        code = table.find("session.code")  # oTree's codes are unique, but other names can recur by chance
+        for (session,) in (
+            dict.fromkeys(table.keys(column)) if (column := code or table.find("session")) else ()
+        ):
+            if seen.setdefault(session, name) != name:
+                shared = f"{seen[session]} and {name} both have the session {quoted(session)}"
+                if code:
+                    raise InputError(f"{shared}; give each session once")
+                notes.append(f"{shared}, which counts as two sessions")
         entries = []
         for column in map(table.find, columns):  # each file has its own decimal sign
             numbers = with_points(table.entries(column), money=False) if column else [""] * len(table.rows)
@@ -158,7 +175,6 @@ def _stacked(tables: list[Export]) -> Export:
             )
         rows += map(list, zip(*entries, strict=True))
         origins += [(name, table.place(row)) for row in range(len(table.rows))]
-    notes = [f"{name}: {note}" for name, table in zip(names, tables, strict=True) for note in table.notes]
     stacked = Export(Path(shortened(", ".join(names))), 1, columns, [*range(len(rows))], rows, tuple(notes))
     tested = tuple(name for table in tables for name in table.tested)
     return replace(stacked, tested=tested, ztree=tables[0].ztree, origins=origins)
@@ -223,7 +239,7 @@ def _arranged(table: Export, chosen: Sources, known: list[str], ignore: list[str
     )
     rows = [*map(list, zip(*entries.values(), strict=True))]
     tested = () if chosen else tuple(name for name in table.tested if name != "session")
-    table = replace(table, sources=sources, requested=(*chosen,), width=len(table.columns))
+    table = replace(table, sources=sources, requested=(*chosen,), original=table.columns)
     table = replace(table, columns=[*entries], rows=rows, tested=tested)
     if "session" in entries or (chosen and (notes or table.labels is None)):
         keys = {"session": ["session"], "group": ["session", "group"], "period": [time]}

@@ -134,8 +134,29 @@ def test_contracts_without_both_parties_are_left_out_and_quantities_count(tmp_pa
 def test_rejected_offers_are_no_prices_and_the_node_0_is_a_trader() -> None:
     offers = pd.DataFrame({"period": 1, "buyer": 0, "seller": 1, "price": [4, 9], "Accepted": ["yes", "no"]})
     assert read(offers, columns=["price"]) == {"1": [4]}
-    with pytest.raises(InputError, match="Accepted must be 1, true or yes"):
-        read(offers.assign(Accepted="perhaps"), columns=["price"])
+    with pytest.raises(InputError, match="Accepted is 'perhaps'; write 1, true or yes"):
+        read(offers.assign(Accepted=["yes", "perhaps"]), columns=["price"])
+
+
+@pytest.mark.parametrize(
+    ("others", "ignore"),
+    [
+        ({"accepted": ["bid", "ask"]}, []),
+        ({"accepted": [1, 0]}, ["accepted"]),
+        ({"buyer": [1, None], "seller": [None, 1]}, []),
+        ({"buyer": 1, "seller": 2, "quantity": None}, []),
+        ({"session": [1, 2]}, ["session"]),
+    ],
+)
+def test_columns_with_another_meaning_change_nothing(others: dict[str, Any], ignore: list[str]) -> None:
+    deals = pd.DataFrame({"period": 1, "price": [4, 9], **others})
+    assert read(deals, columns=["price"], ignore=ignore) == {"1": [6.5]}
+
+
+def test_a_repeated_file_counts_once_and_a_repeated_session_is_reported() -> None:
+    deals = pd.DataFrame({"session": "a", "period": 1, "price": [4, 9]})
+    assert read([deals, deals]) == {"a": [6.5]}
+    assert "both have the session 'a'" in " ".join(read_observed([deals, deals[:1]], Market).notes)
 
 
 @pytest.mark.parametrize(

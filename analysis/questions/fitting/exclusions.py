@@ -1,0 +1,81 @@
+"""Rows of an export that are not observations, and the columns that mark them."""
+
+from collections.abc import Callable, Collection
+from dataclasses import replace
+
+from ....core.errors import quoted
+from ....models.spreadsheets.decimals import is_missing, number_in
+from .exports import Export, Sources
+
+__all__ = ["KINDS", "acceptances", "marker", "observations"]
+
+KINDS = {
+    "demo": "demo sessions",
+    "absent": "participants who never came",
+    "open": "contracts without both parties",
+    "rejected": "offers that were not accepted",
+}
+
+
+def marker(table: Export, name: str, ignore: Collection[str]) -> str | None:
+    """Return the column with this name, unless it is ignored or empty. `accepted` must say yes or no in some row."""
+    column = table.find(name)
+    if column is None or name in ignore or all(map(is_missing, table.entries(column))):
+        return None
+    if name == "accepted" and all(_truth_in(entry) is None for entry in table.entries(column)):
+        return None
+    return column
+
+
+def acceptances(table: Export, column: str) -> list[bool]:
+    """Return whether the offer in each row was accepted. An empty entry means no."""
+    for row, entry in enumerate(table.entries(column)):
+        if _truth_in(entry) is None and not is_missing(entry):
+            raise table.fault(row, f"{column} is {quoted(entry)}; write 1, true or yes, or 0, false or no")
+    return [bool(_truth_in(entry)) for entry in table.entries(column)]
+
+
+def observations(
+    table: Export, chosen: Sources, keep: Collection[str], ignore: Collection[str], *, has_prices: bool
+) -> Export:
+    """Return the table without the rows that are not observations. With `has_prices`, its rows are a market's deals."""
+
+    def is_nobody(entry: str) -> bool:  # z-Tree numbers its subjects from 1, and accord its nodes from 0
+        number = number_in(entry)
+        return not entry or (number is not None and number < (1 if table.ztree else 0))
+
+    rules: dict[str, tuple[list[str], Callable[[str], bool]]] = {
+        "demo": (["session.is_demo"], lambda entry: bool(_truth_in(entry))),
+        "absent": (["participant.visited"], lambda entry: _truth_in(entry) is False),
+    }
+    if table.ztree != "subjects" and (has_prices or table.ztree):
+        rules["open"] = (["buyer", "seller"], is_nobody)
+    if has_prices:
+        rules["rejected"] = (["accepted"], lambda entry: not _truth_in(entry))
+    for kind, (names, applies) in rules.items():
+        columns = [chosen[name][0] if name in chosen else marker(table, name, ignore) or "" for name in names]
+        if not all(columns) or kind in keep:
+            continue
+        if kind == "rejected":
+            acceptances(table, columns[0])  # refuses unclear entries
+        rows = {row for row, entries in enumerate(table.keys(*columns)) if any(map(applies, entries))}
+        is_all = 0 < len(rows) == len(table.rows)
+        if is_all and kind == "demo":  # some laboratories run their sessions as demos
+            table = replace(table, notes=(*table.notes, "all sessions are demos, and count as data"))
+        elif (
+            is_all and kind == "open" and table.ztree != "contracts"
+        ):  # the columns mark the roles of persons
+            table = replace(
+                table, notes=(*table.notes, "no row has both a buyer and a seller, so all rows count")
+            )
+        else:
+            table = table.without(rows, f"{KINDS[kind]} (keep={kind} keeps them)")
+            table = replace(table, tested=(*table.tested, *columns))
+    return table
+
+
+def _truth_in(entry: str) -> bool | None:
+    """Return whether an entry means yes or no; None if it means neither."""
+    if (number := number_in(entry)) is not None:
+        return number > 0
+    return {"true": True, "yes": True, "false": False, "no": False}.get(entry.lower())
