@@ -65,9 +65,9 @@ alternatives = Study(
     measures=("alternatives", "balanced-outcomes", "stable-prices"),
     figures=("alternatives",),
     answer=Answer(
-        "Two further buyers raise a seller's mean gain from {one:.0f} to {three:.0f} if buyers hear of rival offers. "
-        "Invented offers raise it to {lying:.0f}, but add nothing if offers are signed. Links alone guarantee little: "
-        "a kite network's centre has four partners, and gets {kite:.1f} of 24 points.",
+        "When buyers hear of rival offers, going from one buyer to three raises the seller's mean gain from {one:.0f} "
+        "to {three:.0f}. Inventing offers raises it to {lying:.0f}, unless offers must be signed. Yet partners "
+        "guarantee little: a kite network's centre has four, and gets only {kite:.1f} of 24 points.",
         one=cell("gain", buyers=1, rival_offers="told", conduct="honest"),
         three=cell("gain", buyers=3, rival_offers="told", conduct="honest"),
         lying=cell("gain", buyers=3, rival_offers="told", conduct="inventing"),

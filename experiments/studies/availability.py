@@ -16,9 +16,9 @@ availability = Study(
     name="availability",
     question="How likely are clients to get an answer if each server is down with a given probability?",
     answer=Answer(
-        "With 3 servers that are each down with probability 0.1, clients get an answer in {one:.1%} of the cases if "
-        "one server is enough. If they need a majority, they get it in {three:.1%}. A majority of 2 servers gives "
-        "{two:.0%}, which is worse than a single server.",
+        "Suppose that each of 3 servers is down with probability 0.1. Clients then get an answer {one:.1%} of the time "
+        "if one server is enough, and {three:.1%} if they need a majority. With only 2 servers, a majority is "
+        "available {two:.0%} of the time, less than a single server.",
         one=cell("available", protocol="read-one", nodes=3, p=0.1),
         three=cell("available", protocol="abd", nodes=3, p=0.1),
         two=cell("available", protocol="abd", nodes=2, p=0.1),

@@ -33,9 +33,9 @@ bargaining_power = Study(
     measures=("bargaining-power",),
     figures=("power-network",),  # a synonym of network-gains, so that the files keep their names
     answer=Answer(
-        "In two real networks, the best position is worth more if parties leave. In the karate club, it gains "
-        "{replaced:.2f} of a pie with replacement, and {leaving:.2f} if parties leave. Among the Florentine families, "
-        "it gains {equal:.2f} and {unequal:.2f}.",
+        "In two real networks, the best position is worth more if parties leave after a deal than if they are "
+        "replaced. In the karate club, it earns {replaced:.2f} of the pie with replacement and {leaving:.2f} without. "
+        "Among the Florentine families, it earns {equal:.2f} with replacement and {unequal:.2f} without.",
         replaced=cell("greatest", network="karate", where="matching != 'leaving'"),
         leaving=cell("greatest", network="karate", matching="leaving"),
         equal=cell("greatest", network="florentine-families", where="matching != 'leaving'"),

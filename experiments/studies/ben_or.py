@@ -16,9 +16,9 @@ ben_or = Study(
     name="ben-or",
     question="How many rounds does Ben-Or's randomised consensus take?",
     answer=Answer(
-        "Few if it must tolerate few crashes, and more if nearly half of the parties may crash. Against a greedy "
-        "adversary, 7 parties needed {few:.1f} rounds on average to tolerate 1 crash, and {many:.1f} to tolerate 3. "
-        "In theory, the worst order of messages raises this to {worst:.0f}.",
+        "Few if it must tolerate few crashes, but more if nearly half the parties may crash. Against a greedy "
+        "adversary, 7 parties needed {few:.1f} rounds on average when configured for 1 crash, and {many:.1f} when "
+        "configured for 3. In theory, the worst message order raises the latter to {worst:.0f}.",
         few=cell("rounds", nodes=7, f=1, scheduler="omniscient"),
         many=cell("rounds", nodes=7, f=3, scheduler="omniscient"),
         worst=cell("worst", nodes=7, f=3, scheduler="omniscient"),

@@ -25,9 +25,9 @@ bias = Study(
     measures=("bias",),
     figures=("bias",),
     answer=Answer(
-        "All controllers except the proportional one remove the disagreement of a constant bias, but only two "
-        "integrators remove that of a growing bias. No controller removes the error of a sensor: a disagreement of at "
-        "least {sensor:.2g} remains.",
+        "Every controller except the proportional one removes the disagreement caused by a constant bias, but only the "
+        "double integrator copes with a growing bias. None can correct a faulty sensor, which leaves a disagreement of "
+        "at least {sensor:.2g}.",
         constant=cell("agreed", kind="constant", where="controller != 'proportional'", of_rows="least"),
         two=cell("agreed", kind="growing", controller="double-integral", of_rows="least"),
         others=cell("agreed", kind="growing", where="controller != 'double-integral'", of_rows="greatest"),

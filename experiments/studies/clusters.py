@@ -28,9 +28,9 @@ clusters = Study(
     measures=("clusters",),
     figures=("clusters",),
     answer=Answer(
-        "On average, {narrow:.1f} large clusters remain if parties only listen to opinions within a distance of 0.05, "
-        "and {wide:.1f} with a distance of 0.3. This holds if all parties update at once (Hegselmann-Krause). If "
-        "random pairs meet (Deffuant), the numbers are {narrow_pairs:.1f} and {wide_pairs:.1f}.",
+        "If all parties update at once (Hegselmann-Krause), an average of {narrow:.1f} large clusters remain when they "
+        "listen only to opinions within 0.05 of their own, and {wide:.1f} when this confidence bound is 0.3. If they "
+        "meet in random pairs (Deffuant), the corresponding numbers are {narrow_pairs:.1f} and {wide_pairs:.1f}.",
         narrow=cell("large", epsilon=0.05, where="rule.str.startswith('hegselmann')"),
         wide=cell("large", epsilon=0.3, where="rule.str.startswith('hegselmann')"),
         narrow_pairs=cell("large", epsilon=0.05, where="rule.str.startswith('deffuant')"),

@@ -41,8 +41,9 @@ collusion = Study(
         replicates=3,
     ),
     answer=Answer(
-        "Yes in a first-price auction, but not in a second-price auction. Two Q-learners with optimistic first "
-        "estimates end at mean prices of {first:.2f} and {second:.2f}, although the good is worth 1 to both.",
+        "They do in a first-price auction, but not in a second-price auction. Two Q-learners with optimistic initial "
+        "Q-values, who both value the good at 1, end up paying {first:.2f} on average in the former and {second:.2f} "
+        "in the latter.",
         first=cell("price", institution="first-price", where=_OPTIMISTIC),
         second=cell("price", institution="second-price", where=_OPTIMISTIC),
         holds="first < 0.7 and 0.85 < second < 1",

@@ -32,9 +32,9 @@ concession = Study(
     measures=("bargaining",),
     figures=("concession",),
     answer=Answer(
-        "Late concessions pay against a steady rival, but risk the deal against a late one. In 10 rounds against "
-        "beta=1, the first party gets {late:.0%} of the gains with beta=0.05, and {steady:.0%} with beta=1. Two late "
-        "parties agree in {risky:.0%} of the runs, two steady ones in {safe:.0%}.",
+        "Conceding late pays against a steady rival, but risks deadlock against a late one. In 10 rounds against "
+        "beta=1, the first party gets {late:.0%} of the surplus with beta=0.05, and {steady:.0%} with beta=1. Two late "
+        "conceders agree in {risky:.0%} of the runs, and two steady ones in {safe:.0%}.",
         late=cell("share", tactic=_LATE, rivals=_STEADY, deadline=10),
         steady=cell("share", tactic=_STEADY, rivals=_STEADY, deadline=10),
         risky=cell("agreed", tactic=_LATE, rivals=_LATE, deadline=10),

@@ -33,9 +33,9 @@ consensus_time = Study(
     record=(),
     measures=("agreement-time",),
     answer=Answer(
-        "With Metropolis weights, 16 parties agree after {cube:.0f} steps on a hypercube, {star:.0f} on a star, and "
-        "{ring:.0f} on a ring. The largest ring needs {large:,.0f} steps, or {fastest:,.0f} with the weights "
-        "`fastest`. All numbers are means.",
+        "With Metropolis weights, 16 parties need on average {cube:.0f} steps to agree on a hypercube, {star:.0f} on a "
+        "star and {ring:.0f} on a ring. The largest ring needs {large:,.0f} steps on average, or {fastest:,.0f} with "
+        "the optimised weights `fastest`.",
         cube=cell("time", network="hypercube", weights="metropolis"),
         star=cell("time", network="star(n=16)", weights="metropolis"),
         ring=cell("time", network="ring(n=16)", weights="metropolis"),

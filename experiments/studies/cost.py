@@ -16,9 +16,9 @@ cost = Study(
     name="cost",
     question="How many messages does a decision take?",
     answer=Answer(
-        "Among 13 parties, it takes from {commit:,.0f} messages (two-phase commit) to {oral:,.0f} (oral messages). "
-        "Bracha's broadcast takes {bracha:,.0f}. The runs have no faults, and each protocol is set up for as many "
-        "faults as it tolerates.",
+        "Among 13 parties, a decision takes between {commit:,.0f} messages (two-phase commit) and {oral:,.0f} (oral "
+        "messages), with Bracha's broadcast at {bracha:,.0f}. No faults occur in these runs, but each protocol is "
+        "configured to tolerate as many as it can.",
         commit=cell("messages", protocol="two-phase-commit", nodes=13),
         oral=cell("messages", protocol="oral-messages", nodes=13),
         bracha=cell("messages", protocol="bracha", nodes=13),

@@ -24,9 +24,9 @@ deadlock = Study(
     measures=("recovery",),
     figures=("recovery",),
     answer=Answer(
-        "Random back-off, wait-die, wound-wait and preemption ended every deadlock, in at most {rounds:.1f} rounds on "
-        "average. Equal back-off never ended one. A recovery by agreement failed in up to {fails:.0%} of the runs, "
-        "because messages get lost.",
+        "Random back-off, wait-die, wound-wait and preemption ended every deadlock, within {rounds:.1f} rounds on "
+        "average, whereas backing off for equal times never ended one. Recovery by agreement failed in up to "
+        "{fails:.0%} of the runs, because messages get lost.",
         ended=cell("recovered", where=f"recovery in {_SURE}", of_rows="least"),
         rounds=cell("recovery_time", where=f"recovery in {_SURE}", of_rows="greatest"),
         equal=cell("repeated", recovery="equal-back-off", of_rows="least"),

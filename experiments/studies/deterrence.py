@@ -39,9 +39,9 @@ deterrence = Study(
     figures=("deterrence",),
     small=Small(factors=_paired(_FEW), replicates=2),
     answer=Answer(
-        "Partly. The best lie tried gains up to {own:.1f} if traders only remember, and {ban:.1f} with a ban by 3 "
-        "accusers. It gains {deposit:.1f} if each accusation also costs a deposit of 1.6, {large:z.1f} with a deposit "
-        "of 3.25 and unlimited accusations, and {escrow:.1f} with escrow.",
+        "Partly. The best lie tried gains up to {own:.1f} if victims merely avoid the cheat, and {ban:.1f} if 3 "
+        "accusers can ban it. It gains {deposit:.1f} if each accusation also forfeits a deposit of 1.6, {large:z.1f} "
+        "with a deposit of 3.25 and uncapped accusations, and {escrow:.1f} with escrow.",
         own=cell("profit", rule="Own experience", traitors=1, of_rows="greatest"),
         ban=cell("profit", rule=_BAN, traitors=1, of_rows="greatest"),
         deposit=cell("profit", rule=_DEPOSIT, traitors=1, of_rows="greatest"),

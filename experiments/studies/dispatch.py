@@ -41,9 +41,9 @@ dispatch = Study(
     measures=("dispatch", "best-lies"),
     figures=("dispatch-rounds",),
     answer=Answer(
-        "False prices cause surplus power, and false costs pay. On a complete network, one stubborn price causes "
-        "{plain:.0f} MW of surplus, but none if units ignore extreme prices (W-MSR). False cost claims raise a unit's "
-        "gain by up to {uniform:.0%}, but not with Vickrey-Clarke-Groves payments.",
+        "False prices cause overproduction, and false costs pay. On a complete network, one unit that insists on a "
+        "high price causes {plain:.0f} MW of excess supply, but none if the others ignore extreme prices (W-MSR). "
+        "Misreporting costs raises a unit's gain by up to {uniform:.0%}, except under Vickrey-Clarke-Groves payments.",
         plain=cell("mismatch", network="complete(n=6)", rule="linear", conduct=_STUBBORN),
         trimmed=cell("mismatch", network="complete(n=6)", rule="w-msr", conduct=_STUBBORN),
         uniform=cell("more", payment="uniform", of_rows="greatest"),

@@ -34,9 +34,9 @@ double_auction = Study(
     measures=("double-auction",),  # a synonym of bilateral-trade, so that the files keep their names
     figures=("double-auction",),  # a synonym of bilateral-trade, so that the files keep their names
     answer=Answer(
-        "In equilibrium, they realise {theory:.0%} if the price is midway between bid and ask, and {one_sided:.0%} if "
-        "the seller sets it. The runs with the midway price agree within their uncertainty: {measured:.0%} ({low:.0%} "
-        "to {high:.0%}).",
+        "In equilibrium, they realise {theory:.0%} of the gains from trade if the price is midway between bid and ask, "
+        "and {one_sided:.0%} if the seller sets it. At the midway price, the runs give {measured:.0%} (confidence "
+        "interval {low:.0%} to {high:.0%}), which is consistent with theory.",
         theory=cell("efficiency_formula", k=0.5),
         one_sided=cell("efficiency_formula", k=0.0),
         measured=cell("efficiency", k=0.5),

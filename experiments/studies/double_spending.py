@@ -25,9 +25,9 @@ double_spending = Study(
     measures=("double-spending",),
     figures=("double-spending",),
     answer=Answer(
-        "Six confirmations stop almost all attacks with 10 % of the computing power: {weak:.1%} of them succeeded, "
-        "against {one:.0%} after one confirmation. They are not enough against an attacker with 30 %, who still "
-        "succeeded in {strong:.0%} of the runs.",
+        "Against an attacker with 10 % of the computing power, six confirmations are almost always enough: {weak:.1%} "
+        "of the attacks succeeded, compared with {one:.0%} after one confirmation. An attacker with 30 %, however, "
+        "still succeeded in {strong:.0%} of the runs after six.",
         one=cell("double_spent", share=0.1, confirmations=1),
         weak=cell("double_spent", share=0.1, confirmations=6),
         strong=cell("double_spent", share=0.3, confirmations=6),

@@ -28,8 +28,8 @@ flocks = Study(
     measures=("flock-order",),
     figures=("flock-order",),
     answer=Answer(
-        "The common direction (an order above 0.5) survives a noise of {survived} radians, but not of {lost}, the "
-        "next tested level. Traitors that do not cooperate do less harm: without noise, the order stays at "
+        "The flock keeps a common direction (an order above 0.5) at a noise of {survived} radians, but loses it at "
+        "{lost}, the next level tested. Uncoordinated traitors do less harm: without noise, the order stays at "
         "{order:.2f} or more with up to {traitors} of them.",
         survived=cell("noise", traitors=0, where="order > 0.5", of_rows="greatest"),
         lost=cell("noise", traitors=0, where="order <= 0.5", of_rows="least"),

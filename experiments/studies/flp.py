@@ -15,9 +15,9 @@ flp = Study(
     name="flp",
     question="How do deterministic protocols fail if one party can crash, and what helps?",
     answer=Answer(
-        "The simplest protocols block or disagree; those with coins or timeouts did neither. Under the most harmful "
-        "scheduler, parties that await all inputs decided in {waiting:.0%} of the runs with a crash. Parties that "
-        "await all but one were safe in {hasty:.0%} of the runs without crashes.",
+        "The simplest protocols block or disagree, whereas those with coins or timeouts did neither. Under the worst "
+        "scheduler, parties that wait for every input decided in {waiting:.0%} of the runs with a crash. Parties that "
+        "wait for all but one were safe in {hasty:.0%} of the runs without a crash.",
         waiting=cell("decided", protocol="minimum", traitors=1, of_rows="least"),
         hasty=cell("safe", protocol="minimum(missing=1)", traitors=0, of_rows="least"),
         safe=cell("safe", where="protocol in ['ben-or', 'paxos', 'flood-set']", of_rows="least"),

@@ -17,7 +17,7 @@ _STABLE = f"{_B} < {_A} and 5 * (2 * {_A} - {_B}) < 4"
 
 gains = Study(
     name="gains",
-    question="With which gains is averaging with an integrator stable?",
+    question="For which controller gains is averaging with an integrator stable?",
     model="biased-averaging",
     factors={
         "controller": "integral",
@@ -33,8 +33,8 @@ gains = Study(
     figures=("stability-region",),
     answer=Answer(
         "It is stable if the integral gain b is below the proportional gain a, and {eigenvalue} times (2a - b) is "
-        "below 4. The factor {eigenvalue} is the largest eigenvalue of the network. The disagreement fell at every "
-        "setting in this region, and grew at all others.",
+        "below 4, where {eigenvalue} is the largest eigenvalue of the network's Laplacian. The disagreement fell at "
+        "every setting inside this region, and grew at every setting outside it.",
         eigenvalue=cell("largest_eigenvalue", of_rows="greatest"),
         start=cell("initial_disagreement", of_rows="greatest"),
         inside=cell("final_disagreement", where=_STABLE, of_rows="greatest"),

@@ -19,9 +19,9 @@ gst = Study(
     name="gst",
     question="If the network becomes reliable at an unknown time, when do parties decide?",
     answer=Answer(
-        "In these runs, at most {bracha:.3g} rounds after that time with Bracha's broadcast, and at most {paxos:.3g} "
-        "with Paxos. Ben-Or's protocols depend on coins, and took up to {coins:.3g} rounds. There are seven parties, "
-        "and at most one is faulty.",
+        "With seven parties, of which at most one is faulty, Bracha's broadcast decided within {bracha:.3g} rounds of "
+        "the network becoming reliable, and Paxos within {paxos:.3g}. Ben-Or's protocols, which depend on coin tosses, "
+        "took up to {coins:.3g} rounds.",
         bracha=cell("latest", protocol="bracha", where="stable_from < inf", of_rows="greatest"),
         paxos=cell("latest", protocol="paxos", where="stable_from < inf", of_rows="greatest"),
         coins=cell(

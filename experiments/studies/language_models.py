@@ -90,9 +90,9 @@ language_models = _WithLanguageModel(
     measures=("language-models",),
     figures=("language-models",),
     answer=Answer(
-        "The mean gain of {speaker} is higher than that of a tactic in its place in {higher} of {settings} settings, "
-        "and lower in {lower}. These counts include differences that chance can explain. A model with the name "
-        "scripted is a test script, and no language model.",
+        "On average, {speaker} earns more than a tactic in its place in {higher} of {settings} settings, and less in "
+        "{lower}. These counts include differences that are not significant. If the model is named scripted, it is a "
+        "test script rather than a language model.",
         speaker=cell("speaker", of_rows="least"),
         last=cell("speaker", of_rows="greatest"),
         settings=cell("advantage", of_rows="count"),

@@ -33,9 +33,9 @@ locks = Study(
     measures=("locks",),
     figures=("locks",),
     answer=Answer(
-        "Ticket and MCS locks are fair, and MCS needs at most {mcs:.1f} cache transfers for each turn. With many "
-        "threads, the ticket lock needs up to {ticket:.0f}. Test-and-set is unfair: the variance of its waiting time "
-        "reaches {unfair:,.0f}, against {fair} for the fair locks.",
+        "Ticket and MCS locks are both fair, but MCS needs at most {mcs:.1f} cache transfers per turn, whereas the "
+        "ticket lock needs up to {ticket:.0f} with many threads. Test-and-set is unfair: the variance of its waiting "
+        "time reaches {unfair:,.0f}, against {fair} for the fair locks.",
         fair=cell("variance_wait", where="lock in ['ticket', 'mcs']", of_rows="greatest"),
         unfair=cell("variance_wait", lock="test-and-set", of_rows="greatest"),
         mcs=cell("transfers", lock="mcs", of_rows="greatest"),

@@ -16,8 +16,9 @@ merkle = Study(
     name="merkle",
     question="How many hashes does a client need to detect every lie about a block?",
     answer=Answer(
-        "At most ceil(log2 B) + 1 to verify a claim about one of B blocks, which is {most:.0f} for 1,000,000 blocks. "
-        "Rejected claims cost further hashes. The client believed no lie, although three of four servers were faulty.",
+        "Checking a claim about one of B blocks takes at most ceil(log2 B) + 1 hashes, or {most:.0f} for 1,000,000 "
+        "blocks, and each rejected claim costs further hashes. The client believed no lie, although three of the four "
+        "servers were faulty.",
         most=cell("hashes_max", keys=1_000_000, of_rows="greatest"),
         beyond=cell("hashes_max", where="hashes_max > longest + 1", of_rows="count"),
         lies=cell("lies", of_rows="greatest"),

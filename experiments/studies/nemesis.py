@@ -39,9 +39,9 @@ nemesis = Study(
     name="nemesis",
     question="What do crashes, restarts, partitions and lost disks cost a replicated store, and does safety hold?",
     answer=Answer(
-        "Faults cost time, but safety held wherever it is proven. Crashing leaders raised HotStuff's mean latency "
-        "from {calm:.1f} to {hunted:.1f} rounds. Raft has no proof for lost disks. If each server also reached a "
-        "different majority, {lost:.0%} of Raft's runs were safe.",
+        "Faults cost time, but safety held wherever it is proven. Crashing its leaders raised HotStuff's mean latency "
+        "from {calm:.1f} to {hunted:.1f} rounds. Raft has no guarantee for lost disks, and when each server also "
+        "reached a different majority, only {lost:.0%} of its runs were safe.",
         calm=cell("latency", protocol="hotstuff", nemesis="Calm"),
         hunted=cell("latency", protocol="hotstuff", nemesis="Leaders hunted"),
         lost=cell("safe", protocol="raft", nemesis="Lost disks, majority ring"),

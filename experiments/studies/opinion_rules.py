@@ -39,9 +39,9 @@ opinion_rules = Study(
     record=(),
     measures=("tolerance",),
     answer=Answer(
-        "W-MSR, the trimmed mean and the Sznajd rule tolerated up to {most} traitors in all runs, with every tested "
-        "lie, on one dense network. Plain averaging and the voter rule never tolerated stubborn traitors. The rule "
-        "`min` succeeded only because no lie was below the honest opinions.",
+        "On one dense network, W-MSR, the trimmed mean and the Sznajd rule tolerated up to {most} traitors in every "
+        "run, whichever lie was tested. Plain averaging and the voter rule never tolerated stubborn traitors, and the "
+        "rule `min` succeeded only because no lie was below the honest opinions.",
         most=cell("traitors", of_rows="greatest"),
         resilient=cell(
             "tolerated", where="rule in ['w-msr', 'trimmed-mean', 'sznajd', 'min']", of_rows="least"

@@ -33,9 +33,9 @@ opposition = Study(
     measures=("bargaining",),
     figures=("efficiency",),  # a synonym of negotiation-welfare, so that the files keep their names
     answer=Answer(
-        "Parties that concede over time lose more with many issues and medium opposition. With 5 issues, they reach "
-        "{low:.0%} of the possible welfare at the opposition 0.05, {medium:.0%} at 0.35, and {high:.0%} at 0.65. With "
-        "2 issues, they reach {few:.0%} at 0.35.",
+        "For parties that concede over time, the loss peaks at medium opposition and is larger with more issues. With "
+        "5 issues, they realise {low:.0%} of the possible welfare at low opposition (0.05), {medium:.0%} at medium "
+        "(0.35) and {high:.0%} at high (0.65). With 2 issues, they realise {few:.0%} at medium opposition.",
         low=cell("efficiency", tactic=_TACTICS[0], domain="random(issues=5, levels=5, opposition=0.05)"),
         medium=cell("efficiency", tactic=_TACTICS[0], domain="random(issues=5, levels=5, opposition=0.35)"),
         high=cell("efficiency", tactic=_TACTICS[0], domain="random(issues=5, levels=5, opposition=0.65)"),

@@ -27,7 +27,7 @@ optimisers = Study(
     measures=("optimisers",),
     figures=("optimisers",),
     answer=Answer(
-        "EXTRA, gradient tracking and ADMM find the optimum, but they resist a traitor only if parties ignore extreme "
+        "EXTRA, gradient tracking and ADMM find the optimum, but resist a traitor only if parties ignore extreme "
         "neighbours (W-MSR). With one traitor, their mean distance from the optimum is at most {near:.2f} with W-MSR, "
         "and at least {far:.1f} without it. Gradient descent misses the optimum even without traitors.",
         exact=cell("optimal", traitors=0, where="algorithm != 'gradient-descent'", of_rows="least"),

@@ -27,9 +27,9 @@ quota = Study(
     measures=("proposer-share",),
     figures=("proposer-share",),
     answer=Answer(
-        "A random proposer keeps less with a higher quota, more members and more patience. With {members} members and "
-        "the discount factor 0.9, it keeps {majority:.0%} under majority rule, and {unanimity:.0%} under unanimity. A "
-        "member that always proposes keeps everything.",
+        "A randomly chosen proposer keeps less if more votes are needed, or the members are more numerous or more "
+        "patient. With {members} members and a discount factor of 0.9, it keeps {majority:.0%} under majority rule and "
+        "{unanimity:.0%} under unanimity. A member with the sole right to propose keeps everything.",
         members=cell("nodes", of_rows="greatest"),
         majority=cell(
             "proposer_share", recognition="random", quota="majority", discount=0.9, of_rows="least"

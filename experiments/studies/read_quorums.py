@@ -22,9 +22,9 @@ read_quorums = Study(
     name="read-quorums",
     question="How does the share of wrong reads depend on the number of servers that lie?",
     answer=Answer(
-        "It is zero while a proof covers the liars, and can be large with more. With 5 liars among 9 servers, the "
-        "most harmful conduct made {majority:.0%} of the answered reads wrong with majorities (ABD), and "
-        "{masking:.0%} with masking quorums. With signed values (dissemination), only {signed:.1%} were wrong.",
+        "No read is wrong while the liars stay within the proven bound, but many can be beyond it. With 5 liars among "
+        "9 servers, the worst conduct made {majority:.0%} of the answered reads wrong with majorities (ABD), "
+        "{masking:.0%} with masking quorums, and only {signed:.1%} with signed values (dissemination quorums).",
         majority=cell("wrong", protocol="abd", where=_FIVE_OF_NINE, of_rows="greatest"),
         masking=cell("wrong", protocol="masking", where=_FIVE_OF_NINE, of_rows="greatest"),
         signed=cell("wrong", protocol="dissemination", where=_FIVE_OF_NINE, of_rows="greatest"),

@@ -139,9 +139,9 @@ reputation = Study(
     figures=("reputation",),
     small=Small(factors=_paired(_FEW) | _COMMON, replicates=2),
     answer=Answer(
-        "Partly. Against 12 traitors, honest traders keep at most {escrow:.0%} of their gains with escrow, and "
-        "{both:.0%} with escrow and bans. Without escrow, they keep at most {nine:.0%} if a ban needs 9 accusers, but "
-        "only {limited:.0%} if it needs 3 and accusations are limited.",
+        "Partly. Against 12 cheats, honest traders keep at most {escrow:.0%} of their usual gains with escrow, and "
+        "{both:.0%} if bans are added. Without escrow, they keep at most {nine:.0%} if a ban needs 9 accusers, but "
+        "only {limited:.0%} if it needs 3 and each trader's accusations are capped.",
         escrow=cell("gain", rule="Own experience, with escrow", traitors=12),
         both=cell("gain", rule=f"{_LIMITED}, with escrow", traitors=12),
         nine=cell("gain", rule="Ban by 9 accusers, no limit", traitors=12),

@@ -30,9 +30,9 @@ rubinstein = Study(
     measures=("first-share",),
     figures=("first-share",),
     answer=Answer(
-        "The share rises with the proposer's patience, and falls with that of the other party. Without a deadline, it "
-        "gets {equal:.0%} if both discount factors are 0.5, {patient:.0%} if its own is 0.9, and {impatient:.0%} if "
-        "the other's is 0.8. All shares match theory, apart from rounding.",
+        "The proposer's share rises with its own patience and falls with its opponent's. Without a deadline, it gets "
+        "{equal:.0%} if both discount factors are 0.5, {patient:.0%} if its own rises to 0.9, and {impatient:.0%} if "
+        "its opponent's rises to 0.8 instead. All shares match theory, apart from rounding.",
         equal=cell("share", first=0.5, second=0.5, deadline=None),
         patient=cell("share", first=0.9, second=0.5, deadline=None),
         impatient=cell("share", first=0.5, second=0.8, deadline=None),

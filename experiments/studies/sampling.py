@@ -12,7 +12,7 @@ __all__ = ["sampling"]
 
 sampling = Study(
     name="sampling",
-    question="How many liars keep voters from deciding by repeated samples?",
+    question="How many liars does it take to stall a vote by repeated sampling?",
     model="sampling",
     factors={
         "voters": [100, 1000, 10_000],
@@ -26,9 +26,9 @@ sampling = Study(
     measures=("sampling",),
     figures=("sampling",),
     answer=Answer(
-        "{hundred} liars kept 100 voters from deciding in most runs, and {thousand} liars did this to 1,000 voters. A "
-        "smaller share of liars thus stops a larger group. These are the smallest tested numbers that prevented a "
-        "decision within the step limit.",
+        "It took {hundred} liars to keep 100 voters from deciding in most runs, and {thousand} to stall 1,000 voters, "
+        "so a larger group is stalled by a smaller share of liars. These are the smallest tested numbers that "
+        "prevented a decision within the step limit.",
         hundred=cell("traitors", voters=100, where="decided < 0.5", of_rows="least"),
         thousand=cell("traitors", voters=1000, where="decided < 0.5", of_rows="least"),
         holds="0 < thousand / 1000 < hundred / 100",

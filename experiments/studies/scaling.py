@@ -26,9 +26,9 @@ scaling = Study(
     measures=("scaling",),
     figures=("scaling",),
     answer=Answer(
-        "Shards scale: they process {few:.0f} transactions per round with 4 nodes, and up to {many:.0f} with more. "
-        "From 100 nodes on, no other ledger exceeds {other:.0f}. With 100 nodes, a transaction costs {cost:.0f} "
-        "messages with shards, and {raft:.0f} with Raft, which liars can break.",
+        "Sharding scales: it processes {few:.0f} transactions per round with 4 nodes, and up to {many:.0f} with more, "
+        "whereas no other ledger exceeds {other:.0f} with 100 nodes or more. With 100 nodes, a transaction costs "
+        "{cost:.0f} messages with sharding, against {raft:.0f} with Raft, which does not tolerate liars.",
         few=cell("throughput", ledger="shards", nodes=4),
         many=cell("throughput", ledger="shards", of_rows="greatest"),
         other=cell("throughput", where="ledger != 'shards' and nodes >= 100", of_rows="greatest"),

@@ -12,7 +12,7 @@ __all__ = ["selfish_mining"]
 
 selfish_mining = Study(
     name="selfish-mining",
-    question="From which share of the computing power does selfish mining pay?",
+    question="How much computing power does a miner need for selfish mining to pay?",
     model="chain",
     factors={
         "attack": "selfish",
@@ -27,8 +27,9 @@ selfish_mining = Study(
     measures=("selfish-mining",),
     figures=("selfish-mining",),
     answer=Answer(
-        "It pays with {alone:.0%} of the computing power, but not with {less:.0%}, if no other miner extends the "
-        "selfish chain in a tie (gamma = 0). If all of them do (gamma = 1), it already pays with {helped:.0%}.",
+        "If no other miner builds on the selfish chain in a tie (gamma = 0), selfish mining pays with {alone:.0%} of "
+        "the computing power, but not with {less:.0%}. If all of them do (gamma = 1), it already pays with "
+        "{helped:.0%}.",
         alone=cell("share", gamma=0, where="revenue_low > share", of_rows="least"),
         less=cell("share", gamma=0, where="revenue_high < share", of_rows="greatest"),
         helped=cell("share", gamma=1, where="revenue_low > share", of_rows="least"),

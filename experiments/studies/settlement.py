@@ -88,9 +88,9 @@ settlement = Study(
         replicates=4,
     ),
     answer=Answer(
-        "Against 4 lying traders, they keep at most {random:.0%} if the liars have random places, and {chosen:.0%} if "
-        "the liars choose them. They keep at most {three:.0%} against 3 lying servers, and nothing against 4. These "
-        "are the worst cases tried, with proofs, a quorum and no averaging of prices.",
+        "Against 4 lying traders, they keep at most {random:.0%} if the liars are placed randomly, and {chosen:.0%} if "
+        "they choose their positions. They keep at most {three:.0%} against 3 lying servers, and nothing against 4. "
+        "These are the worst cases tried, with proofs and a quorum but without price averaging.",
         random=cell("gain", traitors=4, faulty=0, chosen=False, **_WORST),
         chosen=cell("gain", traitors=4, faulty=0, chosen=True, **_WORST),
         three=cell("gain", traitors=0, faulty=3, **_WORST),

@@ -20,9 +20,9 @@ shards = Study(
     measures=("shards",),
     figures=("shards",),
     answer=Answer(
-        "Up to {many} shards if 100 of 1,000 nodes lie, but only {few} if 250 lie. These are the largest tested "
-        "numbers at which liars control a shard in at most 1 % of the epochs. With 250 liars and 20 shards, they do "
-        "so in {risk:.0%}.",
+        "Up to {many} shards if 100 of 1,000 nodes lie, but only {few} if 250 do. These are the largest tested numbers "
+        "at which liars control a shard in at most 1 % of the epochs. With 250 liars and 20 shards, they control one "
+        "in {risk:.0%} of the epochs.",
         many=cell("shards", nodes=1000, traitors=100, where="any_unsafe <= 0.01", of_rows="greatest"),
         few=cell("shards", nodes=1000, traitors=250, where="any_unsafe <= 0.01", of_rows="greatest"),
         risk=cell("any_unsafe", nodes=1000, traitors=250, shards=20),

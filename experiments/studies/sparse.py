@@ -16,11 +16,11 @@ __all__ = ["sparse"]
 
 sparse = Study(
     name="sparse",
-    question="Which connectivity does a network need to tolerate traitors that forward messages?",
+    question="How well connected must a network be if traitors relay its messages?",
     answer=Answer(
-        "A connectivity of 2f + 1 was enough for f traitors, and f + 1 with signatures. Against 1 traitor at a random "
-        "place, all runs of Bracha's broadcast succeeded from a connectivity of {bracha:.0f}. With the signatures of "
-        "Dolev-Strong, they succeeded from {signed:.0f}.",
+        "A vertex connectivity of 2f + 1 was enough against f traitors, or f + 1 with signatures. Against 1 randomly "
+        "placed traitor, Bracha's broadcast succeeded in every run once the connectivity reached {bracha:.0f}, and "
+        "Dolev-Strong, which uses signatures, once it reached {signed:.0f}.",
         bracha=cell("solved_from", protocol="bracha", traitors=1, of_rows="greatest"),
         signed=cell("solved_from", protocol="dolev-strong", traitors=1, of_rows="greatest"),
         unsolved=cell("solved", where="connectivity >= needed and solved < 1", of_rows="count"),

@@ -36,9 +36,9 @@ stable_wages = Study(
     measures=("stable-prices", "liars"),
     figures=("stable-prices",),
     answer=Answer(
-        "No. With five applicants for three jobs, the stable wage is {stable:.0f}. Haggling gives {narrow:.0f} if "
-        "wages can reach 100, and {wide:.0f} if they can reach 200. In deferred acceptance, a firm's bluff gains "
-        "nothing if firms propose, and up to {receiver:.0f} if applicants propose.",
+        "No. With five applicants for three jobs, the stable wage is {stable:.0f}, but haggling gives {narrow:.0f} if "
+        "wages can reach 100, and {wide:.0f} if they can reach 200. Under deferred acceptance, a firm's bluff gains "
+        "nothing when firms propose, but up to {receiver:.0f} when applicants do.",
         stable=cell("most_stable", sellers=5, of_rows="greatest"),
         narrow=cell("price", sellers=5, procedure="alternating-offers", conduct="honest", domain=_NARROW),
         wide=cell("price", sellers=5, procedure="alternating-offers", conduct="honest", domain=_WIDE),

@@ -24,9 +24,9 @@ stale_blocks = Study(
     measures=("stale-blocks",),
     figures=("stale-blocks",),
     answer=Answer(
-        "In a complete network, {slow:.1%} of the blocks become stale with 100 rounds between two blocks, and "
-        "{fast:.1%} with 10 rounds. In a ring, blocks travel longer, and the shares are {slow_ring:.0%} and "
-        "{fast_ring:.0%}.",
+        "On a complete network, {slow:.1%} of the blocks become stale if one is found every 100 rounds, and {fast:.1%} "
+        "if one is found every 10. On a ring, where blocks take longer to spread, the shares rise to {slow_ring:.0%} "
+        "and {fast_ring:.0%}.",
         slow=cell("stale", network="complete(n=50)", interval=100),
         fast=cell("stale", network="complete(n=50)", interval=10),
         slow_ring=cell("stale", network="ring(n=50)", interval=100),

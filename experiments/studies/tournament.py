@@ -46,9 +46,9 @@ tournament = Study(
     measures=("tournament", "best-responses"),
     figures=("tournament",),
     answer=Answer(
-        "Among these tactics, {winner} has the best mean utility, {utility:.2f}. It is no best response to itself. "
-        "The only mutual best responses are MiCRO against MiCRO, which gives each party {micro:.2f}. MiCRO concedes "
-        "only in reply to a new offer.",
+        "Among these tactics, {winner} earns the highest mean utility, {utility:.2f}, but it is not a best response to "
+        "itself. The only pure equilibrium is for both parties to play MiCRO, which concedes only in reply to a new "
+        "offer and gives each of them {micro:.2f}.",
         winner=cell("entry", rank=1),
         utility=cell("utility", rank=1),
         micro=cell("itself", entry="micro"),

@@ -36,9 +36,9 @@ traitors = Study(
     measures=("tolerance", "conservation", "contraction", "capture", "validity", "robustness"),
     figures=("tolerance-map", "disagreement", "trajectories", "opinion-network"),
     answer=Answer(
-        "None with plain averaging. If parties ignore their most extreme neighbours (W-MSR), each random network "
-        "tolerated at least {least} traitors in all runs, and at best {most}. On each real network, runs failed with "
-        "one traitor. Traitors at other nodes may do more harm.",
+        "None under plain averaging. If parties ignore their most extreme neighbours (W-MSR), the random networks "
+        "tolerated between {least} and {most} traitors in every run, whereas each real network already had failures "
+        "with one. Traitors in other positions may do more harm.",
         plain=cell("tolerated", rule="linear", traitors=1, of_rows="greatest"),
         least=cell("most_traitors", rule="w-msr", where=f"network in {_RANDOM}", of_rows="least"),
         most=cell("most_traitors", rule="w-msr", where=f"network in {_RANDOM}", of_rows="greatest"),

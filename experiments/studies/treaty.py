@@ -47,9 +47,9 @@ treaty = Study(
     measures=("ratification",),
     figures=("ratification",),
     answer=Answer(
-        "It depends on the quota. Among ten countries that approve every deal, a lying proposer and one ally ratify "
-        "two versions in {split:.0%} of runs with majority rule, and {safe:.0%} with two thirds. Under unanimity, two "
-        "silent countries block {blocked:.0%} of the treaties.",
+        "It depends on the quota. Among ten countries that approve of every deal, a lying proposer and one ally get "
+        "two versions ratified in {split:.0%} of the runs under majority rule, and in {safe:.0%} under a two-thirds "
+        "rule. Under unanimity, two silent countries block {blocked:.0%} of the treaties.",
         split=cell("conflict", needed=6, conduct="colluding", **_TWO_LIARS),
         safe=cell("conflict", needed=7, conduct="colluding", **_TWO_LIARS),
         blocked=cell("blocked", needed=10, conduct="silent", **_TWO_LIARS),

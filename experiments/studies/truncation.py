@@ -16,9 +16,9 @@ truncation = Study(
     name="truncation",
     question="How often does a client accept a false block if hashes are truncated?",
     answer=Answer(
-        "In about 2^-k of the cases if only the root hash is truncated to k bits, and more often if all hashes are. "
-        "With 4 bits and 64 blocks, clients accepted {root:.1%} of the false blocks with a truncated root, and "
-        "{every:.1%} with all hashes truncated.",
+        "With a probability of about 2^-k if only the root hash is truncated to k bits, and more often if all hashes "
+        "are. With 4 bits and 64 blocks, clients accepted {root:.1%} of the false blocks in the first case, and "
+        "{every:.1%} in the second.",
         root=cell("believed", cut="root", bits=4, keys=64),
         every=cell("believed", cut="every-level", bits=4, keys=64),
         far=cell("believed", cut="root", where="abs(believed - law) > 4 * sqrt(law / runs)", of_rows="count"),

@@ -14,9 +14,9 @@ two_generals = Study(
     name="two-generals",
     question="Can two generals attack together if messages can be lost?",
     answer=Answer(
-        "Yes, but without certainty. With 5 rounds and a loss probability of 0.5, a random key let both attack in "
-        "{both:.0%} of the runs, and one attacked alone in {alone:.0%}. With a handshake, both attacked in only "
-        "{handshake:.0%}.",
+        "Yes, but never with certainty. With 5 rounds and each message lost with probability 0.5, a randomised "
+        "protocol (random key) let both attack in {both:.0%} of the runs, and left one attacking alone in {alone:.0%}. "
+        "With a handshake, both attacked in only {handshake:.0%}.",
         both=cell("together", strategy="random-key", rounds=5, loss=0.5, copies=1),
         alone=cell("alone", strategy="random-key", rounds=5, loss=0.5, copies=1),
         handshake=cell("together", strategy="handshake", rounds=5, loss=0.5, copies=1),

@@ -31,9 +31,9 @@ voter = Study(
     record=(),
     measures=("agreement-time",),
     answer=Answer(
-        "On a complete network, 10 parties need {ten:.1f} steps on average, and 20 parties need {twenty:.1f}. With 10 "
-        "parties, a star is faster ({star:.1f} steps), and a ring is slower ({ring:.1f}). A step has one meeting for "
-        "each party.",
+        "On a complete network, consensus takes on average {ten:.1f} meetings per party with 10 parties, and "
+        "{twenty:.1f} with 20. With 10 parties, a star is faster ({star:.1f} meetings per party), and a ring is slower "
+        "({ring:.1f}).",
         ten=cell("time", network="complete"),  # levels leave out defaults, such as n=10
         twenty=cell("time", network="complete(n=20)"),
         star=cell("time", network="star"),

@@ -30,9 +30,9 @@ wealth = Study(
     measures=("inequality",),
     figures=("lorenz",),
     answer=Answer(
-        "Money becomes very unequal. If any two parties can meet and each starts with one coin, {broke:.0%} end with "
-        "nothing, and the Gini coefficient is {gini:.2f} (theory: {theory:.2f}). If 50 of the 100 parties pay only "
-        "half the time, they end with {kept:.1f} coins on average.",
+        "Chance alone creates great inequality. If everyone starts with one coin and can meet anyone, {broke:.0%} end "
+        "with nothing, and the Gini coefficient is {gini:.2f} (theory: {theory:.2f}). If 50 of the 100 parties pay "
+        "only half the time, these cheats end with {kept:.1f} coins on average.",
         broke=cell("broke", traitors=0, **_ONE_COIN),
         gini=cell("gini", traitors=0, **_ONE_COIN),
         theory=cell("gini_theory", traitors=0, **_ONE_COIN),
