@@ -14,8 +14,8 @@ __all__ = ["Bargainer", "Holder", "Legislator", "Negotiator"]
 class Negotiator(Party):
     """A party that tells others its opinion.
 
-    In the models `Averaging` and `Dispatch`, dishonest parties have the class `Traitor` instead. A derived class with
-    the method ``answer_offer(turn)`` is a tactic of the model `Negotiation`.
+    In `Averaging` and `Dispatch`, this is the class of the honest parties, while the dishonest ones are of the class
+    `Traitor`. A subclass that defines ``answer_offer(turn)`` can serve as a tactic in `Negotiation`.
     """
 
 

@@ -14,7 +14,7 @@ __all__ = ["Votes"]
 
 
 class Votes(dict[int, Value]):
-    """The first vote of each sender, by its node. A traitor therefore cannot vote twice.
+    """A tally that keeps only the first vote from each node, so that a traitor cannot vote twice.
 
     >>> votes = Votes()
     >>> votes.count([Mail(0, 7), Mail(1, 7), Mail(2, 3), Mail(2, 7)])

@@ -14,7 +14,7 @@ __all__ = ["Client", "Country", "General", "Server"]
 
 
 class Server(Host):
-    """An honest server, which stores the data of clients."""
+    """An honest server, which stores its clients' data."""
 
     @Shown
     def ledger(self) -> tuple[Any, ...]:
@@ -26,7 +26,7 @@ class Server(Host):
 
 
 class Client(Host):
-    """An honest user of a store."""
+    """An honest client, which sends commands to the servers of a store."""
 
     @Shown
     def answers(self) -> Mapping[Any, Any]:
@@ -36,9 +36,9 @@ class Client(Host):
 
 
 class General(Host):
-    """An honest party of a message protocol.
+    """An honest party in a message-passing protocol.
 
-    Its opinion is its decision, or its input until it decides.
+    Its opinion is its input until it decides, and its decision from then on.
     """
 
 

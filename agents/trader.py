@@ -27,8 +27,8 @@ class Dealer(Negotiator):
 
 
 class Buyer(Dealer):
-    """A party that wants to buy units of a good. Define ``name_price(turn)``, and give the class as `trader`."""
+    """A party that buys units of a good. Define ``name_price(turn)`` in a subclass, and pass it as `trader`."""
 
 
 class Seller(Dealer):
-    """A party that wants to sell units of a good. Define ``name_price(turn)``, and give the class as `sellers`."""
+    """A party that sells units of a good. Define ``name_price(turn)`` in a subclass, and pass it as `sellers`."""

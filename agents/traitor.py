@@ -14,12 +14,12 @@ __all__ = ["Traitor"]
 class Traitor(Host):
     """A dishonest or faulty party.
 
-    Its conduct defines how it departs from the rule or the protocol. In a model of opinions, the traitor updates its
-    own opinion by the rule, but its conduct chooses the opinions that it tells others. In a model of messages, the
-    traitor runs the faulty machine of its conduct. Only then does it have the attributes `machine` and `state`.
+    The traitor's conduct defines how it departs from the rule or the protocol. In opinion dynamics, it updates its own
+    opinion by the rule, while its conduct chooses what it tells others. In a message-passing model, it runs the faulty
+    state machine of its conduct, and only there does it have the attributes `machine` and `state`.
 
-    A class derived from it is a conduct. It can define `quote`, and a `step` that replaces the rule or the protocol.
-    For markets and negotiations, it defines ``honours(deal)``, or the methods of the honest agents.
+    A subclass can itself serve as a conduct. It may define `quote`, and a `step` that replaces the rule or the
+    protocol. For markets and negotiations, it defines ``honours(deal)`` or the methods of the honest agents.
     """
 
     _is_dishonest = True

@@ -29,12 +29,12 @@ def plot(
     width: float | None = None,
     **options: Any,
 ) -> Any:
-    """Draw a run or the result of a sweep. Fonts, sizes and colours that you have set in matplotlib are used.
+    """Draw a run or the result of a sweep, using the fonts, sizes and colours that you have set in matplotlib.
 
     Parameters
     ----------
     drawn
-        A model of accord or of Mesa, before, during or after its run. Or the result of a sweep.
+        The result of a sweep, or an accord or Mesa model before, during or after its run.
     *columns
         For a result: the column to draw, such as "steps" or the name of a reporter, or a list of columns. By
         default, this is the first headline result of the model.
@@ -49,8 +49,8 @@ def plot(
     Returns
     -------
     matplotlib.figure.Figure, seaborn.FacetGrid or matplotlib.axes.Axes
-        A figure for a run, and for a figure of the catalogue. For a column of a result, seaborn's grid. With `ax`,
-        these Axes.
+        A Figure for a run or for a figure from the catalogue, and a FacetGrid for a column of a result. If you pass
+        `ax`, it is returned instead.
 
     Raises
     ------

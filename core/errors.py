@@ -77,9 +77,9 @@ def _cut(written: Callable[[object], str], value: object) -> str:
 
 
 class InputError(ValueError):
-    r"""Bad input by the user. The message is one line and suggests a fix.
+    r"""An error in the user's input, with a one-line message that suggests a fix.
 
-    A message can quote the input. Line breaks and other characters that control a terminal have no effects.
+    Because a message can quote the input, line breaks and other terminal control characters in it are made harmless.
 
     >>> print(InputError("no party \x1b[1mAnn\nand Bob"))
     no party \x1b[1mAnn and Bob

@@ -56,8 +56,9 @@ __all__ = ["Result"]
 class Result(Summarised):
     """The results of a sweep.
 
-    A result finds its folder also after a change of the working directory. If the folder is missing, or now has another
-    sweep, reading a frame raises InputError. A pickle contains the files of a temporary folder, or else only its path.
+    A result still finds its folder after the working directory has changed, but reading a frame raises InputError if
+    the folder has gone or now holds another sweep. A pickled result contains the files of a temporary folder, and only
+    the path of any other folder.
 
     Parameters
     ----------
@@ -83,7 +84,7 @@ class Result(Summarised):
     is_temporary : bool
         Whether the folder is deleted together with the result.
     manifest : dict
-        The settings of the sweep, and the time, code and versions of each session. A session is a call that wrote to
+        The settings of the sweep, and the time, code and versions of each session, that is, of each call that wrote to
         the folder.
 
     See Also

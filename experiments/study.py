@@ -61,7 +61,7 @@ class Small(Parameters):
 class Study(Parameters):
     """A sweep with a name, a question, measures and figures.
 
-    The model is loaded and the levels are checked only when the study runs. Listing the studies is therefore fast.
+    The model is not loaded and the levels are not checked until the study runs, which keeps listing the studies fast.
 
     Examples
     --------
@@ -183,11 +183,11 @@ class Study(Parameters):
 def read_study(path: Path | str) -> Study:
     """Return the study that a TOML file describes.
 
-    The keys are the fields of `Study`. The default of `name` is the name of the file without its ending. The model and
-    some levels can be files, such as the file of a network. Their paths are relative to the folder of the TOML file.
-    The levels of a factor are a list, a single value, a range such as "0..4", or a table with `from`, `to`, and
-    optionally `step` or `num`. A factor can have a dotted name, as in ``network.n = [10, 20]``. The table
-    ``[nested."traitors > 0"]`` has the levels of factors that only some points have.
+    The keys are the fields of `Study`, and `name` defaults to the file name without its extension. The model and some
+    levels, such as networks, can be files, whose paths are then relative to the folder of the TOML file. A factor may
+    have a dotted name, as in ``network.n = [10, 20]``, and its levels can be a list, a single value, a range such as
+    "0..4", or a table with `from`, `to` and optionally `step` or `num`. Factors that apply only at some points go in a
+    table such as ``[nested."traitors > 0"]``.
 
     Raises
     ------

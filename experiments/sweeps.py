@@ -83,23 +83,23 @@ def sweep(
 ) -> Result:
     """Run a model at every point of a design.
 
-    If you give a folder as `out`, only the runs in progress are lost after Ctrl-C or a kill. A second call with the
-    same arguments and folder computes only the missing runs. The results do not depend on the number of workers or on
-    interruptions. If a run fails, exceeds the time limit or crashes its process, its row has the status "failed",
-    "timeout" or "crashed". Such a run counts as finished.
+    If you give a folder as `out`, an interruption (Ctrl-C or a kill) loses only the runs in progress, and repeating the
+    call computes just the missing ones. The results depend neither on interruptions nor on the number of workers. A run
+    that fails, exceeds the time limit or crashes its process counts as finished, with the status "failed", "timeout" or
+    "crashed".
 
-    Runs with a language model wait for their answers in threads, and the folder records every answer. Before they
-    start, a test request checks the server, and the logger "accord" estimates the requests and tokens. A run that ends
-    because it got no valid answer has the status "invalid", "refused" or "filtered".
+    Runs that use a language model wait for its answers in threads, and every answer is recorded in the folder. Before
+    they start, accord checks the server with a test request, and reports an estimate of the requests and tokens to the
+    logger "accord". A run that ends for lack of a valid answer has the status "invalid", "refused" or "filtered".
 
-    You can add levels and replicates to a sweep in a folder. Only the new runs are then computed. The finished runs get
-    the numbers that they have in the larger sweep.
+    If you add levels or replicates to a stored sweep, only the new runs are computed, and the finished ones are
+    renumbered to match the larger sweep.
 
     The logger "accord" reports the size of each network that you give, and how it was read.
 
-    You can compute the missing runs with a later version of accord, Python or a package. `Result.computed_by` returns
-    the versions that computed a run. If the runs use your own code, the call first repeats a few of them, and
-    compares checksums. It raises InputError if a change of this code can affect their results.
+    You can finish a sweep with a later version of accord, Python or a package, and `Result.computed_by` tells you which
+    versions computed each run. If the runs use your own code, the call first repeats a few of them and compares
+    checksums, raising InputError if a change to that code can affect their results.
 
     Parameters
     ----------
@@ -110,10 +110,10 @@ def sweep(
         ("traitors"), or a parameter of one of its parts ("network.n"). If a level is itself a list, such as a matrix,
         put it in a list of levels.
     design
-        The points of the sweep. "grid" runs all combinations of levels. "paired" runs the first levels of all factors,
-        then the second levels, and so on. A sample, such as "random", "latin-hypercube" or "sobol", has `points`
-        points. Its factors can have ranges, such as "0.1..0.9", or "1..1000..log" on a logarithmic scale. A DataFrame,
-        or the path of a CSV file, lists the points. Its columns are factors.
+        The points of the sweep. "grid" runs every combination of levels, whereas "paired" runs the first levels of all
+        factors together, then the second levels, and so on. A sample such as "random", "latin-hypercube" or "sobol"
+        draws `points` points, and its factors can be ranges such as "0.1..0.9", or "1..1000..log" for a logarithmic
+        scale. You can also list the points in a DataFrame or a CSV file, with one column per factor.
     points
         Number of points of a sample. The sample depends on `seed`.
     nested
@@ -121,35 +121,34 @@ def sweep(
         are levels of factors: ``{"network == 'ring'": {"network.n": [8, 16]}}``. At all other points, these factors
         have their defaults.
     where
-        An expression on the factors, such as "traitors <= `network.n` - 2". The sweep runs only the points at which the
-        expression is true. It can contain comparisons, `and`, `or`, `not`, `in`, arithmetic and searches in texts, as
-        in `DataFrame.query`. Names with a dot need backquotes. `accord.models.spreadsheets.conditions` lists the
-        syntax.
+        A condition on the factors, such as "traitors <= `network.n` - 2", that selects the points to run. As in
+        `DataFrame.query`, it can contain comparisons, `and`, `or`, `not`, `in`, arithmetic and string searches, and
+        dotted names need backquotes. `accord.models.spreadsheets.conditions` describes the syntax.
     control
-        For one or several factors, the level of the control, such as ``{"conduct": "honest"}``. The sweep then also
-        runs each point with these levels, once, as a control. The column `control` has the number of each run's control
-        run, and `Result.changes` returns the differences. The two runs have the same random numbers and the same
-        traitors, unless the placement is `worst`. A conduct by name, role or column therefore adds the factors
-        `traitors` and `placement`. `where` does not apply to control runs.
+        The control level of one or more factors, such as ``{"conduct": "honest"}``. Each point is then also run once
+        with these levels, regardless of `where`. The column `control` gives the number of each run's control, and
+        `Result.changes` returns the differences. A run and its control share their random numbers and their traitors,
+        unless the placement is `worst`; for this reason, a conduct given by name, role or column adds the factors
+        `traitors` and `placement`.
     replicates
-        Number of runs at each point. Replicate k uses the same random numbers at every point (common random numbers).
-        Only the points of a sample have their own random numbers.
+        Number of runs at each point. Replicate k uses the same random numbers at every point (common random numbers),
+        except in a sample, where each point has its own.
     seed
         A non-negative integer.
     workers
-        Number of parallel processes. With 1 and no time limit, all runs are computed in the current process. If a run
-        crashes this process, the sweep ends.
+        Number of parallel processes. With 1 and no time limit, all runs are computed in the current process, so a run
+        that crashes it ends the sweep.
     cluster
         A Dask cluster that computes the runs: the address of its scheduler, such as "tcp://10.0.0.1:8786", a `Client`,
         or a cluster object, such as a `LocalCluster`. The results are the same as on one machine.
     out
-        Folder for the results. It also gets copies of your files that the runs read, such as networks, and of the code
-        of your own model. With None, the folder is temporary and is deleted together with the result.
+        Folder for the results, which also receives copies of your input files, such as networks, and of your own
+        model's code. With None, the folder is temporary and is deleted together with the result.
     overwrite
-        With True, a results folder that cannot be continued is renamed to OUT.old-1, OUT.old-2 and so on, and the sweep
-        starts afresh. The logger "accord" names the new place. Nothing is deleted, and a folder that can be continued
-        is continued. By default, such a folder is refused. If your model has a parameter `overwrite` that `factors`
-        does not list, this argument gives its levels instead.
+        What to do with a results folder that cannot be continued. By default, it is refused. With True, it is renamed
+        to OUT.old-1, OUT.old-2 and so on, the logger "accord" reports the new name, and the sweep starts afresh.
+        Nothing is ever deleted, and a folder that can be continued always is. If your model has its own parameter
+        `overwrite` that `factors` does not list, this argument gives its levels instead.
     record
         Details to record in addition to one row for each run: "steps" (one row for each step), "parties" (one row for
         each party, at the first and the last step), "trajectories" (one row for each party and step). Only `Averaging`,
@@ -162,22 +161,22 @@ def sweep(
     time_limit
         Seconds after which a run is killed. This needs a worker process, even with ``workers=1``.
     progress
-        Whether to show a progress bar. With None, it is shown if standard error is a terminal. Otherwise, for example
-        in the log of a cluster job, a line each minute shows the finished runs and the remaining time. With True, the
-        bar then appears after these lines, at the end. With False, nothing is shown.
+        Whether to show a progress bar. With None, it appears if standard error is a terminal. Elsewhere, as in the log
+        of a cluster job, one line per minute reports the finished runs and the remaining time, and True adds the bar
+        after the last of these lines. With False, nothing is shown.
     part
         Run only one of several parts of the sweep, such as "3/40", for example in a job array. Each part writes to its
         own folder inside `out`, and `accord.experiments.merge` combines them.
     until
-        Add replicates at each point until the 95 % intervals of these outcomes are narrow enough: for each outcome, the
-        largest width of the interval of its mean, such as ``{"steps": 2, "agreement": 0.1}``. `replicates` is then the
-        number in the first round, and each round doubles it. `accord.experiments.estimates` returns the means and the
-        intervals. They remain valid although accord looks at them after each round.
+        Add replicates at each point until the 95 % intervals of the means are narrow enough. Give the maximum width for
+        each outcome, such as ``{"steps": 2, "agreement": 0.1}``. The first round has `replicates` runs per point, and
+        each further round doubles their number. `accord.experiments.estimates` returns the means and intervals, which
+        remain valid even though they are inspected after every round.
     most
         With `until`, the largest number of replicates at a point. Default: 1,000.
     budget
-        The largest numbers of new "requests" to language models and of their "tokens", such as ``{"requests": 500}``.
-        If one is reached, the call raises InputError. The folder keeps all answers, and the same call continues.
+        Caps on the new "requests" to language models and on their "tokens", such as ``{"requests": 500}``. The call
+        raises InputError when it reaches a cap, but the folder keeps all answers, so repeating it resumes the sweep.
     **levels
         Further factors, such as ``deadline=[10, 50]``. They follow those in `factors`.
 
@@ -188,7 +187,8 @@ def sweep(
     Raises
     ------
     InputError
-        If a name is unknown, if a level is invalid, or if the folder cannot be continued. No run has started then.
+        If a name is unknown, if a level is invalid, or if the folder cannot be continued. All of this is checked before
+        any run starts.
     StorageError
         If results cannot be written to the folder. Results that were written before remain there.
 
@@ -248,7 +248,7 @@ def resume(
     retry: Iterable[str] = (),
     budget: Mapping[str, float] | None = None,
 ) -> Result:
-    """Compute the missing runs of a folder. The manifest in the folder contains all settings of the sweep.
+    """Compute the runs that are missing from a results folder, using the settings in its manifest.
 
     Shards (files of finished runs) that are damaged, missing or duplicated are removed, and their runs are repeated. As
     in `sweep`, the versions of accord and of packages may have changed since the first runs.
@@ -260,17 +260,17 @@ def resume(
     workers, cluster, time_limit, progress, budget
         As in `sweep`.
     model
-        The model's class, or "file.py:Class". It is needed only for runs of a model that is not part of accord, if you
-        have not run its code on this machine, or if its file has moved.
+        The model's class, or "file.py:Class". You need it only for a model that is not part of accord, and only if you
+        have not run its code on this machine or its file has moved.
     retry
-        Statuses of finished runs that are repeated: any of "failed", "crashed", "timeout", "invalid", "refused" and
-        "filtered". A repeated run uses the recorded answers, also the invalid ones.
+        Repeat the finished runs that have one of these statuses: "failed", "crashed", "timeout", "invalid", "refused"
+        or "filtered". A repeated run reuses the recorded answers, including the invalid ones.
 
     Raises
     ------
     InputError
-        If the folder does not contain a sweep, the model cannot be found, or the code of your own model has changed.
-        Also if the folder names code that you have not run on this machine, and `model` is missing.
+        If the folder does not contain a sweep, if the model cannot be found, if the code of your own model has changed,
+        or if the folder names code that you have not run on this machine and you did not give `model`.
     """
     again = {retry} if isinstance(retry, str) else set(retry)
     known = [str(each) for each in RunStatus if each is not RunStatus.OK]

@@ -38,7 +38,7 @@ new_tuple = tuple.__new__  # makes a named tuple from all its fields, in less th
 
 
 class MarketTurn(NamedTuple):
-    """The argument of ``name_price``. All amounts are money."""
+    """What a trader knows when ``name_price`` is called. All amounts are in units of money."""
 
     value: float  # of the next unit: a buyer's value or a seller's cost
     buys: bool
@@ -51,7 +51,7 @@ class MarketTurn(NamedTuple):
 
 
 class TableTurn:
-    """The argument of ``answer_offer``. An offer is a dict of issues. Gains are measured from the outside option."""
+    """The argument of ``answer_offer``. Offers are dicts by issue, and gains are relative to the outside option."""
 
     offer: dict[str, Any] | None  # the offer to answer; None for the agent that begins
     partner: int
@@ -94,7 +94,7 @@ class TableTurn:
 
 
 class KnownDeal(NamedTuple):
-    """The argument of ``honours`` and ``remember_deal``: a deal or a failed session, as one party knows it."""
+    """The argument of ``honours`` and ``remember_deal``: one party's view of a deal or a failed negotiation."""
 
     partner: int
     terms: dict[str, Any] | None  # such as {"price": 40.0}; None without an agreement

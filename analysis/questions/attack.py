@@ -117,23 +117,23 @@ def attack(
     model
         The name of a model, a class, or "file.py:Class".
     factors
-        The parameters of the model, with `traitors`. If a parameter has several levels, the traitors choose one of
-        them. They also choose their conduct and their placement, unless you give one level. A conduct can have ranges
-        for its parameters, as in "crash(at=0..50)".
+        The parameters of the model, including `traitors`. Where a parameter has several levels, the traitors choose
+        among them, and they also choose their conduct and placement unless you fix these at one level. The parameters
+        of a conduct can be ranges, as in "crash(at=0..50)".
     response
-        A column of the frame of runs with numbers or booleans, such as a reporter or `issue_price`, or a property,
-        which the traitors want to violate.
-        Its share is that among the runs that decided it. With None, the traitors of a market want the smallest
-        `honest_gain`. The efficiency would hide theft, because a stolen unit still counts. The greatest
-        `traitor_gain` is that of the richest party, even if its lie gains nothing; see `accord.incentives`.
+        The traitors' objective: a numeric or boolean column of the runs, such as a reporter or `issue_price`, or a
+        property that they try to violate. For a property, the share is taken among the runs that decided it. With None,
+        the traitors in a market minimise `honest_gain`, since efficiency counts stolen units and would hide theft.
+        Maximising `traitor_gain` finds the richest party even if its lie gains nothing, so use `accord.incentives` to
+        ask whether lying pays.
     smallest
-        Whether the traitors want the smallest value of the response. By default, they want the greatest.
+        Whether the traitors minimise the response. By default, they maximise it.
     budget
         Number of strategies that the search tries, in addition to the conducts with their default parameters.
     replicates
         Number of runs with each of these strategies.
     checks
-        Number of runs with new random numbers for each of the best strategies.
+        Number of further runs, with fresh random numbers, that check each of the best strategies.
     seed
         A non-negative integer.
     workers, overwrite, time_limit, progress

@@ -110,32 +110,34 @@ def incentives(
     time_limit: float | None = None,
     progress: bool | None = None,
 ) -> Any:
-    """Find out which strategies parties will choose if each of them pursues its own gain.
+    """Find out whether lying pays, and which strategies self-interested parties choose in equilibrium.
 
-    Without a menu, the function searches for the most profitable lie of one party among honest ones, and finds the
-    shares of parties that will tell it. With a menu, it finds the equilibria among the given strategies.
+    Without a menu, the function searches for the most profitable lie of a single party among honest ones, which tests
+    whether the rules are incentive compatible. It then finds the shares of parties that tell this lie in equilibrium.
+    With a menu, it finds the equilibria among the strategies that you list.
 
     Parameters
     ----------
     model
         A model with deals, or a `Society`.
     factors
-        The settings, each with one level, and without `traitors`. `conduct` limits the search, and can have several
-        levels and ranges, such as "bluff(share=0..0.5)". Without a menu, so can `placement`.
+        The settings, with one level each and without `traitors`. The exception is `conduct`, which restricts the search
+        and can have several levels or ranges, such as "bluff(share=0..0.5)". Without a menu, so can `placement`.
     menu
         A list of strategies for each role, such as ``{"buyer": ["honest", "bluff(share=0.3)"]}``, or one list for all
-        roles. A strategy is a conduct, a tactic or a trader, as a text, an object or your own class, or a dict such as
-        ``{"tactic": "stubborn"}``. "honest" follows the settings, and so does a role without a list. The key "party"
-        pools all parties, and the name of a party gives it its own menu.
+        roles. A strategy is a conduct, a tactic or a trader, given as a string, an object, your own class, or a dict
+        such as ``{"tactic": "stubborn"}``. The strategy "honest" follows the settings, as does any role without a list.
+        The key "party" pools all parties, whereas a party's name as the key gives that party its own menu.
     budget
-        The number of conducts that the search tries. With a menu, it looks for best replies to the equilibria, among
-        the levels of `conduct` or else the menu's conducts with other parameters; 0 keeps the menu fixed.
+        The number of conducts that the search tries. With a menu, it looks for best responses to the equilibria among
+        the levels of `conduct`, or failing that, among the menu's conducts with other parameters. A budget of 0 keeps
+        the menu fixed.
     replicates
         The number of replicates for each conduct of the search, each number of liars, and each profile of a menu.
     checks
-        The number of new replicates that measure the best lie, each best reply and each regret.
+        The number of fresh replicates that measure the best lie, each best response and each regret.
     seed, workers, out, overwrite, time_limit, progress
-        As for `accord.attack`. The same call continues in the folder `out`.
+        As for `accord.attack`. Repeating the call resumes the search in the folder `out`.
 
     Returns
     -------

@@ -70,23 +70,22 @@ def sensitivity(
 ) -> Sensitivity:
     """Find out which parameter of a model matters most for a response.
 
-    The runs are in a folder. After an interruption, the same call continues. If you then ask for another response, no
-    run is repeated, unless only one of the two responses is a value at a step. If you ask for more samples
-    or replicates, only the new runs are computed.
+    The runs are stored in a folder, so repeating the call resumes an interrupted analysis, and asking for more samples
+    or replicates computes only the new runs. Another response reuses the same runs, unless one of the two responses is
+    a value at a step and the other is not.
 
     Parameters
     ----------
     model
         The name of a model, a class (also one that was written for Mesa), or "file.py:Class".
     factors
-        The range of each parameter. "0.1..0.5" contains all numbers from 0.1 to 0.5, "0..6" contains whole numbers if
-        the parameter is one, and a list has the values themselves. Each value is equally likely. A parameter with a
-        single value has this value in all runs.
+        The range of each parameter, which is sampled uniformly. "0.1..0.5" covers all numbers from 0.1 to 0.5, "0..6"
+        covers the integers if the parameter is an integer, and a list gives the values themselves. A single value fixes
+        the parameter in all runs.
     response
-        A numeric or boolean column of the frame of runs, the name of a property, or the value of a column of the steps
-        at one step, such as "disagreement@4". It can also be a condition, such as "steps < 100". With several
-        replicates, the indices are those of the mean: for a property, the share of runs in which it held, among those
-        that decided it.
+        A numeric or boolean column of the runs, the name of a property, a column of the steps at a given step, such as
+        "disagreement@4", or a condition such as "steps < 100". With several replicates, the indices refer to the mean
+        response. For a property, this is the share of runs in which it held, among those that decided it.
     method
         "sobol", "morris" or "pawn".
     samples
@@ -109,7 +108,7 @@ def sensitivity(
     Raises
     ------
     InputError
-        If an argument is invalid. No run has started then.
+        If an argument is invalid. This is checked before any run starts.
     ResponseError
         If the response is the same in all runs, or missing in some, or if no run at a point decided it. The folder
         keeps the runs.

@@ -56,23 +56,23 @@ def threshold(
 ) -> Threshold:
     """Find the level of a factor at which the share of runs with a response crosses a target.
 
-    If you give a folder as `out`, it gets a report, the tables, the figure and all runs. The same call then continues
-    an interrupted search, and repeats no run.
+    The folder `out`, if you give one, receives a report, the tables, the figure and all runs. Repeating the call then
+    resumes an interrupted search without repeating any run.
 
     Parameters
     ----------
     study
         A study, its name, or a TOML file that defines a study; or a model, in any form that `accord.sweep` accepts.
     factor
-        The factor to search. Its levels must be numbers. A fine grid of levels hardly needs more runs.
+        The factor to search, whose levels must be numbers. A fine grid needs hardly more runs than a coarse one.
     target
         A share between 0 and 1.
     response
-        What a run must have: a property that held ("agreement"), "solved", or a condition on the columns of the results
-        ("steps < 100"), which can also use values at a step ("disagreement@4 < 0.1"). The share is that among the
+        What counts as a success: a property that held ("agreement"), "solved", or a condition on the columns of the
+        results ("steps < 100"), which may use values at a step ("disagreement@4 < 0.1"). The share is taken among the
         runs that decided the response.
     by
-        Another factor with numbers, for the horizontal axis of the figure. The default is the first such factor.
+        Another numeric factor, for the horizontal axis of the figure. The default is the first such factor.
     factors
         Levels of factors, as in `accord.sweep`. They replace those of the study.
     where
@@ -81,7 +81,7 @@ def threshold(
         Number of runs at each point of the full grid, with which the search is compared. The default is that of the
         study, and 100 for a model.
     runs
-        Largest number of runs of all searches together. The default is a tenth of the runs of the full grid.
+        Maximum number of runs for all searches together; by default, a tenth of those in the full grid.
     seed
         Seed of all random numbers. The default is that of the study, and 0 for a model.
     confidence
@@ -92,8 +92,8 @@ def threshold(
     Raises
     ------
     InputError
-        If an argument is invalid; no run has started then. Also if the share reaches the target at no level, or at all
-        levels, or if no run decided the response. The results in the folder then remain.
+        If an argument is invalid, which is checked before any run starts. It is also raised if the share reaches the
+        target at no level or at every level, or if no run decided the response, but the folder then keeps its results.
 
     Examples
     --------

@@ -72,8 +72,8 @@ def show(name: str | type) -> Text:
     Parameters
     ----------
     name
-        A name in a catalogue, a name from the literature, "kind:name", the path of a network, or the address of your
-        own class, such as "mine.py:MyModel". The class of a model also works.
+        A name from a catalogue or from the literature, "kind:name", the path of a network, the class of a model, or the
+        address of your own class, such as "mine.py:MyModel".
 
     Raises
     ------

@@ -26,7 +26,7 @@ def environment(
     gymnasium
         Whether to return a Gymnasium environment, which has one seat.
     **parameters
-        The parameters of the model. A list as `rivals`, `tactic` or `domain` is a pool, from which each episode draws.
+        The parameters of the model. If `rivals`, `tactic` or `domain` is a list, each episode draws from this pool.
 
     Raises
     ------

@@ -63,22 +63,22 @@ def explore(
     max_states: int = 1_000_000,
     time_limit: float | None = None,
 ) -> Exploration:
-    """Visit every schedule of a small system, breadth first.
+    """Model-check a small system by visiting every schedule, breadth first.
 
     Parameters
     ----------
     protocol
-        The protocol, as an object or as text such as "bracha(echo=2)". It can also be a lock, such as "ticket". Locks
-        have the properties agreement (no two threads are in the critical section at the same time), progress (after
-        each state, some thread can enter) and fairness (no thread waits forever while others enter). They use only the
-        parameters `n`, `properties`, `max_states` and `time_limit`.
+        The protocol, as an object or a string such as "bracha(echo=2)", or a lock such as "ticket". A lock is checked
+        for agreement (mutual exclusion: no two threads are in the critical section at once), progress (from every
+        state, some thread can enter) and fairness (no thread waits forever while others enter). Only the parameters
+        `n`, `properties`, `max_states` and `time_limit` apply to locks.
     n
-        Number of parties; by default the number of inputs, or 3. Number of threads; by default 2.
+        Number of parties, by default the number of inputs or else 3. For a lock, the number of threads, by default 2.
     inputs
-        The input of each party, or "all" for all vectors of 0 and 1. By default, the explorer begins with 0 for party 0
-        and 1 for all others, and visits the other vectors as long as they have at most 50,000 states together.
+        The input of each party, or "all" for every binary vector. By default, the search begins with 0 for party 0 and
+        1 for all others, and goes on to the other vectors as long as they have at most 50,000 states in total.
     crashes
-        The largest number of parties that crash. The explorer chooses the parties and the times.
+        Maximum number of parties that crash. The search chooses which of them crash, and when.
     traitors, conduct, placement
         Number, behaviour and places of lying parties, as in the model `Generals`. Their messages may be lost.
     f
@@ -86,7 +86,7 @@ def explore(
     properties
         The properties to explore; by default all properties of the model `Generals`.
     max_states, time_limit
-        The search ends after this number of states, or after this time in seconds. A state takes about 200 bytes.
+        The search stops after this many states or seconds. Each state takes about 200 bytes of memory.
 
     Raises
     ------
