@@ -12,6 +12,7 @@ __all__ = [
     "axis_label",
     "caption",
     "heading",
+    "headings",
     "level_labels",
     "number",
     "panel_title",
@@ -68,6 +69,15 @@ _PROPER = {
     "wait-die": "Wait-die",
     "wound-wait": "Wound-wait",
 }
+# a user's result can have the same name, so a term applies only beside another column of accord's own table
+_TERMS = {
+    ("cut", "runs"): "Stopped at limit",
+    ("cut_runs", "runs"): "Stopped at limit",
+    ("bore", "guaranteed"): "Tolerated",
+    ("beyond", "guaranteed"): "Runs above the bound",
+    ("beyond", "covered"): "Runs above the bound",
+    ("way", "to_traitor"): "Shift towards the traitor",
+}
 _NAME = re.compile(r"[A-Za-z][\w.-]*")
 _PARAMETERS = re.compile(r"\(.*\)|(?:\(.*\))? \+ .*|", re.DOTALL)  # what follows the name in a text form
 _GIVEN = re.compile(r"given\((\w[\w -]*)#\w+[,)]")  # a network from Python, with its own name
@@ -92,6 +102,18 @@ def heading(column: str) -> str:
     joints = r"_|-|(?<!\d)\.|\.(?!\d)" if re.fullmatch(r"[^\W\d][\w.@-]*", column) else r"(?<=\w)_(?=\w)"
     words = re.sub(joints, " ", column)
     return words[:1].upper() + words[1:]
+
+
+def headings(columns: Iterable[Any]) -> list[str]:
+    """Return the headings of a table. Results with terse names get the usual terms, but factors keep their names.
+
+    >>> headings(["cut", "way", "runs", "cut_runs", "steps"]), headings(["runs", "cut", "guaranteed", "bore"])
+    (['Cut', 'Way', 'Runs', 'Stopped at limit', 'Steps'], ['Runs', 'Stopped at limit', 'Guaranteed', 'Tolerated'])
+    """
+    names = [str(column) for column in columns]
+    first = names.index("runs") if "runs" in names else len(names)  # the factors come before this column
+    terms = {name: term for (name, beside), term in _TERMS.items() if beside in names}
+    return [*map(heading, names[:first]), *(terms.get(name) or heading(name) for name in names[first:])]
 
 
 def axis_label(quantity: str, unit: str = "1") -> str:

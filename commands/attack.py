@@ -36,7 +36,10 @@ Budget = Annotated[
 ]
 Replicates = Annotated[int, typer.Option(metavar="N", help="Number of runs with each strategy.")]
 Checks = Annotated[
-    int, typer.Option(metavar="N", help="Number of runs with new random numbers for the best strategies.")
+    int,
+    typer.Option(
+        metavar="N", help="Number of runs that re-evaluate the best strategies with fresh random numbers."
+    ),
 ]
 
 
@@ -53,7 +56,7 @@ def attack(
         ),
     ] = None,
     smallest: Annotated[
-        bool, typer.Option("--smallest", help="The traitors want the smallest value, and not the greatest.")
+        bool, typer.Option("--smallest", help="The traitors minimise the response instead of maximising it.")
     ] = False,
     budget: Budget = 100,
     replicates: Replicates = 5,
@@ -64,7 +67,7 @@ def attack(
     overwrite: Overwrite = False,
     time_limit: TimeLimit = None,
 ) -> None:
-    """Search for the strategy of the traitors that does the greatest damage.
+    """Search for the strategy of the traitors that does the most damage.
 
     A strategy is a conduct with its parameters, and the nodes of the traitors. If you give several levels of another
     parameter, the traitors also choose among them. The command compares the worst strategy with the conducts of the
@@ -113,7 +116,7 @@ def incentives(
     overwrite: Overwrite = False,
     time_limit: TimeLimit = None,
 ) -> None:
-    """Search for the lie that pays most for one party, and find how many will tell it.
+    """Search for the lie that pays most for one party, and find how many lie in equilibrium.
 
     The model must have deals, or be a Society. The command searches the conduct and the node of one liar among honest
     parties. It then runs this conduct with all numbers of liars. It writes a report to results/incentives-MODEL, or to

@@ -38,7 +38,7 @@ def check_commas(factor: str, text: str) -> None:
     if _seems_one(factor, text, [outermost(each) for each in bare if not has_file(each)]):
         found = f"{len(parts)} levels" if len(parts) > 1 else "one level without its last comma"
         typer.echo(
-            f"warning  {factor} has {found}, because a comma separates levels; for several texts, put each one in "
+            f"warning  {factor} has {found}, because a comma separates levels; for several strings, put each one in "
             f"quotes; for one text, write {one_level(factor, text.strip())}",
             err=True,
         )

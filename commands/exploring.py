@@ -36,7 +36,7 @@ def explore(
         ),
     ] = None,
     crashes: Annotated[
-        int, typer.Option(metavar="K", min=0, help="Largest number of parties that crash.")
+        int, typer.Option(metavar="K", min=0, help="Maximum number of parties that crash.")
     ] = 0,
     traitors: Annotated[int, typer.Option(metavar="K", min=0, help="Number of parties that lie.")] = 0,
     conduct: Annotated[
@@ -74,9 +74,7 @@ def explore(
     ] = Path("explored"),
     graph: Annotated[
         Path | None,
-        typer.Option(
-            metavar="FILE", help="Save the graph of states to this .graphml, .svg, .pdf or .png file."
-        ),
+        typer.Option(metavar="FILE", help="Save the state graph to this .graphml, .svg, .pdf or .png file."),
     ] = None,
 ) -> None:
     """Visit every schedule of a small system, and prove its properties or find a shortest counterexample.
@@ -141,7 +139,7 @@ def check(
         typer.Option("--keyed", help="Each value is a list of a key and a value, as in jepsen.independent."),
     ] = False,
     budget: Annotated[
-        int, typer.Option(metavar="N", min=1, help="Largest number of partial orders to try for each key.")
+        int, typer.Option(metavar="N", min=1, help="Maximum number of partial orders to try for each key.")
     ] = 100_000,
 ) -> None:
     """Check whether the recorded history of a real system is linearizable.

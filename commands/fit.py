@@ -32,8 +32,8 @@ def fit(
         list[Path],
         typer.Option(
             metavar="FILE.csv",
-            help="The observed data: rows for groups, deals or persons, and columns with the names of results, such as "
-            "final_mean, or disagreement@4 for the value at step 4. You can repeat this option.",
+            help="The observed data: rows for groups, deals or individuals, and columns with the names of results, "
+            "such as final_mean, or disagreement@4 for the value at step 4. You can repeat this option.",
         ),
     ],
     more: MoreSettings = None,
@@ -42,8 +42,8 @@ def fit(
         list[str] | None,
         typer.Option(
             metavar="SETTINGS",
-            help="A competing setting, as its changes: 'trader=zip trader.spread=0.01..0.4'. You can repeat this "
-            "option.",
+            help="An alternative to compare, given by what differs: 'trader=zip trader.spread=0.01..0.4'. "
+            "You can repeat this option.",
         ),
     ] = None,
     columns: Annotated[
@@ -79,7 +79,7 @@ def fit(
         float | None,
         typer.Option(
             metavar="SD",
-            help="Standard deviation of the error of measurement, in the unit of the data. By default, it is estimated "
+            help="Standard deviation of the measurement error, in the unit of the data. By default, it is estimated "
             "if the runs hardly differ by chance.",
         ),
     ] = None,
@@ -89,7 +89,7 @@ def fit(
     overwrite: Overwrite = False,
     time_limit: TimeLimit = None,
 ) -> None:
-    """Find the values of parameters with which a model reproduces observed data.
+    """Calibrate a model: estimate its parameters from observed data.
 
     A range such as rule.epsilon=0.1..0.5 marks a parameter to fit. The command gives the median and a 95 % interval of
     each one, and says whether the model reproduces the data at all. It writes a report, tables, figures and all runs to

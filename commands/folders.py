@@ -18,7 +18,7 @@ __all__ = ["bundle", "compare", "merge", "verify"]
 _SHOWN = 10  # files of each kind that `accord verify` lists
 
 
-def verify(folder: Annotated[Path, typer.Argument(help="A folder of results.")]) -> None:
+def verify(folder: Annotated[Path, typer.Argument(help="A results folder.")]) -> None:
     """Check that all results are complete and unchanged.
 
     The command checks the files with the runs, the journal of an interrupted sweep, the recorded answers of
@@ -90,7 +90,7 @@ def merge(
 
 
 def bundle(
-    folder: Annotated[Path, typer.Argument(metavar="DIR", help="A folder of results.")],
+    folder: Annotated[Path, typer.Argument(metavar="DIR", help="A results folder.")],
     out: Annotated[
         Path | None,
         typer.Option(metavar="FILE.zip", help="The archive. Default: next to the folder, with its name."),
@@ -114,7 +114,7 @@ def bundle(
 
 
 def compare(
-    first: Annotated[Path, typer.Argument(metavar="A", help="A folder of results.")],
+    first: Annotated[Path, typer.Argument(metavar="A", help="A results folder.")],
     second: Annotated[
         Path, typer.Argument(metavar="B", help="Another folder, with results of the same model.")
     ],
@@ -129,9 +129,9 @@ def compare(
 
     Runs match if they have the same settings, replicate and seed. Their numbers can differ. If a parameter has a single
     level in each folder, and these levels differ, runs match without it. Values are compared exactly, and seconds are
-    left out. If the seeds differ, only the means are compared. The text shows the largest difference between two means,
-    with its 95 % confidence interval. The exit code is 1 if the results differ. In two folders of accord attack, fit or
-    threshold, the command compares the questions, and their sweeps in pairs.
+    left out. If the seeds differ, only the means are compared. The output shows the largest difference between two
+    means, with its 95 % confidence interval. The exit code is 1 if the results differ. In two folders of accord attack,
+    fit or threshold, the command compares the questions, and their sweeps in pairs.
 
     \b
     accord compare results/traitors results/again

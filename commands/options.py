@@ -66,7 +66,7 @@ Settings = Annotated[
         metavar="FACTOR=LEVELS",
         help="One or more levels (values) of a factor (a parameter of the model): traitors=0,1,2 or traitors=0..4 or "
         "discount=0.5..0.9..0.1 or 'network=ring(n=9)'. If only some combinations have the factor, add a condition: "
-        "'conduct=silent,random if traitors > 0'. A text or a path with a comma needs quotes of its own: "
+        "'conduct=silent,random if traitors > 0'. A string or a path with a comma needs quotes of its own: "
         "'tactic.role=\"Be tough, but fair.\"'.",
     ),
 ]
@@ -106,7 +106,7 @@ Control = Annotated[
 Replicates = Annotated[
     int | None, typer.Option(metavar="N", min=1, help="Number of runs with each combination of levels.")
 ]
-SeedOption = Annotated[int | None, typer.Option(metavar="N", min=0, help="Seed of all random numbers.")]
+SeedOption = Annotated[int | None, typer.Option(metavar="N", min=0, help="Random seed.")]
 Workers = Annotated[int, typer.Option(metavar="N", min=1, help="Number of parallel processes.")]
 Cluster = Annotated[
     str | None,
@@ -142,29 +142,30 @@ Until = Annotated[
     list[str] | None,
     typer.Option(
         metavar="OUTCOME=WIDTH",
-        help="Add replicates until the 95 % interval of this outcome's mean is at most so wide at each point, such as "
-        "steps=2. --replicates is the number in the first round. You can repeat this option.",
+        help="Add replicates until the 95 % interval of this outcome's mean is at most this wide at each point, "
+        "such as steps=2. --replicates is the number in the first round. You can repeat this option.",
     ),
 ]
 Most = Annotated[
     int | None,
-    typer.Option(metavar="N", min=1, help="With --until: largest number of replicates. Default: 1000."),
+    typer.Option(metavar="N", min=1, help="With --until: maximum number of replicates. Default: 1000."),
 ]
 Budget = Annotated[
     list[str] | None,
     typer.Option(
         metavar="UNIT=N",
-        help="Ask language models only up to this limit, such as requests=500 or tokens=1e6. You can give both.",
+        help="Budget for calls to language models, such as requests=500 or tokens=1e6. You can give both.",
     ),
 ]
 DryRun = Annotated[
     bool,
     typer.Option(
-        "--dry-run", help="Only show the first question to a language model, and estimate the requests."
+        "--dry-run",
+        help="Only show the first prompt for a language model, and estimate the number of requests.",
     ),
 ]
 TimeLimit = Annotated[
-    float | None, typer.Option(metavar="SECONDS", help="Stop each run that takes longer than this time.")
+    float | None, typer.Option(metavar="SECONDS", help="Stop any run that takes longer than this.")
 ]
 
 Model = Annotated[

@@ -39,7 +39,7 @@ def play(
         ),
     ] = None,
 ) -> None:
-    """Negotiate yourself, in the terminal.
+    """Play a negotiation in the terminal.
 
     With tactic=person, you make the first offer. With rivals=person, you answer it. At the end, you see the deal, the
     gains and the solution of bargaining theory. The game is stored, and accord replay repeats it without asking.

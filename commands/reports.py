@@ -28,7 +28,7 @@ __all__ = ["odd", "plot"]
 
 
 def plot(
-    folder: Annotated[Path, typer.Argument(help="A folder of results.")],
+    folder: Annotated[Path, typer.Argument(help="A results folder.")],
     measure: Annotated[
         list[str] | None,
         typer.Option(

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 __all__ = ["RunError", "recorded_run", "replay", "shrink"]
 
 
-Run = Annotated[Path, typer.Argument(metavar="FOLDER|FILE.json", help="A folder of results, or a run file.")]
+Run = Annotated[Path, typer.Argument(metavar="FOLDER|FILE.json", help="A results folder, or a run file.")]
 Number = Annotated[int | None, typer.Argument(metavar="RUN", help="Number of the run in the folder.", min=0)]
 
 
@@ -33,7 +33,7 @@ def replay(
         Path,
         typer.Argument(
             metavar="FOLDER|FILE.json|MODEL",
-            help="A folder of results, a run file, or a model: its name, or FILE.py:CLASS for your own model.",
+            help="A results folder, a run file, or a model: its name, or FILE.py:CLASS for your own model.",
         ),
     ],
     more: Annotated[
@@ -49,7 +49,7 @@ def replay(
     ] = None,
     seed: Annotated[
         int | None,
-        typer.Option(metavar="N", min=0, help="For a model: seed of all random numbers. Default: 0."),
+        typer.Option(metavar="N", min=0, help="For a model: the random seed. Default: 0."),
     ] = None,
     start: Annotated[
         float | None,

@@ -34,7 +34,7 @@ def sensitivity(
     settings: Settings = None,
     method: Annotated[
         str,
-        typer.Option(help="sobol: shares of the variance; morris: a quick selection; pawn: distributions."),
+        typer.Option(help="sobol: variance decomposition; morris: quick screening; pawn: distributions."),
     ] = "sobol",
     samples: Annotated[
         int | None,

@@ -231,7 +231,7 @@ def sweep(
 
 
 def resume(
-    folder: Annotated[Path, typer.Argument(help="A folder of results.")],
+    folder: Annotated[Path, typer.Argument(help="A results folder.")],
     workers: Workers = 1,
     cluster: Cluster = None,
     time_limit: TimeLimit = None,
@@ -246,7 +246,7 @@ def resume(
     ] = None,
     budget: Budget = None,
 ) -> None:
-    """Compute the runs that are missing in a folder of results.
+    """Compute the runs that are missing from a results folder.
 
     The folder contains all settings of the sweep. Existing runs are not repeated, even if another version of accord or
     of a package computed them. The file manifest.json lists the versions that computed each run. Runs in files that are

@@ -70,7 +70,7 @@ def threshold(
     runs: Annotated[
         int | None,
         typer.Option(
-            metavar="N", help="Largest number of runs. Default: a tenth of the runs of the full grid."
+            metavar="N", help="Maximum number of runs. Default: a tenth of the runs of the full grid."
         ),
     ] = None,
     confidence: Annotated[

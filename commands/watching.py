@@ -31,7 +31,7 @@ def watch(
     more: MoreSettings = None,
     settings: Settings = None,
     seed: SeedOption = 0,
-    results: Annotated[Path | None, typer.Option(help="A folder of results to show.")] = None,
+    results: Annotated[Path | None, typer.Option(help="A results folder to show.")] = None,
     host: Annotated[
         str,
         typer.Option(

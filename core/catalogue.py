@@ -271,7 +271,7 @@ class Catalogue(Mapping[str, T], Generic[T]):
         if self._given is not None and isinstance(choice, self._type) and not isinstance(choice, Mapping):
             return self._made(self._own_object, **{self._given: choice})
         raise InputError(
-            f"{quoted(choice)} is no {self.noun}: give its name, name(key=value, ...), "
+            f"{quoted(choice)} is not a valid {self.noun}: give its name, name(key=value, ...), "
             f"a mapping with 'name', or the {self.noun} itself"
         )
 

@@ -76,7 +76,9 @@ class Summarised(Displayed):
                 from pandas import DataFrame
 
                 if hasattr(DataFrame, name):
-                    raise AttributeError(f"a result is no data frame, but it has one; use result.runs.{name}")
+                    raise AttributeError(
+                        f"a result is not a DataFrame, but it has one; use result.runs.{name}"
+                    )
             return object.__getattribute__(self, name)
 
     def plot(

@@ -94,7 +94,7 @@ def _with_quotes(setting: str, later: list[str]) -> str:
     whole = ",".join([value, *takewhile(lambda part: "=" not in part, later)]).rstrip()
     if read(value) != value or len(whole) > LONGEST_ADVICE:
         return ""
-    return f", or put a text with a comma in quotes: {key}={json.dumps(whole, ensure_ascii=False)}"
+    return f", or put a string with a comma in quotes: {key}={json.dumps(whole, ensure_ascii=False)}"
 
 
 def names_files(parameter: str) -> bool:

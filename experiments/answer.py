@@ -85,7 +85,7 @@ class Answer(Parameters):
         for _, name, form, _ in Formatter().parse(self.text):
             if name is not None and name not in self.cells:
                 raise InputError(
-                    f"the answer names {quoted(name)}, which is no cell; use {', '.join(self.cells)}"
+                    f"the answer names {quoted(name)}, which is not a cell; use {', '.join(self.cells)}"
                 )
             if form and len(form) > 5:  # a folder of unknown origin could ask for a huge text
                 raise InputError(f"the format {quoted(form)} is too long; use one such as .0% or ,.1f")

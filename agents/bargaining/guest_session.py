@@ -105,11 +105,11 @@ class GuestSession:
             self._rival, self._mechanism = _StandIn(), _Mechanism(outcome_space=space, n_steps=self._steps)
             for party, ufun in ((self._guest, self._own), (self._rival, None))[:: -1 if view.seat else 1]:
                 if not self._mechanism.add(party, ufun=ufun):
-                    raise RuntimeError(f"the guest {self._name} refused to join the session")
+                    raise RuntimeError(f"the NegMAS agent {self._name} refused to join the session")
         drawing = (negmas.MiCRONegotiator, negmas.FastMiCRONegotiator, negmas.TopFractionNegotiator)
         texts = [value for issue in space.issues for value in issue.values if isinstance(value, str)]
         if texts and issubclass(kind, drawing) and not os.getenv("PYTHONHASHSEED", "").isdigit():
-            cause = f"the guest {self._name} draws from a set of texts, such as {texts[0]!r}"
+            cause = f"the NegMAS agent {self._name} draws from a set of strings, such as {texts[0]!r}"
             fix = "set PYTHONHASHSEED=0"
             warnings.warn(f"{cause}, so other processes cannot repeat its runs; {fix}", SettingWarning, 1)
 
@@ -136,7 +136,7 @@ class GuestSession:
         if state.broken:
             return Answer.LEAVE
         if state.timedout or state.current_proposer != self._guest.id or state.current_offer is None:
-            raise RuntimeError(f"the guest {self._name} timed out, or made no move")
+            raise RuntimeError(f"the NegMAS agent {self._name} timed out, or made no move")
         return self._space.index(state.current_offer)
 
     def _values(self, outcome: int) -> tuple[Any, ...]:
@@ -162,8 +162,8 @@ class GuestSession:
         GuestSession.__init__(self, *opening)
         if any(self._move(*seen) != act for seen, act in moves):
             raise InputError(
-                f"the guest {self._name} does not repeat its moves, so its session cannot be copied; copy the model "
-                "before its first step"
+                f"the NegMAS agent {self._name} does not repeat its moves, so its session cannot be copied; "
+                "copy the model before its first step"
             )
 
     def _step(self) -> Any:
@@ -171,7 +171,7 @@ class GuestSession:
 
     def _checked(self, state: Any) -> Any:
         if state.has_error:  # NegMAS only records the errors of callbacks
-            raise RuntimeError(f"the guest {self._name} failed: {state.error_details}")
+            raise RuntimeError(f"the NegMAS agent {self._name} failed: {state.error_details}")
         return state
 
 

@@ -3,7 +3,7 @@
 **Lie.** The traitor accuses the honest traders that are closest to a ban. With a public record, an accusation needs a
 deal, so the traitor first offers its victims the best price. Without the record, it tells each neighbour a story about
 one of this neighbour's partners. A `patient` traitor accuses only if one accusation suffices for a ban. The conduct
-works in markets whose rule of reputation takes accusations.
+works in markets whose reputation system takes accusations.
 **Effect.** As many slanderers as a ban needs can exclude every honest trader that they reach, unless a quota limits
 their accusations. A false accusation looks like a true one, so a slanderer is never caught.
 **Names.** False accusation, bad-mouthing, framing, defamation.

@@ -90,12 +90,15 @@ def _changed(content: bytes, path: str) -> Prompts:
         raise InputError(f'{path} has no template; write [negotiation], and below it rules = "TEXT"')
     for kind, parts in given.items():
         if kind not in usual or not isinstance(parts, dict):
-            raise InputError(f"{path}: {quoted(kind)} is no table of templates; use [{'], ['.join(usual)}]")
+            raise InputError(
+                f"{path}: {quoted(kind)} is not a table of templates; use [{'], ['.join(usual)}]"
+            )
         known = Template("\n".join(usual[kind].values())).get_identifiers()
         for part, text in parts.items():
             if part not in usual[kind] or not isinstance(text, str):
                 raise InputError(
-                    f"{path}: {quoted(part)} in [{kind}] is no template; give a text for {' or '.join(usual[kind])}"
+                    f"{path}: {quoted(part)} in [{kind}] is not a template; "
+                    f"give a string for {' or '.join(usual[kind])}"
                 )
             unknown = [f"${each}" for each in Template(text).get_identifiers() if each not in known]
             if unknown or not Template(text).is_valid():

@@ -186,7 +186,7 @@ def _number(value: Any) -> Value:
     value = _frozen(value)
     if not is_value(value):
         raise InputError(
-            f"{quoted(value)} is no number; values and decisions are numbers, so send texts as data"
+            f"{quoted(value)} is not a number; values and decisions are numbers, so send strings as data"
         )
     return int(value) if isinstance(value, int) else float(value)
 
@@ -198,6 +198,6 @@ def _frozen(data: Any) -> Any:
         return tuple(map(_frozen, data))
     if not isinstance(data, int | float | str | bytes | None):
         raise InputError(
-            f"a message cannot contain {quoted(data)}; use numbers, texts, bytes, or lists of them"
+            f"a message cannot contain {quoted(data)}; use numbers, strings, bytes, or lists of them"
         )
     return data

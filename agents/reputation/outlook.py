@@ -18,7 +18,7 @@ class Plan(NamedTuple):
     Parameters
     ----------
     partners
-        The nodes with which it would deal; None if it follows the rule of reputation. A choice needs a network.
+        The nodes with which it would deal; None if it follows the reputation system. A choice needs a network.
     lures
         Whether it quotes the price that is best for the other side.
     away

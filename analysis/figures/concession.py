@@ -55,7 +55,7 @@ def concession(runs: DataFrame, *, ax: Axes) -> None:
 
     Beta is a parameter of time-dependent tactics. With beta below 1, a party concedes only shortly before the deadline;
     with beta above 1, it concedes early. The time is a share of the deadline. The first party's share and the time are
-    means over deals. Their cells are grey if there was no deal. Runs that were cut before a deal cover their
+    means over deals. Their cells are grey if there was no deal. Runs that hit the step limit before a deal cover their
     part of a cell in pink. The share of runs with a deal can be greater than its colour by this part.
 
     Parameters

@@ -1,4 +1,4 @@
-"""For each rule of reputation, what a lie gains and what honest traders keep."""
+"""For each reputation system, what a lie gains and what honest traders keep."""
 
 from matplotlib.axes import Axes
 from pandas import DataFrame
@@ -32,5 +32,5 @@ def deterrence(runs: DataFrame, *, ax: Axes) -> None:
         ax.hlines(heights, rows[f"{name}_low"], rows[f"{name}_high"], color=f"C{place % 2}", linewidth=0.8)
         ax.plot(rows[name], heights, "osD^v<"[place % 6], color=f"C{place % 2}", markersize=3, label=label)
     ax.axvline(0, color="grey", linestyle=":", linewidth=0.8, zorder=0)
-    ax.set_xlabel("Gain by the lie" if name == "profit" else "Share of gains that honest traders keep")
+    ax.set_xlabel("Gain from lying" if name == "profit" else "Share of gains that honest traders keep")
     ax.yaxis.set_inverted(True)

@@ -49,13 +49,17 @@ def _cases(result: Result) -> DataFrame:
     overview=Overview("traitor_gain", columns="traitors", rows="conduct"),
 )
 def incentives(runs: DataFrame, *, ax: Axes) -> None:
-    """Gain of one party from its own lie, by the share of the other parties that lie, with 95 % intervals.
+    """Gain of one party from lying, by the share of the other parties that lie, with 95 % intervals.
 
     The curve is the expected gain if each other party lies with this probability. The share of liars moves towards a
     stable share, and away from a tipping point. Welfare is the gain of all parties, as a share of their gain without
     liars. The curve needs placement=random and all numbers of traitors, from none to all. If parties have roles, the
     curve is their mean, and no shares are marked; `accord.incentives` finds the shares by role.
     """
+    is_bluff = (
+        "conduct" in runs.columns and runs["conduct"].astype(str).str.fullmatch(r"bluff(\([^()]*\))?").all()
+    )
+    lie, lying = ("bluff", "bluffing") if is_bluff else ("lie", "lying")
     marks = DataFrame(
         {"share": ((own["traitors"] - 1) / (own["nodes"] - 1).clip(lower=1)).mean(), **estimate(own)}
         for _, own in runs.groupby("traitors")
@@ -67,13 +71,15 @@ def incentives(runs: DataFrame, *, ax: Axes) -> None:
         shares = linspace(0, 1, 501)
         curve = expected(marks["temptation"].to_numpy(), shares)
         ax.plot(shares, curve, color=BLACK, linewidth=1)
-        ax.fill_between(shares, curve.clip(min=0), facecolor=VERMILION, alpha=0.3, label="The lie pays")
+        ax.fill_between(
+            shares, curve.clip(min=0), facecolor=VERMILION, alpha=0.3, label=f"{lying.capitalize()} pays"
+        )
         ax.fill_between(shares, curve.clip(max=0), facecolor=BLUE, alpha=0.3, label="Honesty pays")
     for point in (point for point in points if point["kind"] != "no effect" and not has_roles(runs)):
         share, is_stable = point["share"], point["kind"] == "stable"
         face, label = (BLACK, "Stable share") if is_stable else ("white", "Tipping point")
         ax.plot(share, 0, "o", color=BLACK, markerfacecolor=face, markersize=6, label=label)
-        text = f"{100 * share:.0f} % lie" + ("?" if point["certainty"] < 0.95 else "")
+        text = f"{100 * share:.0f} % {lie}" + ("?" if point["certainty"] < 0.95 else "")
         if is_stable and point["welfare"] >= 0:
             text += f"\nwelfare {100 * point['welfare']:.0f} %"
         side = -1 if share > 0.5 else 1  # the text is where the curve leaves room
@@ -83,5 +89,5 @@ def incentives(runs: DataFrame, *, ax: Axes) -> None:
     ax.margins(y=0.2)
     ax.set_xlim(-0.05, 1.05)
     ax.xaxis.set_major_formatter(PercentFormatter(1, decimals=0))
-    ax.set_xlabel("Other parties that lie")
-    ax.set_ylabel("Gain from the own lie")
+    ax.set_xlabel(f"Share of others who {lie}")
+    ax.set_ylabel(f"Gain from {lying}")

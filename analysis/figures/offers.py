@@ -67,7 +67,7 @@ def offers(runs: DataFrame, *, ax: Axes) -> None:
             markerfacecolor=BLACK if kept else "white",
             markersize=7,
             linestyle="none",
-            label="Deal" if kept else "Breached deal",
+            label="Deal" if kept else "Broken deal",
             zorder=4,
         )
     if space.no_deal.any():

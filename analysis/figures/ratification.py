@@ -60,7 +60,7 @@ def ratification(runs: DataFrame, *, ax: Axes) -> None:
     ratified deal if the proposer is honest. Dotted lines show the safety limit: to its left, any two quorums share an
     honest party. The points are not independent. Countries have the same preferences in a replicate for all numbers of
     traitors, so neighbouring points often lie on the same side of theory. Marks without traitors show the same runs in
-    all panels of a row. A broad bar is the range that runs leave open if they were cut before a deal.
+    all panels of a row. A broad bar is the range that runs leave open if they hit the step limit before a deal.
 
     With more than five quorums, the horizontal axis shows the quorum instead, and the colour shows the traitors.
 

@@ -1,4 +1,4 @@
-"""The gains that honest traders keep in a market, by the number of traitors, for each rule of reputation."""
+"""The gains that honest traders keep in a market, by the number of traitors, for each reputation system."""
 
 from itertools import cycle
 
@@ -58,7 +58,7 @@ def _title(points: DataFrame) -> str:
     overview=Overview("honest_gain", columns="traitors", rows="reputation"),
 )
 def reputation(runs: DataFrame, *, ax: Axes) -> None:
-    """Gains that honest traders keep under each rule of reputation, with 95 % intervals from three runs on.
+    """Gains that honest traders keep under each reputation system, with 95 % intervals from three runs on.
 
     The gains are a share of those of the same traders in control runs without lies, or else of their gains in the
     equilibrium. Each point shows the most harmful conduct and placement in the runs, so it is an upper bound. A label

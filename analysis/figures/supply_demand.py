@@ -66,7 +66,7 @@ def supply_demand(runs: DataFrame, *, ax: Axes) -> None:
         ax.axvline(start + stretch * first, color=GREY, linewidth=0.5, linestyle=":", zorder=0)
     ax.plot([], [], ".-", color=BLACK, linewidth=0.7, markersize=3, label="Price of a deal")
     if not kept.all():
-        ax.plot(at[~kept], prices[~kept], "x", color=VERMILION, markersize=4, label="Breached deal")
+        ax.plot(at[~kept], prices[~kept], "x", color=VERMILION, markersize=4, label="Broken deal")
     changes = range(1, model.clock + 1) if schedules.redrawn else [period for period, _ in markets]
     # the first band also crosses the curves
     edges = [

@@ -69,7 +69,7 @@ def supply_demand_periods(runs: DataFrame, *, ax: Axes) -> None:
     curves(ax, schedules, model.scenario.tax)
     ax.plot(at[kept], prices[kept], ".-", color=BLACK, linewidth=0.7, markersize=4, label="Price of a deal")
     if not kept.all():
-        ax.plot(at[~kept], prices[~kept], "x", color=VERMILION, markersize=4, label="Breached deal")
+        ax.plot(at[~kept], prices[~kept], "x", color=VERMILION, markersize=4, label="Broken deal")
     band(ax, schedules, model.equilibrium)
     controls(ax, model.scenario.interventions)
     ax.xaxis.set_major_locator(MaxNLocator(4, integer=True))

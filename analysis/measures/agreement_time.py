@@ -40,8 +40,8 @@ def agreement_time(runs: DataFrame) -> DataFrame:
     DataFrame
         The table has one row for each combination of `network` and the other settings that vary. `agreed` is the share
         of runs that ended in agreement. `time` (steps) and `messages` (for each party) are means over these runs and
-        the runs that were cut. They are lower bounds if some runs did not agree. `theory` is a mean over all runs. All
-        four have intervals. `theory` is missing if no result of theory applies.
+        the runs that hit the step limit. They are lower bounds if some runs did not agree. `theory` is a mean over all
+        runs. All four have intervals. `theory` is missing if no result of theory applies.
     """
     runs = without_traitors(described(runs))
     by = factors(runs, "network", pooled=ATTACK)

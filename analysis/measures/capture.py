@@ -54,7 +54,7 @@ def capture(runs: DataFrame) -> DataFrame:
     ]
     if runs.empty:
         raise InputError(
-            "measure capture needs runs of a linear rule with one stubborn traitor, and the frame has none; "
+            "measure capture needs runs of a linear rule with one stubborn traitor, but there are none; "
             "sweep traitors=1 with rule=linear and conduct=stubborn"
         )
     ended = finished(runs)

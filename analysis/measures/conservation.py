@@ -49,8 +49,8 @@ def conservation(runs: DataFrame) -> DataFrame:
     runs = runs[conserving.astype(bool)]
     if runs.empty:
         raise InputError(
-            "measure conservation needs runs without traitors under a rule that conserves the mean, and "
-            "the frame has none; sweep traitors=0 with rule=linear"
+            "measure conservation needs runs without traitors under a rule that conserves the mean, but "
+            "there are none; sweep traitors=0 with rule=linear"
         )
     low, high = runs["initial_low"], runs["initial_high"]
     scale = np.maximum(np.maximum(low.abs(), high.abs()), high - low)

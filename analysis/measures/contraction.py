@@ -30,7 +30,7 @@ def _cases(runs: DataFrame) -> DataFrame:
     runs = runs[[getattr(rule, "is_linear", False) for rule in values(runs, "rule")]]
     if runs.empty:
         raise InputError(
-            "measure contraction needs runs without traitors under a linear rule, and the frame has none; "
+            "measure contraction needs runs without traitors under a linear rule, but there are none; "
             "sweep traitors=0 with rule=linear"
         )
     return runs

@@ -1,4 +1,4 @@
-"""What a lie gains and what it costs honest traders, by rule of reputation."""
+"""What a lie gains and what it costs honest traders, by reputation system."""
 
 from pandas import DataFrame
 

@@ -102,7 +102,7 @@ def gode_sunder(runs: DataFrame) -> DataFrame:
     runs = runs[markets.notna()].assign(market=markets[markets.notna()].astype(int))
     if runs.empty:
         raise InputError(
-            "the measure gode-sunder needs runs of the paper's markets without traitors, and the frame has none; "
+            "the measure gode-sunder needs runs of the paper's markets without traitors, but there are none; "
             "sweep valuation='gode-sunder(market=1)' and traitors=0"
         )
     by = factors(runs, "market", "trader", named=["valuation"], pooled=ATTACK)

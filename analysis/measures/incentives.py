@@ -34,7 +34,7 @@ def _digest(table: DataFrame) -> DataFrame:
     digest=_digest,
 )
 def incentives(runs: DataFrame, parties: DataFrame) -> DataFrame:
-    """Gain of one more liar from its own lie, and the shares of liars at which no party wants to change.
+    """Gain of one more party from lying, and the shares of liars at which no party wants to change.
 
     `temptation` is a party's gain if it lies, minus its gain if it is honest, while `others` lie in both runs. Liars
     that form a gang favour each other, so this can be the gain from joining the gang. Equilibria need placement=random

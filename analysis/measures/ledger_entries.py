@@ -32,7 +32,9 @@ def _digest(table: DataFrame) -> DataFrame:
         for true, false in zip(named["true_share"], named["false_share"], strict=True)
     ]
     if "cut" in named:  # opinions that are still converging would look like the result of a lie
-        named["shares"] += [f" ({plural(cut, 'run')} cut)" if cut else "" for cut in named["cut"]]
+        named["shares"] += [
+            f" ({plural(cut, 'run')} hit the step limit)" if cut else "" for cut in named["cut"]
+        ]
     rows = [mechanism, *(name for name in keys(table) if name not in _SETTINGS)]
     named["row"] = group_numbers(named, rows)
     wide = named.pivot(index="row", columns="topology", values="shares")[named["topology"].unique()]

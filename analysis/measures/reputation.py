@@ -1,4 +1,4 @@
-"""What honest traders keep in a market, by rule of reputation and number of traitors."""
+"""What honest traders keep in a market, by reputation system and number of traitors."""
 
 from pandas import DataFrame
 

@@ -1,4 +1,4 @@
-"""Where a rule of reputation fails: the gains that honest traders keep in several markets."""
+"""Where a reputation system fails: the gains that honest traders keep in several markets."""
 
 from pandas import DataFrame
 
@@ -32,7 +32,7 @@ def _changed(table: DataFrame) -> DataFrame:
 
 @measure(features=("deals",), theory=("market",), needs=reputation.needs, digest=_changed)
 def reputation_limits(runs: DataFrame) -> DataFrame:
-    """Gains that honest traders keep under each rule of reputation, in markets that differ from the first one.
+    """Gains that honest traders keep under each reputation system, in markets that differ from the first one.
 
     `gain` is a share of the gain of the same traders in control runs without lies, or else of their gain in the
     equilibrium. The report shows the most harmful attack at each point, so each gain is an upper bound.

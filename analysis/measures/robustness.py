@@ -33,13 +33,13 @@ _OTHER = -1  # marks runs with other rules
 def robustness(runs: DataFrame) -> DataFrame:
     """Largest numbers of traitors that W-MSR tolerates on each network, in theory and in the runs.
 
-    `guaranteed` is the number of traitors that W-MSR provably tolerates. `bore` is the largest tested number F such
-    that every run with F or fewer traitors ended in agreement and stayed valid. `first_failure` is the smallest number
-    of traitors with which a run ended in disagreement or became invalid. `beyond` is the number of runs with more
-    traitors than `guaranteed`, or of all runs if `guaranteed` is unknown. `split` is the share of these runs that
-    stayed valid but ended in disagreement. `unfinished` is the share of these runs in which opinions had neither agreed
-    nor come to rest at the step limit. `contradicts` is true if a run failed with at most `guaranteed` traitors, on a
-    network that is undirected, is the same in all runs and steps, and has no delays.
+    `guaranteed` is the number of traitors that W-MSR provably tolerates. `bore` (headed Tolerated) is the largest
+    tested number F such that every run with F or fewer traitors ended in agreement and stayed valid. `first_failure` is
+    the smallest number of traitors with which a run ended in disagreement or became invalid. `beyond` is the number of
+    runs with more traitors than `guaranteed`, or of all runs if `guaranteed` is unknown. `split` is the share of these
+    runs that stayed valid but ended in disagreement. `unfinished` is the share of these runs in which opinions had
+    neither agreed nor come to rest at the step limit. `contradicts` is true if a run failed with at most `guaranteed`
+    traitors, on a network that is undirected, is the same in all runs and steps, and has no delays.
 
     Returns
     -------
@@ -62,7 +62,7 @@ def robustness(runs: DataFrame) -> DataFrame:
     runs = runs[(runs["expected"] != _OTHER) & (runs["traitors"] > 0)]
     if runs.empty:
         raise InputError(
-            "measure robustness needs runs with traitors under the rule w-msr, and the frame has none; "
+            "measure robustness needs runs with traitors under the rule w-msr, but there are none; "
             "sweep traitors=1 or more with rule=w-msr"
         )
     by = factors(runs, "network", pooled=["traitors"])

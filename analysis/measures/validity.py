@@ -35,9 +35,7 @@ def validity(runs: DataFrame) -> DataFrame:
     require(runs, ("traitors", "rule"), "measure validity")
     runs = runs[runs["traitors"] > 0]
     if runs.empty:
-        raise InputError(
-            "measure validity needs runs with traitors, and the frame has none; sweep traitors=1"
-        )
+        raise InputError("measure validity needs runs with traitors, but there are none; sweep traitors=1")
     return summarise(
         runs, factors(runs, "rule", "network", "traitors"), shares={"valid": held(runs, "validity")}
     )

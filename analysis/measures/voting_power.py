@@ -27,9 +27,9 @@ def _digest(table: DataFrame) -> DataFrame:
 def voting_power(runs: DataFrame, parties: DataFrame) -> DataFrame:
     """Mean share of each member of a legislature, next to its expected share in equilibrium and its power indices.
 
-    `share` is 0 in runs that ended without a deal, and leaves out runs that were cut. `vote_share` is the member's
-    share of all votes. The Shapley-Shubik index and the normalised Banzhaf index depend only on the weights and the
-    quota. The main table has all members for at most three quotas.
+    `share` is 0 in runs that ended without a deal, and leaves out runs that hit the step limit. `vote_share` is the
+    member's share of all votes. The Shapley-Shubik index and the normalised Banzhaf index depend only on the weights
+    and the quota. The main table has all members for at most three quotas.
 
     Returns
     -------

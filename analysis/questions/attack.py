@@ -305,7 +305,7 @@ def _check_influence(response: Response, tried: Sequence[_Tried]) -> None:
     if same and not response.is_share and values[known].any():
         is_limit = any(each.tally["unfinished"] for each in tried)
         advice = (
-            "these runs were cut, so use a greater max_steps"
+            "these runs hit the step limit, so use a greater max_steps"
             if is_limit
             else "choose another response or other settings"
         )

@@ -34,7 +34,7 @@ STARTS: tuple[Mapping[str, float], ...] = (
 They need several parameters at once, so random proposals rarely find them.
 """
 
-_STEPS = 20  # parts into which the ranges of prices and probabilities are divided
+_STEPS = 20  # parts into which the ranges of the prices and probabilities are divided
 
 
 def takes_accusations(scenario: Any) -> bool:

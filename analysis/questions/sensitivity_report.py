@@ -114,7 +114,7 @@ class Sensitivity:
         main, rows = self._method.main, self.table.to_dict("records")
         seen = [row for row in rows if not row[f"{main}_low"] <= row.get("dummy_high", 0)]
         if not seen:
-            return f"These runs show no clear effect of any parameter on {code(self.response)}. More runs may show one."
+            return f"No parameter has a significant effect on {code(self.response)}. More runs may show one."
         first = [row for row in seen if not row[f"{main}_high"] < seen[0][f"{main}_low"]]
         size = f"for {code(self.response)} ({main} = {number(first[0][main])}"
         text = f"{_listed(first)} matters most {size})."

@@ -92,7 +92,7 @@ class Strategies:
         }
         ranges = {name.removeprefix("conduct."): each for name, each in ranges.items()}
         if (count := len(given.get("traitors", ()))) > 1:
-            problem = f"traitors has {count} levels, but the number of traitors is no part of a strategy"
+            problem = f"traitors has {count} levels, but the number of traitors is not part of a strategy"
             raise InputError(f"{problem}; give one level")
         # a factor such as "conduct.share" is part of the conducts, because the search replaces the whole conduct
         own = {factor: given.pop(factor) for factor in [*given] if factor.partition(".")[0] == "conduct"}

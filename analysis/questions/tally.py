@@ -40,7 +40,7 @@ def remark_on(tally: Mapping[str, int], *, advice: bool = True) -> str:
     """Return how many runs did not end normally, with advice if longer runs would help; empty if all ended normally.
 
     >>> remark_on({"ok": 10, "cut": 2, "missing": 2, "too_short": 2})
-    'Of 10 runs, 2 were cut by a limit, and 2 have no value. Use a greater max_steps, so that more runs end.'
+    'Of 10 runs, 2 hit the step or event limit, and 2 have no value. Use a greater max_steps, so that more runs end.'
     """
     row = {f"value_{name}" if name in GAPS else name: count for name, count in tally.items()}
     text = counts_in_words(pd.DataFrame([{"runs": tally.get("ok", 0), **row}]), "value")

@@ -118,7 +118,9 @@ class Comparison:
         brackets = "; its ".join(filter(None, [change, interval]))
         title += f" ({brackets})." if brackets else "."
         if any(text.endswith("*") for text in texts.values()):
-            title += " A star marks a clear change, which needs more evidence if there are more settings."
+            title += (
+                " A star marks a significant change, which needs more evidence if there are more settings."
+            )
         if len(kept) < len(extremes):
             extreme = "changes" if self.differs else "values"
             title += f" Of {len(extremes):,} rows, these include the lowest and the highest {extreme}."
@@ -160,9 +162,8 @@ class Comparison:
                 notes = [self._change(some["least"].min(), some["most"].max())]
                 if self._has_replicates:
                     clear = int(some["is_clear"].sum())
-                    notes.append(
-                        "clear" if clear == len(some) else f"{clear:,} clear" if clear else "not clear"
-                    )
+                    count = "" if clear == len(some) else f"{clear:,} " if clear else "not "
+                    notes.append(f"{count}significant")
                 words += f" ({'; '.join(notes)})"
             parts.append(words)
         return ", ".join(parts)

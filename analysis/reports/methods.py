@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 __all__ = ["design", "number_of_replicates", "provenance", "random_numbers", "table_of_factors"]
 
-_RANGES = 3  # largest number of ranges of prices that a report names
+_RANGES = 3  # largest number of price ranges that a report names
 
 
 def design(result: "Result") -> Iterator[str]:
@@ -67,7 +67,7 @@ def design(result: "Result") -> Iterator[str]:
         shown = ranges[:_RANGES]
         if len(ranges) > _RANGES:
             shown.append(f"and at least {plural(len(ranges) - _RANGES, 'other range')}")
-        yield f"The runs permit {escaped('; '.join(shown))}. Results can depend on the range and the step of prices."
+        yield f"The runs permit {escaped('; '.join(shown))}. Results can depend on the price range and the tick size."
         yield ""
     yield (
         f"{random_numbers(result)} Parameters that are not named here have their defaults; `manifest.json` lists them."

@@ -10,7 +10,7 @@ import pandas as pd
 from ...core.printing import printable
 from ...experiments.frames.summary_names import ENDS, summary_names
 from ...experiments.result import Result
-from ..labels import heading, number
+from ..labels import heading, headings, number
 from ..runs.headlines import headlines
 from ..runs.outcomes import one_replicate
 from ..statistics.by_factor import drawn_factors
@@ -141,7 +141,8 @@ def for_readers(result: Result, table: pd.DataFrame, names: Sequence[str]) -> pd
     needless = [*([] if varied(result) else ["model"]), *([] if table["failed"].any() else ["failed"])]
     table = table.drop(columns=needless)
     counts = ("runs", "failed", columns.cut)
-    used = {heading(each) for each in counts if each in table.columns}
+    present = [each for each in counts if each in table.columns]
+    used = {*map(heading, present), *headings(present)}
 
     def distinct(title: str, role: str) -> str:
         """Return a title with a new heading. Two names can have the same heading, such as "Gini" and "gini"."""
@@ -170,7 +171,8 @@ def short_summary(result: Result) -> tuple[pd.DataFrame, str]:
     shown = headlines(result)
     names = shown.names[:_RESULTS]
     table = for_readers(result, summary_of(result, names), names)
-    texts = pd.DataFrame({heading(str(name)): each for name, each in cells(table, equal=True).items()})
+    columns = cells(table, equal=True)
+    texts = pd.DataFrame(dict(zip(headings(columns), columns.values(), strict=True)))
     texts.attrs["is_excerpt"] = True
     remarks = [
         one_replicate(result).replace("`", "") or "Means with 95 % intervals.",

@@ -11,7 +11,7 @@ from typing import Any
 import pandas as pd
 
 from ...experiments.user_code.stored_files import StoredFiles
-from ..labels import heading
+from ..labels import headings
 from ..statistics.cells import cells, filled, plain
 from ..statistics.excerpts import left_out
 from .plain_text import csv_text, escaped
@@ -86,7 +86,7 @@ def markdown(table: pd.DataFrame, *, equal: bool = False) -> list[str]:
     columns = cells(table, equal=equal)
     rows = zip(*columns.values(), strict=True)
     return [
-        markdown_row(heading(str(each)) for each in columns),
+        markdown_row(headings(columns)),
         f"|{'|'.join('---:' if _is_numeric(table[each]) else ':---' for each in columns)}|",
         *map(markdown_row, rows),
     ]
@@ -143,7 +143,7 @@ def latex(table: pd.DataFrame, caption: str, name: str, *, equal: bool = False) 
             rf"\label{{tab:{name}}}",
             rf"\begin{{tabular}}{{{kinds}}}",
             r"\toprule",
-            rf"{' & '.join(tex(heading(str(each))) for each in columns)} \\",
+            rf"{' & '.join(map(tex, headings(columns)))} \\",
             r"\midrule",
             *(rf"{' & '.join(row)} \\" for row in zip(*body, strict=True)),
             r"\bottomrule",

@@ -42,7 +42,7 @@ def with_reporter_advice(error: Exception, result: Result, *names: str) -> Excep
     others = [name for name in names if name in parties and name not in numeric]
     has_own_code = ":" in result.model or result.manifest["identity"].get("code", {}).get("model")
     if others and parties[others[0]].meaning == others[0]:
-        return InputError(f"the reporter {others[0]} is no number; give each number its own reporter")
+        return InputError(f"the reporter {others[0]} is not a number; give each number its own reporter")
     if (
         has_own_code
         and not has_means(result.manifest)

@@ -61,7 +61,7 @@ Row = Mapping[Any, Any]
 """A row of the frame of runs, as a mapping from columns to values."""
 
 _ORIGIN = ("model", "run", "seed", "replicate", "results_folder")
-_CHECKED = 1_000  # largest number of points that are searched for warnings and for ranges of prices
+_CHECKED = 1_000  # largest number of points that are searched for warnings and for price ranges
 _PLAIN = {"str": str, "int64": int, "float64": float, "bool": bool}
 _SIZE = re.compile(r"(?<=\()n=\d+(, )?|, n=\d+(?=[,)])")
 
@@ -224,7 +224,7 @@ def setting_warnings(runs: pd.DataFrame) -> list[str]:
 
 
 def price_ranges(runs: pd.DataFrame) -> list[str]:
-    """Return the distinct ranges and steps of the prices that the runs permit; empty if the model is unknown."""
+    """Return the distinct price ranges and tick sizes that the runs permit; empty if the model is unknown."""
     kind = recorded_model(runs)
     scenarios = () if kind is None else some_scenarios(kind, runs)
     return [*dict.fromkeys(clause for scenario in scenarios for clause in scenario.price_ranges())]

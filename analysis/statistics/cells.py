@@ -8,7 +8,7 @@ import numpy as np
 import pandas as pd
 
 from ...experiments.frames.summary_names import ENDS, GAPS
-from ..labels import heading, number, span
+from ..labels import headings, number, span
 from .excerpts import excerpt, left_out
 
 __all__ = ["cells", "filled", "plain"]
@@ -21,7 +21,8 @@ def plain(table: pd.DataFrame) -> str:
     Rule    Share
     linear  0.5 (0.2 to 0.8)
     """
-    columns = [[heading(str(name)), *texts] for name, texts in cells(filled(table)).items()]
+    shown = cells(filled(table))
+    columns = [[title, *texts] for title, texts in zip(headings(shown), shown.values(), strict=True)]
     widths = [max(map(len, column)) for column in columns]
     lines = ["  ".join(map(str.ljust, row, widths)).rstrip() for row in zip(*columns, strict=True)]
     return "\n".join([*lines, *filter(None, [left_out(filled(table))])])

@@ -141,7 +141,7 @@ def outcome_of(runs: pd.DataFrame, name: str, *, as_stored: bool = False) -> Out
     try:
         values = as_floats(column).where(is_ok(runs))
     except (TypeError, ValueError):
-        kind = "lists" if has_lists(column) else "texts"
+        kind = "lists" if has_lists(column) else "strings"
         raise InputError(
             f"{name} contains {kind}, which have no mean; use one of {', '.join(_results(runs))}"
         ) from None
@@ -211,8 +211,9 @@ def counts_in_words(table: pd.DataFrame, name: str = "") -> str:
     With a `name`, the text also counts the runs that lack this result.
 
     >>> table = pd.DataFrame({"runs": [30, 29], "failed": [0, 1], "cut": [22, 0], "steps_unfinished": [22, 0]})
-    >>> counts_in_words(table, "steps")
-    'Of 60 runs, 1 failed, and 22 were cut by a limit. Means with unfinished durations (22 runs) are lower bounds.'
+    >>> counts_in_words(table, "steps")  # doctest: +NORMALIZE_WHITESPACE
+    'Of 60 runs, 1 failed, and 22 hit the step or event limit.
+    Means with unfinished durations (22 runs) are lower bounds.'
     """
     total = int(table["runs"].sum() + (table["failed"].sum() if "failed" in table.columns else 0))
     later = table.loc[:, "runs":].columns.tolist()  # a setting can also have the name `cut`
@@ -227,7 +228,7 @@ def counts_in_words(table: pd.DataFrame, name: str = "") -> str:
     }
     verbs = {
         "failed": ("failed", "failed"),
-        "cut": ("was cut by a limit", "were cut by a limit"),
+        "cut": ("hit the step or event limit",) * 2,
         "untested": ("did not test this", "did not test this"),
         "inconclusive": ("was inconclusive", "were inconclusive"),
         "missing": ("has no value", "have no value"),

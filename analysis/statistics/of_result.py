@@ -77,7 +77,9 @@ def column_names(columns: Iterable[Any]) -> list[str]:
     names = [name for given in lists for name in given]
     for name in names:
         if not isinstance(name, str):
-            raise InputError(f'{quoted(name)} is no result of the runs; name results as in summary("steps")')
+            raise InputError(
+                f'{quoted(name)} is not a result of the runs; name results as in summary("steps")'
+            )
     return list(dict.fromkeys(names))
 
 
@@ -91,7 +93,9 @@ def summary_of(
     names, remark = (given, "") if given else headlines(result)
     for name in names:
         if name in varied(result):
-            raise InputError(f'{quoted(name)} is no result of the runs; name results as in summary("steps")')
+            raise InputError(
+                f'{quoted(name)} is not a result of the runs; name results as in summary("steps")'
+            )
     try:
         outcomes = {name: outcome_of(runs, name) for name in names}
     except UnknownNameError as error:

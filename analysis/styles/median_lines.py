@@ -15,8 +15,8 @@ _SMALLEST = 1e-9  # smaller values are mostly rounding errors
 def median_lines(steps: DataFrame, by: str, shown: str, ax: Axes) -> None:
     """Draw the median of the column `shown` for each level of the column `by`, on logarithmic axes.
 
-    When a run has ended, its last value counts. A run that was cut has no later values. Values below 1e-9 are not
-    shown.
+    When a run has ended, its last value counts. A run that hit the step limit has no later values. Values below 1e-9
+    are not shown.
     """
     for place, (name, label) in enumerate(level_labels(steps[by]).items()):
         part = steps[steps[by] == name]

@@ -120,7 +120,7 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     runs = result.runs
     steps = reporter_means(result) if name in reporters(result) else result.steps_with([name])
     if not pd.api.types.is_numeric_dtype(steps[name]):
-        kind = "lists" if has_lists(steps[name]) else "texts"
+        kind = "lists" if has_lists(steps[name]) else "strings"
         raise InputError(f"{name} contains {kind}, which have no mean; draw a column with numbers")
     if steps[name].isna().all():
         raise InputError(f"no run has a value of {name}; draw another result")
@@ -151,7 +151,7 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     if (last[~is_cut(runs)] < ends[groups[~is_cut(runs)]].clip(max=every[-1])).any():
         sentences.append("A run that has ended keeps its last value.")
     if (last[is_cut(runs)] < every[-1]).any():
-        sentences.append("A run that was cut has no later values.")
+        sentences.append("A run that hit the step limit has no later values.")
     if len(wanted) < len(every):
         sentences.append(f"The curves have {len(wanted):,} of {len(every):,} steps.")
     levels, numbers = (each[is_shown].reset_index(drop=True) for each in (levels, numbers))

@@ -44,7 +44,7 @@ def bounds(rule: Reputation, traitors: int, accidents: int = 0, units: int = 1) 
     Parameters
     ----------
     rule
-        The rule of reputation.
+        The reputation system.
     traitors, accidents
         The number of names that the traitors use, and the number of accidents of honest traders; at least 0.
     units

@@ -297,7 +297,7 @@ def grid(
 
 def _check_where(where: Any) -> None:
     if where is not None and not isinstance(where, str):
-        raise InputError(f"where={quoted(where)} must be a text with a comparison, such as 'traitors <= f'")
+        raise InputError(f"where={quoted(where)} must be a string with a comparison, such as 'traitors <= f'")
 
 
 def _control_levels(read: Mapping[str, tuple[Any, ...]], control: Mapping[str, Any]) -> dict[str, Any]:

@@ -359,8 +359,8 @@ class Plan:
             )
             if (twice := next((text for text in others if text in texts), None)) is not None:
                 notes[factor] = (
-                    f"{factor} has {shortened(twice)} as a text and as another value, but the results show both as one "
-                    "level; change the text"
+                    f"{factor} has {shortened(twice)} as a string and as another value, but the results show both as "
+                    "one level; change the string"
                 )
         return [*self.reach.notes, *notes.values(), *seating_notes(self.design)]
 

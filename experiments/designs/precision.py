@@ -84,7 +84,7 @@ class Precision:
             if outcome not in columns:
                 raise UnknownNameError("outcome", outcome, columns)
             if columns[outcome].dtype == "str" and f"{outcome}_step" not in columns:
-                raise InputError(f"until: {outcome} is a text, so it has no mean; use another outcome")
+                raise InputError(f"until: {outcome} is a string, so it has no mean; use another outcome")
 
     @property
     def rounds(self) -> tuple[int, ...]:

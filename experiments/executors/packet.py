@@ -207,7 +207,7 @@ def _plain(name: str, value: Any) -> Any:
         value = value.item()
     if value is not None and not isinstance(value, bool | int | float | str | Listed):
         raise TypeError(
-            f"outcome {name!r:.80} is a {type(value).__name__}; return a number, a text, a boolean or None"
+            f"outcome {name!r:.80} is a {type(value).__name__}; return a number, a string, a boolean or None"
         )
     return _text(value) if isinstance(value, str) else value
 

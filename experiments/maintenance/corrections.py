@@ -285,7 +285,7 @@ CORRECTIONS: Mapping[str, Correction] = {
     ),
     "shock-range": Correction(
         "market",
-        "a shock widens the range of prices only from its own period on",
+        "a shock widens the price range only from its own period on",
         lambda scenario: len({(stage.low, stage.high) for stage in spreads(scenario.valuation)}) > 1,
     ),
     "trade-range": Correction(
@@ -307,7 +307,7 @@ CORRECTIONS: Mapping[str, Correction] = {
     ),
     "guest-values": Correction(
         "negotiation",
-        "guests of NegMAS get the real values of the issues, and additive utilities with weights",
+        "NegMAS agents get the real values of the issues, and additive utilities with weights",
         lambda scenario: bool(_playing(scenario, "negmas")),
     ),
     "tied-drafts": Correction(
@@ -342,7 +342,7 @@ CORRECTIONS: Mapping[str, Correction] = {
     ),
     "own-bans": Correction(
         "market",
-        "the refusals of your rule of reputation count as bans",
+        "the refusals of your reputation system count as bans",
         lambda scenario: not is_of_accord(type(scenario.reputation)),
     ),
     "observed-twice": Correction(

@@ -174,8 +174,8 @@ def _import(file: str, name: str, folder: Path) -> str:
         )
     elif not (isinstance(kind, type) and issubclass(kind, Parameters | Agent) and file.endswith(".py")):
         raise InputError(
-            f"{file}:{name} is no part of a scenario; derive it from a class such as accord.Negotiator or "
-            "accord.agents.Rule, or a guest from negmas.sao.SAONegotiator"
+            f"{file}:{name} is not part of a scenario; derive it from a class such as accord.Negotiator or "
+            "accord.agents.Rule, or a NegMAS agent from negmas.sao.SAONegotiator"
         )
     if OWN.get(short) is not kind:
         if not issubclass(kind, Agent):

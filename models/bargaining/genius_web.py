@@ -64,7 +64,7 @@ def read(domain: Path, profiles: Sequence[Path]) -> Bargain:
 def _content(file: Path) -> Mapping[str, Any]:
     values = files.json_values(file, files.text(file))
     if len(values) != 1 or not isinstance(values[0], Mapping):
-        raise InputError(f"{file}: this is no file of GeniusWeb, which has one JSON object; use a .toml file")
+        raise InputError(f"{file}: this is not a GeniusWeb file, which has one JSON object; use a .toml file")
     return values[0]
 
 
@@ -72,7 +72,7 @@ def _part(content: Any, key: str) -> Mapping[str, Any]:
     """Return a part of the content that must be an object."""
     found = content.get(key) if isinstance(content, Mapping) else None
     if not isinstance(found, Mapping):
-        raise InputError(f"{shortened(key)} is missing, or is no JSON object; add it, or use a .toml file")
+        raise InputError(f"{shortened(key)} is missing, or is not a JSON object; add it, or use a .toml file")
     return found
 
 
@@ -83,7 +83,7 @@ def _number(key: str, given: Any) -> float:
     except (InvalidOperation, OverflowError):
         number = nan
     if not isfinite(number):
-        raise InputError(f"{shortened(key)}={quoted(given)} is no finite number; correct it")
+        raise InputError(f"{shortened(key)}={quoted(given)} is not a finite number; correct it")
     return number
 
 

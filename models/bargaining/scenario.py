@@ -100,7 +100,7 @@ class NegotiationScenario(DealingScenario):
         ge=0,
         description="greatest number of deals of a party, or of each party as attribute(name=...); its best offers in "
         "other sessions are its outside option; haggled deals need not be stable, and depend on the deadline and the "
-        "range of prices; none: no limit",
+        "price range; none: no limit",
     )
     rival_offers: RivalOffers = Field(
         "hidden",

@@ -36,7 +36,7 @@ _RANGE = (
 )
 _PRICE_WAR = (
     "parties undercut each other's rival offers until they kept less than a quarter of their lowest stable gain, "
-    "because the deadline and the range of prices decide which side competes, even if it is the scarce side; for "
+    "because the deadline and the price range decide which side competes, even if it is the scarce side; for "
     "competitive prices, use procedure=deferred-acceptance"
 )
 _ENDS = {"stable_low": "lower", "stable_high": "higher"}

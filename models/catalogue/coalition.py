@@ -216,7 +216,7 @@ class Coalition(AgreementModel):
         "cost": Column("float64", "value/unit^2", "factor c in the country's cost of abatement"),
         "abatement": Column("float64", "units", "abatement of the country"),
         "payoff": Column(
-            "float64", "value", "benefit from the total abatement minus the cost of the own abatement"
+            "float64", "value", "benefit from the total abatement minus the cost of the party's own abatement"
         ),
         "payoff_alone": Column("float64", "value", "payoff without cooperation"),
         "payoff_full": Column("float64", "value", "payoff if all countries are members"),

@@ -5,7 +5,7 @@ institution, such as an auction, turns these prices into deals. One step of the 
 start of each period, all traders have all their units again, but they keep what they have learned. By default, every
 buyer can deal with every seller. A network restricts deals to neighbours. Values and costs can change between
 periods (shocks). A price ceiling, a price floor and a tax apply in every institution. Without escrow, a trader
-that breaks a deal keeps what it received. A rule of reputation lets traders refuse such partners in later periods.
+that breaks a deal keeps what it received. A reputation system lets traders refuse such partners in later periods.
 
 **Emergence.** Prices and gains result from the quotes of all traders and from the institution.
 **Learning.** The strategy of a trader defines whether it learns from earlier quotes and deals.
@@ -70,7 +70,7 @@ class Market(DealingModel[MarketScenario]):
     session : Session
         The session in which the traders trade. Its `deals` are the model's `deals`.
     community : Community or None
-        The reputations, accusations and bans; None without a rule of reputation and without plans of traitors.
+        The reputations, accusations and bans; None without a reputation system and without plans of traitors.
     closes : list of int
         For each period, the number of deals in this period and all earlier ones.
 

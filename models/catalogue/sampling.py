@@ -6,7 +6,7 @@ the same answer, the round is a success for this opinion. The rules of the Snow 
 - **Slush**: the voter adopts the opinion. It decides after beta rounds.
 - **Snowflake**: the voter adopts the opinion. It decides after beta successes in a row for the same opinion.
 - **Snowball**: the voter counts all successes of each opinion, and adopts an opinion if it has had more successes than
-  the own one. It decides after beta successes in a row for the same opinion.
+  its own. It decides after beta successes in a row for the same opinion.
 
 Some voters can lie. The strongest lie is to support the less frequent opinion with just enough answers that both
 opinions get equally many. This keeps the votes balanced, so that nobody decides.

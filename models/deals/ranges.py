@@ -1,4 +1,4 @@
-"""The range and the step of prices in words, for reports and warnings."""
+"""The price range and the tick size in words, for reports and warnings."""
 
 __all__ = ["range_text"]
 

@@ -1,4 +1,4 @@
-"""Bans that a user's rule of reputation or acting agents do not announce. The refusals of honest traders show them."""
+"""Bans that a user's reputation system or acting agents do not announce. The refusals of honest traders show them."""
 
 from collections.abc import Sequence
 from typing import NamedTuple

@@ -35,7 +35,7 @@ class MarketBriefing:
     has_signals
         Whether buyers only have estimates of their values.
     reputation
-        The rule of reputation in words.
+        The reputation system in words.
     details
         Further rules of the institution, which the first set of prompts lacks.
     pricing

@@ -1,6 +1,6 @@
 """The community of a market: it decides before each period who deals with whom, and collects accusations after it.
 
-Honest traders follow the rule of reputation. In a gang, traitors never accuse each other unless their conduct does so.
+Honest traders follow the reputation system. In a gang, traitors never accuse each other unless their conduct does so.
 Otherwise, they treat each other like honest traders. The conduct chooses their partners, their breaches, their
 accusations and their names.
 """
@@ -45,7 +45,7 @@ class Community:
     Parameters
     ----------
     session, rule
-        The session, and the rule of reputation, which is copied.
+        The session, and the reputation system, which is copied.
     conduct, liars
         The conduct, and the nodes that follow it, ascending.
     periods

@@ -1,4 +1,4 @@
-"""Conducts that cannot act in a market, because of its values, strategies, institution or rule of reputation."""
+"""Conducts that cannot act in a market, because of its values, strategies, institution or reputation system."""
 
 from collections.abc import Iterator
 from math import inf

@@ -123,7 +123,7 @@ class Interventions:
             )
         if self.tax > schedules.high - schedules.low:
             raise InputError(
-                f"tax={self.tax:g} exceeds the range of prices; use tax <= {schedules.high - schedules.low:g}"
+                f"tax={self.tax:g} exceeds the price range; use tax <= {schedules.high - schedules.low:g}"
             )
         if abs(self.tax / tick - round(self.tax / tick)) > ROUNDING:
             raise InputError(

@@ -132,7 +132,7 @@ class Account:
     risky
         True if the rules can cause losses: losers pay, or buyers know only signals of their values.
     community
-        The accusations and bans, if there is a rule of reputation.
+        The accusations and bans, if there is a reputation system.
     earlier
         The periods before `periods`, which the session has forgotten.
     """

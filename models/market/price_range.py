@@ -1,4 +1,4 @@
-"""The range and the step of the prices in a market, and the warnings if they do not suit the values.
+"""The price range and the tick size in a market, and the warnings if they do not suit the values.
 
 Most strategies start from the ends of the range. If the values that can trade fill little of it, few quotes meet. If
 these values span few ticks, rounding decides the prices. `docs/markets.md` has the measurements behind the limits.
@@ -102,7 +102,7 @@ def price_ranges(scenario: Any) -> list[str]:
 
 
 def range_cautions(scenario: Any) -> Iterator[str]:
-    """Yield a sentence if the range of prices of a `MarketScenario` is too wide, and one if its tick is too coarse."""
+    """Yield a sentence if the price range of a `MarketScenario` is too wide, and one if its tick is too coarse."""
     tick, stages = scenario.tick, [stage for stage in spreads(scenario.valuation) if stage.span > 0]
     if not stages:
         return
@@ -117,7 +117,7 @@ def range_cautions(scenario: Any) -> Iterator[str]:
         low, high = _permitted(scenario, stage)
         if stage.span < LEAST_SHARE * (high - low) * (1 - ROUNDING) and not _is_truthful(scenario):
             yield (
-                f"{stage.text} fill only {100 * stage.span / (high - low):.2g} % of the range of prices "
+                f"{stage.text} fill only {100 * stage.span / (high - low):.2g} % of the price range "
                 f"from {low:.12g} to {high:.12g}; traders start from its ends, so the range can decide the "
                 f"results; {_narrower(scenario.valuation, tick)}"
             )

@@ -182,13 +182,13 @@ class MarketScenario(DealingScenario):
 
     @property
     def remembers(self) -> bool:
-        """Whether there is a rule of reputation."""
+        """Whether there is a reputation system."""
         return type(self.reputation) is not NoMemory
 
     def _check_reputation(self) -> None:
         if not isinstance(self.reputation, Reputation):
             raise InputError(
-                f"reputation={self.reputation} is no rule of reputation; derive it from accord.agents.Reputation"
+                f"reputation={self.reputation} is not a reputation system; derive it from accord.agents.Reputation"
             )
         if isinstance(self.reputation, Accusers) and self.reputation.deposit and not self.reputation.record:
             raise InputError(f"reputation={self.reputation}: a deposit needs the record; use record=true")
@@ -296,7 +296,7 @@ class MarketScenario(DealingScenario):
         return True, self.sellers is None or schedules.sellers > 1
 
     def called_hooks(self) -> Calls:
-        """Return the methods of the conduct, the rule of reputation and the strategies that the market can call."""
+        """Return the methods of the conduct, the reputation system and the strategies that the market can call."""
         conduct, strategies = self.conduct, self.used_strategies
         is_briefed = conduct.needs_briefing or any(trader.needs_briefing for trader in strategies)
         claim, honours = ("claim_by", "honours_by") if is_briefed else ("claim", "honours")
@@ -332,7 +332,7 @@ class MarketScenario(DealingScenario):
         return {"periods": self.periods}
 
     def price_ranges(self) -> list[str]:
-        """Return the range and the step of the prices, before and after each shock."""
+        """Return the price range and the tick size, before and after each shock."""
         return price_ranges(self)
 
     @property
@@ -418,7 +418,7 @@ class MarketScenario(DealingScenario):
             self._check_draw(np.random.default_rng(0))
         elif self.traitors or self.topology is not None:
             self._check_draws()
-        else:  # a draw costs time, and only its range of prices matters here
+        else:  # a draw costs time, and only its price range matters here
             _check_tick(spreads(self.valuation)[-1], self.tick)
         return self
 

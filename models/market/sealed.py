@@ -36,7 +36,7 @@ def sealed_orders(
     orders, n, amount = {}, len(session.buys), session.accounts.amount
     for node, given in prices.items():
         if not (isinstance(node, int | np.integer) and 0 <= node < n):
-            raise InputError(f"{quoted(node)} is no trader; use a node from 0 to {n - 1}")
+            raise InputError(f"{quoted(node)} is not a trader; use a node from 0 to {n - 1}")
         units = len(session.claims[node])
         try:
             ticks = np.broadcast_to(np.asarray(given, dtype=float), units) / session.tick

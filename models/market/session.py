@@ -78,7 +78,7 @@ class Session(floor.Floor):
     interventions
         The ceiling, the floor, the tax and the reserve price.
     wording, details, pricing, periods, reputation
-        What language models are told: the rules of the institution, the number of periods, and the rule of reputation.
+        What language models are told: the rules of the institution, the number of periods, and the reputation system.
     escrow, accidents
         Whether a broken deal moves nothing, and the probability that a trader fails in a deal by accident.
 

@@ -214,7 +214,7 @@ class Schedules:
 
     @property
     def stages(self) -> tuple["Schedules", ...]:
-        """These schedules and those of all shocks, in order of time. The last ones have the widest range of prices."""
+        """These schedules and those of all shocks, in order of time. The last ones have the widest price range."""
         return (self, *(shocked for _, shocked in self.shocks))
 
     def at(self, period: int) -> "Schedules":

@@ -28,7 +28,7 @@ THEFT_PROPERTIES = (
     Property(
         "containment",
         Kind.SAFETY,
-        "traitors break no more deals with honest traders than the bound of the rule of reputation",
+        "traitors break no more deals with honest traders than the bound of the reputation system",
         "the rule has a bound, and a traitor broke such a deal",
         violation="the traitors broke more deals than the bound of the rule",
     ),
@@ -133,7 +133,7 @@ class Thefts:
             and complaint.period <= ban.period
         }
         cause = " and ".join("accidents" if is_true else "false accusations" for is_true in sorted(causes))
-        reason = f"{cause or 'the rule of reputation'} banned an honest trader"
+        reason = f"{cause or 'the reputation system'} banned an honest trader"
         return Judgement(Status.VIOLATED, ban.period, (ban.accused,), reason)
 
     def _containment(self) -> Judgement:

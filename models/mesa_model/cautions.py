@@ -118,8 +118,8 @@ class Cautions:
                     "range",
                     f"{deadline=} in bargain has cost {_LOSS}; use a longer one"
                     if prices is None
-                    else f"the range of prices, its steps and {deadline=} in bargain have cost {_LOSS}; omit prices, "
-                    "or use more steps and a longer deadline",
+                    else f"the price range, its number of steps and {deadline=} in bargain have cost {_LOSS}; "
+                    "omit prices, or use more steps and a longer deadline",
                 )
 
     def cleared(self, values: Sequence[float], costs: Sequence[float], tick: float) -> None:

@@ -29,5 +29,7 @@ def deals(model: Any) -> pd.DataFrame:
     """Return a row for each call of `bargain` in a Mesa model, and for each unit that `clear` has matched."""
     model = getattr(model, "mesa_model", model)
     if not isinstance(model, mesa.Model) or (isinstance(model, AgreementModel) and RECORD not in vars(model)):
-        raise InputError(f"{type(model).__name__} is no plain Mesa model; read its attribute deals instead")
+        raise InputError(
+            f"{type(model).__name__} is not a plain Mesa model; read its attribute deals instead"
+        )
     return pd.DataFrame(by_column(vars(model).get(RECORD, ()), DEAL_COLUMNS))

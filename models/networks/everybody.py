@@ -1,4 +1,4 @@
-"""The class Everybody: a complete network that creates its list of links only on demand."""
+"""The class Everybody: a complete network that creates its edge list only on demand."""
 
 from collections.abc import Mapping, Sequence
 from functools import cached_property
@@ -12,11 +12,11 @@ from .room import require_room
 
 __all__ = ["Everybody", "is_unlisted"]
 
-_MOST_LISTED = 1_000  # with more nodes, the list of links takes more memory than it saves time
+_MOST_LISTED = 1_000  # with more nodes, the edge list takes more memory than it saves time
 
 
 class Everybody(Network):
-    """The complete network of n nodes. Without a list of links, its memory grows only linearly with n.
+    """The complete network of n nodes. Without an edge list, its memory grows only linearly with n.
 
     >>> everybody = Everybody(100_000, "all")
     >>> everybody.m, everybody.neighbours(3)[:4].tolist()

@@ -160,7 +160,7 @@ class _Engine(Opinions):
             return [*map(float, moved)]
         except (TypeError, ValueError) as error:
             raise InputError(
-                f"an agent has set an opinion that is no number ({error}); correct its step"
+                f"an agent has set an opinion that is not a number ({error}); correct its step"
             ) from None
 
     def _continue(self, states: Values) -> None:

@@ -26,7 +26,7 @@ def _checked(given: Any) -> Any:
         return given
     if (number := number_in(str(given))) is None:
         raise InputError(
-            f"{quoted(given)} is no way to treat missing answers; use drop, mean, median or a number"
+            f"{quoted(given)} is not a way to treat missing answers; use drop, mean, median or a number"
         )
     return number
 

@@ -102,7 +102,7 @@ def roster_of(given: Any) -> Roster:
             "pass the data frame itself"
         )
     if not hasattr(given, "columns") or not hasattr(given, "index"):  # without importing pandas
-        raise InputError(f"{quoted(given)} is no table; give the path of a file, or a data frame of pandas")
+        raise InputError(f"{quoted(given)} is not a table; give the path of a file, or a pandas DataFrame")
     if given.empty:
         raise InputError("the data frame is empty; give it columns and at least one row")
     roster = Roster.of_table("table", Spreadsheet.of_frame(given))

@@ -209,7 +209,7 @@ class SettlementScenario(DealingScenario):
         return sentences
 
     def cautions(self) -> list[str]:
-        """Also warn if a control run has lying servers, and if the range or the step of prices does not suit."""
+        """Also warn if a control run has lying servers, and if the price range or the tick size does not suit."""
         sentences, faulty = super().cautions(), self.voting.traitors
         if faulty and self.faulty_servers is None and self.server_conduct.lies and not self.conduct.lies:
             sentences.append(
@@ -224,7 +224,7 @@ class SettlementScenario(DealingScenario):
             )
         if self.traitors and self.conduct.lies and 0 < spread.span < LEAST_SHARE * (spread.high - spread.low):
             sentences.append(
-                f"{spread.text} fill little of the range of prices from {spread.low:g} to {spread.high:g}, on which "
+                f"{spread.text} fill little of the price range from {spread.low:g} to {spread.high:g}, on which "
                 "lies and the tolerance depend; give the valuation a narrower range with low and high"
             )
         return sentences

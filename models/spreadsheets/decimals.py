@@ -70,7 +70,7 @@ def with_points(texts: Iterable[str], *, money: bool = True) -> list[str]:
 
 
 def number_in(text: str) -> float | None:
-    """Return the value of one text; None if it is no number, or if its comma has two readings.
+    """Return the value of one text; None if it is not a number, or if its comma has two readings.
 
     >>> number_in("65 %"), number_in("1,5"), number_in("1,500"), number_in("many")
     (0.65, 1.5, None, None)
@@ -137,7 +137,7 @@ def reason_against_comma(text: str) -> str:
 def _parts(text: str) -> tuple[str, str, bool]:
     """Return a number without blanks, the signs that can separate its decimals, and whether it is a percentage.
 
-    There are no such signs if the text is no number.
+    There are no such signs if the text is not a number.
     """
     digits = text.strip().replace("\N{MINUS SIGN}", "-")
     is_percentage = digits.endswith("%")

@@ -223,7 +223,7 @@ class Sheet:
         first, *below = self.rows
         skipped = int(has_header or not is_data(first, below))
         header = [*[""] * (len(below[0]) - len(first)), *first] if skipped else [""] * len(first)
-        # the first column usually has names, and a list of links has two such columns
+        # the first column usually has names, and an edge list has two such columns
         is_matrix = bool(below[0][0]) and below[0][0] in header[1:2]
         names = [
             place

@@ -85,7 +85,7 @@ def _logged(line: str) -> dict[str, Any]:
     """Return the event in a line of a log. The value of a failure is an error, and not needed."""
     event = _LOGGED.fullmatch(line)
     if event is None:
-        raise ValueError(f"{quoted(line)} is no event")
+        raise ValueError(f"{quoted(line)} is not an event")
     values = read_edn(event[4]) if event[2] in ("invoke", "ok") else []
     return {
         "process": event[1],
@@ -131,7 +131,7 @@ def operations(events: Sequence[Any], *, keyed: bool = False) -> list[Operation]
         if event["f"] not in _OPERATIONS:
             raise InputError(
                 f"event {number}: f={quoted(event['f'])} is unknown; use one of {', '.join(_OPERATIONS)}, or the "
-                f"process {_NEMESIS} for events that are no operations"
+                f"process {_NEMESIS} for events that are not operations"
             )
         kind, first = event["type"], open_.pop(process, None)
         if kind == "invoke":
@@ -186,7 +186,9 @@ def _process(number: int, event: Any) -> int | str:
         return int(float(name)) if re.fullmatch(r"\d{1,15}(\.0*)?", name) else name
     if isinstance(process, int | float) and not isinstance(process, bool) and process % 1 == 0:
         return int(process)
-    raise InputError(f"event {number}: process={quoted(process)} is no client; write its name or its number")
+    raise InputError(
+        f"event {number}: process={quoted(process)} is not a client; write its name or its number"
+    )
 
 
 def _clients(processes: Iterable[int | str]) -> dict[int | str, int]:
@@ -266,5 +268,5 @@ def _hashable(number: int, value: Any) -> Hashable:
     if isinstance(value, Mapping):
         return tuple(sorted(((key, _hashable(number, each)) for key, each in value.items()), key=repr))
     if value != value:  # a read of NaN would never equal a write of NaN
-        raise InputError(f"event {number}: NaN is no value; write null")
+        raise InputError(f"event {number}: NaN is not a valid value; write null")
     return value  # type: ignore[no-any-return]

@@ -154,7 +154,7 @@ def test_a_column_of_the_runs_can_be_the_measure(called: Called, capsys: pytest.
     for name, hint in (
         ("final_maen", "did you mean 'final_mean'"),
         ("traitors", "--set"),
-        ("status", "texts"),
+        ("status", "strings"),
     ):
         capsys.readouterr()
         assert called("plot", "r", "--measure", name) == 2

@@ -62,7 +62,7 @@ def test_a_measure_counts_cut_and_failed_runs(name: str) -> None:
     short = _sweep(model, **point | {"max_steps": 1})
     with suppress(InputError):  # some measures need a run that ended
         table = measure.of(short)
-        assert ("cut by a limit" in counts_in_words(table)) == is_cut(short.runs).any()
+        assert ("hit the step or event limit" in counts_in_words(table)) == is_cut(short.runs).any()
         assert not _NO_NUMBER.search(" ".join([measure.answer(table), *markdown(measure.digest(table))]))
 
 

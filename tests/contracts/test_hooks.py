@@ -1,4 +1,4 @@
-"""Each hook of a user's conduct, tactic, trader or rule of reputation is called, or the model says that it is not."""
+"""Each hook of a user's conduct, tactic, trader or reputation system is called, or the model says that it is not."""
 
 import re
 import warnings

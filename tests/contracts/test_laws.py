@@ -484,7 +484,7 @@ def test_a_seller_who_can_never_trade_changes_nothing(case):
         Case("Market", {**options, "valuation": pd.DataFrame(table, columns=["trader", "side", "value"])})
         for table in (rows, [*rows, ("idle", "seller", 200)])
     )
-    assert larger.run.row["trades"] == usual.run.row["trades"] or larger.warns("range of prices")
+    assert larger.run.row["trades"] == usual.run.row["trades"] or larger.warns("price range")
 
 
 # The other models -----------------------------------------------------------------------------------

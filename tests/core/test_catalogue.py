@@ -38,7 +38,7 @@ def test_it_is_a_mapping_of_names_to_classes() -> None:
 
 @pytest.mark.parametrize("choice", [3, None, [], {"f": 2}, {"name": 3}])
 def test_an_invalid_choice_is_refused(choice: object) -> None:
-    with pytest.raises(InputError, match="is no rule: give its name"):
+    with pytest.raises(InputError, match="is not a valid rule: give its name"):
         rules.choose(choice)
 
 
@@ -61,7 +61,7 @@ def test_files_and_what_was_made_in_python_are_known_by_their_looks(
     monkeypatch.setattr(catalogue, "_made", lambda name, **told: (name, told))
     assert catalogue.choose(choice) == (entry, parameters)
     assert catalogue.choose("w-msr(f=2)") == ("w-msr", {"f": 2})
-    with pytest.raises(InputError, match="is no rule: give its name"):
+    with pytest.raises(InputError, match="is not a valid rule: give its name"):
         catalogue.choose((1, 2))
 
 

@@ -9,7 +9,7 @@ from accord.experiments import Answer, cell
     ("text", "message"),
     [
         ("word " * 51, "51 words; use at most 50"),
-        ("{gian}", "no cell; use gain"),
+        ("{gian}", "not a cell; use gain"),
         ("{gain:9999999}", "too long"),
     ],
 )

@@ -36,8 +36,12 @@ class Fair(Tactic):
 
     envy: float = Field(1.0, ge=0, description="loss for each unit of utility that the other party gets more")
     guilt: float = Field(0.5, ge=0, description="loss for each unit of utility that the party gets more")
-    noise: float = Field(0.04, ge=0, description="temperature of the choice, in ranges of the own utility")
-    tolerance: float = Field(1.0, ge=0, description="felt loss accepted at the deadline, in the same ranges")
+    noise: float = Field(
+        0.04, ge=0, description="temperature of the choice, as a share of the party's utility range"
+    )
+    tolerance: float = Field(
+        1.0, ge=0, description="felt loss accepted at the deadline, as a share of the same range"
+    )
 
     def respond(self, view: View, offer: int | None) -> Act:
         """Draw the next offer, and accept the rival's offer instead if it feels good enough."""

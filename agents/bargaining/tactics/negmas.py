@@ -1,8 +1,8 @@
 """Let a negotiator of NegMAS, the platform of the ANAC league, choose each move.
 
-**Tactic.** The negotiator is a guest. It plays in a private session of NegMAS, in which a stand-in repeats the rival's
-offers. One step of NegMAS is two rounds. The tactic needs two parties, alternating offers and a deadline.
-**Effect.** No rule corrects a move. The guest can therefore sign a deal below its reservation value.
+**Tactic.** The negotiator is a NegMAS agent. It plays in a private NegMAS session, in which a stand-in repeats the
+rival's offers. One step of NegMAS is two rounds. The tactic needs two parties, alternating offers and a deadline.
+**Effect.** No rule corrects a move. The agent can therefore sign a deal below its reservation value.
 **Names.** Guest, league agent, SAO negotiator.
 """
 
@@ -97,7 +97,7 @@ class Negmas(Tactic):
             return known[name]
         if not fits(kind := OWN.get(self.agent) or GUESTS[self.agent]()):
             raise InputError(
-                f"{self.agent} is no negotiator for alternating offers in Python; derive it from "
+                f"{self.agent} is not a negotiator for alternating offers in Python; derive it from "
                 "negmas.sao.SAONegotiator"
             )
         return kind

@@ -84,7 +84,7 @@ class Choices(ABC):
         """Learn nothing from quotes."""
 
     def range_widens(self, low: float, high: float) -> None:
-        """Measure gains by this range of prices, which is in ticks."""
+        """Measure gains by this price range, which is in ticks."""
         self._range = max(high - low, 1) * self._tick
 
     def period_ends(self, report: Report) -> None:

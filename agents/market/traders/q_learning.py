@@ -1,4 +1,4 @@
-"""Estimate the worth of each price from the own gain, and mostly choose the best one.
+"""Estimate the worth of each price from one's own gain, and mostly choose the best one.
 
 **Trader.** In each period, a party chooses one of `prices` prices between its value or cost and the best allowed price.
 It has an estimate Q for each choice, and takes the greatest one; ties are broken at random. With the probability
@@ -9,7 +9,7 @@ range of allowed prices in every period. A party with several units can gain mor
 the start lacked, so that it still tries every choice.
 **Known.** Two such bidders with equal values learn low bids in a first-price auction, but not in a second-price auction
 [1]_. The default rates are those of this paper. They need about 100,000 periods in the first case, and up to a million
-in the second. The low bids need high first estimates: with ``optimism=0``, bids stay high. ``discount=0`` is no
+in the second. The low bids need high initial Q-values: with ``optimism=0``, bids stay high. ``discount=0`` is no
 shortcut, because most such runs also end at high bids.
 **Names.** Stateless Q-learning, epsilon-greedy bandit with optimistic initial values.
 
@@ -49,7 +49,7 @@ class QLearning(Reinforced):
         0.99,
         ge=0,
         lt=1,
-        description="weight of the next period's gain; a lower one also lowers the first estimates",
+        description="weight of the next period's gain; a lower one also lowers the initial Q-values",
     )
     explore: float = Field(
         0.025, ge=0, le=1, description="probability of a random choice in the first period"
@@ -75,7 +75,7 @@ class _Estimates(Choices):
     def __init__(self, trader: QLearning, seats: Seats) -> None:
         super().__init__(trader.prices, trader.optimism / (1 - trader.discount), seats)
         self._trader, self._explore = trader, trader.explore
-        self._greatest: dict[int, float] = {}  # of the parties that have gained more than the range of prices
+        self._greatest: dict[int, float] = {}  # of the parties that have gained more than the price range
 
     def period_begins(self, period: int) -> None:
         """Lower the probability of a random choice."""

@@ -1,4 +1,4 @@
-"""Send half of the own mass to a random party, and move to the weighted mean of what arrives.
+"""Send half of one's own mass to a random party, and move to the weighted mean of what arrives.
 
 **Rule.** Each party has a mass, which is 1 at first. In each step, a party keeps half of its mass and sends the other
 half, with its opinion, to itself or to one random party that hears it. Its new mass is the sum of all halves that it

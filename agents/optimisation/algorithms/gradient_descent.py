@@ -1,4 +1,4 @@
-"""Move to the weighted mean of the neighbours' estimates, and then against the gradient of the own loss.
+"""Move to the weighted mean of the neighbours' estimates, and then against the gradient of one's own loss.
 
 **Step.** x(k+1) = W x(k) - a g(x(k)), with the weights W, the step size a and the gradients g.
 **Guarantee.** With a constant step size below (1 + s) / L, the estimates converge, but not to the optimum. Here s is

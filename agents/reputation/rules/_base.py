@@ -11,7 +11,7 @@ __all__ = ["Reputation"]
 
 
 class Reputation(Parameters, ABC):
-    """Base class of rules of reputation.
+    """Base class of reputation systems.
 
     After each period, the market calls `hear` for each deal, `take` for each accusation, and then `close`.
     """

@@ -27,7 +27,7 @@ __all__ = ["Coverage"]
 
 
 class Coverage(Behaviour):
-    """Move to the centroid of the own cell."""
+    """Move to the centroid of the robot's own cell."""
 
     quantity: ClassVar[str] = "ways to the centroids"
 

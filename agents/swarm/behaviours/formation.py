@@ -25,9 +25,9 @@ __all__ = ["Formation"]
 
 
 class Formation(Behaviour):
-    """Move to the own place in a formation, as the robots in sight suggest it."""
+    """Move to the robot's own place in a formation, as the robots in sight suggest it."""
 
-    quantity: ClassVar[str] = "differences from the own places"
+    quantity: ClassVar[str] = "offsets from the assigned places"
 
     shape: Literal["circle", "line", "grid"] = Field("circle", description="shape of the formation")
     spacing: float = Field(0.2, gt=0, description="distance between neighbouring places")

@@ -23,7 +23,7 @@ __all__ = ["Rendezvous"]
 
 
 class Rendezvous(Behaviour):
-    """Move to the mean position of all robots in sight, including the own one."""
+    """Move to the mean position of all robots in sight, including the robot itself."""
 
     keep_links: bool = Field(
         True, description="whether robots move less if they could lose sight of each other"

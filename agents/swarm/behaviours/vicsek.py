@@ -27,7 +27,7 @@ _ROUNDING = 1e-12
 
 
 class Vicsek(Behaviour):
-    """Move in the mean direction of all robots in sight, including the own one."""
+    """Move in the mean direction of all robots in sight, including the robot itself."""
 
     is_flock: ClassVar[bool] = True
     quantity: ClassVar[str] = "velocities"

@@ -152,7 +152,7 @@ class Fit:
             model, rival = (float(f"{error:.3g}") for error in errors_of(persons))
             verdict = "beats" if model < rival else "does not beat"
             text = f'The model {verdict} the rival "nobody changes" (errors {model:g} and {rival:g})'
-            sentences.append(f"{text}, which is no proof of influence." if model < rival else f"{text}.")
+            sentences.append(f"{text}, which does not prove influence." if model < rival else f"{text}.")
         return sentences
 
     def plot(self) -> "Figure":

@@ -6,7 +6,7 @@ distribution around the surfaces. Its covariance has five parts:
 1. The scatter of the model's runs, divided by the number of groups.
 2. The error of the surfaces. All groups share it, so more groups do not reduce it.
 3. Differences between the groups that are clearly larger than those between runs.
-4. The resolution of the statistic, so that a model without chance has a likelihood, too.
+4. The resolution of the statistic, so that a deterministic model has a likelihood, too.
 5. The error of measurement (`measurement.py`), and the rounding of the data if the scatter does not hide it.
 """
 

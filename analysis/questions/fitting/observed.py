@@ -110,7 +110,7 @@ def read_observed(
     `where` and `keep` choose rows, and `columns` and `ignore` choose columns. `own` names the statistics that the user
     computes. A Mesa model declares no columns, so every unknown name counts as a statistic.
 
-    Raises InputError if a column is unknown, a cell is no number, or a condition is empty or differs within a group.
+    Raises InputError if a column is unknown, a cell is not a number, or a condition is empty or differs within a group.
 
     Examples
     --------

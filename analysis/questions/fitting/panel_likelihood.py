@@ -1,4 +1,4 @@
-"""The likelihood of a panel: the answers of single persons, for a model without chance.
+"""The likelihood of a panel: the answers of single persons, for a deterministic model.
 
 Each answer has an independent error. If the first wave gives the initial opinions, the runs inherit its errors, and
 carry them to all later waves. The residuals of one person then have the covariance ``error² (I + share G)``.

@@ -35,7 +35,7 @@ class PanelWaves(Waves):
 
     @property
     def replicates(self) -> int:
-        """Runs without chance need no replicates."""
+        """Deterministic runs need no replicates."""
         return 1
 
     @property
@@ -67,7 +67,7 @@ class PanelWaves(Waves):
         if (np.ptp(values, axis=1) > 1e-9 * np.abs(values).max(axis=1) + 1e-12).any():
             raise InputError(
                 f"the runs with {setting.name} differ by chance, so they do not predict the answers of single persons; "
-                "use a rule, a network and initial opinions without chance, or fit statistics of whole groups, such as "
+                "use a deterministic rule, network and initial opinions, or fit statistics of whole groups, such as "
                 "disagreement@4"
             )
         if len(result.failed) or any(name.startswith("initial") for name in setting.free):
@@ -139,7 +139,9 @@ class PanelWaves(Waves):
         table = pd.concat(tables).pivot(index=["condition", "group", "party"], columns="step")
         joined, columns = np.concatenate(values, axis=2), table["column"].fillna(0).to_numpy(dtype=np.intp)
         if not np.isfinite(joined).all(axis=(1, 2)).any():
-            reason = f"runs failed ({waves[0].errors[0]})" if waves[0].errors else "the runs were cut"
+            reason = (
+                f"runs failed ({waves[0].errors[0]})" if waves[0].errors else "the runs hit the step limit"
+            )
             raise InputError(
                 f"no point with {setting.name} has all answers, because {reason}; choose other parameters"
             )

@@ -51,11 +51,11 @@ class Domain(Parameters, ABC):
         return 0
 
     def price_ranges(self) -> list[str]:
-        """Return the range and the step of the price in words; by default, those of the first numerical issues."""
+        """Return the price range and the tick size in words; by default, those of the first numerical issues."""
         return [] if self.is_random else [*build(self, UNUSED).ranges.values()][:3]
 
     def cautions(self) -> list[str]:
-        """Return a sentence with a fix if the range or the step of the price decides the results unnoticed."""
+        """Return a sentence with a fix if the price range or the tick size decides the results unnoticed."""
         if self.is_random or not (prices := build(self, UNUSED).blocking_range):
             return []
         return [

@@ -2,7 +2,7 @@
 
 **Domain.** The only issue is the price, in evenly spaced steps. The buyer gains its value minus the price, and the
 seller gains the price minus its cost. The gain without a deal is 0. If the value or the cost is not given, it is drawn
-uniformly from the range of prices. The two draws are independent. If the nodes have roles, each node has one value or
+uniformly from the price range. The two draws are independent. If the nodes have roles, each node has one value or
 cost for all its sessions, which can also come from an attribute. Otherwise, each link has its own draws.
 **Prices.** By default, prices go from 0 to 100 in steps of 1. Results depend on this range and this step, because
 tactics start from the ends of the range. With a `capacity`, the haggled price also depends on the deadline and on an

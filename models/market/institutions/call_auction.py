@@ -2,7 +2,7 @@
 
 **Institution.** Each trader submits one sealed order for each of its units. The highest bid is matched with the lowest
 ask, the second highest bid with the second lowest ask, and so on, as long as the bid is not below the ask. All matched
-units trade at one price. If a range of prices clears the market, `k` is the position of the price in this range, from
+units trade at one price. If several prices clear the market, `k` is the position of the price in their range, from
 the lowest (0) to the highest (1). Ties between orders are broken at random.
 **Price rules.** This is the rule `competitive`. On a network, it trades the units with the greatest claimed surplus
 that the links permit. Each price lies at the position `k` between its lowest and its highest competitive price [2]_
@@ -106,7 +106,7 @@ class CallAuction(Institution):
         if session.can_fail or session.offers is not None:  # only traitors change their orders
             prices = np.array([*map(session.seal, owners.tolist(), prices.tolist())])
         buys, is_given = session.buys[owners], ~np.isnan(prices)
-        order = np.where(buys, -prices, prices).argsort(kind="stable")  # best first, and ties by lot
+        order = np.where(buys, -prices, prices).argsort(kind="stable")  # best first, ties at random
         sides = (order[(side & is_given)[order]] for side in (buys, ~buys))
         bids, asks = ([*zip(prices[side].tolist(), owners[side].tolist(), strict=True)] for side in sides)
         session.shouted += len(bids) + len(asks)

@@ -38,7 +38,7 @@ __all__ = ["File"]
 class File(FromFile, Tabulated):
     """Values and costs from the user's own file."""
 
-    path: str = Field(description="path of the table: a text, a compressed text or a workbook")
+    path: str = Field(description="path of the table: a text file, which may be compressed, or a workbook")
     low: Low = 0.0
     high: High = None
     sheet: SheetName = None

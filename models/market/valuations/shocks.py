@@ -84,7 +84,7 @@ class Shocks(Valuation):
 
     @cached_property
     def _example(self) -> Schedules:
-        """One draw. All draws have its labels and its ranges of prices."""
+        """One draw. All draws have its labels and its price ranges."""
         return self.build(np.random.default_rng(0))
 
     @property

@@ -55,7 +55,7 @@ def without_errors(network: Network) -> Network:
     for name in network.labels or ():
         if is_error(name) or (told and name == "#N/A"):
             raise InputError(
-                f"{network.name}: {name} is no name of a node; {told[0] if told else 'correct it'}"
+                f"{network.name}: {name} is not a node name; {told[0] if told else 'correct it'}"
             )
     return network
 

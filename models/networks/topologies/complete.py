@@ -31,7 +31,7 @@ class Complete(Topology):
 
     @property
     def room(self) -> tuple[float, float]:
-        """Number of nodes, and no edges, because the list of links is only created on demand."""
+        """Number of nodes, and no edges, because the edge list is only created on demand."""
         return self.n, 0
 
     def build(self, rng: np.random.Generator | None = None) -> Network:

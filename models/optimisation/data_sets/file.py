@@ -34,7 +34,7 @@ __all__ = ["File"]
 class File(FromFile, Tabulated):
     """The samples of a user's own file."""
 
-    path: str = Field(description="path of the table: a text, a compressed text or a workbook")
+    path: str = Field(description="path of the table: a text file, which may be compressed, or a workbook")
     target: Target = "target"
     party: Party = PARTY
     standardise: Standardise = False

@@ -22,8 +22,8 @@ GAME = {"domain": "trade(steps=10, value=80, cost=30)", "deadline": 2}
     [
         ('[trade]\nrules = "$secret"', "unknown placeholder .secret; use .market"),
         ('[trade]\nrules = "${market.__class__}"', "without a name"),
-        ('[trade]\nrule = "x"', "no template"),
-        ('[chess]\nrules = "x"', "no table"),
+        ('[trade]\nrule = "x"', "not a template"),
+        ('[chess]\nrules = "x"', "not a table"),
         ("[trade]", "no template"),
         ("Be kind.", "not TOML"),
     ],

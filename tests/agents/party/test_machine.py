@@ -220,7 +220,7 @@ def test_a_run_is_repeated_from_its_schedule():
     [
         (lambda agent: agent.send(2, 1), "party 0 has no link to 2"),
         (lambda agent: agent.say(1, "vote"), "add 'vote' to the class attribute topics"),
-        (lambda agent: agent.say("yes"), "'yes' is no number"),
+        (lambda agent: agent.say("yes"), "'yes' is not a number"),
         (lambda agent: agent.say(1, data={"a": 1}), "a message cannot contain"),
         (lambda agent: agent.neighbours[0].say(1), "works only in the agent's own step"),
         (lambda agent: agent.neighbours[0].opinion, "cannot read the true opinions.*self.inbox"),

@@ -182,7 +182,7 @@ def test_runs_without_a_clear_result_are_marked_and_counted() -> None:
     assert labels(cells(found, shown="agreement violated")) == ["0 %", "not tested"]
     assert labels(cells(found, shown="termination held")) == ["100 %", "0–100 %"]
     assert labels(cells(found, shown="steps"))[1] == "≥ 60"
-    assert agreed.endings.startswith("Of 4 runs, 2 were cut by a limit, and 2 did not test this.")
+    assert agreed.endings.startswith("Of 4 runs, 2 hit the step or event limit, and 2 did not test this.")
     assert "no run has a value" in agreed.option["series"][0]["data"][1]["name"]
     assert not cells(found, kept={"traitors": ("0",)}).endings
 

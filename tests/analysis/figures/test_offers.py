@@ -36,7 +36,7 @@ def test_a_breached_deal_is_a_white_star() -> None:
     row = ROW | {"traitors": 1, "conduct": "breach"}
     ax = offers(pd.DataFrame([row]).assign(model="negotiation"), ax=Figure().add_subplot())
     (star,) = (line for line in ax.lines if line.get_marker() == "*")
-    assert (star.get_label(), star.get_markerfacecolor()) == ("Breached deal", "white")
+    assert (star.get_label(), star.get_markerfacecolor()) == ("Broken deal", "white")
     assert star.get_xdata() == pytest.approx([0.5])
 
 

@@ -52,7 +52,7 @@ def test_breached_deals_are_crosses() -> None:
     (crosses,) = (line for line in ax.lines if line.get_marker() == "x")
     assert list(crosses.get_ydata()) == [deal.outcome for deal in model.deals if deal.ending == "breached"]
     shown = [text.get_text() for text in ax.get_legend().get_texts()]
-    assert shown == ["Demand", "Supply", "Price of a deal", "Breached deal", "Equilibrium"]
+    assert shown == ["Demand", "Supply", "Price of a deal", "Broken deal", "Equilibrium"]
 
 
 def test_a_market_without_deals_is_drawn() -> None:

@@ -36,5 +36,5 @@ def test_the_digest_marks_runs_that_had_not_come_to_rest():
     factors = {"mechanism": ["averaging", "merkle"], "network": "path(n=9)", "pairs": 1, "max_steps": 12}
     result = sweep("price-ledger", factors | {"witnesses": [[0]]}, replicates=2, seed=1)
     averaging, merkle = ledger_entries.digest(ledger_entries.of(result)).iloc[:, -1]
-    assert averaging.endswith(" (2 runs cut)")
+    assert averaging.endswith(" (2 runs hit the step limit)")
     assert merkle == "100/0"

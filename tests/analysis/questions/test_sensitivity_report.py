@@ -16,7 +16,7 @@ from matplotlib import pyplot as plt
     [
         ((0.1, 0.9, 0), 0.01, "`x2` matters most for `y` (ST = 0.9). The effect of `x3` is unclear."),
         ((0.5, 0.6, 0.2), 0.05, "`x2` and `x1` matter most for `y` (ST = 0.6 to 0.5)."),
-        ((0.1, 0.1, 0), 0.3, "These runs show no clear effect of any parameter on `y`."),
+        ((0.1, 0.1, 0), 0.3, "No parameter has a significant effect on `y`."),
     ],
 )
 def test_the_answer_respects_the_intervals(

@@ -20,7 +20,7 @@ def test_each_conduct_of_the_catalogue_is_a_strategy_with_default_parameters(mod
         model, **({"rival_offers": "told", "capacity": 1, "domain": "pie"} if model is Negotiation else {})
     )
     names = set(model.Scenario.choices("conduct")) - {"honest", "language-model"}  # the user must name it
-    names -= {"slander"}  # it needs a rule of reputation
+    names -= {"slander"}  # it needs a reputation system
     assert {str(each["conduct"]) for each in space.defaults} == set(space.candidates) == names
     for each in space.defaults:
         space.check(each)

@@ -28,5 +28,5 @@ def test_each_ending_is_counted() -> None:
 def test_a_cut_run_with_a_result_needs_no_advice() -> None:
     tally = tally_of(marks_of(RUNS, outcome_of(RUNS, "validity")))
     assert not has_gaps(tally)
-    assert remark_on(tally) == "Of 4 runs, 1 failed, and 1 was cut by a limit."
+    assert remark_on(tally) == "Of 4 runs, 1 failed, and 1 hit the step or event limit."
     assert not remark_on({"ok": 4})

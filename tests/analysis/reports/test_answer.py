@@ -43,7 +43,7 @@ def cells_of(result: accord.Result, name: str = "y") -> Any:
 
 def test_opposite_directions_do_not_cancel() -> None:
     result = accord.sweep(Known, {"shape": "match", "a": [0, 1], "b": [0, 1]}, replicates=2)
-    assert "higher in 1 setting (+2; clear), lower in 1 (-2; clear)" in compared(result).line()
+    assert "higher in 1 setting (+2; significant), lower in 1 (-2; significant)" in compared(result).line()
     table, _ = compared(result, b=1).table()
     assert [*table.columns] == ["a", "B = 1", "B = 0"]
     assert table.to_numpy().tolist() == [["0", "-1", "1 (+2)*"], ["1", "1", "-1 (-2)*"]]
@@ -62,7 +62,7 @@ def test_means_and_changes_are_those_of_the_summary_in_an_uneven_grid() -> None:
 def test_the_control_is_the_baseline() -> None:
     result = accord.sweep(Known, {"b": [0, 1], "a": [1, 3]}, control={"a": 2})
     assert cells_of(result)["change"].dropna().tolist() == [2, -2, 2, -2]
-    assert "clear" not in compared(result).line()  # one replicate
+    assert "significant" not in compared(result).line()  # one replicate
 
 
 def test_paired_levels_are_not_told_apart() -> None:

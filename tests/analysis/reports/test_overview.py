@@ -53,7 +53,7 @@ def test_the_table_in_latex_has_few_columns_and_equal_decimals() -> None:
     }
     result = accord.sweep("averaging", factors, replicates=10, record=())
     header, *rows = [line for line in result.latex("steps").splitlines() if "&" in line]
-    assert header == r"Network & Runs & Cut & Steps \\"
+    assert header == r"Network & Runs & Stopped at limit & Steps \\"
     assert re.fullmatch(r"complete\(n=10\) & 10 & 0 & \d\.\d \(\d\.\d to \d+\.\d\) \\\\", rows[0])
     assert re.fullmatch(r"ring\(n=10\) & 10 & (\d) & \$\\geq\$ \d+\.\d \(\1 unfinished\) \\\\", rows[1])
     changes = result.latex("steps", against={"network": "complete(n=10)"})

@@ -10,7 +10,7 @@ from accord.analysis.reports.short_summary import short_summary
 def test_it_has_all_levels_and_marks_lower_bounds() -> None:
     result = accord.sweep("averaging", {"network": "petersen", "max_steps": range(1, 16)}, record=())
     texts, remarks = short_summary(result)
-    assert [*texts.columns] == ["Max steps", "Runs", "Cut", "Agreed and stayed valid", "Steps"]
+    assert [*texts.columns] == ["Max steps", "Runs", "Stopped at limit", "Agreed and stayed valid", "Steps"]
     assert texts.iloc[1].tolist() == ["2", "1", "1", "0.00–1.00 (1 inconclusive)", "≥ 2.0 (1 unfinished)"]
     assert len(texts) == 15
     assert "). ≥ marks a lower bound. A range" in remarks

@@ -71,7 +71,7 @@ def test_the_shell_reports_a_reporter(result: accord.Result, tmp_path: Path) -> 
 
 def test_a_reporter_without_numbers_gets_advice(result: accord.Result) -> None:
     for show in (result.summary, result.plot):
-        with pytest.raises(accord.InputError, match="the reporter mood is no number"):
+        with pytest.raises(accord.InputError, match="the reporter mood is not a number"):
             show("mood")
 
 

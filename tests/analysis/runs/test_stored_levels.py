@@ -80,7 +80,7 @@ def test_the_levels_of_a_mesa_parameter_keep_their_types(tmp_path: Path) -> None
 
 def test_a_text_that_looks_like_another_level_gets_a_note(caplog: pytest.LogCaptureFixture) -> None:
     sweep(Keeper, {"kept": [1, "1"], "max_steps": 1}, progress=False)
-    assert "kept has 1 as a text and as another value" in caplog.text
+    assert "kept has 1 as a string and as another value" in caplog.text
 
 
 def test_a_mapping_with_the_key_name_can_be_resumed(tmp_path: Path) -> None:

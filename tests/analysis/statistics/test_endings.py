@@ -108,7 +108,7 @@ def test_a_model_that_runs_to_its_limit_has_no_later_values(model: Any, column: 
 
 def test_texts_and_unknown_names_are_refused() -> None:
     runs = accord.sweep("negotiation", record=()).runs
-    with pytest.raises(InputError, match=r"ended contains texts, .* use one of agreement"):
+    with pytest.raises(InputError, match=r"ended contains strings, .* use one of agreement"):
         outcome_of(runs, "ended")
     with pytest.raises(InputError, match="did you mean 'welfare'"):
         outcome_of(runs, "wellfare")

@@ -30,7 +30,7 @@ def test_a_setting_can_have_the_name_cut() -> None:
     runs = pd.DataFrame({"cut": [5, 7], "termination": ["held", "inconclusive"]})
     table = summarise(runs, ["cut"])
     assert table[["cut", "cut_runs"]].to_numpy().tolist() == [[5, 0], [7, 1]]
-    assert counts_in_words(table) == "Of 2 runs, 1 was cut by a limit."
+    assert counts_in_words(table) == "Of 2 runs, 1 hit the step or event limit."
     assert counts_in_words(summarise(runs[:1], ["cut"])) == ""
 
 

@@ -35,7 +35,7 @@ def test_a_curve_ends_where_its_runs_were_cut() -> None:
     assert (result.runs["steps"] < 4).any()
     found = over_time(result, "range", ["max_steps"])
     assert found.levels.groupby("max_steps")["step"].max().tolist() == [4, result.runs["steps"].max()]
-    assert "A run that was cut has no later values." in found.note
+    assert "A run that hit the step limit has no later values." in found.note
 
 
 def test_long_runs_are_thinned_out() -> None:

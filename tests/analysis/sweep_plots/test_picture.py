@@ -69,7 +69,7 @@ def test_the_first_reporter_of_a_mesa_model_is_the_default() -> None:
     ("columns", "options", "told"),
     [
         (["stepss"], {}, "did you mean 'steps'"),
-        (["traitor_nodes"], {}, "contains texts, which have no mean"),
+        (["traitor_nodes"], {}, "contains strings, which have no mean"),
         ([], {"x": "traitor"}, "did you mean 'traitors'"),
         ([], {"figure": "tolerance-mapp"}, "did you mean 'tolerance-map'"),
     ],
@@ -125,7 +125,7 @@ def test_the_default_is_the_first_headline_with_the_numbers_of_the_summary() -> 
 def test_cut_runs_are_counted_and_marked() -> None:
     cut = accord.sweep("averaging", {"network": "petersen", "max_steps": [2, 500]}, replicates=3)
     grid = cut.plot("steps")
-    assert _note(grid).startswith("Of 6 runs, 3 were cut by a limit.")
+    assert _note(grid).startswith("Of 6 runs, 3 hit the step or event limit.")
     assert _note(grid).endswith("are lower bounds. They have open marks.")
     assert grid.ax.lines[1].get_xydata().tolist() == [[2, 2]]
     grid = cut.plot()

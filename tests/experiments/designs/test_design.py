@@ -144,7 +144,7 @@ def test_where_runs_no_code(tmp_path: Path, where: str) -> None:
 
 
 def test_where_is_a_text_and_the_grid_not_endless() -> None:
-    with pytest.raises(InputError, match="must be a text with a comparison"):
+    with pytest.raises(InputError, match="must be a string with a comparison"):
         grid(SIZES, where=True)  # type: ignore[arg-type]
     with pytest.raises(InputError, match="can apply to at most 10000000; split the sweep"):
         len(Design({f"f{i}": tuple(range(1000)) for i in range(3)}, where="f0 < f1"))

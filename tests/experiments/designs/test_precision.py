@@ -92,7 +92,7 @@ def test_interruptions_do_not_change_the_number_of_replicates(walk: Any, tmp_pat
 
 
 def test_unknown_outcomes_are_reported_before_a_run(walk: Any, tmp_path: Path) -> None:
-    for outcome, reason in (("ends", "did you mean 'end'"), ("error", "error is a text")):
+    for outcome, reason in (("ends", "did you mean 'end'"), ("error", "error is a string")):
         with pytest.raises(InputError, match=reason):
             sweep(walk, {}, replicates=5, until={outcome: 1}, out=tmp_path / "new")
     assert not (tmp_path / "new").exists()

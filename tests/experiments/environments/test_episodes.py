@@ -63,7 +63,7 @@ def test_rows_of_numbers_are_one_domain_and_a_list_of_tables_is_a_pool() -> None
 @pytest.mark.parametrize(
     ("settings", "words"),
     [
-        ({"rivals": []}, "is no tactic"),
+        ({"rivals": []}, "is not a valid tactic"),
         ({"rivals": ["micro", "mikro"]}, "mikro"),
         ({"render_mode": "human"}, "env.model.plot"),
         ({"gymnasium": True, "seats": [0, 1]}, "omit gymnasium"),

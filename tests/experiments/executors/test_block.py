@@ -34,7 +34,7 @@ def test_split_makes_a_block_of_each_run() -> None:
     [
         ("raise", "RuntimeError: the path is blocked"),
         ("exit", "SystemExit: 3"),
-        ("odd", "TypeError: outcome 'end' is a dict; return a number, a text, a boolean or None"),
+        ("odd", "TypeError: outcome 'end' is a dict; return a number, a string, a boolean or None"),
     ],
 )
 def test_a_run_that_fails_is_a_row_with_its_error_in_one_line(walks: Any, trouble: str, error: str) -> None:

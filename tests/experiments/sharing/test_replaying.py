@@ -91,7 +91,7 @@ def test_the_log_says_whether_a_run_without_changes_ended_as_recorded(
 
 def test_a_result_that_a_sweep_cannot_store_is_compared_as_a_failure(walk: Any) -> None:
     odd = walk(trouble="odd", unlucky=0, rng=1)
-    error = "TypeError: outcome 'end' is a dict; return a number, a text, a boolean or None"
+    error = "TypeError: outcome 'end' is a dict; return a number, a string, a boolean or None"
     assert told(odd.run, OLD, NEW, {"status": "failed", "error": error}) == [f"{MADE}it ended as recorded"]
 
 

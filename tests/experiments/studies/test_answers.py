@@ -17,7 +17,7 @@ from accord.analysis.runs.headlines import headlines
 from accord.experiments.studies import studies
 
 _NUMBER = re.compile(r"(?<![\w.])[-+]?\d[\d,]*(?:\.\d+)?(?:e[-+]\d+)?")
-_COUNT = re.compile(r"\bin (\d+)|(\d+) clear|\[(\d+) runs?\]")
+_COUNT = re.compile(r"\bin (\d+)|(\d+) significant|\[(\d+) runs?\]")
 
 # these small versions take long, so only the settings that their answers name are run
 _NAMED = {

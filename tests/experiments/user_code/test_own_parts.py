@@ -169,7 +169,7 @@ def test_results_never_import_code_that_the_user_has_not_named(
     [
         ("nowhere.py:Midrange", "there is no file"),
         ("mine.py:Midrang", "did you mean 'Midrange'"),
-        ("mine.py:RULE", "is no part of a scenario"),
+        ("mine.py:RULE", "is not part of a scenario"),
         ("vr.py:Least", "rule"),
     ],
 )

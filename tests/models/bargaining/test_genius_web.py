@@ -68,8 +68,8 @@ def changed(path: str, value: Any) -> Any:
 @pytest.mark.parametrize(
     ("domain", "profile", "complaint"),
     [
-        ([], TENANT, r"domain.json: this is no file of GeniusWeb, which has one JSON object"),
-        ({}, TENANT, r"domain.json: issuesValues is missing, or is no JSON object"),
+        ([], TENANT, r"domain.json: this is not a GeniusWeb file, which has one JSON object"),
+        ({}, TENANT, r"domain.json: issuesValues is missing, or is not a JSON object"),
         ({"issuesValues": {"a": {"range": [2, 1, 1]}}}, TENANT, "the issue 'a' needs a list of values, or"),
         ({"issuesValues": {"a": {"range": [1, 2, 0]}}}, TENANT, "the issue 'a' needs"),
         ({"issuesValues": {"a": {"range": [1, 2, -0.5]}}}, TENANT, "the issue 'a' needs"),
@@ -81,13 +81,13 @@ def changed(path: str, value: Any) -> Any:
             r"0.json: profiles of the kind 'SumOfGroupsUtilitySpace' are",
         ),
         (DOMAIN, changed("domain", {"issuesValues": {}}), "0.json: the profile has other issues or values"),
-        (DOMAIN, changed("issueWeights", {"pets": 1}), "0.json: rent=None is no finite number"),
+        (DOMAIN, changed("issueWeights", {"pets": 1}), "0.json: rent=None is not a finite number"),
         (
             DOMAIN,
             changed("issueUtilities.pets", {"x": {"valueUtilities": {"yes": 1}}}),
-            "no=None is no finite",
+            "no=None is not a finite",
         ),
-        (DOMAIN, changed("issueUtilities.rent", {"x": 3}), "rent: lowValue=None is no finite number"),
+        (DOMAIN, changed("issueUtilities.rent", {"x": 3}), "rent: lowValue=None is not a finite number"),
         (DOMAIN, changed("reservationBid.issuevalues.pets", "dog"), "unknown value of issue 'pets': 'dog'"),
     ],
 )

@@ -295,7 +295,7 @@ def test_a_rule_can_ban_without_accusations():
     settings = {"reputation": Blacklist(), "traitors": 0, "accidents": 0.2}
     model = market(**settings, periods=2).run()
     assert model.outcome()["banned_honest"] == market(**settings, periods=1).run().outcome()["mishaps"] > 0
-    assert "the rule of reputation banned an honest trader" in str(model.verdict)
+    assert "the reputation system banned an honest trader" in str(model.verdict)
 
 
 def test_a_rule_is_asked_only_about_periods_that_take_place():

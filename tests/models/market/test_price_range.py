@@ -1,4 +1,4 @@
-"""The range and the step of prices: warnings whose fixes work, and shocks that change no earlier period."""
+"""The price range and the tick size: warnings whose fixes work, and shocks that change no earlier period."""
 
 import re
 
@@ -54,7 +54,7 @@ def test_the_fix_of_a_warning_ends_it_and_restores_trade(valuation, fix):
 
 def test_a_warning_states_the_share_and_the_range():
     (sentence,) = Market.Scenario(valuation=Schedules(((9,),), ((2,),), 0, 40)).cautions()
-    assert "(2 to 9) fill only 18 % of the range of prices from 0 to 40" in sentence
+    assert "(2 to 9) fill only 18 % of the price range from 0 to 40" in sentence
     assert sentence.endswith("use low=2 and high=9 in Schedules")
     assert Market.Scenario(valuation=Schedules(((9,),), ((2,),), 0, 35)).cautions() == []
 

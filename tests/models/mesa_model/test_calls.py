@@ -255,14 +255,14 @@ def test_a_wrong_agent_is_refused(content, message):
         (lambda one, other: bargain(one, people()[1], 80, 20, **PRICES), "of one model"),
         (lambda one, other: bargain(1, other, 80, 20, **PRICES), "give Mesa agents"),
         (lambda one, other: bargain(one, other, {"price": 1}, 20, **PRICES), "finite numbers"),
-        (lambda one, other: bargain(one, other, 80, 20, prices=100), "no range"),
-        (lambda one, other: clear({one: 101}, {other: 1}, **PRICES), "101 is no amount"),
+        (lambda one, other: bargain(one, other, 80, 20, prices=100), "not a range"),
+        (lambda one, other: clear({one: 101}, {other: 1}, **PRICES), "101 is not an amount"),
         (lambda one, other: clear({one: float("inf")}, {other: 1}), "give a finite number"),
         (lambda one, other: clear({one: 9}, {other: 1}, tick=-1), "use a positive one"),
         (lambda one, other: clear([one], {other: 1}, **PRICES), "give a dict"),
         (lambda one, other: clear({one: 9}, {other: 1}, tick=0, **PRICES), "tick=0"),
         (lambda one, other: clear({one: 9}, {other: 1}, institution="all-pay", **PRICES), "without deals"),
-        (lambda one, other: deals(Market()), "no plain Mesa model"),
+        (lambda one, other: deals(Market()), "not a plain Mesa model"),
     ],
 )
 def test_a_wrong_call_is_refused(wrong, message):

@@ -135,7 +135,7 @@ def test_an_opinion_must_be_a_number():
         def step(self):
             self.opinion = None
 
-    with pytest.raises(InputError, match="an opinion that is no number"):
+    with pytest.raises(InputError, match="an opinion that is not a number"):
         Averaging(rule=Mute).step()
 
 

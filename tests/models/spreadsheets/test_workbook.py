@@ -92,7 +92,7 @@ def test_an_error_is_no_missing_link(tmp_path, cell, error):
 
 def test_an_error_is_no_node_and_no_answer(tmp_path):
     file = write(tmp_path / "a.xlsx", A=grid([["#REF!", "b"], ["a", "b"], ["b", "c"]]))
-    with pytest.raises(InputError, match="#REF! is no name of a node; row 1, column 1"):
+    with pytest.raises(InputError, match="#REF! is not a node name; row 1, column 1"):
         network(str(file))
     file = write(tmp_path / "b.xlsx", A=grid([["name", "liar"], ["a", 1], ["b", "#VALUE!"], ["c", 0]]))
     with pytest.raises(InputError, match="party 2 has #VALUE! in the column 'liar'"):

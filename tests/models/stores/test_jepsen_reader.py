@@ -109,11 +109,14 @@ def test_a_stale_read_is_found_in_a_file(tmp_path: Path) -> None:
             "event 2: f='write', but event 1 invoked 'read'",
         ),
         ([event(0, "invoke", "cas", 3)], "event 1: value=3 must be a list of two entries"),
-        ([event(None, "invoke", "read")], "event 1: process=None is no client; write its name or its number"),
-        ([event(True, "invoke", "read")], "event 1: process=True is no client"),
-        ([event(float("nan"), "invoke", "read")], "event 1: process=nan is no client"),
+        (
+            [event(None, "invoke", "read")],
+            "event 1: process=None is not a client; write its name or its number",
+        ),
+        ([event(True, "invoke", "read")], "event 1: process=True is not a client"),
+        ([event(float("nan"), "invoke", "read")], "event 1: process=nan is not a client"),
         ([event("shaker", "info", "kill")], "event 1: f='kill' is unknown"),
-        ([event(0, "invoke", "write", float("nan"))], "event 1: NaN is no value; write null"),
+        ([event(0, "invoke", "write", float("nan"))], "event 1: NaN is not a valid value; write null"),
         ([{"process": 0, "type": "invoke", "f": "write"}], "event 1: the key 'value' is missing"),
         (
             [event(0, "invoke", "read"), {"process": 0, "type": "ok", "f": "read", "result": 3}],
@@ -167,7 +170,7 @@ def test_a_file_that_is_no_history(tmp_path: Path) -> None:
         ('{"type": 1' + "0" * 5000 + "}", "a whole number has too many digits"),
         ("{:type :ok\n:type :fail}", "line 2: a map has a key twice"),
         ("{:type " + "[" * 100_000, "more than 100 brackets are open"),
-        ("0 :invoke :read nil\n0 has ended", "'0 has ended' is no event"),
+        ("0 :invoke :read nil\n0 has ended", "'0 has ended' is not an event"),
         (
             '[{"process": 0, "type": "invoke", "f": "write", "value": ' + "[" * 700 + "]" * 700 + "}]",
             "nested too deeply",

@@ -10,7 +10,7 @@ from accord.agents.market.traders.q_learning import QLearning
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
 
-SEATS = Seats(np.array([True]), 0, 100, tick=0.1)  # the range of prices is 10
+SEATS = Seats(np.array([True]), 0, 100, tick=0.1)  # the price range is 10
 
 
 def played(mind: Any, luck: float, gain: float, period: int = 1) -> float:

@@ -52,7 +52,7 @@ def test_a_single_buyer_finds_the_only_bid_that_wins() -> None:
 
 
 def test_a_seller_learns_from_its_gains_as_shares_of_the_range() -> None:
-    seats = Seats(np.array([True, False]), 20, 120, tick=0.2)  # the range of prices is 20
+    seats = Seats(np.array([True, False]), 20, 120, tick=0.2)  # the price range is 20
     trader = RothErev(prices=4, forgetting=0.25, experimentation=0.3, strength=0.8)
     mind: Any = trader.mind(seats, np.random.default_rng(1))  # propensities start at 0.8 / 4
     for luck, gain, ask, propensities in [

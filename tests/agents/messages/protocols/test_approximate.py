@@ -37,7 +37,7 @@ def averaged(n: int, f: int) -> int:
         (7, 1, [0, 1, 2, 3, 4, 5, 60], 3),
         (3, 0, [1, 2, 9], 4),
         (4, 1, [3, 4, 5, None], 3.5),  # silence is 0
-        (4, 1, [3, 4, 5, "x"], 3.5),  # as is what is no number
+        (4, 1, [3, 4, 5, "x"], 3.5),  # as is what is not a number
         (4, 1, [3, 4, 5, float("nan")], 3.5),
         (4, 1, [3, 4, 5, float("inf")], 3.5),
         (4, 1, [3, 4, 5, 10**400], 3.5),

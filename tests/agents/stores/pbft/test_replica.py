@@ -236,7 +236,7 @@ def test_a_backup_passes_a_request_on_once() -> None:
         Request(X),
         Request(X, keys(5).sign(5, X)),
         request(Command(4, -1, 0)),
-        request(Command(1, 0, 0)),  # a server is no client
+        request(Command(1, 0, 0)),  # a server is not a client
         request(Command(4, 0, 0, float("nan"))),
     ],
 )

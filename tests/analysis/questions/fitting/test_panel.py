@@ -133,4 +133,4 @@ def test_noise_without_influence_is_not_reported_as_influence() -> None:
     data = pd.DataFrame({"party": party, "step": step, "opinion": answers.ravel()})
     found = fit("averaging", parameters, data, runs=100, progress=False)
     assert "do not show that rule.susceptibility is above 0" in " ".join(found.warnings)
-    assert "no proof of influence" in found.answer
+    assert "does not prove influence" in found.answer

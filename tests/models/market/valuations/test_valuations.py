@@ -20,7 +20,7 @@ def test_equal_random_numbers_give_equal_schedules(name: str) -> None:
 def test_invalid_choices_are_refused() -> None:
     with pytest.raises(UnknownNameError, match="did you mean 'smith'"):
         valuations.choose("smiht")
-    with pytest.raises(InputError, match="is no valuation"):
+    with pytest.raises(InputError, match="is not a valid valuation"):
         valuations.choose(7)
 
 

@@ -112,12 +112,12 @@ def test_results_that_explain_nothing_are_refused(links, rows, message, as_frame
 @pytest.mark.parametrize("as_frame", [False, True])
 @pytest.mark.parametrize("rows", ["from,to|a,b|b,#REF!", "from,to,weight|a,b,2|#NAME?,b,1"])
 def test_the_error_of_a_formula_is_no_node(links, rows, as_frame):
-    with pytest.raises(InputError, match="is no name of a node"):
+    with pytest.raises(InputError, match="is not a node name"):
         links(rows, as_frame=as_frame)
 
 
 def test_an_error_in_the_first_row_is_no_comment(links):
-    with pytest.raises(InputError, match="#REF! is no name of a node"):
+    with pytest.raises(InputError, match="#REF! is not a node name"):
         links("#REF!,b|a,b|b,c")
 
 
