@@ -9,9 +9,7 @@ from pydantic import Field, model_validator
 from ..core.errors import InputError, quoted
 from ..core.parameters import Parameters
 
-__all__ = ["MOST_WORDS", "Answer", "Cell", "cell"]
-
-MOST_WORDS = 50
+__all__ = ["Answer", "Cell", "cell"]
 
 
 class Cell(Parameters):
@@ -40,7 +38,7 @@ def cell(column: str, /, **row: Any) -> Cell:
 
 
 class Answer(Parameters):
-    """The answer of a study: at most 50 words, whose numbers are cells of its tables.
+    """The answer of a study: a few sentences, whose numbers are cells of its tables.
 
     A report shows the answer only if all cells exist and meet the condition `holds`. The first sentence answers the
     question. Write `holds` so that it is false whenever a word of the text would be false.
@@ -79,9 +77,7 @@ class Answer(Parameters):
         }
 
     @model_validator(mode="after")
-    def _is_short_and_complete(self) -> Self:
-        if (words := len(self.text.split())) > MOST_WORDS:
-            raise InputError(f"the answer has {words} words; use at most {MOST_WORDS}")
+    def _is_complete(self) -> Self:
         for _, name, form, _ in Formatter().parse(self.text):
             if name is not None and name not in self.cells:
                 raise InputError(

@@ -8,7 +8,6 @@ from accord.experiments import Answer, cell
 @pytest.mark.parametrize(
     ("text", "message"),
     [
-        ("word " * 51, "51 words; use at most 50"),
         ("{gian}", "not a cell; use gain"),
         ("{gain:9999999}", "too long"),
     ],
