@@ -142,10 +142,12 @@ def _limits(
         true, claimed = (_limit(table, profile, scale, steps) for profile in profiles)
         lies = not np.array_equal(true, claimed, equal_nan=True)
         if np.isfinite(true).any():
-            name = f"{'True limit' if lies else 'Limit'} of {names[seat]}"
+            name = f"Reservation value of {names[seat]}"
             yield Mark("dashed", name, colours[seat], np.column_stack([steps, true]), size=0.7)
         if lies and np.isfinite(claimed[0]):
-            yield Mark("dotted", "Limit that it claims", colours[seat], np.column_stack([steps, claimed]))
+            yield Mark(
+                "dotted", "Claimed reservation value", colours[seat], np.column_stack([steps, claimed])
+            )
             text = f"claims {number(claimed[0], short=True)}"
             if np.isfinite(true[0]):
                 text += f", truly {number(true[0], short=True)}"

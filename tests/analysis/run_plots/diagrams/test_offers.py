@@ -18,9 +18,9 @@ def test_limits_and_the_lie_are_prices() -> None:
     (plot,) = offers(model)
     prices = {each.name: each.xy[:, 1].tolist() for each in plot.marks}
     assert prices["Zone of agreement"] == [30, 90]
-    assert prices["True limit of buyer (traitor)"] == [90, 90]
-    assert prices["Limit that it claims"] == pytest.approx([90 / 1.1] * 2)  # between two possible prices
-    assert prices["Limit of seller"] == [30, 30]
+    assert prices["Reservation value of buyer (traitor)"] == [90, 90]
+    assert prices["Claimed reservation value"] == pytest.approx([90 / 1.1] * 2)  # between two possible prices
+    assert prices["Reservation value of seller"] == [30, 30]
     assert prices["Deal"] == [90 - model.gains()[0]]
 
 
@@ -41,25 +41,25 @@ def test_several_issues_show_the_terms_of_a_broken_deal() -> None:
 
 def limits(**settings: Any) -> dict[str, Any]:
     plot, *_ = offers(Negotiation(**settings, **STEADY).run())
-    return {mark.name: mark.xy for mark in plot.marks if "imit" in mark.name}
+    return {mark.name: mark.xy for mark in plot.marks if "reservation" in mark.name.lower()}
 
 
 def test_several_issues_show_gains_and_only_the_limit_that_is_a_line() -> None:
     model = Negotiation(domain="flat(reservation=[50, -900])", **STEADY).run()
     heights = {mark.name: mark.xy[:, 1].tolist() for mark in offers(model)[0].marks}
     assert heights["Deal"] == [model.gains()[0]]
-    assert heights["Limit of tenant"] == [0, 0]
-    assert "Limit of landlord" not in heights
+    assert heights["Reservation value of tenant"] == [0, 0]
+    assert "Reservation value of landlord" not in heights
 
 
 def test_a_limit_can_lie_between_two_outcomes_or_beyond_all() -> None:
     ((name, line),) = limits(domain="pie(steps=4, reservation=[0.3, -1])").items()
-    assert (name, line[:, 1].tolist()) == ("Limit of party 0", [0.3, 0.3])
+    assert (name, line[:, 1].tolist()) == ("Reservation value of party 0", [0.3, 0.3])
 
 
 def test_a_limit_rises_if_only_deals_are_discounted() -> None:
     lines = limits(domain="pie(discount=0.95, reservation=0.1)", discounting="deals")
-    steps, heights = lines["Limit of party 0"].T
+    steps, heights = lines["Reservation value of party 0"].T
     assert heights == pytest.approx(0.1 / 0.95 ** (steps - 1))
 
 
