@@ -17,6 +17,7 @@ from numpy.typing import NDArray
 from ..agents.bargaining.outcomes import Continuous, Integer, Issue, Space
 from ..core.errors import InputError, SettingWarning, UnknownNameError, quoted
 from ..models.bargaining.bargain import Bargain
+from ..models.bargaining.columns import has_numbers
 from ..models.bargaining.deal_quality import gained
 from ..models.bargaining.history import Discounting, RecordedSession
 from ..models.bargaining.scenario import NegotiationScenario
@@ -25,6 +26,7 @@ from ..models.deals.deal import Deal, Ending
 from ..models.market.results import Benchmark, Results, early_periods
 from ..models.market.scenario import MarketScenario
 from ..models.networks.names import spelled_like
+from ..models.records import price_column
 from ..models.spreadsheets import Spreadsheet
 from ..models.spreadsheets.decimals import is_missing, number_in
 from .questions.fitting.exclusions import acceptances
@@ -199,10 +201,16 @@ def _negotiations(deals: Any, options: dict[str, Any], parameters: dict[str, Any
     space = bargain.space
     is_discounted = any(profile.discount < 1 for profile in bargain.profiles)
     needed = [*space.names, *(f"issue_{name}" for name in space.names), "period", "round", "ending"]
+    price = price_column(needed)  # such as a rent, whose column can also have the name price
+    needed += ["price"] if price else []
     table = read_export(deals, [*needed, "accepted"], needed=needed, optional=["accepted"], **options)
     if _has_persons(table):
         table = _merged(table)
     names = [f"issue_{name}" if f"issue_{name}" in table.columns else name for name in space.names]
+    if price and "price" in table.columns and "price" not in space.names:
+        names = [
+            "price" if f"issue_{name}" in price and name not in table.columns else name for name in names
+        ]
     _require(table, [*names, "round"] if is_discounted else names)
     rounds = _numbers(table, "round", least=0) if is_discounted else [0] * len(table.rows)
     if table.labels is None and len(table.original) <= len(names):  # empty rows of a file are left out
@@ -217,7 +225,11 @@ def _negotiations(deals: Any, options: dict[str, Any], parameters: dict[str, Any
             weights = _neighbours(space, given) if given and not is_broken else {}
         except InputError as error:
             raise table.fault(row, str(error)) from None
-        rows.append(_outcomes(bargain, scenario.discounting, weights, int(rounds[row])))
+        agreed = {
+            f"issue_{issue.name}": float(given[issue.name]) if weights else np.nan
+            for issue in filter(has_numbers, space.issues)
+        }
+        rows.append(_outcomes(bargain, scenario.discounting, weights, int(rounds[row])) | agreed)
     runs = pd.DataFrame(rows, index=[table.labels[line] for line in table.lines] if table.labels else None)
     for name in ("period", "group", "session"):
         if name in table.columns and name not in names:

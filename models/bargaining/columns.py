@@ -27,6 +27,7 @@ __all__ = [
     "STEP_OUTCOMES",
     "deal_frame",
     "demands",
+    "has_numbers",
     "issue_means",
     "party_columns",
     "run_columns",
@@ -241,7 +242,7 @@ def _issue_columns(
         for space in {id(table.space): table.space for table in tables}.values()
         for issue in space.issues
     ]
-    worded = {issue.name for issue in issues if not _has_numbers(issue)}
+    worded = {issue.name for issue in issues if not has_numbers(issue)}
     found = {}
     for name in sorted({issue.name for issue in issues}):
         values = [outcome.get(name) for outcome in agreed]
@@ -253,7 +254,7 @@ def _issue_columns(
     return found
 
 
-def _has_numbers(issue: Issue) -> bool:
+def has_numbers(issue: Issue) -> bool:
     """Return whether all values of an issue are numbers. Truth values are none."""
     return not any(isinstance(value, str | bool) for value in getattr(issue, "values", ()))
 

@@ -208,3 +208,15 @@ def test_a_table_without_persons_has_a_negotiation_in_each_row() -> None:
     assert accord.observed_deals("negotiation", talks, domain="pie").runs.utility.tolist() == pytest.approx(
         [0.5, 0.7]
     )
+
+
+@pytest.mark.parametrize("column", ["issue_price", "price"])
+def test_the_price_of_a_negotiation_is_a_result(column: str) -> None:
+    talks, domain = (
+        pd.DataFrame({column: [40, 55.5, None]}),
+        "trade(low=0,high=100,steps=100,value=100,cost=0)",
+    )
+    runs = accord.observed_deals("negotiation", talks, domain=domain).runs
+    assert runs.issue_price.fillna(-1).tolist() == [40, 55.5, -1]
+    found = accord.fit("negotiation", {"domain": domain, "deadline": 4}, talks, runs=100)
+    assert found.observed.frame[column].tolist() == [40, 55.5]

@@ -125,19 +125,22 @@ def read_observed(
     ignore = [ignore] if isinstance(ignore, str) else list(ignore)
     parameters = list(model.Scenario.model_fields)
     of_runs, of_steps = [*outcomes_of(model), *own], step_outcomes_of(model)
+    is_negotiation = issubclass(model, Negotiation)
+    of_runs += ["price"] if is_negotiation else []
     known = ["group", "step", *of_runs, *of_steps, *parameters]
     is_market = not issubclass(model, MesaModel | Negotiation)  # if its data have prices
     options: dict[str, Any] = {"columns": columns, "sheet": sheet, "where": where, "keep": keep}
     table = read_export(data, known, **options, ignore=ignore, is_market=is_market)
     source = table.file.name
     cells, notes = cells_of(table, known, ignore, parameters, is_open=issubclass(model, MesaModel))
+    of_runs += [name for name in cells if is_negotiation and re.fullmatch("issue_[^@]+", name)]
     is_long = "step" in cells
     is_weighted = is_market and {"price", "quantity"} <= {*cells} and "quantity" not in known
     quantities = cells.pop("quantity") if is_weighted else []
     conditions = [name for name in cells if name.partition(".")[0] in parameters and name not in own]
     conditions = [name for name in conditions if not (is_long and name in of_steps)]
     measured = [name for name in cells if name not in ("session", "group", "step", *conditions)]
-    if is_long and issubclass(model, Negotiation) and _has_repetitions(table, measured, of_runs, of_steps):
+    if is_long and is_negotiation and _has_repetitions(table, measured, of_runs, of_steps):
         rounds, is_long = cells.pop("step"), False
         if "group" in cells:
             cells["group"] = [
