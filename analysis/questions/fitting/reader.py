@@ -9,6 +9,7 @@
 
 import os
 import re
+from collections import Counter
 from collections.abc import Iterable
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
@@ -231,18 +232,30 @@ def _arranged(table: Export, chosen: Sources, known: list[str], ignore: list[str
         name: [" ".join(key).strip() for key in table.keys(*source)] for name, source in sources.items()
     }
     if table.origins:
-        sessions = zip(table.lines, entries.get("session", [""] * len(table.rows)), strict=True)
-        entries["session"] = [f"{table.origins[line][0]} {session}".strip() for line, session in sessions]
+        named = zip(table.lines, entries.get("session", [""] * len(table.rows)), strict=True)
+        entries["session"] = [f"{table.origins[line][0]} {session}".strip() for line, session in named]
     notes = [f"{name} is {' with '.join(source)}" for name, source in sources.items() if source != [name]]
     notes += table.notes_with(
         sorted(unused, key=lambda name: name.lower().startswith(("participant.", "session.")))
     )
     rows = [*map(list, zip(*entries.values(), strict=True))]
     tested = () if chosen else tuple(name for name in table.tested if name != "session")
+    sessions = table.keys(
+        *(name for name in sources.get("session", ()) if not table.ztree or name != "treatment")
+    )
+    files = [table.origins[line][0] if table.origins else "" for line in table.lines]
+    counts = [counted(len({*zip(files, sessions, strict=True)}), "session")] if "session" in entries else []
+    if table.ztree and len(treatments := Counter(table.keys("treatment"))) > 1:
+        notes.append(
+            f"the data mix the treatments {', '.join(name for (name,) in treatments)}, which can include practice "
+            f'(where="treatment == {treatments.most_common(1)[0][0][0]}" chooses one)'
+        )
     table = replace(table, sources=sources, requested=(*chosen,), original=table.columns)
     table = replace(table, columns=[*entries], rows=rows, tested=tested)
     if "session" in entries or (chosen and (notes or table.labels is None)):
-        keys = {"session": ["session"], "group": ["session", "group"], "period": [time]}
-        counts = [counted(len({*table.keys(*key)}), unit) for unit, key in keys.items() if key[-1] in entries]
+        keys = {"group": ["session", "group"], "period": [time]}
+        counts += [
+            counted(len({*table.keys(*key)}), unit) for unit, key in keys.items() if key[-1] in entries
+        ]
         notes.insert(0, f"read {', '.join([counted(len(rows), 'row'), *counts])}")
     return replace(table, notes=tuple(notes)).named(known)

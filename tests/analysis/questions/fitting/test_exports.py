@@ -221,3 +221,10 @@ def test_each_file_has_its_own_groups_spelling_and_decimal_sign(tmp_path: Path) 
         read([first, second], columns=["price=paid"])
     with pytest.raises(InputError, match="both have the session 'b'"):
         read([OTREE, OTREE[6:]], columns=["price=player.price"])
+
+
+def test_the_treatments_of_a_session_are_named(tmp_path: Path) -> None:
+    (file := tmp_path / "a.xls").write_bytes(ZTREE.encode())
+    notes = read_observed(file, Market, sheet="contracts", columns=["price"], where="Price > 0").notes
+    assert notes[0] == "read 10 rows, 1 session, 2 groups, 3 periods"
+    assert re.search(r'treatments 1, 2, .*where="treatment == 1"', " ".join(notes))
