@@ -203,8 +203,10 @@ def _negotiations(deals: Any, options: dict[str, Any], parameters: dict[str, Any
     needed = [*space.names, *(f"issue_{name}" for name in space.names), "period", "round", "ending"]
     price = price_column(needed)  # such as a rent, whose column can also have the name price
     needed += ["price"] if price else []
-    table = read_export(deals, [*needed, "accepted"], needed=needed, optional=["accepted"], **options)
-    if _has_persons(table):
+    table = read_export(
+        deals, [*needed, "accepted"], needed=needed, optional=["accepted"], is_negotiation=True, **options
+    )
+    if has_persons := _has_persons(table):
         table = _merged(table)
     names = [f"issue_{name}" if f"issue_{name}" in table.columns else name for name in space.names]
     if price and "price" in table.columns and "price" not in space.names:
@@ -219,6 +221,13 @@ def _negotiations(deals: Any, options: dict[str, Any], parameters: dict[str, Any
     failures = _lacks_deal(table)
     if "accepted" in table.columns and "accepted" not in names:
         failures = (np.array(failures, dtype=bool) | np.logical_not(acceptances(table, "accepted"))).tolist()
+    empty = sum(
+        not is_broken and {*values} == {""} for is_broken, *values in zip(failures, *columns, strict=True)
+    )
+    if empty and has_persons:  # the export does not show whether these groups have played
+        where = f"`{table.sources[names[0]][0]}`.notna()"
+        note = f'rounds without a value count as no deal: {empty} of {len(table.rows)} (where="{where}" removes them)'
+        table = replace(table, notes=(*table.notes, note))
     for row, (is_broken, *values) in enumerate(zip(failures, *columns, strict=True)):
         given = {name: value for name, value in zip(space.names, values, strict=True) if value != ""}
         try:

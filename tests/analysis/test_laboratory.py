@@ -220,3 +220,15 @@ def test_the_price_of_a_negotiation_is_a_result(column: str) -> None:
     assert runs.issue_price.fillna(-1).tolist() == [40, 55.5, -1]
     found = accord.fit("negotiation", {"domain": domain, "deadline": 4}, talks, runs=100)
     assert found.observed.frame[column].tolist() == [40, 55.5]
+
+
+def test_a_group_with_an_absent_member_is_no_failed_negotiation() -> None:
+    talks = pd.DataFrame({"group.kept": [0.7, None, None] * 2, "group.id_in_subsession": [1, 2, 3] * 2})
+    talks["participant.visited"] = [1, 1, 1, 1, 1, 0]
+    options: dict[str, Any] = {"domain": "pie", "columns": ["share=group.kept"]}
+    with pytest.warns(
+        SettingWarning, match="2 rows left out: groups with.*count as no deal: 1 of 2"
+    ) as caught:
+        assert accord.observed_deals("negotiation", talks, **options).runs.deals.tolist() == [1, 0]
+    where = str(caught[0].message).split('"')[1]
+    assert accord.observed_deals("negotiation", talks, where=where, **options).runs.deals.tolist() == [1]

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from ....core.errors import quoted
 from ....models.spreadsheets.decimals import is_missing, number_in
-from .exports import Export, Sources
+from .exports import GROUP, PERIOD, WIDE, Export, Sources
 
 __all__ = ["KINDS", "acceptances", "marker", "observations"]
 
@@ -36,9 +36,18 @@ def acceptances(table: Export, column: str) -> list[bool]:
 
 
 def observations(
-    table: Export, chosen: Sources, keep: Collection[str], ignore: Collection[str], *, has_prices: bool
+    table: Export,
+    chosen: Sources,
+    keep: Collection[str],
+    ignore: Collection[str],
+    *,
+    has_prices: bool,
+    is_negotiation: bool,
 ) -> Export:
-    """Return the table without the rows that are not observations. With `has_prices`, its rows are a market's deals."""
+    """Return the table without the rows that are not observations. With `has_prices`, its rows are a market's deals.
+
+    A negotiation needs all its parties, so with `is_negotiation`, the whole group of an absent participant is left out.
+    """
 
     def is_nobody(entry: str) -> bool:  # z-Tree numbers its subjects from 1, and accord its nodes from 0
         number = number_in(entry)
@@ -59,6 +68,13 @@ def observations(
         if kind == "rejected":
             acceptances(table, columns[0])  # refuses unclear entries
         rows = {row for row, entries in enumerate(table.keys(*columns)) if any(map(applies, entries))}
+        what = KINDS[kind]
+        if kind == "absent" and is_negotiation and (groups := _groups(table, chosen)):
+            incomplete = {groups[row] for row in rows}
+            rows, what = (
+                {row for row, group in enumerate(groups) if group in incomplete},
+                f"groups with {what}",
+            )
         is_all = 0 < len(rows) == len(table.rows)
         if is_all and kind == "demo":  # some laboratories run their sessions as demos
             table = replace(table, notes=(*table.notes, "all sessions are demos, and count as data"))
@@ -69,9 +85,20 @@ def observations(
                 table, notes=(*table.notes, "no row has both a buyer and a seller, so all rows count")
             )
         else:
-            table = table.without(rows, f"{KINDS[kind]} (keep={kind} keeps them)")
+            table = table.without(rows, f"{what} (keep={kind} keeps them)")
             table = replace(table, tested=(*table.tested, *columns))
     return table
+
+
+def _groups(table: Export, chosen: Sources) -> list[tuple[str, ...]]:
+    """Return the session, the round and the group of each row of oTree; nothing if the table has no groups."""
+    rounds = [column.split(".")[:2] for source in chosen.values() for column in source]
+    groups = chosen.get("group") or [
+        name
+        for name in filter(GROUP.fullmatch, table.columns)
+        if not WIDE.fullmatch(name) or name.split(".")[:2] in rounds
+    ]
+    return table.keys("session.code", *filter(PERIOD.fullmatch, table.columns), *groups) if groups else []
 
 
 def _truth_in(entry: str) -> bool | None:

@@ -130,7 +130,9 @@ def read_observed(
     known = ["group", "step", *of_runs, *of_steps, *parameters]
     is_market = not issubclass(model, MesaModel | Negotiation)  # if its data have prices
     options: dict[str, Any] = {"columns": columns, "sheet": sheet, "where": where, "keep": keep}
-    table = read_export(data, known, **options, ignore=ignore, is_market=is_market)
+    table = read_export(
+        data, known, **options, ignore=ignore, is_market=is_market, is_negotiation=is_negotiation
+    )
     source = table.file.name
     cells, notes = cells_of(table, known, ignore, parameters, is_open=issubclass(model, MesaModel))
     of_runs += [name for name in cells if is_negotiation and re.fullmatch("issue_[^@]+", name)]

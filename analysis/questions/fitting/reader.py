@@ -56,12 +56,14 @@ def read_export(
     needed: Iterable[str] = (),
     optional: Iterable[str] = (),
     is_market: bool = False,
+    is_negotiation: bool = False,
 ) -> Export:
     """Return the table of a data frame, a file or a list of them. `fit` explains the options.
 
     `known` has the names that the caller understands. The `needed` columns are read without being chosen, and so are
     the `optional` ones if they have usable entries. If no column is chosen or needed, all columns stay. The periods get
     the name `period` if that is known, and otherwise `step`. With `is_market`, rows with a price are deals or offers.
+    With `is_negotiation`, a group needs all its members.
     """
     columns, keep, ignore = (
         [names] if isinstance(names, str) else [*map(str, names)] for names in (columns, keep, ignore)
@@ -92,7 +94,12 @@ def read_export(
             )
     has_prices = is_market and "price" in (chosen or table.columns)
     table = observations(
-        replace(table, notes=(*table.notes, *notes)), chosen, keep, ignore, has_prices=has_prices
+        replace(table, notes=(*table.notes, *notes)),
+        chosen,
+        keep,
+        ignore,
+        has_prices=has_prices,
+        is_negotiation=is_negotiation,
     )
     if has_prices and chosen:
         is_contract = all(name in chosen or table.find(name) for name in ("buyer", "seller"))
