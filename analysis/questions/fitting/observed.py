@@ -36,7 +36,7 @@ from ....models.catalogue.negotiation import Negotiation
 from ....models.mesa_model import MesaModel
 from ....models.spreadsheets.decimals import is_missing
 from ..response import check_statistic, outcomes_of, step_outcomes_of
-from .exports import PERIOD, Export, how_to_choose
+from .exports import PERIOD, Export, counted, how_to_choose
 from .reader import read_export
 
 __all__ = [
@@ -142,13 +142,12 @@ def read_observed(
     conditions = [name for name in cells if name.partition(".")[0] in parameters and name not in own]
     conditions = [name for name in conditions if not (is_long and name in of_steps)]
     measured = [name for name in cells if name not in ("session", "group", "step", *conditions)]
-    if is_long and is_negotiation and _has_repetitions(table, measured, of_runs, of_steps):
+    if is_repeated := is_long and is_negotiation and _has_repetitions(table, measured, of_runs, of_steps):
         rounds, is_long = cells.pop("step"), False
         if "group" in cells:
             cells["group"] = [
                 f"{group} round {number}" for group, number in zip(cells["group"], rounds, strict=True)
             ]
-        notes = (*notes, "each round is a new negotiation (step=COLUMN makes the rounds steps of one)")
     advice = how_to_choose([*cells], [*of_runs, *of_steps, *conditions])
     with files.at(source):
         for name in measured:
@@ -181,6 +180,19 @@ def read_observed(
             # with fractions, the mean of equal values is exact
             total = sum(Fraction(value) * Fraction(weight) for value, weight in shared)
             _add(groups, group, {name: float(total / sum(Fraction(weight) for _, weight in shared))})
+    if is_repeated:  # the reader has taken the rounds for steps
+        count = counted(len({group for group, _, _ in values}), "group")
+        notes = (
+            *(
+                re.sub(
+                    r"^(read .*, )[\d,]+ groups?", rf"\g<1>{count}", re.sub("^step is ", "round is ", note)
+                )
+                for note in notes
+                if not note.endswith(" has the steps")
+            ),
+            "each round is a new negotiation, and counts as a group (step=COLUMN makes the rounds steps of one)",
+            "rounds of the same people are not independent, so the intervals and p-values can be too small",
+        )
     if is_weighted:
         notes = (*notes, "prices are weighted by quantity")
     if (most := max(map(len, values.values()), default=1)) > 1:
@@ -189,7 +201,10 @@ def read_observed(
             if {"group", "session"} & {*cells}
             else " (without a column group, equal conditions make one group)"
         )
-        notes = (*notes, f"up to {most} rows of one group and step count as their mean{unnamed}")
+        notes = (
+            *notes,
+            f"up to {most} rows of one group{'' if is_repeated else ' and step'} count as their mean{unnamed}",
+        )
     statistics = sorted(steps, key=steps.__getitem__)
     empty = [name for place, name in enumerate(measured) if all(place != each for each, _ in steps.values())]
     if not statistics:

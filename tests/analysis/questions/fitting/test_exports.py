@@ -198,6 +198,9 @@ def test_each_round_is_a_new_negotiation() -> None:
     found = read_observed(OTREE, Negotiation, columns=["honest_gain=player.price"])
     expected = {"a 1 round 1": 8, "a 1 round 2": 9, "b 1 round 1": 18, "b 1 round 2": 19}
     assert found.frame["honest_gain"].to_dict() == expected
+    assert found.notes[0] == "read 12 rows, 2 sessions, 4 groups, 2 periods"
+    assert "round is subsession.round_number" in found.notes
+    assert "not independent" in " ".join(found.notes)
 
 
 def test_a_condition_can_have_names_with_dots() -> None:
