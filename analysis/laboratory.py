@@ -165,6 +165,11 @@ def _market(table: Export, parameters: dict[str, Any]) -> Frames:
         nodes = {name: node for node, name in enumerate(first.labels[start:end], start)}
         for row, (at, name) in enumerate(zip(places, spelled_like(table.entries(side), nodes), strict=True)):
             if (node := nodes.get(name)) is None:
+                if spelled_like([name], first.labels)[0] in first.labels:
+                    fault = (
+                        f"{quoted(name)} is no {side} in the table of values, and a trader has only one side"
+                    )
+                    raise table.fault(row, f"{fault}; if it buys and sells, give it a name for each side")
                 raise table.fault(row, str(UnknownNameError(side, name, nodes, most=80)))
             units = stages[at].values[node] if side == "buyer" else stages[at].costs[node - start]
             if used[at, node] + counts[row] > len(units):

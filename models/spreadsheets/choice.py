@@ -11,7 +11,7 @@ from ...core.errors import InputError, quoted, shortened
 from .decimals import has_two_readings, is_amount, is_error, is_missing, reason_against_comma, with_points
 from .header import Rows
 
-__all__ = ["Choice", "Where", "choose", "in_condition", "names_in"]
+__all__ = ["Choice", "NoRowsError", "Where", "choose", "in_condition", "names_in"]
 
 Where = Annotated[
     str | None, Field(description="condition on the rows of a table, such as 'wave == 2'; none: all rows")
@@ -20,6 +20,10 @@ Where = Annotated[
 _NAME: Final = re.compile(r"""'[^']*'|"[^"]*"|`([^`]*)`|(?<![.\w])([^\W\d]\w*)(?![\w(])""")
 _DOTTED: Final = re.compile(r"""'[^']*'|"[^"]*"|`[^`]*`|(?<![.\w])([^\W\d]\w*(?:\.(?!str\.)\w+)+)""")
 _TRUTHS: Final = {"true": True, "false": False}
+
+
+class NoRowsError(InputError):
+    """A condition excludes all rows of a table."""
 
 
 class Choice(NamedTuple):
@@ -64,7 +68,7 @@ def choose(source: object, header: Sequence[str], rows: Rows, where: str, left: 
         ) from None
     kept = {place: [*rows[place]] for place in np.flatnonzero(is_kept).tolist()}
     if not kept:
-        raise InputError(f"{source}: where={quoted(where)} excludes all {len(rows)} rows; change it")
+        raise NoRowsError(f"{source}: where={quoted(where)} excludes all {len(rows)} rows; change it")
     for at, column in enumerate(columns):  # only an excluded row may show that 1.250 is 1250
         if re.search(r",|\.\d{3}\.", " ".join(column)):
             for place, number in enumerate(with_points(column)):

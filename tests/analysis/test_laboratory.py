@@ -65,7 +65,8 @@ def test_a_row_that_is_left_out_is_named() -> None:
     ("deals", "setting", "message"),
     [
         (DEALS.drop(columns="seller"), {}, "no column 'seller'"),
-        (DEALS.assign(buyer=3), {}, "row 0: .*buyer '3'"),
+        (DEALS.assign(buyer=8), {}, "row 0: .*buyer '8'"),
+        (DEALS.assign(buyer=3), {}, "row 0: '3' is no buyer .*only one side"),
         (DEALS.assign(buyer=2), {}, "row 2: the buyer '2' has no unit left in period 1"),
         (DEALS.assign(period=[1, 0, 2]), {}, "row 1: the period is '0'"),
         (DEALS.assign(period=[1, 1.5, 2]), {}, "write a whole number"),

@@ -23,6 +23,7 @@ from ....experiments.designs.levels import label
 from ....experiments.designs.tables import parts_of_table
 from ....models.files.unpacking import beginning
 from ....models.spreadsheets import checked_table
+from ....models.spreadsheets.choice import NoRowsError
 from ....models.spreadsheets.decimals import has_two_readings, with_points
 from ....models.spreadsheets.workbook import with_other_sheets
 from .exclusions import KINDS, marker, observations
@@ -72,13 +73,18 @@ def read_export(
     for kind in sorted({*keep} - KINDS.keys()):
         raise UnknownNameError("kind of rows to keep", kind, KINDS)
     parts = list(data) if isinstance(data, list | tuple) and data else [data]
-    tables = [_table(part, known, None if sheet is None else str(sheet), where) for part in parts]
-    notes = []
+    tables, notes = list[Export](), []
+    for number, source in enumerate(parts, 1):
+        try:
+            tables.append(_table(source, known, None if sheet is None else str(sheet), where))
+        except NoRowsError:
+            if number == len(parts) and not tables:
+                raise
+            name = "DataFrame" if isinstance(source, pd.DataFrame) else Path(source).name
+            notes.append(f"file {number} ({name}) left out: where excludes all its rows")
     if len(distinct := [*{repr((part.columns, part.rows)): part for part in tables}.values()]) < len(tables):
-        tables, notes = (
-            distinct,
-            [f"{counted(len(tables) - len(distinct), 'file')} left out: the same rows as another"],
-        )
+        notes.append(f"{counted(len(tables) - len(distinct), 'file')} left out: the same rows as another")
+        tables = distinct
     table = _stacked(tables) if len(tables) > 1 else tables[0]
     chosen = _chosen(table, columns, known)
     for name in (*needed, *optional):
@@ -105,6 +111,12 @@ def read_export(
         is_contract = all(name in chosen or table.find(name) for name in ("buyer", "seller"))
         if is_contract and (quantity := marker(table, "quantity", ignore)) and "quantity" not in known:
             chosen.setdefault("quantity", [quantity])
+        # a plain table for `observed_deals` has one unit in each row
+        if "quantity" not in chosen and (
+            table.ztree == "contracts" or (is_contract and "quantity" not in known)
+        ):
+            note = "prices are not weighted by quantity (quantity=COLUMN names the units of each contract)"
+            table = replace(table, notes=(*table.notes, note))
         for name in {"buyer", "seller", "accepted"} - {*known}:  # these have only chosen the rows
             chosen.pop(name, None)
     return _arranged(table, chosen, known, ignore)

@@ -231,3 +231,19 @@ def test_the_treatments_of_a_session_are_named(tmp_path: Path) -> None:
     notes = read_observed(file, Market, sheet="contracts", columns=["price"], where="Price > 0").notes
     assert notes[0] == "read 10 rows, 1 session, 2 groups, 3 periods"
     assert re.search(r'treatments 1, 2, .*where="treatment == 1"', " ".join(notes))
+
+
+def test_a_condition_can_empty_some_files_but_not_all() -> None:
+    deals = pd.DataFrame({"period": [1, 2], "price": [4, 9]})
+    found = read_observed([deals, deals[:1]], Market, where="price > 5")
+    assert found.frame["price@2"].tolist() == [9]
+    assert "file 2 (DataFrame) left out: where excludes all its rows" in found.notes
+    with pytest.raises(InputError, match="excludes all"):
+        read([deals, deals[:1]], where="price > 9")
+
+
+@pytest.mark.parametrize(("columns", "words"), [([], "are not weighted"), (["quantity=q"], "are weighted")])
+def test_the_note_says_whether_prices_are_weighted(columns: list[str], words: str) -> None:
+    deals = pd.DataFrame({"period": 1, "buyer": 1, "seller": 2, "p": [4, 9], "q": [1, 3]})
+    notes = read_observed(deals, Market, columns=["price=p", *columns]).notes
+    assert [words in note for note in notes if "weighted" in note] == [True]
