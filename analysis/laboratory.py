@@ -230,7 +230,7 @@ def _negotiations(deals: Any, options: dict[str, Any], parameters: dict[str, Any
         not is_broken and {*values} == {""} for is_broken, *values in zip(failures, *columns, strict=True)
     )
     if empty and has_persons:  # the export does not show whether these groups have played
-        where = f"`{table.sources[names[0]][0]}`.notna()"
+        where = " == ".join([f"`{table.sources[names[0]][0]}`"] * 2)  # an empty entry equals nothing
         note = f'rounds without a value count as no deal: {empty} of {len(table.rows)} (where="{where}" removes them)'
         table = replace(table, notes=(*table.notes, note))
     for row, (is_broken, *values) in enumerate(zip(failures, *columns, strict=True)):

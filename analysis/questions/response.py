@@ -227,6 +227,7 @@ def statistic_outcome(result: "Result", name: str) -> Outcome:
             raise UnknownNameError("column of the steps", at[1], known)
         values = at_steps(steps, runs, at[1], [int(at[2])]).iloc[:, 0]
         return Outcome(values, gaps={"missing": values.isna() & is_ok(runs)})
+    name = issues(runs.columns).get(name, name)
     outcome_values(runs, name)  # this refuses unknown names and texts
     return outcome_of(runs, name, as_stored=True)
 
