@@ -14,6 +14,10 @@ SEARCHES = {
     "bluff": {"adversaries", "studies/bluffs", "catalogue/conducts"},
     "quorum": {"servers", "generals", "terms"},
     "Excel": {"tables"},
+    "minimum wage": {"markets"},
+    "Sybil": {"reputation"},
+    "ZOPA": {"negotiators"},
+    "incentive compatible": {"auctions", "incentives"},
 }
 WIDE = [
     "README",
