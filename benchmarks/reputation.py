@@ -1,4 +1,4 @@
-"""A market with a rule of reputation, compared with the same market without it.
+"""A market with a reputation system, compared with the same market without it.
 
 20 buyers and 20 sellers trade for 50 periods on a complete network, without escrow and with 1 % accidents. A market on
 a network is never compiled. The values are fixed, because new values would add the same time to both markets. Times

@@ -877,7 +877,7 @@ class Negotiation(_Negotiation):
             discounting: utilities that the discount factor reduces: those of deals and of no deal (all), or only those of deals (deals)
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
             roles: party of the domain that each node plays, as attribute(name=...) or by name, such as {ann: seller, '*': buyer}; neighbours with the same role have no session; none: the names of the nodes if all of them are roles, or else the earlier node of each link plays the first party
-            capacity: greatest number of deals of a party, or of each party as attribute(name=...); its best offers in other sessions are its outside option; haggled deals need not be stable, and depend on the deadline and the range of prices; none: no limit
+            capacity: greatest number of deals of a party, or of each party as attribute(name=...); its best offers in other sessions are its outside option; haggled deals need not be stable, and depend on the deadline and the price range; none: no limit
             rival_offers: what a party learns about the outside option of the other: nothing (hidden), what the other says (told), or what the other can prove (signed)
         """
 

@@ -1,4 +1,4 @@
-"""Deterrence: which rule of reputation makes honesty pay, and what it costs if traitors want to do harm.
+"""Deterrence: which reputation system makes honesty pay, and what it costs if traitors want to do harm.
 
 **Design.** The market of the study `reputation` has 10 buyers, 10 sellers and 30 periods. One traitor tells its most
 profitable lie, or four make their most harmful attack. They are buyers (placement first) or sellers (last). In the

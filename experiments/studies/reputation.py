@@ -1,7 +1,7 @@
 """Reputation: whether memory and accusations keep a market working if traitors steal and slander.
 
 **Question.** A traitor can keep what it received without paying or delivering, and can accuse honest traders of doing
-so. Which share of their gains do honest traders keep under each rule of reputation, and where does the best rule fail?
+so. Which share of their gains do honest traders keep under each reputation system, and where does the best one fail?
 **Design.** 20 buyers and 20 sellers are all neighbours. They trade for 50 periods in a call auction, in which each pair
 has its own price (price_rule=pairs). They draw new values and costs in each period. All traders fail by accident in 1 %
 of their deals. The baselines are no memory, own experience, and own experience with escrow. Three, five or nine
