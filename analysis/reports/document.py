@@ -2,8 +2,9 @@
 
 import re
 from base64 import b64encode
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from html import escape
+from itertools import groupby
 from pathlib import Path
 from urllib.parse import unquote
 
@@ -44,7 +45,8 @@ def write_document(first: FirstScreen, lines: Iterable[str], path: Path) -> Repo
     """Write a report that has these lines after its first screen. The page of HTML has the same name."""
     report = Report(path)
     report.first_screen = first
-    path.write_text("\n".join([*first.lines(), *lines]).rstrip() + "\n", encoding="utf-8", newline="\n")
+    text = "\n".join(_without_repeated_tables([*first.lines(), *lines]))
+    path.write_text(text.rstrip() + "\n", encoding="utf-8", newline="\n")
     head = (
         '<meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">'
         f"<title>{escape(first.question)}</title><style>{_STYLE}</style>"
@@ -52,6 +54,21 @@ def write_document(first: FirstScreen, lines: Iterable[str], path: Path) -> Repo
     page = f'<!doctype html>\n<html lang="en"><head>{head}</head>\n<body><main>\n{_html(path)}</main></body></html>\n'
     path.with_suffix(".html").write_text(page, encoding="utf-8", newline="\n")
     return report
+
+
+def _without_repeated_tables(lines: Iterable[str]) -> Iterator[str]:
+    """Yield the lines of a report. A table that has appeared before is replaced by a reference to its section."""
+    section, sections = "", dict[tuple[str, ...], str]()
+    for is_table, group in groupby(lines, key=lambda line: line.startswith("|")):
+        block = tuple(group)
+        if not is_table:
+            section = next((line.lstrip("# ") for line in block[::-1] if line.startswith("##")), section)
+            yield from block
+        elif block in sections:
+            yield f"See the table under “{sections[block]}” above."
+        else:
+            sections[block] = section
+            yield from block
 
 
 def table_lines(

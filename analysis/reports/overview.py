@@ -81,7 +81,7 @@ def overview(
     )
     lines = []
     if pairs is not None:
-        lines = ["## Changes", "", _CLEAR, ""]
+        lines = [*(["## Changes", ""] if others else []), _CLEAR, ""]  # the first screen has the main table
         for table, title in (comparison.table() for comparison in others):
             lines += [escaped(title), "", *markdown(table), ""]
     if is_sample:

@@ -140,6 +140,11 @@ def write_report(
     if result.factors:
         write_latex(table_of_factors(result), "Factors and their levels.", folder / "tables" / "factors.tex")
         levels = ["For papers, the table of levels is also in [tables/factors.tex](tables/factors.tex).", ""]
+    notes = _figure_notes(some, drawn)
+    further = _figures(study, drawn, folder, [*first.figure, *general])
+    has_section = "## Figures" in general  # the overview has further figures
+    if further or has_section:
+        further, notes = [*([] if has_section else ["## Figures", ""]), *notes, *further], []
     lines = [
         "## What was run",
         "",
@@ -148,11 +153,12 @@ def write_report(
         *([f"Study: {code(study.name)}.", ""] if study.question else []),
         *remarks,
         *levels,
+        *notes,
         *_selected(only or {}),
         *_failures(result),
         *_tables(tables),
         *general,
-        *_figures(some, study, drawn, folder, [*first.figure, *general]),
+        *further,
         *prompts(result),
         "## How to reproduce",
         "",
@@ -221,10 +227,27 @@ def _tables(measured: list[Section]) -> list[str]:
     ]
 
 
-def _figures(
-    result: Result, study: Study, drawn: list[Section], folder: Path, general: list[str]
-) -> list[str]:
-    """Return the section of the report with the figures. It also names figures of earlier reports in the folder.
+def _figure_notes(result: Result, drawn: list[Section]) -> list[str]:
+    """Return what a reader must know about all figures of a study, including the one on the first screen."""
+    notes = []
+    if drawn and result.manifest["plan"]["replicates"] > 1:
+        notes += [
+            f"Each setting has {number_of_replicates(result)}. {random_numbers(result)} "
+            + ("" if result.design.own_seeds else "The points of a figure are therefore not independent. ")
+            + "Marks that would hide each other are drawn next to each other.",
+            "",
+        ]
+    if any(re.search(r" (Not s|S)hown\b", part.lines[2]) for part in drawn if part.is_drawn):
+        notes += [
+            "Some figures show only some levels of a factor. To draw others, use "
+            "`accord plot FOLDER --set FACTOR=LEVEL`.",
+            "",
+        ]
+    return notes
+
+
+def _figures(study: Study, drawn: list[Section], folder: Path, general: list[str]) -> list[str]:
+    """Return the figures that the report has not shown yet, and links to those of earlier reports in the folder.
 
     `general` are the lines of the first screen and of the overview, whose pictures can have the names of figures.
     """
@@ -236,23 +259,7 @@ def _figures(
         and f"(figures/{each}.png)" not in shown
         and (folder / "figures" / f"{each}.png").exists()
     ]
-    section = ["## Figures", ""] if (drawn or left) and "## Figures" not in general else []
-    replicates = result.manifest["plan"]["replicates"]
-    if drawn and replicates > 1:
-        section += [
-            f"Each setting has {number_of_replicates(result)}. {random_numbers(result)} "
-            + ("" if result.design.own_seeds else "The points of a figure are therefore not independent. ")
-            + "Marks that would hide each other are drawn next to each other.",
-            "",
-        ]
-    later = [part for part in drawn if part.lines[0] not in general]
-    section += [line for part in later for line in part.lines]
-    if any(re.search(r" (Not s|S)hown\b", part.lines[2]) for part in drawn if part.is_drawn):
-        section += [
-            "Some figures show only some levels of a factor. To draw others, use "
-            "`accord plot FOLDER --set FACTOR=LEVEL`.",
-            "",
-        ]
+    section = [line for part in drawn if part.lines[0] not in general for line in part.lines]
     if left:
         links = ", ".join(f"[{each}](figures/{each}.png)" for each in left)
         section += [f"Figures from an earlier report, which were not drawn again: {links}.", ""]

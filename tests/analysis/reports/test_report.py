@@ -257,3 +257,21 @@ def test_a_report_of_some_levels_says_so(result: Result, tmp_path: Path) -> None
     assert "use only runs with `rule` = `median` and `placement` = `random`." in text
     assert "Shown:" not in text
     assert "w-msr" not in (tmp_path / "part" / "tables" / "tolerance.csv").read_text(encoding="utf-8")
+
+
+@pytest.mark.usefixtures("blank_figures")
+def test_no_table_is_repeated_and_no_section_is_empty(tmp_path: Path) -> None:
+    found = sweep("averaging", {"network": "petersen", "traitors": [1, 2], "max_steps": 5}, replicates=2)
+    mine = study(measures=("validity",), figures=studies["traitors"].figures[:1])
+    text = write_report(found, mine, tmp_path / "study").read_text(encoding="utf-8")
+    tables = re.findall(r"(?:^\|.*\n)+", text, re.MULTILINE)
+    assert len(tables) == len(set(tables)) == 2
+    assert "### Validity\n\nSee the table under “Answer” above.\n" in text
+    assert text.count("![") == 1
+    assert "## Figures" not in text
+    assert "not independent" in text.partition("## Tables")[0]
+    text = write_report(found, mine, tmp_path / "column", columns=["final_disagreement"]).read_text(
+        encoding="utf-8"
+    )
+    assert "## Changes" not in text
+    assert "Holm" in text
