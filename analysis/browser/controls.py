@@ -182,7 +182,9 @@ _KINDS = {bool: "switch", int: "whole", float: "number", int | float: "number", 
 
 
 def _help(info: FieldInfo) -> str:
-    """Return the meaning of a field and its bounds."""
+    """Return the meaning of a field and its bounds. A field without a description has only its bounds."""
+    if not info.description:
+        return ", ".join(bounds(info))
     limits = bounds(info) + ["or none"] * (NoneType in get_args(info.annotation))
-    meaning = re.sub("; [Nn]one:", "; if not set:", str(info.description).rstrip("."))
+    meaning = re.sub("; [Nn]one:", "; if not set:", info.description.rstrip("."))
     return f"{meaning} ({', '.join(limits)})" if limits else meaning

@@ -1,4 +1,4 @@
-"""The part of a model's page that compares many runs: the user selects one or two settings, and a heat map fills."""
+"""The part of a model's page that compares many runs: a curve for one varied setting, and a heat map for two."""
 
 from collections.abc import Callable, Mapping
 from html import escape
@@ -24,6 +24,7 @@ __all__ = ["ManyRuns", "suggested"]
 
 _PAUSE = 0.3  # seconds between two pictures of the map
 _NONE = "nothing"
+_INTERVALS = "Bars are 95 % confidence intervals; a mean of equal values has none."
 
 
 @solara.component
@@ -133,7 +134,7 @@ def _Map(
     finished: int,
     choose: Callable[[tuple[int, ...]], None],
 ) -> None:
-    """Show the map, the result that it shows, and the command for the same runs."""
+    """Show the curve or the map, the result that it shows, and the command for the same runs."""
     # the page is drawn again at every step of its run
     option, endings = solara.use_memo(
         lambda: (sweep.option(judged), sweep.endings(judged)), [sweep, judged, finished]
@@ -145,11 +146,11 @@ def _Map(
     solara.HTML(tag="h3", unsafe_innerHTML=escape(name))
     if endings:
         solara.HTML(tag="p", unsafe_innerHTML=escape(endings))
-    rows = max([len(each) for each in list(sweep.levels.values())[1:]], default=1)
-    Drawing(option=option, name=name, height=128 + 34 * rows, event_go=lambda cell: choose(tuple(cell)))
-    solara.HTML(
-        tag="p", unsafe_innerHTML="Click a cell to list its runs. This command computes the same runs:"
-    )
+    _, *rows = sweep.levels.values()
+    height = 128 + 34 * len(rows[0]) if rows else 300
+    Drawing(option=option, name=name, height=height, event_go=lambda cell: choose(tuple(cell)))
+    hint = "Click a cell to list its runs." if rows else f"{_INTERVALS} Click a point to list its runs."
+    solara.HTML(tag="p", unsafe_innerHTML=f"{hint} This command computes the same runs:")
     solara.HTML(tag="code", unsafe_innerHTML=escape(sweep.command))
 
 
@@ -189,6 +190,8 @@ def _nearby(control: Control) -> list[str]:
         value = float(control.value)
     except ValueError:
         return [control.value]
+    if control.path == "traitors":  # runs without traitors are the baseline
+        return [str(round(max(value, 4) * quarter / 4)) for quarter in range(5)]
     if control.kind == "whole":
         first = max(int(value) - 2, int(control.ends[0]) if control.ends else 0)
         return [str(each) for each in range(first, first + 5)]

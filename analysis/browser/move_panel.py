@@ -11,7 +11,7 @@ from ...agents.bargaining.points import shown, value_points
 from ...agents.bargaining.turns import LONGEST_TEXT, Reply, Turn
 from ...agents.bargaining.view import Answer
 from ...core.errors import InputError
-from ..reports.games import briefing, conclusion, decision, hindsight, persons, points, worth
+from ..reports.games import briefing, decision, hindsight, persons, points, worth
 from .address import Address
 from .choice import Choice
 from .error_messages import message_of
@@ -35,7 +35,7 @@ def MovePanel(playback: Playback, frame: int, go_on: Callable[[], None]) -> None
     with playback.lock:
         turn, number = playback.turn, len(playback.address.moves)
         model = playback.model
-        result = solara.use_memo(lambda: [] if model.running else _result(model, playback), [model.running])
+        result = solara.use_memo(lambda: "" if model.running else _result(model, playback), [model.running])
 
     def play(make: Callable[[], Reply]) -> None:
         try:
@@ -52,14 +52,13 @@ def MovePanel(playback: Playback, frame: int, go_on: Callable[[], None]) -> None
         solara.HTML(tag="h3", unsafe_innerHTML="Result" if result else "Your move")
         if turn is not None:
             is_candidate = str(playback.scenario.domain) == "job-points" and turn.view.seat == 0
-            status = [_STORY if is_candidate else briefing(turn)[0], decision(turn)]
+            status = _paragraphs([_STORY if is_candidate else briefing(turn)[0], decision(turn)])
         else:
-            status = result or ["This is an earlier step of the game."]
-        paragraphs = "".join(f"<p>{escape(each)}</p>" for each in status)
-        solara.HTML(tag="div", attributes={"role": "status"}, unsafe_innerHTML=paragraphs)
+            status = result or _paragraphs(["This is an earlier step of the game."])
+        solara.HTML(tag="div", attributes={"role": "status"}, unsafe_innerHTML=status)
         if turn is not None:
             _Form(turn, number, play).key(f"seat {turn.view.seat}")
-            rules = "".join(f"<p>{escape(each)}</p>" for each in briefing(turn)[1:])
+            rules = _paragraphs(briefing(turn)[1:])
             solara.HTML(tag="details", unsafe_innerHTML=f"<summary>Rules and your points</summary>{rules}")
         elif result:
             again = str(next_game(playback.address, playback.scenario))
@@ -71,13 +70,26 @@ def MovePanel(playback: Playback, frame: int, go_on: Callable[[], None]) -> None
             solara.Error(wrong, dense=True)
 
 
-def _result(model: Any, playback: Playback) -> list[str]:
-    """Return the sentences about a finished game. The charts name parties by their nodes, and not "you"."""
+def _result(model: Any, playback: Playback) -> str:
+    """Return the HTML of a finished game, with a table for each session that a person took part in."""
+    parts = []
+    for number, table in enumerate(model.tables, start=1):
+        if persons(table):
+            ending, deals, remarks = hindsight(table)
+            parts += [
+                _paragraphs([f"Session {number}: {ending}" if len(model.tables) > 1 else ending]),
+                deals.to_html(index=False, border=0, classes="accord-table").replace(
+                    "<table", '<table tabindex="0"', 1
+                ),
+                _paragraphs([" ".join(["Gains are in points, compared with no deal.", *remarks])]),
+            ]
     nodes = sorted({table.nodes[seat] for table in model.tables for seat in persons(table)})
     you = f"In the charts, you are {' and '.join(map(model.label, nodes))}."
-    told = conclusion(model)
-    theory = next((at for at, line in enumerate(told) if line.startswith("Theory")), len(told))
-    return [*told[:theory], *best_reply(model, playback.address), *told[theory:], *hindsight(model), you]
+    return "".join(parts) + _paragraphs([" ".join([*best_reply(model, playback.address), you])])
+
+
+def _paragraphs(texts: list[str]) -> str:
+    return "".join(f"<p>{escape(text)}</p>" for text in texts)
 
 
 @solara.component

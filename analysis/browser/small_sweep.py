@@ -23,9 +23,13 @@ from ..labels import heading, number, plural, share, span
 from ..questions.tally import has_gaps, marks_of, tally_of
 from ..runs.quantities import quantities
 from ..statistics.endings import outcome_of, title_of
+from ..statistics.summary import summarise
+from ..styles.style import BLUE
 from .address import Address
 from .allowance import without_answers
 from .cell_texts import AT_LEAST, NO_VALUE, cell_label, is_share, remark_with_ranges, run_texts
+from .curves import named_axis
+from .curves import span as axis_around
 from .playback import Playback
 from .scale import gradient
 
@@ -187,9 +191,13 @@ class SmallSweep:
         return remark_with_ranges(tally_of(marks_of(runs, outcome_of(runs, shown)))) if len(runs) else ""
 
     def option(self, judged: str) -> dict[str, Any]:
-        """Return a heat map with the share or the mean of one of the `results`. A click on a cell reports its place."""
-        columns, *rows = self.levels
-        below = self.levels[rows[0]] if rows else [""]
+        """Return a chart with the share or the mean of one of the `results`. A click on a mark reports its cell.
+
+        The chart is a curve with confidence intervals if one setting varies, and a heat map if two do.
+        """
+        if len(self.levels) == 1:
+            return self._curve(judged)
+        columns, rows = self.levels
         runs, _ = self._frame()
         data = self._items(judged) if len(runs) else []
         values = [each["value"][2] for each in data if "visualMap" not in each]
@@ -202,7 +210,7 @@ class SmallSweep:
             "animation": False,
             "grid": {"left": 50, "right": 90, "top": 30, "bottom": 34, "containLabel": True},
             "xAxis": {**axis, "data": self.levels[columns], "name": heading(columns), "nameGap": 30},
-            "yAxis": {**axis, "data": below, "name": heading(rows[0]) if rows else "", "nameLocation": "end"},
+            "yAxis": {**axis, "data": self.levels[rows], "name": heading(rows), "nameLocation": "end"},
             "tooltip": {"confine": True},
             "visualMap": {**scale, "itemHeight": 90},
             "series": [
@@ -214,8 +222,57 @@ class SmallSweep:
             ],
         }
 
+    def _curve(self, shown: str) -> dict[str, Any]:
+        """Return a result against the only varied setting. Levels that are not numbers get points without a line."""
+        ((factor, levels),) = self.levels.items()
+        numbers = pd.to_numeric(pd.Series(levels), errors="coerce").astype(float)
+        is_numeric = bool(np.isfinite(numbers).all())
+        across = numbers.tolist() if is_numeric else [*range(len(levels))]
+        runs, _ = self._frame()
+        are_shares = bool(len(runs)) and is_share(runs, shown)
+        items, intervals = (self._items(shown), self._intervals(shown)) if len(runs) else ([], {})
+        points, bars = [], []
+        for item in sorted(items, key=lambda item: across[item["go"][0]]):
+            level, _, mean = item["value"]
+            point = {key: item[key] for key in ("name", "go", "label", "tooltip")}
+            if level in intervals:
+                bars.append({"coords": [[across[level], end] for end in intervals[level]]})
+                words = f"95 % interval {' to '.join(map(share if are_shares else number, intervals[level]))}"
+                point["name"] += f" ({words})"
+                point["tooltip"] = {"formatter": f"{item['tooltip']['formatter']}<br>{words}"}
+            points.append({**point, "value": [across[level], None if "visualMap" in item else mean]})
+        heights = [point["value"][1] for point in points if point["value"][1] is not None]
+        heights += [end for ends in intervals.values() for end in ends]
+        horizontal: dict[str, Any] = {"type": "category", "data": levels, "axisLabel": {"interval": 0}}
+        if is_numeric:
+            horizontal = {"type": "value", "min": min(across), "max": max(across)}
+            horizontal["minInterval"] = int((numbers % 1 == 0).all())
+        line = {"type": "line", "symbol": "circle", "symbolSize": 9, "lineStyle": {"width": 2 * is_numeric}}
+        label = {"show": True, "position": [12, -14], "lineHeight": 14}
+        interval = {"type": "lines", "coordinateSystem": "cartesian2d", "silent": True}
+        return {
+            "animation": False,
+            "grid": {"left": 20, "right": 90, "top": 30, "bottom": 34, "containLabel": True},
+            "xAxis": {**horizontal, **named_axis(heading(factor), 30), "axisLine": {"onZero": False}},
+            "yAxis": {**axis_around([0, 1] if are_shares else heights), "axisLine": {"show": False}},
+            "tooltip": {"confine": True},
+            "series": [
+                {**line, "color": BLUE, "label": label, "data": points},
+                {**interval, "lineStyle": {"color": BLUE, "width": 2, "opacity": 0.7}, "data": bars},
+            ],
+        }
+
+    def _intervals(self, shown: str) -> dict[int, tuple[float, float]]:
+        """Return the confidence interval of a result, as in summaries, for each level that has one."""
+        runs, places = self._frame()
+        levels = pd.Series({row: cell[0] for cell, rows in places.items() for row in rows})
+        runs = runs.assign(_level=levels, replicate=levels.groupby(levels).cumcount())
+        table = summarise(runs, ["_level"], outcomes={"_result": outcome_of(runs, shown)})
+        ends = table[["_level", "_result_low", "_result_high"]].itertuples(index=False)
+        return {int(level): (float(low), float(high)) for level, low, high in ends if np.isfinite(high - low)}
+
     def _items(self, shown: str) -> list[dict[str, Any]]:
-        """Return the cells of the map."""
+        """Return the cells of the map, which also provide the points of a curve."""
         runs, places = self._frame()
         outcome = outcome_of(runs, shown)
         marks, (lower, upper), items = marks_of(runs, outcome), outcome.ends(), []

@@ -79,11 +79,14 @@ def Happened(playback: Playback, frame: int, is_playing: bool) -> None:
 
         solara.use_effect(compare, [model, is_playing, is_playing or step])
         shown = tiles(model, compared if moment == (model, step) and not is_playing else None)
-        story = happened(model, shown)
-    now = "" if is_playing else f"Step {playback.step}. "
+        story = _event(model, _dated(model))
+        spoken = "" if is_playing else f"Step {playback.step}. "
+        if shown:  # the tiles show these numbers, so their sentence is only for screen readers
+            spoken += in_words(model, shown)
+            story = f"{story} {_above_tiles(model, shown)}".lstrip()
     live = "off" if shown and is_playing else "polite"
     with rv.Html(tag="p", class_="accord-happened", attributes={"role": "status", "aria-live": live}):
-        solara.HTML(tag="span", classes=["accord-spoken"], unsafe_innerHTML=now)
+        solara.HTML(tag="span", classes=["accord-spoken"], unsafe_innerHTML=escape(spoken))
         solara.HTML(tag="span", unsafe_innerHTML=re.sub(r"\S+ %", r"<nobr>\g<0></nobr>", escape(story)))
     if shown:
         cells = (
@@ -93,6 +96,12 @@ def Happened(playback: Playback, frame: int, is_playing: bool) -> None:
         solara.HTML(tag="div", classes=["accord-deals"], unsafe_innerHTML="".join(cells))
     if any(was not in ("", own) for _, own, was in shown):
         solara.HTML(tag="small", unsafe_innerHTML=_CHANCE)
+
+
+def _above_tiles(model: AgreementModel, shown: list[tuple[str, ...]]) -> str:
+    if not shown[0][0].startswith("Deals"):  # the only deal of a dispatch is its final schedule
+        return "If this schedule were delivered:"
+    return "Results so far:" if model.running else "Final results:"
 
 
 @solara.component

@@ -76,9 +76,9 @@ def Transcript(playback: Playback, frame: int, is_pinned: bool = False) -> None:
     moves = said(playback, _MOST)
     title = "Offers (pinned run)" if is_pinned else "Offers"
     notes = [
-        "All offers and answers, with the words of the parties."
+        "All offers and answers, with the parties' messages."
         if len(moves) < _MOST
-        else f"The latest {_MOST} offers and answers, with the words of the parties.",
+        else f"The latest {_MOST} offers and answers, with the parties' messages.",
         f"This is session {tables.index(table) + 1} of {len(tables)}." * (len(tables) > 1),
     ]
     with solara.Div(classes=["accord-view", *(["is-pinned"] if is_pinned else [])]):

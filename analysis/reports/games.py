@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
 import numpy as np
+import pandas as pd
 
 from ...agents.bargaining.outcomes import Space
 from ...agents.bargaining.points import shown, value_points
@@ -18,6 +19,7 @@ from ...models.bargaining.session import Table
 from ...models.deals.deal import Ending
 
 __all__ = [
+    "Hindsight",
     "Line",
     "briefing",
     "conclusion",
@@ -65,6 +67,17 @@ class Line(NamedTuple):
 
     def __str__(self) -> str:
         return self.move + f" ({self.worth})" * bool(self.worth) + f': "{self.text}"' * bool(self.text)
+
+
+class Hindsight(NamedTuple):
+    """A finished session: how it ended, a table that compares its result with other deals, and remarks on both.
+
+    The table consists of strings. It has a row for each deal, and a column for each issue and for each party's gain.
+    """
+
+    ending: str
+    deals: pd.DataFrame
+    remarks: list[str]
 
 
 def names_in(transcript: Transcript, reader: int | None = None) -> list[str]:
@@ -132,37 +145,50 @@ def conclusion(model: Any) -> list[str]:
     ]
 
 
-def hindsight(model: Any) -> list[str]:
-    """Return what the other parties wanted, and which deals were better, for each session with one person."""
-    played = [(number, table) for number, table in enumerate(model.tables) if len(persons(table)) == 1]
-    return [
-        printable(f"Session {number + 1}: " * (len(model.tables) > 1) + sentence)
-        for number, table in played
-        for sentence in _missed(table, persons(table)[0])
+def hindsight(table: Table) -> Hindsight:
+    """Return the result of a session with a person, next to the Nash bargaining solution and to better deals."""
+    seats, space, bargain = persons(table), table.space, table.bargain
+    names = _names(table)
+    others = [seat for seat in table.seats if seat not in seats]
+    fair = _nash_outcome(table)
+    alternatives = [
+        *([] if fair is None else [("Nash bargaining solution", fair)]),
+        *(("Pareto improvement", outcome) for outcome in _improvements(table) if outcome != fair),
+        *((f"Best deal for {names[seat]}", int(bargain.profiles[seat].order[0])) for seat in others),
     ]
 
+    def row(title: str, outcome: int | None, gains: Any) -> list[str]:
+        values = ["–"] * len(space.issues)
+        if outcome is not None:
+            values = [str(shown(*pair)) for pair in zip(space.issues, space.levels(outcome), strict=True)]
+        return [title, *values, *map(_rounded, gains)]
 
-def _missed(table: Table, reader: int) -> Iterator[str]:
-    space, utilities, names = table.space, table.bargain.utilities, names_in(table.transcript, reader)
-    for seat, profile in enumerate(table.bargain.profiles):
-        if seat != reader:
-            yield f"The best deal for {names[seat]} was {terms(space, int(profile.order[0]))}."
-            if (parts := value_points(space, profile)) and len(parts) > 1:
-                stakes = (
-                    f"{points(np.ptp(each))} for {issue.name}"
-                    for issue, each in zip(space.issues, parts, strict=True)
-                )
-                yield f"At stake for {names[seat]}: {', '.join(stakes)}."
+    if table.agreed is None:
+        rows = [row("No deal", None, np.zeros(len(names)))]
+    else:
+        rows = [row("Your deal", table.agreed, table.gains())]
+    rows += [row(title, deal, bargain.utilities[deal] - bargain.disagreement) for title, deal in alternatives]
+    columns = ["Outcome", *(issue.name for issue in space.issues), *(f"Gain for {name}" for name in names)]
+    remarks = [*_assessed(table)]
+    for seat in others:
+        if (parts := value_points(space, bargain.profiles[seat])) and len(parts) > 1:
+            stakes = (
+                f"{points(np.ptp(part))} for {issue.name}"
+                for issue, part in zip(space.issues, parts, strict=True)
+            )
+            remarks.append(f"At stake for {names[seat]}: {', '.join(stakes)}.")
+    return Hindsight(f"{_ending(table)}.", pd.DataFrame(rows, columns=columns), remarks)
+
+
+def _improvements(table: Table) -> list[int]:
+    """Return some outcomes that are better than the result for one party, and worse for none."""
+    utilities = table.bargain.utilities
     gains = utilities - (table.bargain.disagreement if table.agreed is None else utilities[table.agreed])
     gains[np.abs(gains) <= [each.rounding for each in table.bargain.profiles]] = 0
     better = np.flatnonzero((gains >= 0).all(axis=1) & (gains > 0).any(axis=1))
     # the deals with the greatest product of gains come first, as in Nash's solution
     order = np.lexsort((-gains[better].sum(axis=1), -gains[better].prod(axis=1)))
-    for outcome in better[order[:_BETTER]]:
-        more = ", ".join(
-            f"{points(gain)} more for {name}" for name, gain in zip(names, gains[outcome], strict=True)
-        )
-        yield f"A better deal was {terms(space, int(outcome))}: {more}."
+    return [int(outcome) for outcome in better[order[:_BETTER]]]
 
 
 def persons(table: Table) -> list[int]:
@@ -171,28 +197,50 @@ def persons(table: Table) -> list[int]:
     return [seat for seat, each in enumerate(tactics) if not getattr(each, "needs_server", True)]
 
 
-def _concluded(table: Table) -> Iterator[str]:
-    seats, deal, outcome = persons(table), table.deal, table.agreed
-    names = names_in(table.transcript, seats[0] if len(seats) == 1 else None)
+def _names(table: Table) -> list[str]:
+    """Return the names of the parties. A person is called "you", unless there are several."""
+    seats = persons(table)
+    return names_in(table.transcript, seats[0] if len(seats) == 1 else None)
 
-    def each_of(gains: Any) -> str:
-        return ", ".join(f"{points(gain)} for {name}" for name, gain in zip(names, gains, strict=True))
 
-    if deal is None or outcome is None:
-        yield f"No deal: {'the run reached max_steps' if deal is None else _WHY[deal.ending]}. Nobody gains anything."
-    else:
-        yield f"Deal in round {deal.round + 1}: {terms(table.space, outcome)}."
-        yield f"Gains over no deal: {each_of(table.gains())}."
+def _ending(table: Table) -> str:
+    if table.deal is None:
+        return "No deal: the run reached max_steps"
+    if table.agreed is None:
+        return f"No deal: {_WHY[table.deal.ending]}"
+    return f"Deal in round {table.deal.round + 1}"
+
+
+def _nash_outcome(table: Table) -> int | None:
     nash = standing(table.bargain).points[0]
-    if nash is None:
+    return None if nash is None else int((table.bargain.utilities == nash).all(axis=1).argmax())
+
+
+def _concluded(table: Table) -> Iterator[str]:
+    def each_of(gains: Any) -> str:
+        return ", ".join(
+            f"{points(gain)} for {name}" for name, gain in zip(_names(table), gains, strict=True)
+        )
+
+    if table.agreed is None:
+        yield f"{_ending(table)}. Nobody gains anything."
+    else:
+        yield f"{_ending(table)}: {terms(table.space, table.agreed)}."
+        yield f"Gains over no deal: {each_of(table.gains())}."
+    if (fair := _nash_outcome(table)) is not None:
+        yield (
+            f"Theory: the Nash bargaining solution is {terms(table.space, fair)}, with these gains: "
+            f"{each_of(table.bargain.utilities[fair] - table.bargain.disagreement)}."
+        )
+    yield from _assessed(table)
+
+
+def _assessed(table: Table) -> Iterator[str]:
+    """Yield whether a deal was possible, and whether the signed one is individually rational and Pareto optimal."""
+    if _nash_outcome(table) is None:
         yield "Theory: no deal was possible that gives every party as much as no deal."
-        return
-    fair = int((table.bargain.utilities == nash).all(axis=1).argmax())
-    yield (
-        f"Theory: the Nash bargaining solution is {terms(table.space, fair)}, with these gains: "
-        f"{each_of(nash - table.bargain.disagreement)}."
-    )
-    if outcome is not None:
+    elif table.agreed is not None:
+        names = _names(table)
         distance = gained(table)["frontier_distance"]
         losers = [names[seat] for seat in table.seats if table.gains()[seat] <= table.profiles[seat].rounding]
         if losers:
@@ -218,8 +266,12 @@ def points(utility: float) -> str:
     >>> points(0.123456), points(1.0)
     ('0.1235 points', '1 point')
     """
-    number = f"{float(f'{utility:.4g}') + 0.0:g}"
+    number = _rounded(utility)
     return f"{number} point{'s' * (number != '1')}"
+
+
+def _rounded(utility: float) -> str:
+    return f"{float(f'{utility:.4g}') + 0.0:g}"
 
 
 def printable(text: str) -> str:

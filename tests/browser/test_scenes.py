@@ -41,9 +41,11 @@ def test_a_model_opens_with_its_first_scene(visitor: Visitor) -> None:
         ("majority-or-all", "Proposals"),
         ("deadlock-chance", "Rounds"),
         ("one-silent-country", "Votes"),
-        ("lost-disk", "Logs"),
+        ("lost-disk", "Network"),
+        ("old-news", "Logs"),
+        ("three-liars-no-harm", "Merkle proof"),
         ("shard-falls", "Shards"),
-        ("one-liar-raft", "Ledger"),
+        ("slow-bitcoin", "Ledger"),
         ("slanderers-ban", "Accusations"),
     ],
 )

@@ -78,7 +78,12 @@ def offers(model: Any) -> list[Plot]:
     last = max(model.clock, 4)
     last = table.deadline if table.deadline and table.deadline <= max(4 * last, 100) else last
     ends = (0, 1.04 * last + 0.5)
-    marks = [*_limits(table, scale, ends, names, colours, is_plain=is_plain)]
+    scales = [scale] * len(table.seats)  # what each outcome means to each party; a price is the same for all
+    if not is_plain:
+        scales = [profile.utilities - profile.reservation for profile in table.bargain.profiles]
+    elif isinstance(model.scenario.domain, Pie):
+        scales[1] = model.scenario.domain.size - scale
+    marks = [*_limits(table, scales, ends, names, colours, is_plain=is_plain)]
     for seat, own in made.items():
         shown = own[some(len(own), _OFFERS)]
         points = np.column_stack([shown[:, 0] + 1, scale[shown[:, 1]]])
@@ -121,9 +126,13 @@ def _acceptable(profiles: Any) -> Any:
 
 
 def _limits(
-    table: Table, scale: Any, ends: tuple[float, float], names: Any, colours: Any, *, is_plain: bool
+    table: Table, scales: Any, ends: tuple[float, float], names: Any, colours: Any, *, is_plain: bool
 ) -> Iterator[Mark]:
-    """Yield the zone of agreement, the true limit of each party, and the limit that a liar claims."""
+    """Yield the zone of agreement, the true limit of each party, and the limit that a liar claims.
+
+    `scales` has the values of all outcomes for each party. The axis shows the first, but a liar's label shows its own.
+    """
+    scale = scales[0]
     now = [table.in_round(profile, table.latest) for profile in table.bargain.profiles]
     zone, name = _acceptable(now), "Zone of agreement"
     if [profile.reservation for profile in now] != table.bargain.disagreement.tolist():
@@ -148,10 +157,13 @@ def _limits(
             yield Mark(
                 "dotted", "Claimed reservation value", colours[seat], np.column_stack([steps, claimed])
             )
-            text = f"claims {number(claimed[0], short=True)}"
-            if np.isfinite(true[0]):
-                text += f", truly {number(true[0], short=True)}"
-            yield Mark("text", "", "", [(0.3 * ends[1], claimed[0])], [text], side="inside")
+            truth, claim = (_limit(table, profile, scales[seat], steps)[0] for profile in profiles)
+            text = f"{names[seat]} claims {number(claim, short=True)}"
+            if scales[seat] is not scale:
+                text += " for itself"
+            if np.isfinite(truth):
+                text += f", truly {number(truth, short=True)}"
+            yield Mark("text", "", "", [(0.4 * ends[1], claimed[0])], [text], side="inside")
 
 
 def _limit(table: Table, profile: Profile, scale: Any, steps: Any) -> Any:

@@ -194,3 +194,11 @@ def test_a_change_brings_the_settings_that_it_needs(
 def test_an_invalid_value_stays_refused(path: str, text: str) -> None:
     with pytest.raises(InputError, match=text):
         needed("three-generals", path, text)
+
+
+def test_a_field_without_a_description_shows_only_its_bounds() -> None:
+    class Bare(Scenario):
+        fear: float | None = 1.0
+        greed: int = Field(3, ge=2)
+
+    assert [control.help for control in controls(Bare())][:2] == ["", "at least 2"]

@@ -42,12 +42,19 @@ def test_the_game_ends_with_the_wishes_of_the_employer_and_better_deals() -> Non
     assert game.turn.view.deadline == 10
     while game.turn:  # the employer accepts in the end: 25 points for the candidate, and 65 for the employer
         game.play(Reply(game.turn.outcome(["50000", "20"])))
-    assert hindsight(game.model)[:3] == [
-        "The best deal for employer was salary in euros=45000, days of holiday=20.",
-        "At stake for employer: 70 points for salary in euros, 30 points for days of holiday.",
-        "A better deal was salary in euros=45000, days of holiday=26: "
-        "17 points more for you, 20 points more for employer.",
+    ending, deals, remarks = hindsight(game.model.tables[0])
+    assert ending.startswith("Deal in round")
+    assert [*deals] == ["Outcome", "salary in euros", "days of holiday", "Gain for you", "Gain for employer"]
+    rows = deals.to_numpy().tolist()
+    assert rows[:3] == [
+        ["Your deal", "50000", "20", "25", "65"],
+        ["Nash bargaining solution", "47000", "26", "52", "71"],
+        ["Pareto improvement", "45000", "26", "42", "85"],
     ]
+    assert rows[-1] == ["Best deal for employer", "45000", "20", "0", "100"]
+    assert (
+        remarks[-1] == "At stake for employer: 70 points for salary in euros, 30 points for days of holiday."
+    )
 
 
 @pytest.mark.parametrize("name", FIRST)

@@ -40,3 +40,10 @@ def test_a_click_computes_the_map(rendered: Callable[..., Any]) -> None:
     (chart,) = (each for each in every() if hasattr(each, "option"))
     assert chart.name == "Agreed and stayed valid (share of runs)"
     assert len(json.loads(chart.option)["series"][0]["data"]) == 5
+
+
+@pytest.mark.parametrize(("traitors", "levels"), [(1, "0,1,2,3,4"), (8, "0,2,4,6,8"), (15, "0,4,8,11,15")])
+def test_the_levels_of_traitors_start_at_zero(traitors: int, levels: str) -> None:
+    scenario = models["market"].Scenario(traitors=traitors, conduct="breach")
+    (control,) = (control for control in controls(scenario) if control.path == "traitors")
+    assert suggested(control, scenario) == levels

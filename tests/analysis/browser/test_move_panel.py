@@ -36,8 +36,18 @@ def test_the_game_has_a_story_and_ends_with_the_best_reply(rendered: Any) -> Non
     game.play(Reply(game.turn.outcome(["55000", "30"])))
     game.play(Reply(Answer.ACCEPT))
     widgets = rendered(MovePanel(game, 0, lambda: None))
-    assert "0 points for you" in texts(widgets)
+    assert "<td>Your deal</td> <td>45000</td> <td>20</td> <td>0</td> <td>100</td>" in " ".join(
+        texts(widgets).split()
+    )
     assert "For you, this deal is no better than no deal." in texts(widgets)
     assert "Pareto optimal" not in texts(widgets)
     assert "Against this opponent, you could have won 72 points" in texts(widgets)
     assert any(getattr(widget, "children", None) == ["Play again"] for widget in widgets())
+
+
+def test_a_game_without_a_deal_also_ends_with_a_table(rendered: Any) -> None:
+    game = Playback(Negotiation, GAME)
+    game.play(Reply(Answer.LEAVE))
+    shown = " ".join(texts(rendered(MovePanel(game, 0, lambda: None))).split())
+    assert "No deal: a party left." in shown
+    assert "<td>No deal</td> <td>–</td> <td>–</td> <td>0</td> <td>0</td>" in shown

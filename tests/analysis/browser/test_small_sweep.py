@@ -14,6 +14,7 @@ from accord.experiments.user_code.loading import load_model
 from accord.models.catalogue import models
 from accord.models.mesa_model.model import MesaModel
 from mesa.examples import BoltzmannWealth
+from scipy import stats
 
 SETTINGS = {"network": "florentine-families", "conduct": "stubborn(value=2)", "max_steps": "50"}
 
@@ -68,12 +69,39 @@ def test_an_interrupted_sweep_continues(playback: Playback) -> None:
 
 
 def test_the_map_shows_the_share_of_runs(playback: Playback) -> None:
-    sweep = SmallSweep(playback, {"traitors": "0,2"}, 2)
+    sweep = SmallSweep(playback, {"traitors": "0,2", "rule": "linear"}, 2)
     list(sweep.compute())
     data = sweep.option("validity")["series"][0]["data"]
     assert [each["value"] for each in data] == [[0, 0, 1.0], [1, 0, 0.0]]
     assert [each["label"]["formatter"] for each in data] == ["100%", "0%"]
-    assert data[1]["name"] == "traitors 2: 0% of 2 runs"
+    assert data[1]["name"] == "traitors 2, rule linear: 0% of 2 runs"
+
+
+def test_one_factor_gives_a_curve_with_intervals() -> None:
+    playback = Playback(models["market"], Address("market", {"periods": "2", "conduct": "breach"}))
+    sweep = SmallSweep(playback, {"traitors": "8,3"}, 4)
+    list(sweep.compute())
+    curve, bars = sweep.option("efficiency")["series"]
+    assert curve["type"] == "line"
+    assert [point["go"] for point in curve["data"]] == [[1], [0]]
+    runs = accord.sweep(
+        "market", {"periods": 2, "conduct": "breach", "traitors": [3, 8]}, replicates=4, seed=0
+    ).runs
+    for point, bar, (traitors, values) in zip(
+        curve["data"], bars["data"], runs.groupby("traitors")["efficiency"], strict=True
+    ):
+        assert point["value"] == pytest.approx([traitors, values.mean()])
+        low, high = stats.t.interval(0.95, 3, values.mean(), values.sem())
+        assert bar["coords"] == [[traitors, pytest.approx(low)], [traitors, pytest.approx(high)]]
+
+
+def test_levels_that_are_not_numbers_are_not_joined(playback: Playback) -> None:
+    sweep = SmallSweep(playback, {"rule": "linear,w-msr"}, 2)
+    list(sweep.compute())
+    option = sweep.option("validity")
+    assert option["xAxis"]["data"] == ["linear", "w-msr"]
+    assert option["series"][0]["lineStyle"]["width"] == 0
+    assert option["series"][1]["data"][0]["coords"] == [[0, pytest.approx(0.025**0.5)], [0, 1]]
 
 
 @pytest.mark.parametrize(
@@ -99,7 +127,7 @@ def test_runs_without_a_clear_result_are_marked_and_counted() -> None:
         name: sweep.option(name)["series"][0]["data"][1] for name in ("agreement", "termination", "steps")
     }
     assert [each["label"]["formatter"] for each in last.values()] == ["not tested", "0–100%", "≥ 60"]
-    assert last["agreement"]["visualMap"] is False
+    assert last["agreement"]["value"] == [30, None]
     assert sweep.texts((1,), "agreement") == ["not tested"] * 2
     assert "2 did not test this" in sweep.endings("agreement")
 
@@ -123,7 +151,7 @@ def test_the_map_of_a_mesa_model_shows_its_reporters() -> None:
     assert sweep.results == ["Gini", "Wealth", "steps"]
     assert sweep.title("Gini") == "Mean gini"
     ginis = accord.sweep(BoltzmannWealth, {"n": [5, 9], "max_steps": 3}, seed=0).runs["Gini"]
-    assert [each["value"][2] for each in sweep.option("Gini")["series"][0]["data"]] == pytest.approx(
+    assert [each["value"][1] for each in sweep.option("Gini")["series"][0]["data"]] == pytest.approx(
         ginis.tolist()
     )
 

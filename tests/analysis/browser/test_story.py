@@ -128,3 +128,12 @@ def test_tiles_are_compared_when_the_run_rests(rendered: Callable[..., Any]) -> 
     assert "due to chance" in texts(resting())
     assert "Deals broken <b>72</b>" in texts(playing())
     assert "without lies" not in texts(playing())
+
+
+def test_the_numbers_of_the_tiles_are_visible_once(rendered: Callable[..., Any]) -> None:
+    playback = Playback(models["negotiation"], named("patience-pays").side.address.at(28))
+    widgets = rendered(Happened(playback, 0, True))()
+    spoken, *visible = (widget for widget in widgets if getattr(widget, "unsafe_innerHTML", ""))
+    assert "accord-spoken" in str(spoken.get_state())
+    assert "Efficiency 100 %" in texts([spoken])
+    assert texts(visible).count("100 %") == texts(visible).count("0.87") == 1

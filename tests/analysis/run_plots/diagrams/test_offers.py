@@ -69,3 +69,12 @@ def test_the_deal_comes_first() -> None:
     )
     assert fitting(playback.model)[0] is views["offers"]
     assert "a deal at" in views["offers"](playback)["title"][0]["text"]
+
+
+def test_the_label_of_a_bluffer_shows_its_own_share() -> None:
+    model = Negotiation(domain="pie(size=24, steps=24)", traitors=2, conduct="bluff(share=0.75)", **STEADY)
+    (plot,) = offers(model.run())
+    assert {mark.texts[0]: mark.xy[0, 1] for mark in plot.marks if len(mark.texts)} == {
+        "party 0 (traitor) claims 18, truly 0": 18,
+        "party 1 (traitor) claims 18 for itself, truly 0": 6,
+    }
