@@ -164,12 +164,18 @@ def hindsight(table: Table) -> Hindsight:
         return [title, *values, *map(_rounded, gains)]
 
     if table.agreed is None:
-        rows = [row("No deal", None, np.zeros(len(names)))]
+        rows, listed = [row("No deal", None, np.zeros(len(names)))], table.gains()
     else:
-        rows = [row("Your deal", table.agreed, table.gains())]
+        listed = bargain.utilities[table.agreed] - bargain.disagreement
+        rows = [row("Your deal", table.agreed, listed)]
     rows += [row(title, deal, bargain.utilities[deal] - bargain.disagreement) for title, deal in alternatives]
     columns = ["Outcome", *(issue.name for issue in space.issues), *(f"Gain for {name}" for name in names)]
     remarks = [*_assessed(table)]
+    if not np.allclose(listed, table.gains()):
+        real = ", ".join(
+            f"{points(gain)} for {name}" for name, gain in zip(names, table.gains(), strict=True)
+        )
+        remarks.insert(0, f"The table ignores delay and default. In the end, the gains were {real}.")
     for seat in others:
         if (parts := value_points(space, bargain.profiles[seat])) and len(parts) > 1:
             stakes = (

@@ -64,3 +64,10 @@ def test_a_picture_has_marks_but_no_texts(name: str) -> None:
     assert any(each.get("data") or "encode" in each for each in option["series"])
     for each in option["series"]:
         assert not [item for item in each.get("data", ()) if isinstance(item, dict) and "label" in item]
+
+
+def test_the_table_of_a_game_compares_deals_without_discounting() -> None:
+    model = models["negotiation"](domain="pie(discount=0.5)", tactic="time-dependent(beta=1)", rng=1).run()
+    _, deals, remarks = hindsight(model.tables[0])
+    assert sum(map(float, deals.iloc[0, -2:])) == sum(map(float, deals.iloc[1, -2:]))
+    assert remarks[0].startswith("The table ignores delay")
