@@ -28,13 +28,11 @@ __all__ = [
     "TableTurn",
     "call",
     "hooks",
-    "new_tuple",
     "sold",
     "unnamed_methods",
 ]
 
 HOOKS = ("name_price", "answer_offer", "deals_with", "honours", "remember_deal")
-new_tuple = tuple.__new__  # makes a named tuple from all its fields, in less than half the usual time
 
 
 class MarketTurn(NamedTuple):

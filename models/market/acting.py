@@ -10,10 +10,10 @@ import numpy as np
 
 from ...agents.market.traders import ROUNDING, Asked, Seats, Unlearning, in_ticks
 from ...agents.party.deal_stage import DealStage
-from ...agents.party.dealing import KnownDeal, MarketTurn, call, new_tuple, sold
+from ...agents.party.dealing import KnownDeal, MarketTurn, call, sold
 from ...agents.trader import Buyer, Seller
 from ...core.errors import InputError, NoEffectWarning, quoted
-from ..deals.deal import Catch
+from ..deals.deal import Catch, new_tuple
 from .session import Amounts, Match, Session, Values
 
 __all__ = ["ActingSession", "wrong_side"]

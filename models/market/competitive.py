@@ -21,7 +21,7 @@ from math import fsum
 from operator import itemgetter
 from typing import NamedTuple
 
-from ...agents.party.dealing import new_tuple
+from ..deals.deal import new_tuple
 
 __all__ = ["Order", "Reach", "Trade", "competitive_trades", "greatest_surplus", "ranked"]
 

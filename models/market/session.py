@@ -22,9 +22,8 @@ from ...agents.conducts import Claims, Conduct
 from ...agents.conducts._several import Several, claims_of
 from ...agents.market.stream import read, write
 from ...agents.market.traders import Form, OwnDeal, Seats, Shout, Trader
-from ...agents.party.dealing import new_tuple
 from ...core.errors import InputError
-from ..deals.deal import Catch, Deal, Ending
+from ..deals.deal import Catch, Deal, Ending, new_tuple
 from ..networks.network import Network
 from ..seeds import Purpose, Seed
 from . import floor

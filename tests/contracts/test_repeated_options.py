@@ -10,7 +10,7 @@ from accord.__main__ import _commands, main
 COMBINED = {
     "attack": "set",
     "explore": "inputs property",
-    "fit": "set against columns ignore where",
+    "fit": "set against columns ignore where data keep",
     "incentives": "set",
     "odd": "set",
     "play": "set",
@@ -29,7 +29,7 @@ SINGLE = {
     "check": "initial budget",
     "compare": "out",
     "explore": "n crashes traitors conduct placement f max-states time-limit out graph",
-    "fit": "data sheet runs error seed workers out time-limit",
+    "fit": "sheet runs error seed workers out time-limit",
     "incentives": "budget replicates checks seed workers out time-limit",
     "odd": "out model",
     "play": "seed out",
