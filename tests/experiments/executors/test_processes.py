@@ -12,8 +12,10 @@ from accord.core.errors import InputError
 from accord.experiments import sweep
 from accord.experiments.designs.plan import Plan
 from accord.experiments.executors.block import Job
+from accord.experiments.executors.pickling import is_importable
 from accord.experiments.executors.processes import _hello, processes
 from accord.experiments.user_code.loading import load_model
+from accord.experiments.user_code.own_modules import FINDER
 from accord.models.catalogue import models
 
 from ...waiting import PATIENCE, with_enough_time
@@ -88,9 +90,14 @@ def test_no_worker_outlives_its_sweep(walk: Any) -> None:
 
 
 @pytest.mark.parametrize("name", models)
-def test_workers_import_the_models_of_accord(name) -> None:
+def test_workers_import_the_models_of_accord(name, monkeypatch) -> None:
+    # the message also has the users' folders and guest agents, which earlier tests have left in this process
+    monkeypatch.setattr("accord.experiments.executors.block.GUESTS", {})
+    monkeypatch.setattr(FINDER, "folders", {})
+    monkeypatch.setattr(FINDER, "renamed", {})
     # in an editable installation, only a finder of setuptools knows where accord is
     assert len(_hello(Job(models[name], ()))) < 10_000
+    assert is_importable(models[name].__module__)
 
 
 def test_a_model_that_cannot_be_sent_is_reported(walk: Any) -> None:
