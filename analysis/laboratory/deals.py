@@ -1,0 +1,70 @@
+"""The function `observed_deals`, which reads the deals of markets or negotiations."""
+
+from collections.abc import Iterable
+from logging import getLogger
+from typing import Any
+from warnings import warn
+
+from ...core.errors import SettingWarning, UnknownNameError
+from ..questions.fitting.reader import reading
+from .markets import observed_markets
+from .negotiations import observed_negotiations
+from .tables import Frames
+
+__all__ = ["observed_deals"]
+
+_PARAMETERS = {
+    "market": ("valuation", "periods", "tax", "ceiling", "floor", "tick"),
+    "negotiation": ("domain", "discounting"),
+}
+
+
+def observed_deals(
+    model: str,
+    deals: Any,
+    *,
+    columns: Iterable[str] = (),
+    sheet: str | int | None = None,
+    where: str | None = None,
+    keep: Iterable[str] = (),
+    **parameters: Any,
+) -> Frames:
+    """Give observed deals the columns of simulated ones, such as efficiency and Smith's alpha.
+
+    `model` is "market" or "negotiation". The result has the data frames `runs`, with a row for each market or
+    negotiation, and `steps`, with a row for each period of a market. Each session and group is a market of its own.
+
+    Parameters
+    ----------
+    deals
+        A data frame, a file, or a list of them. For a market, it has a row for each deal, with `period`, `buyer`,
+        `seller`, `price` and perhaps `quantity`. For negotiations, each row has the agreed value of each issue, or
+        nothing without a deal.
+    columns
+        The columns that have other names in the file, such as ["price=group.price"].
+    sheet, where, keep
+        The table and its rows, as in `accord.fit`.
+    **parameters
+        A market needs `valuation`, such as a table of values, and accepts `periods`, `tax`, `ceiling`, `floor` and
+        `tick`. Negotiations need `domain`, and accept `discounting`.
+
+    Examples
+    --------
+    >>> observed_deals("negotiation", pd.DataFrame({"share": [0.5, None]}), domain="pie").runs["utility"].tolist()
+    [0.5, 0.0]
+    """
+    if model not in _PARAMETERS:
+        raise UnknownNameError("model for observed deals", model, _PARAMETERS)
+    for name in sorted(parameters.keys() - _PARAMETERS[model]):
+        raise UnknownNameError("parameter of observed deals", name, _PARAMETERS[model])
+    options: dict[str, Any] = {"columns": columns, "sheet": sheet, "where": where, "keep": keep}
+    with reading(deals, sheet):
+        frames, table = (observed_markets if model == "market" else observed_negotiations)(
+            deals, options, parameters
+        )
+    message = f"notes on {table.file.name}: {'; '.join(table.notes)}"
+    if "left out" in message:
+        warn(message, SettingWarning, stacklevel=2)
+    elif table.notes:
+        getLogger(__name__).warning(message)
+    return frames

@@ -1,0 +1,152 @@
+"""Observed negotiations: the utilities and the quality of their deals, which can lie between the outcomes of a grid."""
+
+import re
+from dataclasses import replace
+from itertools import product
+from math import prod
+from typing import Any
+
+import numpy as np
+import pandas as pd
+from numpy.typing import NDArray
+
+from ...agents.bargaining.outcomes import Continuous, Integer, Issue, Space
+from ...core.errors import InputError
+from ...models.bargaining.bargain import Bargain
+from ...models.bargaining.columns import has_numbers
+from ...models.bargaining.deal_quality import gained
+from ...models.bargaining.history import Discounting, RecordedSession
+from ...models.bargaining.scenario import NegotiationScenario
+from ...models.bargaining.stability import realised_efficiency
+from ...models.deals.deal import Deal, Ending
+from ...models.records import price_column
+from ...models.spreadsheets import Spreadsheet
+from ...models.spreadsheets.decimals import is_missing, number_in
+from ..questions.fitting.exclusions import acceptances
+from ..questions.fitting.exports import OTREE_GROUP, Export
+from ..questions.fitting.reader import read_export
+from .tables import Frames, by_group, column_numbers, lacks_deal, require_columns
+
+__all__ = ["observed_negotiations"]
+
+
+class _ObservedSession(RecordedSession):
+    """A negotiation whose deal can lie between outcomes. `weights` has the weight of each neighbouring outcome."""
+
+    weights: dict[int, float]
+
+    def agreed_utilities(self) -> NDArray[np.float64]:
+        return np.asarray([*self.weights.values()] @ self.bargain.utilities[[*self.weights]])
+
+
+def observed_negotiations(
+    deals: Any, options: dict[str, Any], parameters: dict[str, Any]
+) -> tuple[Frames, Export]:
+    """Return a row for each negotiation, and the table that was read."""
+    scenario = NegotiationScenario(**parameters)
+    if "domain" not in parameters or scenario.domain.is_random:
+        raise InputError("observed deals need known preferences; give a domain that is not random")
+    bargain, rows = scenario.domain.build(), []
+    space = bargain.space
+    is_discounted = any(profile.discount < 1 for profile in bargain.profiles)
+    needed = [*space.names, *(f"issue_{name}" for name in space.names), "period", "round", "ending"]
+    price = price_column(needed)  # such as a rent, whose column can also have the name price
+    needed += ["price"] if price else []
+    table = read_export(
+        deals, [*needed, "accepted"], needed=needed, optional=["accepted"], is_negotiation=True, **options
+    )
+    if has_persons := _has_persons(table):
+        table = by_group(table)
+    names = [f"issue_{name}" if f"issue_{name}" in table.columns else name for name in space.names]
+    if price and "price" in table.columns and "price" not in space.names:
+        names = [
+            "price" if f"issue_{name}" in price and name not in table.columns else name for name in names
+        ]
+    require_columns(table, [*names, "round"] if is_discounted else names)
+    rounds = column_numbers(table, "round", least=0) if is_discounted else [0] * len(table.rows)
+    if table.labels is None and len(table.original) <= len(names):  # empty rows of a file are left out
+        raise InputError(f"{table.file}: rows without a deal would be lost; number the rows in a column talk")
+    columns = [_values(table, name, issue) for name, issue in zip(names, space.issues, strict=True)]
+    failures = lacks_deal(table)
+    if "accepted" in table.columns and "accepted" not in names:
+        failures = (np.array(failures, dtype=bool) | np.logical_not(acceptances(table, "accepted"))).tolist()
+    empty = sum(
+        not is_broken and {*values} == {""} for is_broken, *values in zip(failures, *columns, strict=True)
+    )
+    if empty and has_persons:  # the export does not show whether these groups have played
+        where = " == ".join([f"`{table.sources[names[0]][0]}`"] * 2)  # an empty entry equals nothing
+        note = f'rounds without a value count as no deal: {empty} of {len(table.rows)} (where="{where}" removes them)'
+        table = replace(table, notes=(*table.notes, note))
+    for row, (is_broken, *values) in enumerate(zip(failures, *columns, strict=True)):
+        given = {name: value for name, value in zip(space.names, values, strict=True) if value != ""}
+        try:
+            weights = _neighbours(space, given) if given and not is_broken else {}
+        except InputError as error:
+            raise table.fault(row, str(error)) from None
+        agreed = {
+            f"issue_{issue.name}": float(given[issue.name]) if weights else np.nan
+            for issue in filter(has_numbers, space.issues)
+        }
+        rows.append(_outcomes(bargain, scenario.discounting, weights, int(rounds[row])) | agreed)
+    runs = pd.DataFrame(rows, index=[table.labels[line] for line in table.lines] if table.labels else None)
+    for name in ("period", "group", "session"):
+        if name in table.columns and name not in names:
+            runs.insert(0, name, table.entries(name))
+    return Frames(runs, pd.DataFrame()), table
+
+
+def _outcomes(
+    bargain: Bargain, discounting: Discounting, weights: dict[int, float], last: int
+) -> dict[str, float]:
+    """Return the columns of a negotiation that ended in the round `last`. Without a deal, `weights` is empty."""
+    session = _ObservedSession(range(len(bargain.profiles)), bargain, bargain.profiles, discounting, "")
+    session.weights = weights
+    session.deal = Deal(
+        session.nodes, next(iter(weights), None), last, Ending.AGREED if weights else Ending.LEFT
+    )
+    own = {"deals": int(bool(weights)), "total_gain": session.gains().sum(), **gained(session)}
+    if len(weights) > 1:  # the frontier is known only on the grid, so this distance is interpolated too
+        distances = [
+            _outcomes(bargain, discounting, {outcome: 1}, last)["frontier_distance"] for outcome in weights
+        ]
+        own["frontier_distance"] = np.dot(distances, [*weights.values()])
+    return {**own, "realised_efficiency": realised_efficiency([session])}
+
+
+def _neighbours(space: Space, given: dict[str, Any]) -> dict[int, float]:
+    """Return the outcomes around a deal, with their weights in a linear interpolation."""
+    choices = {name: {value: 1.0} for name, value in given.items()}
+    for issue in space.issues:
+        value = given.get(issue.name)
+        if (
+            isinstance(issue, Continuous | Integer)
+            and isinstance(value, int | float)
+            and issue.low < value < issue.high
+        ):
+            place = (value - issue.low) / (issue.high - issue.low) * ((issue.size or 1) - 1)
+            level, rest = divmod(round(place, 9), 1)
+            choices[issue.name] = {
+                issue.value(int(level) + up): weight for up, weight in enumerate((1 - rest, rest)) if weight
+            }
+    return {
+        space.index({name: value for name, (value, _) in zip(choices, corner, strict=True)}): prod(
+            weight for _, weight in corner
+        )
+        for corner in product(*(choice.items() for choice in choices.values()))
+    }
+
+
+def _has_persons(table: Export) -> bool:
+    """Return whether a table is an export of oTree or z-Tree with a row for each person."""
+    fields = [name for name in table.original if re.search(r"\b(?:participant|player|group)\.", name)]
+    has_groups = any(map(OTREE_GROUP.fullmatch, table.sources.get("group", ())))
+    return table.ztree == "subjects" or (has_groups and not all(map(OTREE_GROUP.fullmatch, fields)))
+
+
+def _values(table: Spreadsheet, column: str, issue: Issue) -> list[Any]:
+    """Return the values of an issue that the entries of a column stand for; "" for a missing one."""
+    named = {str(value): value for value in getattr(issue, "values", ())}
+    return [
+        named.get(entry, "" if is_missing(entry) else entry if number_in(text) is None else number_in(text))
+        for entry, text in zip(table.entries(column), table.numbers(column), strict=True)
+    ]
