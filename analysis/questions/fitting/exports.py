@@ -12,6 +12,7 @@ from ....models import files
 from ....models.files.unpacking import beginning
 from ....models.spreadsheets import Spreadsheet
 from ....models.spreadsheets.sources import refuse_sheet
+from ...labels import plural
 
 __all__ = [
     "GROUP",
@@ -20,7 +21,6 @@ __all__ = [
     "WIDE",
     "Export",
     "Sources",
-    "counted",
     "how_to_choose",
     "otree_app",
     "with_groups",
@@ -78,7 +78,7 @@ class Export(Spreadsheet):
     def without(self, rows: Collection[int], what: str) -> Self:
         """Return the table without some rows, and with a note on them."""
         kept = [row for row in range(len(self.rows)) if row not in rows]
-        notes = (*self.notes, f"{counted(len(rows), 'row')} left out: {what}") if rows else self.notes
+        notes = (*self.notes, f"{plural(len(rows), 'row')} left out: {what}") if rows else self.notes
         return replace(
             self, lines=[self.lines[at] for at in kept], rows=[self.rows[at] for at in kept], notes=notes
         )
@@ -173,11 +173,6 @@ def with_groups(table: Export, chosen: Sources) -> tuple[Export, list[str]]:
     moved = {column for columns in fields.values() for column in columns.values()}
     table = replace(table, notes=(*table.notes, f"the groups of {app[finest]} change between rounds"))
     return _by_round(table, fields, [column for column in table.columns if column not in moved])[0], [name]
-
-
-def counted(number: int, noun: str) -> str:
-    """Return a number with its noun, such as "2 rows"."""
-    return f"{number:,} {noun}{'' if number == 1 else 's'}"
 
 
 def how_to_choose(columns: list[str], usable: list[str]) -> str:

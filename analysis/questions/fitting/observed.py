@@ -35,8 +35,9 @@ from ....models import files
 from ....models.catalogue.negotiation import Negotiation
 from ....models.mesa_model import MesaModel
 from ....models.spreadsheets.decimals import is_missing
+from ...labels import plural
 from ..response import check_statistic, outcomes_of, step_outcomes_of
-from .exports import PERIOD, Export, counted, how_to_choose
+from .exports import PERIOD, Export, how_to_choose
 from .reader import read_export
 
 __all__ = [
@@ -181,7 +182,7 @@ def read_observed(
             total = sum(Fraction(value) * Fraction(weight) for value, weight in shared)
             _add(groups, group, {name: float(total / sum(Fraction(weight) for _, weight in shared))})
     if is_repeated:  # the reader has taken the rounds for steps
-        count = counted(len({group for group, _, _ in values}), "group")
+        count = plural(len({group for group, _, _ in values}), "group")
         notes = (
             *(
                 re.sub(

@@ -26,6 +26,7 @@ from ....models.spreadsheets import checked_table
 from ....models.spreadsheets.choice import NoRowsError
 from ....models.spreadsheets.decimals import has_two_readings, with_points
 from ....models.spreadsheets.workbook import with_other_sheets
+from ...labels import plural
 from .exclusions import KINDS, marker, observations
 from .exports import (
     GROUP,
@@ -33,7 +34,6 @@ from .exports import (
     WIDE,
     Export,
     Sources,
-    counted,
     otree_app,
     with_groups,
     ztree_table,
@@ -83,7 +83,7 @@ def read_export(
             name = "DataFrame" if isinstance(source, pd.DataFrame) else Path(source).name
             notes.append(f"file {number} ({name}) left out: where excludes all its rows")
     if len(distinct := [*{repr((part.columns, part.rows)): part for part in tables}.values()]) < len(tables):
-        notes.append(f"{counted(len(tables) - len(distinct), 'file')} left out: the same rows as another")
+        notes.append(f"{plural(len(tables) - len(distinct), 'file')} left out: the same rows as another")
         tables = distinct
     table = _stacked(tables) if len(tables) > 1 else tables[0]
     chosen = _chosen(table, columns, known)
@@ -263,7 +263,7 @@ def _arranged(table: Export, chosen: Sources, known: list[str], ignore: list[str
         *(name for name in sources.get("session", ()) if not table.ztree or name != "treatment")
     )
     files = [table.origins[line][0] if table.origins else "" for line in table.lines]
-    counts = [counted(len({*zip(files, sessions, strict=True)}), "session")] if "session" in entries else []
+    counts = [plural(len({*zip(files, sessions, strict=True)}), "session")] if "session" in entries else []
     if table.ztree and len(treatments := Counter(table.keys("treatment"))) > 1:
         notes.append(
             f"the data mix the treatments {', '.join(name for (name,) in treatments)}, which can include practice "
@@ -273,8 +273,6 @@ def _arranged(table: Export, chosen: Sources, known: list[str], ignore: list[str
     table = replace(table, columns=[*entries], rows=rows, tested=tested)
     if "session" in entries or (chosen and (notes or table.labels is None)):
         keys = {"group": ["session", "group"], "period": [time]}
-        counts += [
-            counted(len({*table.keys(*key)}), unit) for unit, key in keys.items() if key[-1] in entries
-        ]
-        notes.insert(0, f"read {', '.join([counted(len(rows), 'row'), *counts])}")
+        counts += [plural(len({*table.keys(*key)}), unit) for unit, key in keys.items() if key[-1] in entries]
+        notes.insert(0, f"read {', '.join([plural(len(rows), 'row'), *counts])}")
     return replace(table, notes=tuple(notes)).named(known)
