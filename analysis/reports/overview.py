@@ -40,8 +40,9 @@ __all__ = ["headline_figure", "overview"]
 _MOST = 8  # largest number of results with a line, a table and figures
 _CLEAR = (
     "A change compares runs with the same random numbers. It is significant if it passes a test at 5 %, with Holm's "
-    "correction for the settings of its result, or if it is the same in every replicate. A change that is not "
-    "significant can still be real. Square brackets count the runs of a mean that leaves some out."
+    "correction for the settings of its result, or if it is the same in every replicate. In a random model, a few "
+    "equal replicates can miss a rare event that reverses the change. A change that is not significant can still be "
+    "real. Square brackets count the runs of a mean that leaves some out."
 )
 _EXPLAINED = (
     "`explains` is the share of the differences between runs that a factor explains alone, corrected for chance. "
