@@ -50,6 +50,7 @@ def observed_deals(
 
     Examples
     --------
+    >>> import pandas as pd
     >>> observed_deals("negotiation", pd.DataFrame({"share": [0.5, None]}), domain="pie").runs["utility"].tolist()
     [0.5, 0.0]
     """
