@@ -10,6 +10,10 @@ def _is_number(value: object) -> bool:
     return isinstance(value, int | float)
 
 
+def _has_network(value: object) -> bool:
+    return hasattr(value, "network")
+
+
 def _prediction(name: str, successor: str) -> dict[str, Entry]:
     """Return the entry of a function in `wrappers.predictions`, whose successor is in `analysis.subjects`."""
     return {name: Wrapper(f"predictions:{name}", f"{_SUBJECTS}.{successor}")}
@@ -23,6 +27,9 @@ NAMES: dict[str, dict[str, Entry]] = {
         ),
     },
     "analysis.browser.curves": {"dashes": Wrapper("views:dashes", "curve with dashed=True")},
+    "analysis.browser.diagram": {
+        "links": Arguments("model", "browser:links", "links with model.network", old_value=(0, _has_network))
+    },
     "analysis.browser.error_messages": {"told": Alias("message_of")},
     "analysis.browser.model_page": {
         "Run": Arguments("go_to open_model plays", "browser:run", "ModelPage", old_value=(1, callable)),
@@ -59,6 +66,7 @@ NAMES: dict[str, dict[str, Entry]] = {
         "provenance": Arguments("session", "reports:provenance", "provenance(result)")
     },
     "analysis.reports.report": {"markdown": Alias("analysis.reports.tables:markdown")},
+    "analysis.reports.tables": {"ROWS": Alias("analysis.statistics.excerpts:ROWS")},
     "analysis.runs.frames": {
         "like_the_first": Wrapper(
             "statistics:like_the_first", "runs.groupby(columns), and take the first group"

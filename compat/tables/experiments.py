@@ -23,6 +23,7 @@ NAMES: dict[str, dict[str, Entry]] = {
     "experiments.executors.parcel": {
         "Unpacker": Wrapper("executors:Unpacker", "pickle.loads(parcel.values)")
     },
+    "experiments.executors.processes": {"Pool.copy": Alias("fork")},
     "experiments.folders.layout": {"Layout.told": Alias("settings_of")},
     "experiments.folders.identities": {"difference": Keywords({"there": "recorded", "here": "current"})},
     "experiments.folders.manifest": {

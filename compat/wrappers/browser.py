@@ -18,6 +18,11 @@ def control_panel(today: Callable[..., Any], playback: Playback, go_to: Callable
     return today(playback, lambda other: go_to(other.address))
 
 
+def links(today: Callable[..., Any], model: Any, where: Any) -> Any:
+    """Return the links of a model's network as one series."""
+    return today(model.network, where)
+
+
 def transport(
     today: Callable[..., Any],
     playback: Playback,

@@ -1,9 +1,11 @@
 from threading import Event
 
+import numpy as np
 import pytest
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.cells import Cell
 from accord.analysis.browser.control_panel import ControlPanel
+from accord.analysis.browser.diagram import links
 from accord.analysis.browser.model_page import Run, _Bench
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.settings import Habits
@@ -22,6 +24,13 @@ def test_a_cell_counts_its_telling_runs() -> None:
 @pytest.fixture
 def playback() -> Playback:
     return Playback(Averaging, Address("averaging", {"network": "ring(n=5)"}, seed=3))
+
+
+def test_links_accept_a_model() -> None:
+    model = Averaging(network="path(n=2)", rng=1)
+    where = np.array([[3, 4], [5, 9]])
+    assert links(model, where)["data"] == [2, 3, 4, 5, 9]
+    assert links(model=model, where=where) == links(model.network, where)
 
 
 def test_a_component_stays_a_component() -> None:

@@ -3,6 +3,7 @@ import pickle
 import pytest
 from accord.experiments.executors import parcel
 from accord.experiments.executors.packet import Unpacked
+from accord.experiments.executors.processes import Pool
 from accord.models.seeds import Seed
 
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
@@ -14,6 +15,11 @@ def test_a_parcel_without_values_gets_a_copy_of_the_previous_ones() -> None:
     second = unpacker.block(parcel.Parcel(None, (5,), (Seed(1, 1),)))
     assert (second.values, second.runs, second.seeds) == ({"traitors": 2}, (5,), (Seed(1, 1),))
     assert second.values is not first.values
+
+
+def test_a_pool_copies_by_forking() -> None:
+    pool = Pool(b"", 1)
+    assert pool.copy == pool.fork
 
 
 def test_a_packet_is_made_of_rows_and_returns_them() -> None:

@@ -3,6 +3,7 @@ from pathlib import Path
 import pytest
 from accord.analysis.questions import report_parts
 from accord.analysis.questions.report_parts import reproduction_lines
+from accord.analysis.reports import tables
 from accord.analysis.reports.methods import provenance
 from accord.experiments import sweep
 from accord.experiments.frames import column_page
@@ -20,6 +21,10 @@ def test_provenance_has_the_command_of_the_given_session(
     expected = ["```\naccord run b\n```", *list(provenance(result))[1:]]
     assert list(provenance(result, 1)) == expected
     assert reproduction_lines(result, session=1) == ["## How to reproduce", "", *expected]
+
+
+def test_tables_have_their_number_of_rows() -> None:
+    assert tables.ROWS == 40
 
 
 def test_lines_become_a_file(tmp_path: Path) -> None:
