@@ -38,6 +38,7 @@ from .frames.outcomes import NO_OUTCOMES, with_idle_runs
 from .frames.rivals import with_played_rivals
 from .frames.selecting import points_with
 from .frames.tidying import tidied
+from .frames.truth_values import convert_truth_columns, find_truth_columns
 from .frames.unanswered import can_be_unanswered
 from .maintenance.outdated import report_corrections
 from .maintenance.verifying import report_foreign, report_lost
@@ -251,7 +252,8 @@ class Result(Summarised):
     def changes(self) -> "pd.DataFrame":
         """Return the frame of runs without control runs, with the changes that the treatment caused.
 
-        Each numeric outcome is the difference between the run and its control run. The other columns are unchanged.
+        Each numeric outcome is the difference between the run and its control run. A reporter's True and False
+        count as 1 and 0. The other columns are unchanged.
 
         >>> from accord import sweep
         >>> lies = {"traitors": 2, "conduct": ["honest", "breach"]}
@@ -265,7 +267,8 @@ class Result(Summarised):
         runs = (self if self._whole is None else self._whole).runs
         others = [*NO_OUTCOMES, "seconds", *self.factors]
         numbers = runs.select_dtypes("number").columns.difference(others, sort=False)
-        runs = runs.assign(**differences(runs, numbers))
+        reported = runs.select_dtypes("bool").columns.difference([*self._layout.columns["runs"]])
+        runs = runs.assign(**differences(runs, [*numbers, *reported]))
         treated = runs["run"].isin(self.runs["run"]) & (runs["run"] != runs["control"])
         return runs[treated].reset_index(drop=True)
 
@@ -447,7 +450,11 @@ class Result(Summarised):
         Mesa models declare no columns for their reporters. The meaning of such a column is its name.
         """
         others = undeclared(self._checked_folder(), self._layout)
-        return {frame: {**named, **others.get(frame, {})} for frame, named in self._layout.columns.items()}
+        columns = {frame: {**named, **others.get(frame, {})} for frame, named in self._layout.columns.items()}
+        for frame in columns.keys() & {"runs", "steps"}:
+            for name, column in find_truth_columns(self.folder, frame).items():
+                columns[frame].setdefault(name, column)
+        return columns
 
     @cached_property
     def sessions(self) -> list[dict[str, Any]]:
@@ -615,7 +622,8 @@ class Result(Summarised):
     ) -> "pd.DataFrame":
         """Return a frame with all runs, or with those in `kept`. It is read from the folder if it is not in memory."""
         if self._whole is None:
-            return read_frame(self._checked_folder(), frame, self._layout, kept, columns)
+            stored = read_frame(self._checked_folder(), frame, self._layout, kept, columns)
+            return convert_truth_columns(stored)
         kept = self._kept if kept is None else np.intersect1d(kept, self._kept)
         # the attribute `tables` does not have the form in which the tables are stored
         if frame == "tables" or (frame != "runs" and frame not in vars(self._whole)):

@@ -16,6 +16,7 @@ from ...core.shell import command
 from ...core.text_form import written
 from ...experiments.designs.levels import read_levels
 from ...experiments.designs.plan import Plan
+from ...experiments.frames.truth_values import convert_truth_columns
 from ...models.agreement import AgreementModel
 from ...models.mesa_model.model import MesaModel
 from ...models.verdict import Status
@@ -175,9 +176,10 @@ class SmallSweep:
         types = {str(name): str(each) for name, each in self._frame()[0].dtypes.items()}
         types |= {name: column.dtype for name, column in outcomes.items()}
         title = title_of(shown, list(types))
-        is_flag = (
-            types[shown] == "bool" if shown in types else shown != "steps" and quantities[shown].is_share
-        )
+        if shown in types:
+            is_flag = types[shown] in ("bool", "boolean")
+        else:
+            is_flag = shown != "steps" and quantities[shown].is_share
         return f"{title} (share of runs)" if is_flag else f"Mean {title.lower()}"
 
     def texts(self, cell: tuple[int, ...], shown: str) -> list[str]:
@@ -307,7 +309,8 @@ class SmallSweep:
             places: dict[tuple[int, ...], list[int]] = {}
             for place, (cell, _) in enumerate(finished):
                 places.setdefault(cell, []).append(place)
-            self._latest = pd.DataFrame([row for _, row in finished]).astype(self._types), places
+            runs = convert_truth_columns(pd.DataFrame([row for _, row in finished]))
+            self._latest = runs.astype(self._types), places
         return self._latest
 
 

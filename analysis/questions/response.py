@@ -26,6 +26,7 @@ from ...experiments.frames.outcomes import (
     outcome_values,
 )
 from ...models.mesa_model import MesaModel
+from ...models.records import Column
 from ...models.spreadsheets.conditions import evaluated
 from ..runs.quantities import quantities
 from ..statistics.endings import Outcome, at_steps, held, outcome_of
@@ -55,6 +56,7 @@ _AT_STEP = re.compile(r"(.+)@(\d+)")
 _IN_CONDITION = re.compile(r"""'[^']*'|"[^"]*"|`([^`]*)`|(\w+@[\w.-]*)""")
 _NUMBER = re.compile(r"(?<![\w.@])\d+\.?\d*(?:e[-+]?\d+)?")
 _NEVER = 1e18  # longer than any run
+_EMPTY_REPORTER = Column("float64", "1", "a reporter that has returned only None")
 
 
 class Response(NamedTuple):
@@ -118,7 +120,7 @@ class Response(NamedTuple):
         runs, columns, found = result.runs, result.columns["runs"], {}
         names = {name: name for name in runs.loc[:, "status":].columns} | issues(runs.columns)
         for name, stored in names.items():
-            values, column = runs[stored], columns[stored]
+            values, column = runs[stored], columns.get(stored, _EMPTY_REPORTER)
             is_text = column.dtype == "str" or (values.notna().any() and not is_numeric_dtype(values))
             if not is_text and name not in (*NO_OUTCOMES, "seconds"):
                 found[name] = cls(name, column.unit, is_bool_dtype(values), is_whole=is_integer_dtype(values))
@@ -290,6 +292,9 @@ def success_of(runs: pd.DataFrame, response: str) -> Outcome:
     InputError
         If the response names no column, or is neither true nor false.
     """
+    # if all runs of a Mesa model have failed, the frame lacks its reporters
+    if not is_ok(runs).any() and "model_seed" in runs.columns:
+        return Outcome(pd.Series(np.nan, index=runs.index), is_share=True, bounds=(0, 1))
     if _is_named(runs, response):
         return outcome_of(runs, response, as_stored=True)
     found, ok = _evaluated(runs, response), is_ok(runs)
@@ -309,7 +314,9 @@ def _is_named(runs: pd.DataFrame, response: str) -> bool:
     if response not in runs.columns:
         quantity = quantities.get(response)
         return quantity is not None and quantity.is_share and set(quantity.needs) <= set(runs.columns)
-    if f"{response}_step" not in runs.columns and not is_bool_dtype(runs[response]):
+    values = runs[response]
+    has_no_type = values.dtype == object and len(values) > 0 and values.isna().all()  # only None so far
+    if f"{response}_step" not in runs.columns and not (is_bool_dtype(values) or has_no_type):
         raise InputError(
             f"the response {quoted(response)} is not true or false; write a comparison, such as '{response} > ...'"
         )

@@ -20,8 +20,8 @@ def numbers(result: Result) -> list[str]:
     runs, steps = result.runs, {f"{name}_step" for name in properties(result)}
     found = [
         name
-        for name in result.columns["runs"]
-        if name in runs.columns
+        for name in runs.columns
+        if name in result.columns["runs"]
         and runs[name].dtype.kind in "biuf"
         and name not in {*_OTHERS, *result.factors, *steps, "steps"}
     ]

@@ -137,7 +137,10 @@ def outcome_of(runs: pd.DataFrame, name: str, *, as_stored: bool = False) -> Out
         raise UnknownNameError("result", name, _results(runs))
     column = runs[name]
     if not pd.api.types.is_numeric_dtype(column) and has_verdicts(column):
-        return held(runs, name)
+        outcome = held(runs, name)
+        if column.count() == 0 and not is_property(runs, name):  # a reporter has returned only None
+            return outcome._replace(gaps={"missing": is_ok(runs)})
+        return outcome
     try:
         values = as_floats(column).where(is_ok(runs))
     except (TypeError, ValueError):

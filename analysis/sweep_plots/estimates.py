@@ -94,8 +94,8 @@ def by_setting(
         counts = zip(table["runs"] - gap(table, _NAME, "untested"), table["runs"], strict=True)
         numbers["among"] = [f"{some} of {every} runs" if some < every else "" for some, every in counts]
     label = title_of(name, list(runs.columns))
-    if outcome.is_share and not label.startswith("Share"):
-        label = f"Share of runs: {label[:1].lower()}{label[1:]}"
+    if outcome.is_share:
+        label = _label_share(label)
     levels = runs.loc[~groups.duplicated(), list(factors)].reset_index(drop=True)
     note = counts_in_words(table, _NAME)
     span: tuple[float, ...] = ()
@@ -131,8 +131,12 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
         runs = runs.iloc[pairs.treated]
         values = values.iloc[pairs.treated] - values.to_numpy()[pairs.partners]
     groups = group_numbers(runs, factors)
-    bounds = (0 if pairs is None and is_count(steps, name) else None, None)
-    outcomes = {str(place): Outcome(values.iloc[:, place], bounds=bounds) for place in range(len(wanted))}
+    is_share = pairs is None and _reports_truth_values(result, steps, name)
+    least = 0 if pairs is None and is_count(steps, name) else None
+    bounds = (0, 1) if is_share else (least, None)
+    outcomes = {
+        str(place): Outcome(values.iloc[:, place], is_share, bounds=bounds) for place in range(len(wanted))
+    }
     table = summarise(runs.assign(**{_GROUP: groups}), [_GROUP], outcomes=outcomes)
 
     # After the limit of a setting, only its fastest runs have values. Their mean would say nothing about the setting.
@@ -155,9 +159,26 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     if len(wanted) < len(every):
         sentences.append(f"The curves have {len(wanted):,} of {len(every):,} steps.")
     levels, numbers = (each[is_shown].reset_index(drop=True) for each in (levels, numbers))
-    return Estimates(
-        levels, numbers, values, heading(name), " ".join(filter(None, sentences)), least=bounds[0]
-    )
+    note = " ".join(filter(None, sentences))
+    if is_share:
+        label = _label_share(heading(name))
+        return Estimates(levels, numbers, values, label, note, is_share=True, span=(0, 1), least=0)
+    return Estimates(levels, numbers, values, heading(name), note, least=least)
+
+
+def _reports_truth_values(result: Result, steps: pd.DataFrame, name: str) -> bool:
+    """Return whether a column of the steps belongs to a reporter of the model that returns True or False."""
+    column = result.columns.get("steps", {}).get(name)
+    if column is None or column.meaning != name:
+        return False
+    # If a step has no value, the others are stored as 0 and 1. The last values keep their type in the frame of runs.
+    last = result.runs.get(name, steps[name])
+    return last.dtype.kind == "b" and {*steps[name].dropna().unique()} <= {0, 1}
+
+
+def _label_share(title: str) -> str:
+    """Return the label of an axis with the share of runs that had a result."""
+    return title if title.startswith("Share") else f"Share of runs: {title[:1].lower()}{title[1:]}"
 
 
 def _spaced(count: int, most: int) -> list[int]:

@@ -13,6 +13,7 @@ from ...core.errors import InputError, SettingWarning, UnknownNameError
 from ...models.records import price_column
 from ...models.scenario import Scenario
 from ..user_code.loading import known_model
+from .truth_values import convert_truth_values
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -131,7 +132,7 @@ def outcome_values(runs: "pd.DataFrame", outcome: str) -> "pd.Series[Any]":
 
     if outcome not in runs:  # a Mesa model shows its outcomes only in a run
         raise UnknownNameError("outcome", outcome, [str(name) for name in runs])
-    values = runs[outcome]
+    values = convert_truth_values(runs[outcome])
     if pd.api.types.is_numeric_dtype(values):
         return values
     if is_property(runs, outcome):
@@ -311,7 +312,7 @@ def with_idle_runs(runs: Any, *, has_means: bool) -> Any:
     """
     counts = [f"{name}_of_deals" if f"{name}_of_deals" in runs else name for name in ("contracts", "lies")]
     if {*counts, "price", "model_seed"} <= {*runs}:
-        is_idle = runs["model_seed"].notna() & runs[counts].isna().all(axis=1)
+        is_idle = is_ok(runs) & runs[counts].isna().all(axis=1)
         runs.loc[is_idle, counts] = 0
         gaps = runs.loc[is_idle, counts[1] : "seconds"].isna()  # the means of agents follow the totals
         if not has_means and (lost := ", ".join(gaps.columns[gaps.any()])):

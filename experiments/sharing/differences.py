@@ -119,7 +119,7 @@ def mean_differences(
         freedom = error**4 / (squares[0] ** 2 / (one["count"] - 1) + squares[1] ** 2 / (other["count"] - 1))
     error = error.where(error > _ROUNDING * table["difference"].abs())
     ends = np.asarray(t.interval(0.95, freedom, table["difference"], error))
-    is_share = not any(pd.api.types.is_numeric_dtype(each[name]) for each in runs if name in each)
+    is_share = not any(frame[name].dtype.kind in "iuf" for frame in runs if name in frame)
     table["low"], table["high"] = np.clip(ends, -1, 1) if is_share else ends
     counts = {
         f"{gap}_{side}": pd.Series(marks.to_numpy()[place]).groupby(point).sum()
