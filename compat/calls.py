@@ -5,6 +5,7 @@ from collections.abc import Callable
 from functools import partial, wraps
 from typing import Any
 
+from ..core.signatures import read_signature
 from .entries import Arguments, Keywords
 from .successors import warn, wrapper
 
@@ -30,7 +31,7 @@ def accept_old_calls(owner: Any, name: str, path: str, entry: Keywords | Argumen
     elif not inspect.isroutine(found):
         # a component or a prediction must keep its attributes and methods, so only its call is replaced
         call = _translating(wraps(found, updated=())(partial(type(found).__call__, found)), path, entry)
-        found.__signature__ = inspect.signature(call)
+        found.__signature__ = read_signature(call)
         kind = type(found)
         found.__class__ = type(
             kind.__name__, (kind,), {"__call__": staticmethod(call), "__module__": kind.__module__}
@@ -42,7 +43,7 @@ def accept_old_calls(owner: Any, name: str, path: str, entry: Keywords | Argumen
 def _translating(function: Callable[..., Any], path: str, entry: Keywords | Arguments) -> Callable[..., Any]:
     old_names = list(entry.renamed) if isinstance(entry, Keywords) else entry.keywords.split()
     old = frozenset(old_names)
-    signature = inspect.signature(function)
+    signature = read_signature(function)
     parameters = list(signature.parameters.values())
     positions = sum(parameter.kind <= parameter.POSITIONAL_OR_KEYWORD for parameter in parameters)
     value, count = (entry.old_value, entry.old_count) if isinstance(entry, Arguments) else (None, 0)

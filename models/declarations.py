@@ -23,6 +23,7 @@ from pydantic.fields import FieldInfo
 
 from ..core.errors import UnknownNameError
 from ..core.fields import explained
+from ..core.signatures import read_signature
 
 __all__ = ["ATTRIBUTES", "Feature", "Theory", "features", "members", "show_parameters"]
 
@@ -113,7 +114,7 @@ def show_parameters(cls: Any, root: type) -> None:
         each.replace(annotation=inspect.Parameter.empty)
         for base in reversed(cls.__mro__)
         if issubclass(base, root) and "__init__" in vars(base)
-        for each in [*inspect.signature(vars(base)["__init__"]).parameters.values()][1:]
+        for each in [*read_signature(vars(base)["__init__"]).parameters.values()][1:]
         if each.kind is not inspect.Parameter.VAR_KEYWORD
     ]
     own = [

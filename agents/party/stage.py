@@ -7,7 +7,6 @@ shows true opinions.
 from collections.abc import Callable
 from contextlib import suppress
 from copy import deepcopy
-from inspect import signature
 from math import nan
 from numbers import Number, Real
 from typing import Any, NoReturn
@@ -16,6 +15,7 @@ import numpy as np
 
 from ...core.copies import own_copies
 from ...core.errors import InputError
+from ...core.signatures import read_signature
 from ..messages.machine import Effect
 from ..traitor import Traitor
 from .lies import NO_LIE, Lies
@@ -130,7 +130,7 @@ class Stage:
         keywords, shared = own_copies(agent._part_of_accord.keywords, type(agent))
         if shared:
             self.model._uncopied |= {f"{type(agent).__name__}.{name}" for name in shared}
-        if "node" in signature(init).parameters:
+        if "node" in read_signature(init).parameters:
             keywords["node"] = node
         self.call(agent, lambda _: init(agent, agent.model, **keywords))
         self._check_agent(agent, node)

@@ -2,10 +2,10 @@
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import update_wrapper
-from inspect import signature
 from typing import TYPE_CHECKING, Any, NamedTuple, Required, TypedDict, Unpack, cast
 
 from ...core.errors import InputError
+from ...core.signatures import read_signature
 from ...models.declarations import Feature, Theory, members
 
 if TYPE_CHECKING:
@@ -143,7 +143,7 @@ class Figure:
         self._wide = wide
         self._shared = shared
         self.overview = overview
-        self.frame = next(iter(signature(paint).parameters))
+        self.frame = next(iter(read_signature(paint).parameters))
 
     @property
     def caption(self) -> str:

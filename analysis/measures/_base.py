@@ -2,9 +2,9 @@
 
 from collections.abc import Callable, Collection, Sequence
 from functools import partial, update_wrapper
-from inspect import signature
 from typing import TYPE_CHECKING
 
+from ...core.signatures import read_signature
 from ...models.declarations import Feature, Theory, members
 
 if TYPE_CHECKING:
@@ -72,7 +72,7 @@ class Measure:
         self.digest = digest or (lambda table: table)
         self._counted = counted or (lambda table: table)
         # name of the second frame that the measure reads; empty if it reads only `runs`
-        self.beside = "".join([*signature(take).parameters][1:])
+        self.beside = "".join([*read_signature(take).parameters][1:])
 
     @property
     def caption(self) -> str:

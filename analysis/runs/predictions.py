@@ -13,12 +13,12 @@ The parameters of a prediction have the names of scenario fields, or of columns 
 
 from collections.abc import Callable
 from functools import update_wrapper
-from inspect import signature
 from typing import Any, Generic, TypeVar
 
 import numpy as np
 from pandas import DataFrame, Series
 
+from ...core.signatures import read_signature
 from ...models.declarations import Theory
 from .frames import group_numbers, require
 from .scenarios import UNKNOWN, merged, recorded_model, values
@@ -38,7 +38,7 @@ class Prediction(Generic[T]):
     def __init__(self, compute: Callable[..., T], theory: Theory, otherwise: Any) -> None:
         update_wrapper(self, compute)
         self._compute, self.theory, self._otherwise = compute, theory, otherwise
-        parameters = signature(compute).parameters
+        parameters = read_signature(compute).parameters
         self._read = [*parameters]
         self._defaults = {
             name: each.default for name, each in parameters.items() if each.default is not each.empty

@@ -1,6 +1,6 @@
 """The warnings of a sweep about what happened in its runs."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Mapping
 from warnings import warn
 
@@ -8,7 +8,7 @@ from ...agents.party.lies import NO_LIE
 from ...core.errors import NoEffectWarning, SettingWarning, shortened
 from .design import Design
 
-__all__ = ["warn_of_runs"]
+__all__ = ["warn_of_runs", "warn_of_shared_seeds"]
 
 
 def warn_of_runs(cautions: Mapping[int, tuple[str, ...]], design: Design, replicates: int) -> None:
@@ -25,3 +25,23 @@ def warn_of_runs(cautions: Mapping[int, tuple[str, ...]], design: Design, replic
         setting = ", ".join(f"{factor}={shortened(level)}" for factor, level in design.point(idle[0]).items())
         others = f" (the first of {len(idle)} such settings)" if len(idle) > 1 else ""
         warn(f"with {setting}{others}, {NO_LIE}", NoEffectWarning, stacklevel=2)
+
+
+def warn_of_shared_seeds(seeds: Mapping[int, int], replicates: int) -> None:
+    """Warn once if the replicates of a setting gave Mesa the same seed. `seeds` has the `model_seed` of each run."""
+    by_point: defaultdict[int, Counter[int]] = defaultdict(Counter)
+    for run, seed in sorted(seeds.items()):
+        by_point[run // replicates][seed] += 1
+
+    for counts in by_point.values():
+        seed, count = counts.most_common(1)[0]
+        if count > 1 and 2 * count >= counts.total():  # a few drawn seeds can be equal by chance
+            shared = f"the seed {seed}" if seed >= 0 else "one seed"
+            warn(
+                f"{count} of {counts.total()} replicates of a setting share {shared} in Mesa's generators, so they "
+                "are not independent and intervals are too narrow; give your constructor the parameter rng=None, "
+                "call super().__init__(rng=rng) and set no other seed, or vary your own seed with replicates=1",
+                SettingWarning,
+                stacklevel=2,
+            )
+            return

@@ -28,7 +28,7 @@ from ..designs.design import Design
 from ..designs.parts import Needed, Part
 from ..designs.plan import Plan
 from ..designs.reach import SIZE
-from ..designs.run_warnings import warn_of_runs
+from ..designs.run_warnings import warn_of_runs, warn_of_shared_seeds
 from ..folders.claiming import claimed
 from ..folders.code_changes import check_code
 from ..folders.file_names import MANIFEST
@@ -36,7 +36,7 @@ from ..folders.links import check_links
 from ..folders.manifest import NETWORKS, read_manifest, recover
 from ..folders.overwriting import continued_or_afresh
 from ..folders.refusal import CannotContinueError
-from ..folders.shards import read_statuses
+from ..folders.shards import read_statuses, read_table
 from ..folders.store import Store
 from ..folders.writing import atomically
 from ..maintenance.answers import lost_answers
@@ -276,6 +276,7 @@ def _run_until(folder: Path, plan: Plan, *how: Any) -> Result:
         needed = until.next(result.runs, points, done)
         if (needed <= done).all():
             break
+    _check_model_seeds(folder, plan)
     for line in until.remarks(result.runs, points, len(done)):
         _LOG.warning(line)
     return result
@@ -365,6 +366,8 @@ def _run_into(
                 f"call continues it in {folder}"
             )
         warn_of_runs(cautions, plan.design, plan.replicates)
+        if plan.until is None:  # otherwise, more rounds can follow
+            _check_model_seeds(folder, plan)
         result = Result._of(folder, plan)
         if store.counts and "ok" not in store.counts:
             _report_failure(result, is_reused=not missing)
@@ -377,6 +380,16 @@ def _run_into(
             kept = len(read_statuses(folder, read_manifest(folder)[1])[0])
             after = f" after {kept} of {plan.layout.wanted.sum()} runs"
         raise KeyboardInterrupt(f"stopped{after}; the same call continues the sweep in {folder}") from None
+
+
+def _check_model_seeds(folder: Path, plan: Plan) -> None:
+    """Warn if replicates of a Mesa model share their seed. The runs of earlier calls count, too."""
+    if not issubclass(plan.model, MesaModel) or plan.replicates == 1:
+        return
+    layout = read_manifest(folder)[1]
+    columns = read_table(folder, "runs", layout, None, ("run", "model_seed")).to_pydict()
+    rows = zip(columns.get("run", ()), columns.get("model_seed", ()), strict=False)
+    warn_of_shared_seeds({run: seed for run, seed in rows if isinstance(seed, int)}, layout.replicates)
 
 
 def _report_failure(result: Result, *, is_reused: bool) -> None:

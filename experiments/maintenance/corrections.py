@@ -395,5 +395,10 @@ CORRECTIONS: Mapping[str, Correction] = {
         "each run has the means of the reporters of its agents",
         lambda scenario: False,  # earlier runs only lack values, so new runs fit them
     ),
+    "mesa-seeds": Correction(
+        OWN_CODE,
+        "Mesa's generators always get a seed, and model_seed has the seed that they received",
+        lambda scenario: False,  # earlier runs were valid draws, so new runs fit them
+    ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

@@ -1,6 +1,6 @@
 """Mixtures: a folder gets no new runs if a correction concerns its old ones.
 
-One correction changed only how the values of Mesa models are stored, and one changed the global random numbers also
+One correction changed only how the values of Mesa models are stored, and two changed the random numbers also
 of runs that were right. Such folders get new runs, with a warning.
 """
 
@@ -25,7 +25,7 @@ from ..folders.refusal import CannotContinueError
 from ..folders.shards import read_shards, read_statuses
 from .corrections import ANY, CORRECTIONS, MESA, NESTED, OWN_CODE, Correction, lost_the_seats
 from .inputs import are_read_differently
-from .shared_state import shared_state
+from .shared_state import shared_state, warn_of_old_seeds
 
 __all__ = ["check_mixture", "collections_in", "scenarios_of"]
 
@@ -58,6 +58,7 @@ def check_mixture(folder: Path, plan: Plan, retry: Collection[str] = (), overwri
         shared_state(folder, layout, plan, CORRECTIONS.keys() - manifest.get("corrections", ()))
     ):
         raise _refusal(folder, CORRECTIONS[name])
+    warn_of_old_seeds(folder, layout, plan)
     missing = [correction for correction in missing if correction.model != OWN_CODE]
     if is_mesa and all(correction.model == MESA for correction in missing):
         if missing and (columns := collections_in(folder, layout)):

@@ -6,6 +6,7 @@ source code shows which parameters these are. If it does not, the constructor ac
 
 import ast
 import inspect
+import sys
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache, cached_property
@@ -16,7 +17,9 @@ from typing import Any, NamedTuple, get_args, get_type_hints
 import mesa
 
 from ...core.copies import is_immutable
+from ...core.signatures import read_annotations, read_signature
 from ..mesa_bridge.versions import MesaScenario
+from .seeding import Seeding
 from .simulator import new_simulator
 
 __all__ = ["ClassAddress", "Constructor", "constructor", "nodes"]
@@ -66,8 +69,8 @@ class Constructor:
         others = self.is_open or (MesaScenario is not None and self.scenario is MesaScenario)
         return others and name.isidentifier() and name not in _OWN
 
-    def call(self, given: Mapping[str, Any], seed: int) -> tuple[mesa.Model, Any]:
-        """Return a new model, and its simulator if the constructor takes one."""
+    def call(self, given: Mapping[str, Any], seed: int) -> tuple[mesa.Model, Any, Seeding]:
+        """Return a new model, its simulator if the constructor takes one, and its seeding."""
         given = {
             name: value.target if isinstance(value, ClassAddress) else value for name, value in given.items()
         }
@@ -76,26 +79,28 @@ class Constructor:
         simulator = None
         if "simulator" in self.own:
             simulator = arguments["simulator"] = new_simulator(self.own["simulator"], self.kind)
+
         if self.scenario is not None:
-            return self.kind(**arguments, scenario=self.scenario(rng=seed, **inner)), simulator
-        name = next((each for each in _SEEDS if each in self.own), None)
-        if name is not None:
-            return self.kind(**arguments, **{name: seed}), simulator
-        seeding = _seeding(self.kind)
-        model = seeding.__new__(seeding)
-        model.seed_of_accord = seed
-        model.__init__(**arguments)
-        return model, simulator
+            arguments["scenario"] = self.scenario(rng=seed, **inner)
+        elif seed_names := [name for name in _SEEDS if name in self.own]:
+            arguments[seed_names[0]] = seed
+        seeding = Seeding(self.kind, seed)
+        with seeding.watch():
+            model = self.kind(**arguments)
+        return model, simulator, seeding
 
     @cached_property
     def _inner(self) -> dict[str, inspect.Parameter]:
         """The parameters of the Mesa scenario."""
-        annotated = {} if self.scenario is None else get_type_hints(self.scenario)
-        return {
-            name: _parameter(name, getattr(self.scenario, name, inspect.Parameter.empty), annotation)
-            for name, annotation in annotated.items()
-            if not name.startswith("_")
-        }
+        if self.scenario is None:
+            return {}
+        parameters = {}
+        for owner in reversed(self.scenario.__mro__):
+            namespace = {**vars(owner), **getattr(sys.modules.get(owner.__module__), "__dict__", {})}
+            for name, annotation in read_annotations(owner).items():
+                default = getattr(self.scenario, name, inspect.Parameter.empty)
+                parameters[name] = _parameter(name, default, _resolve_hint(annotation, namespace))
+        return {name: parameter for name, parameter in parameters.items() if not name.startswith("_")}
 
     def _is_inner(self, name: str) -> bool:
         return (
@@ -113,7 +118,7 @@ def constructor(kind: Any) -> Constructor:
         if "__init__" not in vars(owner) or given.parent not in ("", owner.__name__):
             continue
         start = vars(owner)["__init__"]
-        signature = [*inspect.signature(start).parameters.values()][1:]
+        signature = [*read_signature(start).parameters.values()][1:]
         if owner is mesa.Model:  # it passes all other parameters on to `object`, which refuses them
             signature = [each for each in signature if each.name in _SEEDS]
         # the other arguments of `Society` are a class of agents and dotted names
@@ -147,12 +152,17 @@ def _resolved(parameter: inspect.Parameter, start: Any) -> inspect.Parameter:
     """Return a parameter whose annotation is an object, not a text, if this is possible."""
     if not isinstance(parameter.annotation, str):
         return parameter
-    described: Any = SimpleNamespace(__annotations__={"it": parameter.annotation})
+    namespace = getattr(inspect.unwrap(start), "__globals__", {})
+    return parameter.replace(annotation=_resolve_hint(parameter.annotation, namespace, include_extras=True))
+
+
+def _resolve_hint(hint: Any, namespace: dict[str, Any], *, include_extras: bool = False) -> Any:
+    """Return a type hint as an object, or as a text if it cannot be resolved."""
+    described: Any = SimpleNamespace(__annotations__={"it": hint})
     try:
-        hints = get_type_hints(described, inspect.unwrap(start).__globals__, include_extras=True)
-    except Exception:  # an annotation can name a class that exists only for type checkers
-        return parameter
-    return parameter.replace(annotation=hints["it"])
+        return get_type_hints(described, namespace, include_extras=include_extras)["it"]
+    except Exception:  # a hint can name a class that exists only for type checkers
+        return str(hint)
 
 
 class _Given(NamedTuple):
@@ -245,20 +255,3 @@ def _scenario_class(parameter: inspect.Parameter, start: Any) -> Any:
         if isinstance(each, type) and issubclass(each, MesaScenario):
             return each
     return None
-
-
-class _Seeding(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 has no types
-    """Gives Mesa's generators a seed if the constructor of a model does not pass one on."""
-
-    seed_of_accord: int
-
-    def __init__(self, *values: Any, **named: Any) -> None:
-        if named.get("seed") is None and named.get("rng") is None:
-            named = {**named, "rng": self.seed_of_accord}
-        super().__init__(*values, **named)
-
-
-@cache
-def _seeding(kind: Any) -> Any:
-    """Return a subclass of a model in which `super().__init__()` calls `_Seeding`."""
-    return type(kind.__name__, (kind, _Seeding), {"__module__": kind.__module__, "__doc__": kind.__doc__})

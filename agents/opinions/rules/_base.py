@@ -4,7 +4,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Callable
 from enum import StrEnum
 from functools import cache
-from inspect import Parameter, signature
+from inspect import Parameter
 from typing import Any, ClassVar, Self
 
 import numpy as np
@@ -12,6 +12,7 @@ from numpy.typing import ArrayLike, NDArray
 from pydantic import Field
 
 from ....core.parameters import Parameters
+from ....core.signatures import read_signature
 
 __all__ = ["Contact", "Coordinates", "Rule", "meetings_per_step", "speaking_traitors", "within"]
 
@@ -183,7 +184,7 @@ class Rule(Parameters, ABC):
         >>> sorted(rules["friedkin-johnsen"].needs())
         ['first', 'node']
         """
-        return frozenset(signature(cls.__call__).parameters) & {"first", "previous", "luck", "node"}
+        return frozenset(read_signature(cls.__call__).parameters) & {"first", "previous", "luck", "node"}
 
     @classmethod
     def requires(cls) -> frozenset[str]:
@@ -193,7 +194,7 @@ class Rule(Parameters, ABC):
         >>> sorted(rules["friedkin-johnsen"].requires())
         ['first']
         """
-        arguments = signature(cls.__call__).parameters
+        arguments = read_signature(cls.__call__).parameters
         return frozenset(name for name in cls.needs() if arguments[name].default is Parameter.empty)
 
     @classmethod

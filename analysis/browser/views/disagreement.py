@@ -1,7 +1,6 @@
 """The disagreement of the parties by step, with theoretical predictions."""
 
 from dataclasses import replace
-from inspect import signature
 from math import floor, isfinite, log10
 from typing import Any
 from weakref import WeakKeyDictionary
@@ -9,6 +8,7 @@ from weakref import WeakKeyDictionary
 import numpy as np
 
 from ....agents.messages.protocols import Problem
+from ....core.signatures import read_signature
 from ....models.agreement import AgreementModel
 from ....models.catalogue.exchange import Exchange
 from ....models.catalogue.matching import Matching
@@ -125,7 +125,7 @@ def _marks(model: Any) -> dict[str, float]:
     if decided is not None:
         marks["Decision if inputs are equal and no party fails"] = decided
     if Theory.COALITIONS in model.theory:
-        known = signature(proposer_share).parameters.keys() & given.keys()
+        known = read_signature(proposer_share).parameters.keys() & given.keys()
         settings = {field: given[field] for field in known}
         if isfinite(proposer_share(**settings, nodes=model.network.n, needed=model.quota)):
             marks["Equilibrium: the first proposal passes"] = 1

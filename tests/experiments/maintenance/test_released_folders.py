@@ -303,6 +303,7 @@ def test_the_page_of_upgrades_names_714d4108_for_the_corrections_that_it_lacks(t
     elsewhere = {
         "own-levels",
         "own-streams",
+        "mesa-seeds",
         "agent-means",
         "checked-tables",
         "control-seats",

@@ -4,6 +4,7 @@ from typing import Any
 
 import mesa
 import pytest
+from accord.agents import SettingWarning
 from accord.core.errors import InputError
 from accord.experiments import resume, sweep
 from accord.models.mesa_model.constructor import constructor
@@ -105,7 +106,8 @@ def test_a_constructor_can_choose_its_own_seed() -> None:
         def __init__(self, **kwargs: Any) -> None:
             super().__init__(rng=42, **kwargs)
 
-    runs = sweep(Same, {"width": 3, "max_steps": 1}, replicates=2).runs
+    with pytest.warns(SettingWarning, match="share the seed 42"):
+        runs = sweep(Same, {"width": 3, "max_steps": 1}, replicates=2).runs
     assert runs["luck"].tolist() == [mesa.Model(rng=42).random.random()] * 2
 
 

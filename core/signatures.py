@@ -1,0 +1,36 @@
+"""Signatures and type hints, also of code whose hints cannot be resolved.
+
+Since Python 3.14, a hint is evaluated only when it is read. Correct code can therefore name a class that is imported
+only for type checkers. The functions here then return strings, as with ``from __future__ import annotations``.
+"""
+
+import inspect
+import sys
+from collections.abc import Callable
+from typing import Any
+
+__all__ = ["read_annotations", "read_signature"]
+
+
+def read_signature(function: Callable[..., Any]) -> inspect.Signature:
+    """Return the signature of a function or class. If one of its hints cannot be resolved, all are strings."""
+    try:
+        return inspect.signature(function)
+    except Exception:  # a hint can be any expression
+        if sys.version_info >= (3, 14):
+            from annotationlib import Format
+
+            return inspect.signature(function, annotation_format=Format.STRING)
+        raise
+
+
+def read_annotations(owner: Any) -> dict[str, Any]:
+    """Return the hints of a function, or of a class without its parents. If one cannot be resolved, all are strings."""
+    try:
+        return inspect.get_annotations(owner)
+    except Exception:  # a hint can be any expression
+        if sys.version_info >= (3, 14):
+            from annotationlib import Format
+
+            return inspect.get_annotations(owner, format=Format.STRING)
+        raise
