@@ -346,8 +346,13 @@ def _show_run(model: Any, out: Path | None, window: tuple[float, float] | None =
         from shutil import get_terminal_size
 
         from accord.analysis.run_plots.sequences.chart import MOST_IN_FILE, SequenceChart
+        from accord.core.side_effects import SideEffectError
 
-        chart = SequenceChart.of(model)
+        try:
+            chart = SequenceChart.of(model)
+        except SideEffectError as error:
+            typer.echo("\n".join([*shown, "", f"no chart: {error}"]))
+            return
         if window is not None:
             chart = chart.between(*window)
         encoding = getattr(sys.stdout, "encoding", None) or "utf-8"

@@ -38,7 +38,7 @@ from .frames.outcomes import NO_OUTCOMES, with_idle_runs
 from .frames.rivals import with_played_rivals
 from .frames.selecting import points_with
 from .frames.tidying import tidied
-from .frames.truth_values import convert_truth_columns, find_truth_columns
+from .frames.truth_values import convert_truth_columns
 from .frames.unanswered import can_be_unanswered
 from .maintenance.outdated import report_corrections
 from .maintenance.verifying import report_foreign, report_lost
@@ -450,11 +450,7 @@ class Result(Summarised):
         Mesa models declare no columns for their reporters. The meaning of such a column is its name.
         """
         others = undeclared(self._checked_folder(), self._layout)
-        columns = {frame: {**named, **others.get(frame, {})} for frame, named in self._layout.columns.items()}
-        for frame in columns.keys() & {"runs", "steps"}:
-            for name, column in find_truth_columns(self.folder, frame).items():
-                columns[frame].setdefault(name, column)
-        return columns
+        return {frame: {**named, **others.get(frame, {})} for frame, named in self._layout.columns.items()}
 
     @cached_property
     def sessions(self) -> list[dict[str, Any]]:

@@ -13,6 +13,7 @@ import pandas as pd
 from ...core.errors import InputError
 from ...core.parameters import Parameters, is_of_accord
 from ...core.shell import command
+from ...core.side_effects import guard_repeat
 from ...experiments.folders.identities import common, difference
 from ...experiments.folders.manifest import files_of, first_defaults
 from ...experiments.result import Result
@@ -118,7 +119,9 @@ def reopened(result: Result, run: int, models: Mapping[str, type[AgreementModel]
         if not changed and str(Address.read(str(address)).scenario(kind)) != str(scenario):
             changed = "an address cannot express all of its settings"
         if not changed and has_person(scenario):
-            address = replace(address, moves=recorded_moves(lambda: result.replay(run, kind)))
+            repeat, _ = result._repetition(run, kind)
+            with guard_repeat(kind, scenario):
+                address = replace(address, moves=recorded_moves(repeat))
     except InputError as error:
         raise InputError(f"run {run} cannot be opened from its results folder: {error}") from None
     if changed:

@@ -11,6 +11,7 @@ from zipfile import ZIP_DEFLATED, ZipFile
 import numpy as np
 import pandas as pd
 
+from ...core.side_effects import SideEffectError, guard_repeat
 from ...models.declarations import Feature, features
 from ...models.files.safe_names import file_name
 from ...models.records import Detail
@@ -32,6 +33,7 @@ def frames_of(playback: Playback) -> bytes:
     prices or other values have these instead of opinions. A traitor has the value that it says, as in the charts.
     The archive also contains the address of the present step.
     """
+    omission = ""
     with playback.lock:
         model: Any = playback.model
         record = model.recorded()
@@ -41,9 +43,13 @@ def frames_of(playback: Playback) -> bytes:
             "parties": record.parties,
         }
         if not model.frame_outcomes.keys() <= model.record:  # a page records only what its charts need
-            again = Playback(playback.kind, playback.address.at(0), [*model.frame_outcomes])
-            again.go(playback.step)
-            record = again.model.recorded()
+            try:
+                with guard_repeat(type(model), model.scenario):
+                    again = Playback(playback.kind, playback.address.at(0), [*model.frame_outcomes])
+                    again.go(playback.step)
+                record = again.model.recorded()
+            except SideEffectError as error:
+                omission = f"Some frames are missing: {error}.\n"
         frames |= record.frames
         if Feature.DEALS in features(model) and not is_society(model):
             frames["deals"] = _deals(model, frames.get("deals", {}))
@@ -56,6 +62,8 @@ def frames_of(playback: Playback) -> bytes:
                 archive.writestr(_new_file(archive, name), csv_text(pd.DataFrame(columns)))
         for name, values_of in _tables(model).items():
             _write_values(archive, name, values_of, playback)
+        if omission:
+            archive.writestr("missing.txt", omission)
         archive.writestr("address.txt", f"{playback.here}\n")
     return whole.getvalue()
 

@@ -11,6 +11,7 @@ from ...agents.bargaining.turns import Reply, Turn, played_by, recorded
 from ...agents.bargaining.view import Act, Answer
 from ...agents.language.speaker import speakers
 from ...core.errors import InputError
+from ...core.side_effects import SideEffectError, guard_repeat
 from ...models.bargaining.procedures.alternating_offers import AlternatingOffers
 from ..reports.games import persons, points, terms
 from .address import Address
@@ -95,9 +96,15 @@ def best_reply(model: Any, address: Address) -> list[str]:
         plays.extend(again.tables[:1] if again.tables[0].agreed is not None else ())
         return plays[-1] is again.tables[0]
 
-    for turns in range(rounds // 2 + 1):
-        closes(turns, Answer.ACCEPT)
-        bisect_left(offers, True, key=partial(closes, turns))  # later offers are better for the opponent
+    try:
+        with guard_repeat(type(model), model.scenario):
+            for turns in range(rounds // 2 + 1):
+                closes(turns, Answer.ACCEPT)
+                bisect_left(
+                    offers, True, key=partial(closes, turns)
+                )  # later offers are better for the opponent
+    except SideEffectError:
+        return []
     best, rival = max(plays, key=lambda play: play.gains()[seat]), table.tactics[1 - seat]
     is_exact = rival.keeps_to_plan and not getattr(rival, "trade_off", 0) and rounds == table.deadline
     won = points(max(best.gains()[seat], 0))

@@ -10,7 +10,7 @@ from pandas import DataFrame, concat
 from ...agents.conducts.misreport import Misreport
 from ...experiments.result import Result
 from ..labels import level_labels, plural
-from ..runs.rebuilding import rebuild
+from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import finished_runs, values
 from ..runs.separation import unmixed
 from ..runs.verdicts import ATTACK
@@ -72,7 +72,8 @@ def dispatch_rounds(runs: DataFrame, *, ax: Axes) -> None:
         prices, or its powers if the column `shown` is "power".
     """
     shown = str(runs["shown"].iloc[0]) if "shown" in runs.columns else "price"
-    model = rebuild(runs.iloc[0].to_dict()).run()
+    with repeat_run(runs.iloc[0].to_dict()) as model:
+        model.run()
     values = np.array(model.prices if shown == "price" else model.powers)
     # the optimum of each situation, as a line of steps
     starts = [*(each.start for each in model.course), model.clock]

@@ -1,14 +1,14 @@
 """Supply and demand of a market, and the prices of its deals."""
 
 from itertools import pairwise
-from typing import Any, Final
+from typing import Final
 
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator
 from pandas import DataFrame
 
-from ..runs.rebuilding import rebuild
+from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import finished_runs
 from ..styles.market_curves import band, controls, curves
 from ..styles.style import BLACK, GREY, VERMILION
@@ -49,7 +49,8 @@ def supply_demand(runs: DataFrame, *, ax: Axes) -> None:
         `valuation`, `trader`, `seed`, `replicate` and other varied settings. The first run is simulated again and
         drawn.
     """
-    model: Any = rebuild(runs.iloc[0].to_dict()).run()
+    with repeat_run(runs.iloc[0].to_dict()) as model:
+        model.run()
     _, prices, kept, closes = DealPrices.of(model)
     ends = [0, *(closes or ())]
     schedules = model.schedules

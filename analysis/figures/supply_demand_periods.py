@@ -1,7 +1,5 @@
 """Supply and demand in each period of a market, with the deals of this period."""
 
-from typing import Any
-
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator
@@ -11,7 +9,7 @@ from ...core.errors import InputError
 from ...experiments.result import Result
 from ...models.declarations import Theory
 from ..runs.frames import finished
-from ..runs.rebuilding import rebuild
+from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import described
 from ..styles.market_curves import band, controls, curves
 from ..styles.style import BLACK, VERMILION
@@ -56,12 +54,12 @@ def supply_demand_periods(runs: DataFrame, *, ax: Axes) -> None:
         `period` selects the period; by default, it is the first.
     """
     row = runs.iloc[0].to_dict()
-    model: Any = rebuild(row)
     period = int(row.get("period", 1))
-    while model.running and model.clock < period:
-        model.step()
-    if not 1 <= period <= model.clock:
-        raise InputError(f"the run has no period {period}; use a period from 1 to {model.run().clock}")
+    with repeat_run(row) as model:
+        while model.running and model.clock < period:
+            model.step()
+        if not 1 <= period <= model.clock:
+            raise InputError(f"the run has no period {period}; use a period from 1 to {model.run().clock}")
     schedules, made = model.schedules.at(period), DealPrices.of(model)
     first = len(made.deals) - len(model.period(period))
     prices, kept = made.prices[first:], made.kept[first:]

@@ -1,7 +1,7 @@
 """Gode and Sunder's markets, simulated and compared with the tables of their paper."""
 
 from math import inf, nan
-from typing import Any, Final, NamedTuple
+from typing import Final, NamedTuple
 
 import numpy as np
 from pandas import DataFrame, Series
@@ -12,7 +12,7 @@ from ...models.deals.deal import Ending
 from ...models.market.institutions.continuous_double_auction import ContinuousDoubleAuction
 from ...models.market.valuations.gode_sunder import GodeSunder
 from ..runs.frames import finished
-from ..runs.rebuilding import rebuild
+from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import described, values, without_traitors
 from ..runs.verdicts import ATTACK
 from ..statistics.digests import digest_of
@@ -150,7 +150,8 @@ def _slope(runs: DataFrame) -> float:
     """Return the slope of the regression of the price distance (root mean square) on the number of the deal."""
     squares: dict[int, list[float]] = {}
     for row in runs.to_dict("records"):
-        model: Any = rebuild(row).run()
+        with repeat_run(row) as model:
+            model.run()
         for period in range(1, model.clock + 1):
             honoured = [deal for deal in model.period(period) if deal.ending != Ending.BREACHED]
             for at, deal in enumerate(honoured, 1):

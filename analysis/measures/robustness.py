@@ -9,7 +9,7 @@ from ...agents.opinions.rules.w_msr import WMSR
 from ...core.errors import InputError
 from ...models.networks.network import Network
 from ..runs.frames import finished
-from ..runs.rebuilding import rebuild
+from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import Row, described, values
 from ..statistics.endings import outcome_of
 from ..statistics.summary import factors, summarise
@@ -86,8 +86,8 @@ def _proven(rows: Sequence[Row]) -> tuple[float, float, bool]:
     """
     networks: list[Network] = []
     for row in rows:
-        model = rebuild(row)
-        networks.append(model.network)
+        with repeat_run(row) as model:
+            networks.append(model.network)
         if not model.scenario.network.is_random:
             break
     equivocating = not isinstance(model.scenario.conduct, SAME_TO_ALL)

@@ -10,10 +10,11 @@ import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.ticker import PercentFormatter
 
-from ...core.parameters import owner_of
 from ...core.shell import command
+from ...core.side_effects import SideEffectError, forbid_side_effects
 from ...core.text_form import written
 from ...experiments.sharing.run_file import write_run
+from ...models.declarations import Feature
 from ..labels import axis_label, heading, number, share
 from ..reports.document import Report, write_document
 from ..reports.first_screen import FirstScreen
@@ -35,10 +36,11 @@ def write_attack(found: Attack, folder: Path) -> tuple[Report, str]:
     Return the path of the report, and the worst run as `accord replay` accepts it: a run file if the parties send
     messages, and otherwise a folder and the number of the run.
     """
-    model: Any = found.check.replay(found.run)
+    model_name = found.check.manifest["plan"]["model_name"]
+    model = _repeat_with_schedule(found)
     strategies, table = without_absolute_paths(found.strategies, found.table)
     found = replace(found, strategies=strategies, table=table)
-    is_file = hasattr(model, "simulation")
+    is_file = model is not None
     place = write_run(model, folder / "worst-run.json") if is_file else found.check.folder
     number, option = ([], []) if is_file else ([found.run], ["--results"])
     run = command(place, *number)
@@ -55,7 +57,7 @@ def write_attack(found: Attack, folder: Path) -> tuple[Report, str]:
         figure = figure_lines(progress(found), "Progress of the search", folder, "progress", caption)
     name, (text, *caveats) = code(found.response.name), answer(found)
     gaps = {f"mean_{gap}": [*(tally.get(gap, 0) for tally in found.tallies), 0] for gap in GAPS}
-    question = f"Which strategy of the traitors is the worst for {name} in {owner_of(type(model.scenario))}?"
+    question = f"Which strategy of the traitors is the worst for {name} in {model_name}?"
     what = f"Share that {_event(found)}" if found.response.is_share else f"Mean of {name}"
     title = f"{what} in {found.check.replicates:,} new runs, with 95 % intervals. "
     title += "The paired difference compares the first two rows."
@@ -65,6 +67,19 @@ def write_attack(found: Attack, folder: Path) -> tuple[Report, str]:
     lines += [*reproduction_lines(found.check), f"Optuna {version('optuna')} proposed the strategies.", ""]
     lines += ["## Checks against theory", "", escaped(theory(found))]
     return write_document(first, lines, folder / "report.md"), run
+
+
+def _repeat_with_schedule(found: Attack) -> Any:
+    """Return the worst run with its recorded messages; None if it has none, or if a repeat would have side effects."""
+    if Feature.MESSAGES not in found.check.features:
+        return None
+    repeat, _ = found.check._repetition(found.run, None)
+    try:
+        with forbid_side_effects():
+            model: Any = repeat()
+            return type(model)(model.scenario, rng=model.seed, traced=True).run()
+    except SideEffectError:
+        return None
 
 
 def answer(found: Attack) -> list[str]:

@@ -3,7 +3,6 @@
 from dataclasses import replace
 from pathlib import Path
 
-from ...core.parameters import owner_of
 from ...core.text_form import written
 from ..figures.incentives import incentives as figure
 from ..measures.incentives import incentives as measure
@@ -20,7 +19,7 @@ __all__ = ["write_incentives"]
 
 def write_incentives(found: Incentives, folder: Path) -> Report:
     """Write the report of a search, with its figure and its tables, and return its path."""
-    scenario = found.check.replay(0).scenario
+    model_name = found.check.manifest["plan"]["model_name"]
     best, lies = without_absolute_paths(found.best.to_frame().T.infer_objects(), found.strategies)
     has_roles = "role" in found.equilibria
     with style():
@@ -35,7 +34,10 @@ def write_incentives(found: Incentives, folder: Path) -> Report:
         caveats += [f"{stage}: {text}" for text in caveats_of(result.runs)]
     if unknown := int(lies["temptation"].isna().sum()):
         caveats.append(f"Search: {unknown:,} of {len(lies):,} lies have no result.")
-    question, answer = f"Does a lie pay in {owner_of(type(scenario))}?", replace(found, best=best.iloc[0])
+    question, answer = (
+        f"Does a lie pay in {model_name}?",
+        replace(found, best=best.iloc[0]),
+    )
     title = "The gain of one party from the best lie, in the final check with new random numbers."
     table = measure.of(found.sweep.without_absolute_paths())
     write_csv(lies, folder / "strategies.csv")

@@ -15,6 +15,7 @@ import pandas as pd
 
 from ...core.errors import InputError, quoted
 from ...core.parameters import name_of
+from ...core.side_effects import SideEffectError
 from ...experiments.designs.levels import label
 from ...experiments.designs.plan import Plan
 from ...experiments.executors.progress import bar
@@ -295,7 +296,12 @@ def _in_theory(plan: Plan, search: Search, response: str, target: float, is_whol
     """Return the threshold according to theory; NaN if it is unknown, or outside the levels."""
 
     def share(place: int) -> float:
-        return expected_share(plan.start(int(search.points[place]) * plan.replicates), response)
+        run = int(search.points[place]) * plan.replicates
+        try:
+            with plan.guard_repeat(run):
+                return expected_share(plan.start(run), response)
+        except SideEffectError:
+            return nan
 
     first, last = 0, len(search.levels) - 1
     low, high = share(first), share(last)

@@ -9,6 +9,7 @@ from matplotlib.axes import Axes
 from matplotlib.colors import ListedColormap
 from matplotlib.ticker import MaxNLocator
 
+from ...core.side_effects import guard_repeat
 from ...models.networks.network import Network
 from ..labels import axis_label, heading
 from ..styles.lettering import keep_in_legend
@@ -84,11 +85,12 @@ def held_so_far(model: Any) -> Trail | None:
     """Repeat a run up to its present step, and return what its parties held. Return None if they held no numbers."""
     if held(model) is None or not quantity(model)[0]:
         return None
-    trail, again = Trail(), type(model)(model.scenario, rng=model.seed, record=())
-    trail.note(again)
-    while again.running and again.clock < model.clock:
-        again.step()
+    with guard_repeat(type(model), model.scenario):
+        trail, again = Trail(), type(model)(model.scenario, rng=model.seed, record=())
         trail.note(again)
+        while again.running and again.clock < model.clock:
+            again.step()
+            trail.note(again)
     return trail
 
 

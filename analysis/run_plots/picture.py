@@ -2,11 +2,13 @@
 
 from collections.abc import Callable
 from functools import partial
+from logging import getLogger
 from typing import Any
 
 from matplotlib.axes import Axes
 
 from ...core.errors import InputError, quoted
+from ...core.side_effects import SideEffectError
 from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, features
 from ...models.networks.network import Network
@@ -107,18 +109,11 @@ def _has_chart(model: Any) -> bool:
 
 def _chosen(model: Any, panel: int | None) -> tuple[list[Paint], list[Plot]]:
     """Return all panels of a run's picture, or the one with the given number. Also return the picture's plots."""
-    run = getattr(model, "mesa_model", model)
-    diagrams = main_diagrams(model) if isinstance(model, AgreementModel) else []
-    plots = [plot for diagram in diagrams for plot in diagram.plots(model)]
-    del plots[1:-1]  # two panels fit
-    if _has_chart(model):
-        panels: list[Paint] = [_chart]
-    elif plots:
-        panels = [partial(_paint, plot) for plot in plots]
-        if len(plots) == 1 and diagrams[0].with_history:
-            panels.append(_history(held_so_far(model)))
-    else:
-        panels = _panels(run) if isinstance(run, AgreementModel) else _mesa_panels(run)
+    try:
+        panels, plots = _list_panels(model)
+    except SideEffectError as error:
+        getLogger(__name__).warning("the picture shows only the recorded steps; for more, %s", error)
+        panels, plots = [draw_columns], []
     if panel is None:
         return panels, plots
     if not isinstance(panel, int) or not -len(panels) <= panel < len(panels):
@@ -127,6 +122,23 @@ def _chosen(model: Any, panel: int | None) -> tuple[list[Paint], list[Plot]]:
             f"{' or '.join(f'panel={each}' for each in range(len(panels)))}"
         )
     return [panels[panel]], plots
+
+
+def _list_panels(model: Any) -> tuple[list[Paint], list[Plot]]:
+    """Return all panels of a run's picture, and its plots. This can repeat the run."""
+    if _has_chart(model):
+        return [_chart], []
+    diagrams = main_diagrams(model) if isinstance(model, AgreementModel) else []
+    plots = [plot for diagram in diagrams for plot in diagram.plots(model)]
+    del plots[1:-1]  # two panels fit
+    if not plots:
+        run = getattr(model, "mesa_model", model)
+        return _panels(run) if isinstance(run, AgreementModel) else _mesa_panels(run), []
+
+    panels: list[Paint] = [partial(_paint, plot) for plot in plots]
+    if len(plots) == 1 and diagrams[0].with_history:
+        panels.append(_history(held_so_far(model)))
+    return panels, plots
 
 
 def _chart(ax: Axes, model: Any) -> None:

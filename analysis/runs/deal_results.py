@@ -7,6 +7,7 @@ from time import thread_time
 from typing import Any
 
 from ...agents.language.speaker import speakers
+from ...core.side_effects import guard_repeat
 from ...models.limits import DEALING_STEPS
 from ...models.placements.given import Given
 from ...models.records import price_column
@@ -44,12 +45,13 @@ def without_lies(
     with suppress(Exception):  # a limit, or a bug in a user's code, must not hide the run itself
         scenario = (changes := honest_settings(model)) and model.scenario.but(**changes)
         if changes and (runs_own_code or not model.uses_own_code(scenario)):
-            twin = type(model)(scenario, rng=model.seed, record=())
-            while twin.running and (has_ended or twin.clock < step):
-                if thread_time() > end or (cancelled and cancelled.is_set()):
-                    return {}
-                DEALING_STEPS.require((twin.clock + 1) * twin.network.n)
-                twin.step()
+            with guard_repeat(type(model), scenario):
+                twin = type(model)(scenario, rng=model.seed, record=())
+                while twin.running and (has_ended or twin.clock < step):
+                    if thread_time() > end or (cancelled and cancelled.is_set()):
+                        return {}
+                    DEALING_STEPS.require((twin.clock + 1) * twin.network.n)
+                    twin.step()
             return _results(twin)
     return {}
 

@@ -1,7 +1,7 @@
 """Repeated runs: build the models of recorded runs again, before their first step."""
 
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import nullcontext
+from contextlib import contextmanager, nullcontext
 from typing import Any
 
 import pandas as pd
@@ -9,11 +9,12 @@ import pandas as pd
 from ...agents.language.records import recorded_in
 from ...core.errors import InputError, quoted
 from ...core.shell import command
+from ...core.side_effects import guard_repeat
 from ...experiments.user_code.loading import known_model
 from ...models.seeds import Seed
 from .scenarios import Row, design_points, scenario_of, settings
 
-__all__ = ["rebuild", "rebuilt"]
+__all__ = ["rebuild", "rebuilt", "repeat_run"]
 
 
 def rebuild(row: Row, record: Iterable[str] = ()) -> Any:
@@ -39,6 +40,17 @@ def rebuild(row: Row, record: Iterable[str] = ()) -> Any:
     return _started(kind, scenario_of(kind, row), Seed(int(row["seed"]), int(row["replicate"])), record, row)
 
 
+@contextmanager
+def repeat_run(row: Row) -> Iterator[Any]:
+    """Rebuild a run for a figure or a measure, which can make its steps inside the `with` block.
+
+    Raises SideEffectError instead of letting the user's code change a file or start a program.
+    """
+    kind = _repeatable(row)
+    with guard_repeat(kind, scenario_of(kind, row)):
+        yield rebuild(row)
+
+
 def rebuilt(runs: pd.DataFrame, instead: Callable[[Any, Any, Seed], Any] | None = None) -> Iterator[Any]:
     """Yield the model of each run before its first step. For many runs, this is faster than `rebuild`.
 
@@ -52,8 +64,11 @@ def rebuilt(runs: pd.DataFrame, instead: Callable[[Any, Any, Seed], Any] | None 
     scenarios = [scenario_of(kind, row) for row in rows]
     for point, number, replicate in zip(points, runs["seed"], runs["replicate"], strict=True):
         scenario, seed = scenarios[point], Seed(int(number), int(replicate))
-        found = None if instead is None else instead(kind, scenario, seed)
-        yield _started(kind, scenario, seed, (), rows[point]) if found is None else found
+        with guard_repeat(kind, scenario):
+            found = None if instead is None else instead(kind, scenario, seed)
+            if found is None:
+                found = _started(kind, scenario, seed, (), rows[point])
+        yield found
 
 
 def _started(kind: Any, scenario: Any, seed: Seed, record: Iterable[str], row: Row) -> Any:

@@ -17,7 +17,7 @@ from pandas import DataFrame
 
 from ...core.errors import InputError
 from ...models.networks.network import Network
-from ..runs.rebuilding import rebuild
+from ..runs.rebuilding import repeat_run
 from .label_places import Label, label_places
 from .lettering import keep_as_text
 from .stress_layout import stress_layout
@@ -44,10 +44,10 @@ def ends_of_run(
     if "step" in parties.columns:
         first, last = first[first["step"] == first["step"].min()], last[last["step"] == last["step"].max()]
     if network is None:
-        model = rebuild(parties.iloc[0].to_dict())
-        end = last["step"].iloc[0] if "step" in last.columns else inf
-        while model.network.changes is not None and model.running and model.clock < end:
-            model.step()
+        with repeat_run(parties.iloc[0].to_dict()) as model:
+            end = last["step"].iloc[0] if "step" in last.columns else inf
+            while model.network.changes is not None and model.running and model.clock < end:
+                model.step()
         network = model.network
     if len(last) != network.n:
         raise InputError(

@@ -15,7 +15,7 @@ from ...models.networks.built import build
 from ...models.networks.topologies.file import File
 from ...models.networks.topologies.given import Given
 from ...models.seeds import Purpose, Seed
-from ..runs.rebuilding import rebuild
+from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import UNKNOWN, described, values
 
 __all__ = ["SEATS", "agrees", "spoken"]
@@ -107,12 +107,14 @@ def _with_roles(runs: DataFrame) -> dict[int, Any]:
     parts = zip(runs.to_dict("records"), values(runs, "domain"), values(runs, "roles"), strict=True)
     # nodes from a file or a list can have the names of roles
     has_names = [isinstance(each, File | Given) for each in values(runs, "network")]
-    return {
-        place: rebuild(row)
-        for place, (row, domain, roles) in enumerate(parts)
-        if UNKNOWN not in (domain, roles)
-        and (roles is not None or has_names[place] or len(domain.party_names) > 2)
-    }
+    models = {}
+    for place, (row, domain, roles) in enumerate(parts):
+        if UNKNOWN in (domain, roles):
+            continue
+        if roles is not None or has_names[place] or len(domain.party_names) > 2:
+            with repeat_run(row) as model:
+                models[place] = model
+    return models
 
 
 def _gains(runs: DataFrame, models: dict[int, Any]) -> NDArray[np.float64]:

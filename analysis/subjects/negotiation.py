@@ -16,7 +16,7 @@ from ...models.bargaining.deal_quality import POINTS, standing
 from ...models.bargaining.domains.trade import Trade
 from ...models.bargaining.session import Table
 from ..runs.frames import at_the_end, require
-from ..runs.rebuilding import rebuild
+from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import Row, finished_runs, values
 from ..styles.style import GREEN, GREY, ORANGE, PURPLE
 
@@ -100,7 +100,8 @@ def session_of(row: Row) -> tuple[Table, tuple[str, str]]:
     InputError
         If a column is missing, or the row does not describe a valid scenario.
     """
-    model = rebuild(row).run()
+    with repeat_run(row) as model:
+        model.run()
     table: Table = model.tables[0]
     if model.network.labels is None:
         return table, ("First party", "Second party")

@@ -16,7 +16,7 @@ from ...core.parameters import name_of
 from ...models import Averaging
 from ...models.declarations import Feature, Theory, features
 from ..runs.frames import at_the_end
-from ..runs.rebuilding import rebuild
+from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import Row, origin, values
 from ..theory.bounded_confidence import expected_clusters
 from ..theory.capture import captured_rate
@@ -191,18 +191,18 @@ def trajectory(row: Row, most: int | None = None) -> DataFrame:
     InputError
         If the model has no network or no opinions, or if its parties decide by exchanging messages.
     """
-    model = rebuild(row)
-    has = features(model)
-    if not {Feature.NETWORK, Feature.OPINIONS} <= has or Feature.MESSAGES in has:
-        raise InputError(f"runs of {name_of(type(model))} have no opinions that change step by step")
-    last = min(row.get("steps", inf), inf if most is None else most)
-    if type(model) is Averaging:  # the same, but faster; a derived class may define steps differently
-        opinions = list(model.stated_opinions(last))
-    else:
-        opinions = [shown_opinions(model, model.opinions)]
-        while model.running and model.clock < last:
-            model.step()
-            opinions.append(shown_opinions(model, model.opinions))
+    with repeat_run(row) as model:
+        has = features(model)
+        if not {Feature.NETWORK, Feature.OPINIONS} <= has or Feature.MESSAGES in has:
+            raise InputError(f"runs of {name_of(type(model))} have no opinions that change step by step")
+        last = min(row.get("steps", inf), inf if most is None else most)
+        if type(model) is Averaging:  # the same, but faster; a derived class may define steps differently
+            opinions = list(model.stated_opinions(last))
+        else:
+            opinions = [shown_opinions(model, model.opinions)]
+            while model.running and model.clock < last:
+                model.step()
+                opinions.append(shown_opinions(model, model.opinions))
     n, steps = model.network.n, len(opinions)
     roles = np.where(np.isin(np.arange(n), traitors_of(model)), "traitor", "negotiator")
     first = DataFrame(

@@ -2,6 +2,7 @@
 
 from bisect import bisect_left
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import AbstractContextManager
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from itertools import pairwise
@@ -16,6 +17,7 @@ from ...agents.language.speaker import Speaker, speakers
 from ...core.by_party import parts_of
 from ...core.errors import InputError, NoEffectWarning, SettingWarning, UnknownNameError, quoted, shortened
 from ...core.parameters import Parameters, has_own_code, is_of_accord, name_of
+from ...core.side_effects import guard_repeat
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import accepting
 from ...models.networks.built import build
@@ -256,6 +258,10 @@ class Plan:
         scenario = self.model.Scenario(**self.constants, **self.design.point(point))
         seed = int(self.design.seeds(point, self.seed))
         return self.model(scenario, rng=Seed(seed, replicate), record=self.record)
+
+    def guard_repeat(self, run: int) -> AbstractContextManager[None]:
+        """Return the guard against side effects for a run that the user has not asked for."""
+        return guard_repeat(self.model, self.design.point(run // self.replicates))
 
     def identity(self) -> dict[str, Any]:
         """Return everything that determines the results, as plain JSON values.

@@ -2,19 +2,21 @@
 
 import traceback
 from collections.abc import Iterable, Iterator, Mapping
-from contextlib import closing, nullcontext
+from contextlib import closing, contextmanager, nullcontext
 from dataclasses import dataclass
 from functools import partial
 from itertools import islice
 from time import perf_counter
 from typing import Any
 
+from ...agents.language.asking import only_records
 from ...agents.language.meter import Meter, metered
 from ...agents.language.records import Records, Usage, using
 from ...agents.language.server import HaltError
 from ...agents.language.speaker import InvalidAnswers, Refused, speakers
 from ...core.catalogue import GUESTS
 from ...core.parameters import is_of_accord
+from ...core.side_effects import forbid_side_effects
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import accepting, adapted
 from ...models.records import Record
@@ -25,19 +27,23 @@ from ..user_code.own_modules import FINDER
 from .packet import Outcome, Packet, RunStatus
 from .threads import in_threads
 
-__all__ = ["Block", "Job", "grouped", "perform", "status_of"]
+__all__ = ["Block", "Job", "grouped", "isolate_repeat", "perform", "status_of"]
 
 _LONGEST = 20_000  # in characters; longer tracebacks are shortened, because deep recursions produce megabytes
 
 
 @dataclass(frozen=True)
 class Job:
-    """The settings that all blocks of a sweep share. Only a sweep with speakers has `answers` and a `meter`."""
+    """The settings that all blocks of a sweep share. Only a sweep with speakers has `answers` and a `meter`.
+
+    With `is_repeat`, a run fails instead of asking a server, changing a file or starting a program.
+    """
 
     model: type[AgreementModel]
     record: tuple[str, ...]
     answers: Records | None = None
     meter: Meter | None = None
+    is_repeat: bool = False
 
     def __reduce__(self) -> tuple[Any, ...]:
         """Send a Mesa model as the class that the user wrote, because a worker can import this class.
@@ -53,6 +59,7 @@ class Job:
             self.answers,
             self.meter,
             GUESTS,
+            self.is_repeat,
         )
 
     @property
@@ -78,10 +85,11 @@ def _job(
     answers: Records | None,
     meter: Meter | None,
     guests: Mapping[str, Any],
+    is_repeat: bool,
 ) -> Job:
     GUESTS.update(guests)
     kind: Any = adapted(model)
-    return Job(accepting(kind, others), record, answers, meter)
+    return Job(accepting(kind, others), record, answers, meter, is_repeat)
 
 
 @dataclass(frozen=True)
@@ -119,17 +127,30 @@ def perform(job: Job, block: Block) -> Packet | None:
     If a single run fails, the packet contains the error. If one of several runs fails, the result is None, because the
     exception does not say which run it was. The caller must then split the block and perform each run alone.
     """
-    start, values = perf_counter(), block.values
+    start = perf_counter()
     try:
-        if len(block.runs) > 1 and isinstance(values, Scenario) and not job.model.uses_own_code(values):
-            columns = job.model.run_columns(values, block.seeds, job.record)
-            if columns is not None:
-                return Packet.of_columns(block.runs, (perf_counter() - start) / len(block.runs), columns)
-        return Packet.of(_outcomes(job, block))
+        with isolate_repeat() if job.is_repeat else nullcontext():
+            return _compute_packet(job, block)
     except (Exception, SystemExit) as error:  # a model that calls sys.exit() must not end the sweep
         if len(block.runs) > 1:
             return None
         return Packet.of([_failed(block.runs[0], error, start)])
+
+
+@contextmanager
+def isolate_repeat() -> Iterator[None]:
+    """Let the runs in a `with` block ask no server, change no file and start no program."""
+    with only_records("a repeated run asks no server"), forbid_side_effects():
+        yield
+
+
+def _compute_packet(job: Job, block: Block) -> Packet:
+    start, values = perf_counter(), block.values
+    if len(block.runs) > 1 and isinstance(values, Scenario) and not job.model.uses_own_code(values):
+        columns = job.model.run_columns(values, block.seeds, job.record)
+        if columns is not None:
+            return Packet.of_columns(block.runs, (perf_counter() - start) / len(block.runs), columns)
+    return Packet.of(_outcomes(job, block))
 
 
 def _outcomes(job: Job, block: Block) -> list[Outcome]:

@@ -2,13 +2,16 @@
 
 import sys
 from collections.abc import Collection
+from contextlib import suppress
 from functools import cache, cached_property, lru_cache
 from io import BytesIO
-from typing import Any
+from types import FunctionType
+from typing import Any, ForwardRef
 
 import cloudpickle
 
 from ...core.copies import GLOBAL_GENERATORS
+from ...core.signatures import read_annotations
 
 __all__ = ["CACHED", "Pickler", "is_importable"]
 
@@ -46,7 +49,22 @@ class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
             return _cached, (value.__wrapped__, value.cache_parameters())
         if type(value) is cached_property:  # in Python 3.11, it has a lock
             return cached_property, (value.func,), {"attrname": value.attrname}
+        if type(value) is ForwardRef:  # as in the field of a dataclass; it can hold all globals of its module
+            return ForwardRef, (value.__forward_arg__,)
+        if type(value) is FunctionType and getattr(value, "__annotate__", None):
+            return self._reduce_with_lazy_hints(value)
         return super().reducer_override(value)
+
+    def _reduce_with_lazy_hints(self, function: Any) -> Any:
+        """Return how to rebuild a function of Python 3.14 or later. cloudpickle fails if it cannot resolve a hint."""
+        with suppress(Exception):  # an error with another cause occurs again below
+            return super().reducer_override(function)
+        annotate = function.__annotate__
+        function.__annotations__ = read_annotations(function)
+        try:
+            return super().reducer_override(function)
+        finally:
+            function.__annotate__ = annotate
 
     def imports(self, cached: Any) -> bool:
         """Return whether a worker imports a cached function."""

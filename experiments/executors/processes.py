@@ -31,7 +31,7 @@ from .forks import Fork, can_fork, postponed_interrupts
 from .packet import Outcome, Packet, RunStatus
 from .parcel import Parcel, parcels
 from .pickling import Pickler
-from .worker import main
+from .worker import REPEAT, main
 
 if TYPE_CHECKING:  # a Dask worker also uses this module, and starts faster without all models
     from .block import Block, Job
@@ -339,7 +339,8 @@ def warn_of_differing(names: Collection[str]) -> None:
 
 
 def _hello(job: "Job", levels: Iterable[Any] = (), named: Collection[int] = ()) -> bytes:
-    return pickle.dumps(search_path()) + packed(job, levels, named)
+    opening = pickle.dumps(REPEAT) if job.is_repeat else b""
+    return opening + pickle.dumps(search_path()) + packed(job, levels, named)
 
 
 def packed(

@@ -17,6 +17,7 @@ from ...agents.language.asking import Request, Worded, answered_by, ask
 from ...agents.language.meter import BudgetError, is_same_model, label
 from ...agents.language.records import Answer, InMemory, Records, key_of, using
 from ...core.errors import InputError, quoted
+from ...core.side_effects import SideEffectError
 from ..designs.plan import Plan
 
 __all__ = ["check_workers", "preview", "rehearse"]
@@ -102,15 +103,21 @@ def _sampled(
     # random places, because regular ones can meet the same level of a factor every time
     order = [runs[place] for place in np.random.default_rng(0).permutation(len(runs))]
     sizes, tests = [], dict[str, tuple[Request, bool]]()
+    stops: set[str] = set()
     for number, run in enumerate(order):
-        if number >= _SAMPLE and models[run // plan.replicates] <= tests.keys():
+        if number >= _SAMPLE and (stops or models[run // plan.replicates] <= tests.keys()):
             continue
-        missing = _missing(plan, run, records)
+        missing = _missing(plan, run, records, stops)
         asked = [each for each in missing if label(each) in models[run // plan.replicates]]
         if number < _SAMPLE:
             sizes.append((len(asked), sum(map(_tokens, asked))))
         for request in asked:
             tests.setdefault(label(request), (request, request is missing[0]))
+    if stops:
+        _LOG.warning(
+            "the rehearsal stopped before your code could %s, so the sweep may need more requests than it found",
+            min(stops),
+        )
     return np.tile(np.mean(sizes or [(0, 0)], axis=0), (len(runs), 1)), tests
 
 
@@ -160,12 +167,19 @@ class _Rehearsal(InMemory):
         return str(self._records[0])
 
 
-def _missing(plan: Plan, run: int, records: Sequence[Records]) -> list[Request]:
-    """Make a run with stand-ins for the answers that have no record, and return their requests in order."""
+def _missing(plan: Plan, run: int, records: Sequence[Records], stops: set[str]) -> list[Request]:
+    """Make a run with stand-ins for the answers that have no record, and return their requests in order.
+
+    If the run is stopped before a side effect, `stops` gets its description.
+    """
     stand_ins = _Rehearsal(records)
     # a run that fails here fails again in the sweep, which records the error
     with using(stand_ins), answered_by(_stand_in), suppress(Exception, SystemExit):
-        plan.start(run).run()
+        try:
+            with plan.guard_repeat(run):
+                plan.start(run).run()
+        except SideEffectError as error:
+            stops.add(error.find_action(str(error)))
     return [_request_of(each) for each in stand_ins.answers.values()]
 
 

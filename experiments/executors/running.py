@@ -186,7 +186,7 @@ def _check_continuable(folder: Path, plan: Plan, retry: Collection[str], limit: 
         if plan.until is not None:
             plan = replace(plan, replicates=max(plan.replicates, read_manifest(folder)[1].replicates))
         check_mixture(folder, plan, retry, overwrite=True)
-        check_code(folder, plan, retry, limit, is_quiet=True)  # the store gives the warnings
+        check_code(folder, plan, retry, limit, overwrite=True, is_quiet=True)  # the store gives the warnings
         if places_in_larger(folder, plan) is None:
             claimed(folder, plan)
 

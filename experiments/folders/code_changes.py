@@ -1,7 +1,8 @@
 """Code changes: decide whether the user's present code may continue a folder.
 
 Repeated runs are the first check. A change can affect only other runs, so the checksums are the second. If they differ,
-the folder continues only if all its runs can be repeated in time, and give the stored results.
+the folder continues only if all its runs can be repeated in time, and give the stored results. If the checksums are
+equal, a differing repeat has another cause than an edit, and only leads to a warning.
 
 Logs, caches and other values that the runs change have no stable checksum. Only repeated runs show whether they matter,
 so all runs are then repeated if time permits.
@@ -22,13 +23,23 @@ from ..designs.plan import Plan
 from ..maintenance.growing import places_in_larger
 from ..user_code.loading import located
 from ..user_code.model_source import ModelSource, copies
-from ..user_code.origins import INPUT, LOADED, VALUE, changed, edited, has_loaded_code, told_apart, unstable
+from ..user_code.origins import (
+    INPUT,
+    LOADED,
+    VALUE,
+    changed,
+    edited,
+    find_replaced,
+    has_loaded_code,
+    told_apart,
+    unstable,
+)
 from ..user_code.own_parts import origins as origins_of_parts
 from ..user_code.provenance import command
 from ..user_code.repeats import Amount, Repeat, repeated
 from .claiming import claimed
 from .manifest import first_defaults, read_manifest
-from .refusal import CannotContinueError
+from .refusal import ANOTHER_FOLDER, CannotContinueError
 
 __all__ = ["check_code", "edited_files", "warn_of_carried"]
 
@@ -41,11 +52,13 @@ def check_code(
     retry: Collection[str] = (),
     time_limit: float | None = None,
     *,
+    overwrite: bool = False,
     is_quiet: bool = False,
 ) -> set[str]:
     """Refuse a folder whose runs come from other code of the user, and warn if this remains unclear.
 
     Finished runs with a status in `retry` do not count. Return the names of the user's values that runs change.
+    With `overwrite`, an unexplained difference also refuses the folder, so that the caller starts afresh.
 
     If the sweep has a `time_limit`, a worker computes the repeats, so that a crash does not end this process. The limit
     is infinite for a sweep with workers but no limit. A worker starts slowly, so it is then used only after a change.
@@ -60,7 +73,8 @@ def check_code(
         places = np.arange(len(layout.design))
     recorded, identity = manifest["identity"], plan.identity()
     has_own_code = any(text for key, text in recorded["code"].items() if key != "accord")
-    if is_of_accord(plan.model) and not has_own_code:
+    # earlier versions recorded no checksums of installed packages
+    if is_of_accord(plan.model) and not has_own_code and plan.checked.keys() >= {*places.tolist()}:
         return set()  # only the new levels have code of the user
     plan = replace(plan, constants=first_defaults(manifest))
     origins, names = [recorded, identity], _classes(plan, own)
@@ -72,6 +86,8 @@ def check_code(
     # a changed value can be a cache, which only a repeat shows, but a few repeats cannot excuse an edit
     repeat = repeated(folder, plan, places, retry, limit, "all or none" if edits else amount)
     values = [name for name in changed(origins, VALUE) if name not in repeat.changed]
+    if repeat.difference and is_comparable:
+        edits += [name for name in find_replaced(recorded, identity) if name not in repeat.changed]
     doubts = [
         f"{name} has changed since the first runs in {folder}; if your code reads it, use another folder"
         for name in changed(origins, INPUT)
@@ -90,13 +106,22 @@ def check_code(
                 "restore it" if causes[0] in values else _remedy(folder, manifest, is_comparable),
                 folder,
             )
-        if not is_comparable:
-            doubts.append(
-                f"{folder} continues, but another version of accord or Python wrote it, so accord cannot compare "
-                f"the checksums of {', '.join([names, *values])}; if you have changed this code, use another folder"
-            )
+
+    uncompared = (
+        "another version of accord or Python wrote it, so accord cannot compare the checksums of "
+        f"{', '.join([names, *values])}; if you have changed this code, use another folder"
+    )
     if repeat.difference:
-        doubts = [_doubt(folder, manifest, identity, repeat, names)]
+        explanations = _explain_difference(manifest, identity, repeat, names)
+        if overwrite and not explanations:
+            reason = f"{names} no longer gives the results in {folder}: {repeat.difference}"
+            raise CannotContinueError(reason, ANOTHER_FOLDER, folder)
+        if not is_comparable:
+            explanations.append(uncompared)
+        doubts.append(_describe_difference(folder, repeat, explanations))
+    elif not is_comparable and not repeat.is_complete:
+        doubts.append(f"{folder} continues, but {uncompared}")
+
     if not is_quiet:
         for doubt in doubts:
             warn(doubt, SettingWarning, stacklevel=2)
@@ -108,10 +133,10 @@ def check_code(
         unchecked = [
             name for name in {*unstable(recorded), *repeat.changed} if not name.startswith("the file ")
         ]
-        if unchecked and not (repeat.is_complete or repeat.difference):
+        if unchecked and (repeat.difference or not repeat.is_complete):
             _LOG.warning(
-                "accord cannot see whether you have changed %s, because there is no stable checksum and not all runs "
-                "of %s were repeated; if you have, use another folder",
+                "accord cannot see whether you have changed %s, because there is no stable checksum and repeats have "
+                "not confirmed all runs of %s; if you have, use another folder",
                 *(shortened(", ".join(sorted(unchecked))), folder),
             )
     return repeat.changed
@@ -136,20 +161,34 @@ def _finite(time_limit: float | None) -> float | None:
     return None if time_limit == np.inf else time_limit
 
 
-def _doubt(
-    folder: Path, manifest: Mapping[str, Any], identity: Mapping[str, Any], repeat: Repeat, names: str
-) -> str:
-    """Return a warning if something other than an edit can explain the difference. Otherwise, refuse the folder."""
+def _describe_difference(folder: Path, repeat: Repeat, explanations: list[str]) -> str:
+    """Return the warning about a repeat that differs although no edit was found."""
+    causes = (
+        "usual causes are a changed data file, a loop over a set of strings (whose order differs between processes, "
+        "so sort it), or a clock"
+    )
     start = f"{folder} continues, but a repeated run gives different results ({repeat.difference})"
+    if explanations:
+        return "; ".join([start, *explanations, f"other {causes}"])
+    return (
+        f"{start}; accord found no edit of your code, and the {causes}; to compute all runs again, use another folder "
+        "or overwrite=True"
+    )
+
+
+def _explain_difference(
+    manifest: Mapping[str, Any], identity: Mapping[str, Any], repeat: Repeat, names: str
+) -> list[str]:
+    """Return the known reasons, other than an edit, why a repeat can differ from its stored run."""
+    explanations = []
     if carried := manifest.get("carried"):
-        return (
-            f"{start}, because {', '.join(carried)} carries over between runs; create this state in __init__"
+        explanations.append(f"{', '.join(carried)} carries over between runs; create this state in __init__")
+    elif not repeat.is_reproducible:
+        explanations.append(
+            f"{names} is not reproducible, so accord cannot see whether it has changed; draw all random numbers from "
+            "self.random or self.rng, and do not use the time or a state that outlasts a run"
         )
-    if not repeat.is_reproducible:
-        return (
-            f"{start}; {names} is not reproducible, so accord cannot see whether it has changed; draw all random "
-            "numbers from self.random or self.rng, and do not use the time or a state that outlasts a run"
-        )
+
     here = {"versions": identity["versions"], "code": {"accord": identity["code"]["accord"]}}
     for session in manifest["sessions"]:
         if repeat.run < 0 or any(
@@ -160,15 +199,12 @@ def _doubt(
             if then == now and session.get("platform") != command()["platform"]:
                 then, now = session.get("platform"), command()["platform"]
             if then != now:
-                return (
-                    f"{start}; it was made with {then} and repeated with {now}, which can explain this (see "
+                explanations.append(
+                    f"the run was made with {then} and repeated with {now}, which can explain this (see "
                     "docs/upgrading.md); for results of one version, use another folder"
                 )
-    raise CannotContinueError(
-        f"{names} no longer gives the results in {folder}: {repeat.difference}",
-        "restore your code and all that it reads",
-        folder,
-    )
+                break
+    return explanations
 
 
 def _classes(plan: Plan, own: Collection[str]) -> str:

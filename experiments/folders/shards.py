@@ -231,7 +231,7 @@ def _waiting(folder: Path, number: int) -> list[bytes] | None:
 
 
 def undeclared(folder: Path, layout: Layout) -> dict[str, dict[str, Column]]:
-    """Return the columns in the shards that the model does not declare, by frame. Only parties keep booleans."""
+    """Return the columns in the shards that the model does not declare, by frame."""
     dtypes = {str(arrow): dtype for dtype, arrow in ARROW.items() if dtype in ("int64", "float64", "str")}
     found: dict[str, dict[str, Column]] = {}
     for name in sorted(chain.from_iterable(shard_files(folder).values())):
@@ -239,7 +239,7 @@ def undeclared(folder: Path, layout: Layout) -> dict[str, dict[str, Column]]:
         if frame in layout.columns:
             for each in _schema(folder / name):
                 dtype = "object" if pa.types.is_list(each.type) else dtypes.get(str(each.type))
-                dtype = "bool" if frame == "parties" and pa.types.is_boolean(each.type) else dtype
+                dtype = "bool" if pa.types.is_boolean(each.type) else dtype
                 if each.name not in layout.columns[frame] and dtype:
                     column = Column(dtype, "1", each.name)
                     found.setdefault(frame, {}).setdefault(each.name, column)

@@ -11,6 +11,7 @@ from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import asdict, replace
 from itertools import count
+from logging import getLogger
 from pathlib import Path
 from typing import Any, Self
 from warnings import warn
@@ -19,6 +20,7 @@ import numpy as np
 
 from ...agents.language.records import Answer, Records, recorded_in
 from ...core.errors import InputError, SettingWarning
+from ...core.side_effects import SideEffectError
 from ...models.declarations import features
 from ..designs.parts import Needed, Part
 from ..designs.plan import Plan
@@ -95,10 +97,10 @@ class Store:
                 if not is_new:
                     complete(folder)
                     restore_manifest(folder)
-                self._values = plan.read_values()  # before the repeats, which can also write files
+                self._values = plan.read_values()  # before the repeats
                 if (folder / MANIFEST).exists():
                     check_mixture(folder, plan, retry, overwrite)
-                    self._changed = check_code(folder, plan, retry, time_limit)
+                    self._changed = check_code(folder, plan, retry, time_limit, overwrite=overwrite)
                 is_mended = (folder / MANIFEST).exists() and grow(folder, plan)
             self._manifest = claimed(folder, plan)
             for file in sorted(self._values.edited) if str(folder) not in plan.opened else ():
@@ -196,10 +198,21 @@ class Store:
             return
         runs, statuses = read_statuses(self.folder, self._layout)
         ended = [run for run, status in zip(runs.tolist(), statuses, strict=True) if status == "ok"]
-        if ended:
-            # if the run cannot start again, its results are still valid
-            with suppress(Exception), recorded_in(self.folder):
-                self._manifest["plan"]["has"] = sorted(features(self.plan.start(min(ended))))
+        if not ended:
+            return
+        # if the run cannot start again, its results are still valid
+        with suppress(Exception), recorded_in(self.folder):
+            try:
+                with self.plan.guard_repeat(min(ended)):
+                    found = features(self.plan.start(min(ended)))
+            except SideEffectError as error:
+                getLogger(__name__).warning(
+                    "accord cannot find the features of %s, which some measures need, because its setup would %s "
+                    'again; declare them in the class, as in has = ("network", "opinions")',
+                    *(self.plan.model.__name__, error.find_action(str(error))),
+                )
+            else:
+                self._manifest["plan"]["has"] = sorted(found)
 
     def close(self) -> None:
         """Convert the journal to a shard, and write the counts to the manifest."""

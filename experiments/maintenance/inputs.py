@@ -7,12 +7,14 @@ therefore repeated, and compared with its record.
 import math
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
+from logging import getLogger
 from numbers import Real
 from pathlib import Path
 from typing import Any
 
 from ...agents.language.speaker import speakers
 from ...core.errors import InputError
+from ...core.side_effects import SideEffectError, guard_repeat
 from ...models.seeds import Seed
 from ..designs.plan import Plan
 from ..folders.layout import Layout
@@ -40,11 +42,17 @@ def are_read_differently(folder: Path, layout: Layout, plan: Plan) -> bool:
             scenario = plan.model.Scenario(**plan.constants, **values)
             if speakers(scenario):  # their answers cost money, and differ anyway
                 continue
-            now = (
-                plan.model(scenario, rng=Seed(int(row["seed"]), int(row["replicate"])), record=())
-                .run()
-                .outcome()
-            )
+            seed = Seed(int(row["seed"]), int(row["replicate"]))
+            try:
+                with guard_repeat(plan.model, scenario):
+                    now = plan.model(scenario, rng=seed, record=()).run().outcome()
+            except SideEffectError as error:
+                getLogger(__name__).warning(
+                    "%s has runs from before a correction of how tables are read, which accord cannot repeat because "
+                    "they %s; docs/upgrading.md says whether the correction concerns your tables",
+                    *(folder, error.find_action(str(error))),
+                )
+                continue
             if any(_differ(row[name], now[name]) for name in names):
                 return True
     return False

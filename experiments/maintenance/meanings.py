@@ -78,6 +78,9 @@ def _has_names(plan: Plan, example: str | None = None) -> bool:
         if any(isinstance(each, Parameters) for each in levels):
             points |= {*np.unique(places[factor], return_index=True)[1].tolist()}
     with suppress(Exception):  # a run that cannot start has no names
-        models = (plan.start(point * plan.replicates) for point in sorted(points))
-        return any(each.has_names and (not example or example in each.network.labels) for each in models)
+        for point in sorted(points):
+            with plan.guard_repeat(point * plan.replicates):
+                model = plan.start(point * plan.replicates)
+            if model.has_names and (not example or example in model.network.labels):
+                return True
     return False

@@ -12,6 +12,7 @@ __all__ = [
     "VALUE",
     "changed",
     "edited",
+    "find_replaced",
     "has_loaded_code",
     "told_apart",
     "unstable",
@@ -41,6 +42,17 @@ def changed(origins: Sequence[Mapping[str, Any]], *prefixes: str) -> list[str]:
         recorded = [origin["code"].get(key) or INCOMPLETE for origin in origins]
         sums = sorted(({*text.split()} for text in recorded if text != INCOMPLETE), key=len)
         if not all(found <= sums[-1] for found in sums):
+            names.append(key.partition(" ")[2])
+    return names
+
+
+def find_replaced(recorded: Mapping[str, Any], identity: Mapping[str, Any]) -> list[str]:
+    """Return the names that have lost a checksum. Unlike `changed`, this notices if two namesakes have become equal."""
+    names = []
+    for key, then in recorded["code"].items():
+        now = identity["code"].get(key) or INCOMPLETE
+        is_comparable = key.startswith((LOADED, VALUE)) and INCOMPLETE not in (then, now)
+        if is_comparable and not {*then.split()} <= {*now.split()}:
             names.append(key.partition(" ")[2])
     return names
 

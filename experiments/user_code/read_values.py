@@ -3,6 +3,9 @@
 The search begins with the model and the levels. It follows the globals, closures and defaults of functions, the
 attributes of classes, and the code inside these values. Of a module or an object with settings, only the attributes
 count that the code names. The search does not ask what the code does with a value. A repeated run shows this.
+
+The search does not enter libraries. An installed package that defines a model, an agent or a part of a scenario is not
+a library in this sense, and counts as code of the user.
 """
 
 import os
@@ -25,10 +28,13 @@ from typing import Any
 
 import numpy as np
 
+from ...agents.bargaining.tactics.negmas import Negmas
 from ...agents.party.dealing import HOOKS
-from ...core.catalogue import OWN
+from ...core.by_party import parts_of
+from ...core.catalogue import GUESTS, OWN
 from ...core.parameters import Parameters, has_own_code, is_of_accord
 from ...core.permissions import has_file
+from ...core.signatures import read_annotations
 from ...models.agreement import AgreementModel
 from ...models.files import line_end_digests
 from .level_contents import enclosed
@@ -42,6 +48,7 @@ __all__ = ["ReadValues"]
 _INTERNAL = re.compile(r"__[a-z_]+__|_abc_impl|model_config|told_apart_by")
 _GENERATED = re.compile("__create_fn__|.*__annotate__")  # by Python
 _GENERATORS = Random, np.random.Generator, np.random.RandomState  # they may have no seed
+_FRAMEWORKS = {"accord", "mesa", "negmas"}
 _MOST_PATHS = 100  # of a value; a table can have millions of texts
 
 
@@ -63,6 +70,8 @@ class ReadValues:
         self._unnamed: dict[str, list[tuple[str, Any, str]]] = defaultdict(list)
         self._waiting = [model.mesa_class] if hasattr(model, "mesa_class") else [model, model.Scenario]
         self._home = ""
+        self._packages: set[str] = set()  # installed packages that count as code of the user
+        self._skipped: dict[str, list[Any]] = defaultdict(list)  # the code of other packages
         self._level([*levels], is_own=not is_of_accord(model))
         self._level([*parameters], is_own=True)
         seen: dict[int, Any] = {}
@@ -122,6 +131,7 @@ class ReadValues:
             kind, is_own = type(level), not is_of_accord(type(level))
             self._waiting.append(kind)
             fields = [vars(level)[name] for name in kind.model_fields]
+            self._waiting += _find_guests(level)
             self._level(fields if has_own_code(level) else [*filter(callable, fields)], is_own=is_own)
             for name, value in (level.__pydantic_private__ or {}).items() if is_own else ():
                 self._value(f"{kind.__qualname__}.{name}", value)
@@ -151,15 +161,27 @@ class ReadValues:
                     key = f"{prefix}the file {Path(text).name}"
                     self._found[key].add(line_end_digests(Path(text).expanduser())[0][:16])
 
+    def _is_tracked(self, thing: type | FunctionType | ModuleType) -> bool:
+        """Return whether the search enters a class, a function or a module."""
+        return _is_own(thing) or _find_package(thing) in self._packages
+
     def _code(self, thing: Any) -> None:
         if isinstance(thing, FunctionType):  # a decorator of a library can hold the user's code
             inner = vars(thing)
             self._waiting += _code_in([inner.get("__wrapped__"), *inner.get("registry", {}).values()])
-            if _is_own(thing):
-                self._function(thing)
-        elif isinstance(thing, type) and _is_own(thing):
+
+        if not self._is_tracked(thing):
+            package = _find_package(thing)
+            self._skipped[package].append(thing)
+            if package not in _FRAMEWORKS and _extends_framework(thing):
+                self._packages.add(package)
+                for skipped in self._skipped.pop(package):
+                    self._code(skipped)
+        elif isinstance(thing, FunctionType):
+            self._function(thing)
+        elif isinstance(thing, type):
             self._class(thing)
-        elif _is_own(thing):
+        else:
             if not str(file := vars(thing).get("__file__")).endswith(".py"):  # a compiled module
                 self._text(VALUE, file)
             self._where_named(thing.__name__.rpartition(".")[2], thing, vars(thing))
@@ -177,7 +199,7 @@ class ReadValues:
         defaults = {
             name: field.default_factory if callable(field.default_factory) else field.default
             for name, field in fields.items()
-            if name in getattr(kind, "__annotations__", ())
+            if name in read_annotations(kind)
         }
         if issubclass(kind, Enum):
             members = {name: value for name, value in members.items() if name[0] != "_"}
@@ -193,7 +215,9 @@ class ReadValues:
             if (methods := _methods_in(members[name])) and is_closed and is_new:
                 self._where_named(kind.__qualname__, kind, [name])
             elif methods or not (_INTERNAL.fullmatch(name) or is_declaration):
-                counted |= {name} if (any(map(_is_own, methods)) if methods else not is_new) else set()
+                counted |= (
+                    {name} if (any(map(self._is_tracked, methods)) if methods else not is_new) else set()
+                )
                 self._attribute(f"{kind.__qualname__}.{name}", kind, name)
             else:
                 self._waiting += _code_in([members[name]])
@@ -206,7 +230,8 @@ class ReadValues:
         value = getattr_static(owner, attribute)
         if methods := _methods_in(value) if isinstance(owner, type) else []:
             self._waiting += methods
-            for method in filter(_is_own, methods):  # its own name does not show that it has replaced another
+            # the name of a method itself does not show that it has replaced another
+            for method in filter(self._is_tracked, methods):
                 self._found[f"{LOADED}{name}"].add(function_checksum(method.__code__))
         elif not isinstance(value, MemberDescriptorType | GetSetDescriptorType):
             assign = partial(setattr, owner) if isinstance(owner, type) else vars(owner).__setitem__
@@ -239,7 +264,8 @@ class ReadValues:
             elif kind == "IMPORT_NAME":
                 with suppress(Exception):  # the runs report a module that cannot be imported
                     spec: Any = find_spec(name.partition(".")[0])
-                    if name.startswith(OWN_PACKAGE) or is_users_file(spec.name, spec.origin):
+                    is_known = name.startswith(OWN_PACKAGE) or spec.name in self._packages
+                    if is_known or is_users_file(spec.name, spec.origin):
                         self._waiting.append(import_module(name))
 
     def _read(self, name: str, value: Any, names: Collection[str]) -> None:
@@ -249,7 +275,7 @@ class ReadValues:
             self._where_named(name, value, vars(value))
         elif isinstance(value, ModuleType) and is_users(value):
             self._waiting.append(value)
-        elif isinstance(value, FunctionType) and _is_own(value):
+        elif isinstance(value, FunctionType) and self._is_tracked(value):
             self._waiting.append(value)
             self._found[f"{LOADED}{name}"].add(function_checksum(value.__code__))
         else:
@@ -269,16 +295,37 @@ def _methods_in(member: Any) -> list[FunctionType]:
 
 
 def _is_own(thing: type | FunctionType | ModuleType) -> bool:
-    """Return whether the user wrote a class, a function or a module."""
-    name = thing.__name__ if isinstance(thing, ModuleType) else thing.__module__
-    if isinstance(thing, FunctionType):  # Python generates some functions, and decorators change `__module__`
-        name = (
-            "builtins"
-            if _GENERATED.match(thing.__code__.co_qualname)
-            else thing.__globals__.get("__name__", "")
-        )
-    module = sys.modules.get(name)
+    """Return whether a class, a function or a module comes from a script, a notebook or a file of the user."""
+    module = sys.modules.get(_find_module_name(thing))
     return module is None or is_users(module)  # a worker can have a class without its module
+
+
+def _find_module_name(thing: type | FunctionType | ModuleType) -> str:
+    if isinstance(thing, ModuleType):
+        return thing.__name__
+    if not isinstance(thing, FunctionType):
+        return thing.__module__
+    if _GENERATED.match(thing.__code__.co_qualname):
+        return "builtins"
+    return str(thing.__globals__.get("__name__", ""))  # decorators change `__module__`
+
+
+def _find_package(thing: type | FunctionType | ModuleType) -> str:
+    return _find_module_name(thing).partition(".")[0]
+
+
+def _extends_framework(thing: object) -> bool:
+    """Return whether something is a class that derives from one of accord, Mesa or NegMAS."""
+    return isinstance(thing, type) and any(_find_package(base) in _FRAMEWORKS for base in thing.__mro__)
+
+
+def _find_guests(level: Parameters) -> list[type]:
+    """Return the imported NegMAS agents that a level or its parts name as "module:Class"."""
+    if not GUESTS:
+        return []
+    parts = [level, *(part for _, part in parts_of(level))]
+    names = [part.agent for part in parts if isinstance(part, Negmas)]
+    return [OWN[name] for name in names if name in OWN]
 
 
 def _is_plain_object(value: Any) -> bool:

@@ -1,11 +1,11 @@
 """Repeats: compute some stored runs again, to see whether the code that is loaded now gives their results.
 
 The repeats run in this process or in a worker, and afterwards the user's logs and counters have their earlier
-contents. They never ask a language model. Runs are not repeated if the store has seen them write a file. It sees only
-files that the code or a parameter names, so a repeat writes again to a file with a computed path.
+contents. They never ask a language model, and they stop before they change a file or start a program. Runs are not
+repeated at all if the store has seen them write a file that the code names, because the guard misses some writers.
 """
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
 from math import isclose
@@ -17,13 +17,14 @@ import numpy as np
 import pyarrow as pa
 from numpy.typing import NDArray
 
-from ...agents.language.asking import only_records
 from ...core.errors import InputError, shortened
+from ...core.side_effects import SideEffectError
 from ..designs.levels import without_addresses
 from ..designs.plan import Plan
+from ..executors.block import isolate_repeat
 from ..executors.interrupting import interrupted_after
 from ..executors.packet import Packet
-from ..executors.rounds import NO_SERVER, rounds
+from ..executors.rounds import rounds
 from ..folders.layout import Layout
 from ..folders.manifest import has_means, read_manifest
 from ..folders.shard_tables import Tables, tables_of
@@ -68,34 +69,48 @@ def repeated(
     If there is no time for all runs, the `amount` "all or few" repeats a few, and "all or none" repeats none.
     """
     manifest, layout = read_manifest(folder)
+    found = Repeat()
     try:
         runs = chosen_runs(folder, plan, places, every=amount != "few")
         statuses = read_statuses(folder, layout)[1]
-        found = Repeat(is_complete=len(runs) == sum(status not in retry for status in statuses))
+        found.is_complete = len(runs) == sum(status not in retry for status in statuses)
         if not runs or (amount == "all or none" and not found.is_complete):
             return Repeat("they use a language model") if "ok" in statuses and not runs else found
         frames = ("runs", *(detail.replace("trajectories", "parties") for detail in plan.record))
         stored = {frame: read_table(folder, frame, layout, np.array([*runs.values()])) for frame in frames}
         packets = rounds(folder, plan, runs, limit and min(limit, _STOP))
-        with guarded(plan, found.changed), closing(packets):
-            _compare(found, stored, layout, packets, lacks_means=not has_means(manifest))
+        with _limit_and_undo(plan, found.changed), closing(packets):
+            _compare(found, stored, layout, packets, manifest)
     except InputError as error:
-        return Repeat(left_out=str(error).partition("; ")[0])
+        return Repeat(left_out=_explain_stop(error), changed=found.changed)
     return found
+
+
+def _explain_stop(error: InputError) -> str:
+    """Return why the repeats have ended early, as the end of a sentence about the runs."""
+    action = SideEffectError.find_action(str(error))
+    return f"they {action}" if action else str(error).partition("; ")[0]
 
 
 @contextmanager
 def guarded(plan: Plan, changed: set[str]) -> Iterator[None]:
-    """Let the block ask no server, and raise InputError if it takes too long.
+    """Guard runs that the caller makes itself, as `repeated` does. An InputError says why they were stopped."""
+    try:
+        with _limit_and_undo(plan, changed), isolate_repeat():
+            yield
+    except SideEffectError as error:
+        raise InputError(_explain_stop(error)) from None
+
+
+@contextmanager
+def _limit_and_undo(plan: Plan, changed: set[str]) -> Iterator[None]:
+    """Raise InputError if the block takes too long.
 
     Afterwards, the user's values have their earlier contents, and `changed` has the names of the restored ones.
     """
     restore = (before := plan.read_values()).snapshot()
     try:
-        with (
-            only_records(NO_SERVER),
-            interrupted_after(_STOP, "they now take too long"),
-        ):
+        with interrupted_after(_STOP, "they now take too long"):
             yield
     finally:
         changed |= before.changes(plan.read_values())
@@ -137,7 +152,11 @@ def _chosen(seconds: NDArray[np.float64], points: Numbers, few: int, *, every: b
 
 
 def _compare(
-    found: Repeat, stored: Tables, layout: Layout, repeats: Iterator[list[Packet]], *, lacks_means: bool
+    found: Repeat,
+    stored: Tables,
+    layout: Layout,
+    repeats: Iterator[list[Packet]],
+    manifest: Mapping[str, Any],
 ) -> None:
     """Compare the stored tables with the packets of one or more repeats, and note the outcome."""
 
@@ -148,7 +167,9 @@ def _compare(
         return {frame: table.sort_by("run") if len(table) else table for frame, table in tables.items()}
 
     first, ignored = results(), {"seconds", "traceback", *layout.design.levels}
-    added = {*first["runs"].column_names} - layout.columns["runs"].keys() if lacks_means else ()
+    if "mesa-seeds" not in manifest.get("corrections", ()):  # the column had another meaning
+        ignored.add("model_seed")
+    added = () if has_means(manifest) else {*first["runs"].column_names} - layout.columns["runs"].keys()
     end = perf_counter() + _SECONDS
     found.run, found.difference = _difference(stored, first, ignored, added)
     for number in range(_TRIES):

@@ -14,6 +14,7 @@ from pydantic import PrivateAttr, model_validator
 
 from ...agents.party.parts import Agents
 from ...core.errors import InputError
+from ...core.side_effects import forbid_side_effects
 from ..deals.base import DealingModel, DealingScenario
 from ..networks.built import build, size_of
 from ..networks.network import Network
@@ -67,7 +68,8 @@ class SocietyScenario(DealingScenario):
             raise InputError(f"conduct={self.conduct} works only in accord's models; use one such as bluff")
         if self._society is not None:
             try:
-                with creating(self), suppress(Exception):  # a run will report any other error
+                # a run will report any other error, and repeats the check if the guard has stopped it
+                with creating(self), suppress(Exception), forbid_side_effects():
                     constructor(self._society).call(self._arguments(), 0)
             except _Checked as checked:
                 if checked.fault:

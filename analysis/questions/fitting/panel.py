@@ -226,7 +226,7 @@ def _scenario(model: Any, parameters: Mapping[str, Any], levels: Mapping[str, An
     (setting,) = settings_of(model, parameters, (), levels)
     design = setting.design(model, np.full((1, len(setting.free)), 1e-6), [levels])
     try:
-        return Plan.of(model, design, 1, 0, ()).start(0).scenario
+        return Plan.of(model, design, 1, 0, ()).scenario(0)
     except InputError as error:  # the user has not chosen this point
         raise InputError(str(error).partition(" (at the point ")[0]) from None
 

@@ -107,9 +107,11 @@ class PanelWaves(Waves):
     ) -> tuple[dict[str, Any], list[dict[str, Any]]]:
         """Fix the networks if they lack persons without a first opinion. Shifted runs read no column with such gaps."""
         plan = self.plan(setting, np.full((1, len(setting.free)), 0.5), 0)
-        models = [plan.start(each * plan.replicates) for each in range(len(self.conditions))]
-        if not any(each.scenario.table.missing == "drop" for each in models):
+        points = range(len(self.conditions))
+        scenarios: list[Any] = [plan.scenario(point) for point in points]
+        if not any(scenario.table.missing == "drop" for scenario in scenarios):
             return ranges, conditions
+        models = [plan.start(point * plan.replicates) for point in points]
 
         def rest(given: dict[str, Any]) -> dict[str, Any]:
             return {name: each for name, each in given.items() if not name.startswith(("network", "parties"))}

@@ -5,6 +5,7 @@ from weakref import WeakKeyDictionary
 
 import numpy as np
 
+from ....core.side_effects import guard_repeat
 from ....models.declarations import Feature, features
 from ...labels import plural
 from ...styles.style import BLUE, GREY, VERMILION
@@ -22,7 +23,8 @@ _STARTS: WeakKeyDictionary[Any, Any] = WeakKeyDictionary()  # the browser draws 
 def first_opinions(model: Any) -> Any:
     """Return the first two coordinates of the initial opinions, (n, 2)."""
     if model not in _STARTS:
-        _STARTS[model] = type(model)(model.scenario, rng=model.seed, record=()).opinions[:, :2]
+        with guard_repeat(type(model), model.scenario):
+            _STARTS[model] = type(model)(model.scenario, rng=model.seed, record=()).opinions[:, :2]
     return _STARTS[model]
 
 

@@ -3,6 +3,8 @@
 from collections.abc import Iterable
 from typing import Any
 
+from ....core.side_effects import guard_repeat
+
 __all__ = ["first_of", "traced"]
 
 
@@ -10,9 +12,10 @@ def traced(model: Any) -> Any:
     """Return a run that has recorded its messages: the run itself, or its repetition up to the same step."""
     if getattr(model.simulation, "trace", None) is not None:
         return model
-    again = type(model)(model.scenario, rng=model.seed, traced=True)
-    while again.running and again.clock < model.clock:
-        again.step()
+    with guard_repeat(type(model), model.scenario):
+        again = type(model)(model.scenario, rng=model.seed, traced=True)
+        while again.running and again.clock < model.clock:
+            again.step()
     return again
 
 

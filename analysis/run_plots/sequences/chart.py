@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ....core.errors import InputError
+from ....core.side_effects import guard_repeat
 from ....models.agreement import AgreementModel
 from ....models.messages.trace import Schedule
 from ...labels import heading, number, party_name, plural
@@ -70,7 +71,8 @@ class SequenceChart(Content):
         """
         whole = getattr(model, "schedule", None) is None
         generals: Any = model
-        generals = Schedule.of(model).replay(generals) if whole else model
+        with guard_repeat(type(model), model.scenario):
+            generals = Schedule.of(model).replay(generals) if whole else model
         lines = lines_of(generals, lost=whole and not generals.script.promise.reliable)
         parties = _taking_part(lines)
         idle = [node for node in range(generals.network.n) if node not in parties]

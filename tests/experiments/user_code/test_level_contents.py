@@ -16,7 +16,7 @@ import mesa
 import networkx as nx
 import numpy as np
 import pytest
-from accord.agents import InputError, Integer, Profile, Space
+from accord.agents import InputError, Integer, Profile, SettingWarning, Space
 from accord.experiments import Result, sweep
 from accord.experiments.designs.levels import exactly, labels, levels
 from accord.experiments.user_code.level_contents import checksum
@@ -127,7 +127,9 @@ def test_folders_of_earlier_versions_are_checked_by_repeats(load: Any, tmp_path:
         }
     (out / "manifest.json").write_text(json.dumps(manifest))
     assert len(Result.open(out).runs) == 1
-    with pytest.raises(InputError, match="Town no longer gives the results"):
+    with pytest.warns(
+        SettingWarning, match="wealth was 1 and is now 7|cannot compare the checksums"
+    ) as warned:
         sweep(Town, {"income": [FORMS[form](load(SAVERS.replace("RATE = 1", "RATE = 7")))]}, out=out)
     result = sweep(Town, {"income": [FORMS[form](load())]}, out=out)
     assert result.sessions[0]["runs"] == [[0, 0]]

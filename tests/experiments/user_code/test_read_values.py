@@ -93,11 +93,12 @@ CHANGED_BY_RUNS = {
 
 
 @pytest.mark.parametrize("name", CHANGED_BY_RUNS)
-def test_a_repeat_notices_an_edit_of_a_value_that_runs_change(script: Script, name: str) -> None:
+def test_a_repeat_notices_an_edit_of_a_value_that_runs_change(script: Script, name: str, caplog: Any) -> None:
     swept(script(*CHANGED_BY_RUNS[name]))
     assert swept(script(*CHANGED_BY_RUNS[name]), replicates=3).counts == {"ok": 3}
-    with pytest.raises(InputError, match=r"^Mover no longer gives the results in out: in run 0, "):
-        swept(script(*CHANGED_BY_RUNS[name], k=2), replicates=4)
+    with pytest.warns(SettingWarning, match=r"repeated run gives different results \(in run 0, "):
+        swept(script(*CHANGED_BY_RUNS[name], k=2), replicates=3)
+    assert f"cannot see whether you have changed {name}" in caplog.text
 
 
 @pytest.mark.parametrize("name", READ)
@@ -136,7 +137,10 @@ def test_a_value_without_a_checksum_is_left_to_the_repeats(script: Script) -> No
     module = script("lock = threading.Lock()", "self.opinion = float(lock.locked())")
     swept(module)
     swept(module)
-    with module.lock, pytest.raises(InputError, match="Mover no longer gives the results"):
+    with (
+        module.lock,
+        pytest.warns(SettingWarning, match=r"repeated run gives different results \(in run 0, "),
+    ):
         swept(module)
 
 
@@ -173,8 +177,11 @@ def test_a_changed_environment_variable_is_noticed(script: Script, monkeypatch: 
     with pytest.warns(SettingWarning, match="the variable RATE has changed"):
         swept(module)
     monkeypatch.setenv("RATE", "2")
-    with pytest.raises(InputError, match="Mover no longer gives the results"):
+    with pytest.warns(SettingWarning) as warned:
         swept(module)
+    variable, repeat = (str(warning.message) for warning in warned)
+    assert "the variable RATE has changed" in variable
+    assert "a repeated run gives different results" in repeat
 
 
 def test_replay_and_merge_name_a_changed_value(script: Script) -> None:

@@ -2,7 +2,6 @@
 
 import json
 import linecache
-import pickle
 import sys
 from collections.abc import Callable
 from pathlib import Path
@@ -119,8 +118,10 @@ def test_a_repeat_notices_what_no_checksum_covers(
     monkeypatch.setattr("numpy.rent", 10 + 1e-12)
     swept(module)
     monkeypatch.setattr("numpy.rent", 700)
-    with pytest.raises(InputError, match=r"^Town no longer .* rent was 10 and is now 700; .* overwrite=True"):
-        swept(module, replicates=2)
+    with pytest.warns(
+        SettingWarning, match=r"was 10 and is now 700.*data file.*set of strings.*clock.*overwrite=True"
+    ):
+        swept(module)
     assert Result.open("out").runs["rent"].min() == 10
     assert swept(module, overwrite=True).runs["rent"].min() == 700
 
@@ -215,7 +216,7 @@ def test_a_value_that_runs_change_is_checked_in_all_runs_or_named(
     swept(module)
     assert "RATES" not in caplog.text
     module.RATES[5] = 700
-    with pytest.raises(InputError, match="in run 4, rent was 13 and is now 713"):
+    with pytest.warns(SettingWarning, match="in run 4, rent was 13 and is now 713"):
         swept(module)
     monkeypatch.setattr(repeats, "_MOST", 0)
     swept(module)
@@ -238,11 +239,11 @@ def test_an_edit_that_crashes_does_not_end_the_main_process(
     assert swept(module, time_limit=30, overwrite=True).counts == {"ok": 7, "crashed": 1}
 
 
-def test_the_job_of_a_repeat_keeps_its_worker_from_asking_a_server() -> None:
-    from accord.agents.language.asking import MissingAnswerError, ask
-    from accord.experiments.executors import rounds
-    from accord.models import Averaging
-
-    with rounds._UNTIL_EXIT, pytest.raises(MissingAnswerError, match=rounds.NO_SERVER):  # noqa: PT012
-        pickle.loads(pickle.dumps(rounds._OfflineJob(Averaging, ())))
-        ask({"model": "paid", "messages": []})
+@pytest.mark.usefixtures("copied_workers")
+def test_the_worker_of_a_repeat_asks_no_server(notebook: Notebook, caplog: pytest.LogCaptureFixture) -> None:
+    ask = "from accord.agents.language.asking import ask; ask({'model': 'paid', 'messages': []})"
+    module = notebook("log.append(self.rent)", f"import os\n        if os.path.isdir('asks'): {ask}")
+    swept(module)
+    Path("asks").mkdir()
+    swept(module, time_limit=30)
+    assert "a repeated run asks no server" in caplog.text

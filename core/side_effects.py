@@ -1,0 +1,254 @@
+"""Side effects: stop the user's code before it changes a file or starts a program.
+
+accord sometimes makes a run that the user has not asked for, for example to check a results folder or to draw a
+picture. Such a run must not overwrite what the real runs have written.
+
+Python announces most of these operations as audit events before it performs them, and an exception in the audit hook
+cancels the operation. The guard remembers the attempt, because the user's code may catch the exception. It protects
+against accidents, and is not a sandbox: it cannot see files that were opened earlier, threads that were started
+earlier, or compiled writers other than those of SQLite and pyarrow.
+"""
+
+import os
+import sys
+from collections.abc import Iterator
+from contextlib import AbstractContextManager, contextmanager, nullcontext
+from dataclasses import dataclass, field
+from functools import cache
+from pathlib import Path
+from threading import Thread, current_thread
+from time import monotonic
+from traceback import walk_stack
+from types import FrameType
+from typing import Any
+
+from .arrow_events import ARROW_OPEN, announce_arrow_files
+from .errors import InputError, shortened
+from .parameters import has_own_code, is_of_accord
+
+__all__ = ["SideEffectError", "forbid_side_effects", "guard_repeat"]
+
+_FILE_EVENTS = {
+    "open": "write the file {}",
+    "os.truncate": "write the file {}",
+    "os.rename": "rename the file {}",
+    "os.remove": "remove the file {}",
+    "os.link": "link to the file {}",
+    "os.symlink": "link to the file {}",
+    "os.chmod": "change the file {}",
+    "os.chown": "change the file {}",
+    "os.utime": "change the file {}",
+    "os.mkdir": "create the folder {}",
+    "os.rmdir": "remove the folder {}",
+    "shutil.rmtree": "remove the folder {}",
+    "_winapi.CopyFile2": "copy the file {}",
+    "sqlite3.connect": "open the database {}",
+    ARROW_OPEN: "open the file {} with pyarrow",
+}
+"""What each audit event does. Its first argument is a path."""
+_PROGRAM_EVENTS = {
+    "subprocess.Popen",
+    "os.system",
+    "os.exec",
+    "os.spawn",
+    "os.posix_spawn",
+    "os.startfile",
+    "os.fork",
+    "os.forkpty",
+    "_posixsubprocess.fork_exec",
+    "_winapi.CreateProcess",
+}
+_EVENTS = {*_FILE_EVENTS, *_PROGRAM_EVENTS}
+
+_WRITE_FLAGS = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
+_DEVICES = {os.devnull, "/dev/stdout", "/dev/stderr"}
+_CACHING_MODULES = {"numba.core.caching", "accord.core.compiled"}
+_MAX_SECONDS_FOR_THREADS = 1.0  # the threads of a pool never end by themselves
+
+
+class SideEffectError(InputError):
+    """accord has stopped a run of its own, because the user's code was about to change a file or start a program."""
+
+    @staticmethod
+    def find_action(message: str) -> str:
+        """Return what the code was about to do, such as "write the file a.csv"; empty for other messages.
+
+        Workers report errors only as strings.
+        """
+        return message.partition(_REASON)[2].rpartition(_REMEDY)[0]
+
+
+_REASON = "accord would have to repeat a run, but your code would then "
+_REMEDY = "; move this out of your model and agents, or turn it off with a parameter"
+
+
+class _Stop(SystemExit):
+    """Cancels an operation. It passes through `except Exception`, and ends a thread without a traceback."""
+
+
+@dataclass(eq=False)
+class _Guard:
+    """One guarded block: its threads, the top-level code that contains it, and what it has stopped."""
+
+    threads: list[Thread]
+    top_level: FrameType | None
+    actions: list[str] = field(default_factory=list)
+
+
+_guards: list[_Guard] = []
+
+
+@contextmanager
+def forbid_side_effects() -> Iterator[None]:
+    """End the block with a SideEffectError before it changes a file or starts a program.
+
+    This covers the current thread and the threads that it starts. Other threads are not affected.
+
+    >>> try:
+    ...     with forbid_side_effects():
+    ...         os.remove("prices.csv")
+    ... except SideEffectError as error:
+    ...     error.find_action(str(error))
+    'remove the file prices.csv'
+    """
+    _install_hooks()
+    guard = _Guard([current_thread()], _find_top_level())
+    _guards.append(guard)
+    try:
+        yield
+    except KeyboardInterrupt:
+        raise
+    except BaseException:
+        if not guard.actions:  # otherwise, this error is only a consequence
+            raise
+    finally:
+        try:
+            _wait_for_threads(guard.threads[1:])
+        finally:
+            _guards.remove(guard)
+
+    if guard.actions:
+        raise SideEffectError(f"{_REASON}{guard.actions[0]}{_REMEDY}")
+
+
+def guard_repeat(model_class: type, scenario: object) -> AbstractContextManager[None]:
+    """Return `forbid_side_effects` for a run with code of the user. Other runs need no guard."""
+    if is_of_accord(model_class) and not has_own_code(scenario):
+        return nullcontext()
+    return forbid_side_effects()
+
+
+@cache  # an audit hook cannot be removed
+def _install_hooks() -> None:
+    announce_arrow_files()
+    _announce_spawns()
+    _follow_threads()
+    sys.addaudithook(_check_event)
+
+
+def _announce_spawns() -> None:
+    """Let the guard see each new process of `multiprocessing`, which raises an audit event only when it forks."""
+    from multiprocessing.process import BaseProcess
+
+    start = BaseProcess.start
+
+    def start_process(process: BaseProcess) -> None:
+        _check_event("os.spawn", ())
+        start(process)
+
+    BaseProcess.start = start_process  # type: ignore[method-assign, assignment]
+
+
+def _follow_threads() -> None:
+    """Let a new thread inherit the guards of the thread that starts it. Python 3.11 has no audit event for this."""
+    start = Thread.start
+
+    def start_thread(thread: Thread) -> None:
+        for guard in _find_guards():
+            guard.threads.append(thread)
+        start(thread)
+
+    Thread.start = start_thread  # type: ignore[method-assign, assignment]
+
+
+def _find_guards() -> list[_Guard]:
+    """Return the guards of the current thread, with the innermost last."""
+    return [guard for guard in _guards.copy() if current_thread() in guard.threads]
+
+
+def _wait_for_threads(threads: list[Thread]) -> None:
+    """Keep a guard in force for a moment, because a thread may save results in the background."""
+    deadline = monotonic() + _MAX_SECONDS_FOR_THREADS
+    for thread in threads:
+        if thread.is_alive():
+            thread.join(max(deadline - monotonic(), 0))
+
+
+def _check_event(event: str, arguments: tuple[Any, ...]) -> None:
+    """Cancel an operation of a guarded thread if it has a side effect."""
+    if not _guards or event not in _EVENTS:
+        return
+    guards = _find_guards()
+    if not guards:
+        return
+
+    action = _describe_action(event, arguments)
+    if action and not _is_housekeeping(guards[-1]):
+        guards[-1].actions.append(action)
+        raise _Stop
+
+
+def _describe_action(event: str, arguments: tuple[Any, ...]) -> str:
+    """Return the side effect of an audit event; empty if it has none."""
+    if event in _PROGRAM_EVENTS:
+        return "start a program"
+    if not isinstance(arguments[0], str | bytes | os.PathLike):  # the descriptor of an open file
+        return ""
+
+    path = os.fsdecode(arguments[0])
+    if path in _DEVICES or _is_bytecode(Path(path)):
+        return ""
+    if event == "open" and not arguments[2] & _WRITE_FLAGS:
+        return ""
+    if event == "os.mkdir" and Path(path).is_dir():
+        return ""
+    if event == "sqlite3.connect" and not _is_writable_database(path):
+        return ""
+    return _FILE_EVENTS[event].format(shortened(Path(path).name))
+
+
+def _is_bytecode(path: Path) -> bool:
+    if sys.pycache_prefix and path.is_relative_to(sys.pycache_prefix):
+        return True
+    return "__pycache__" in path.parts
+
+
+def _is_writable_database(address: str) -> bool:
+    """Return whether SQLite could write to a lasting file at an address, which is a path or a URI."""
+    if not address.startswith("file:"):
+        return address not in ("", ":memory:")
+    name, _, query = address.removeprefix("file:").partition("?")
+    harmless = {"mode=memory", "vfs=memdb", "mode=ro", "immutable=1"}
+    return name not in ("", ":memory:") and harmless.isdisjoint(query.split("&"))
+
+
+def _is_housekeeping(guard: _Guard) -> bool:
+    """Return whether the caller stores compiled code, or is a library that prepares itself during its import.
+
+    An interrupted import could leave the library unusable for the real runs.
+    """
+    if any(frame.f_globals.get("__name__") in _CACHING_MODULES for frame in _list_callers()):
+        return True
+    top_level = _find_top_level()
+    if top_level is None or top_level is guard.top_level:
+        return False
+    return not {"site-packages", "dist-packages"}.isdisjoint(Path(top_level.f_code.co_filename).parts)
+
+
+def _find_top_level() -> FrameType | None:
+    """Return the innermost caller that is the top-level code of a module."""
+    return next((frame for frame in _list_callers() if frame.f_code.co_name == "<module>"), None)
+
+
+def _list_callers() -> list[FrameType]:
+    return [frame for frame, _ in walk_stack(sys._getframe())]

@@ -1,0 +1,117 @@
+"""The guard stops an operation before it changes anything, and lets harmless ones pass."""
+
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import pytest
+from accord.core.side_effects import SideEffectError, forbid_side_effects
+
+IMPORTS = """
+import multiprocessing, os, shutil, sqlite3, subprocess, sys, threading, io
+import numpy as np, pandas as pd, pyarrow as pa, pyarrow.dataset, pyarrow.parquet as pq
+from pathlib import Path
+from pyarrow.csv import CSVWriter, write_csv
+table = pa.table({"price": [3]})
+pq.write_table(table, "old")
+"""
+
+
+@pytest.fixture
+def names(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    found = {}
+    exec(IMPORTS, found)
+    return found
+
+
+def list_files():
+    return {path: (path.stat().st_mtime_ns, path.read_bytes()) for path in Path().iterdir()}
+
+
+@pytest.mark.parametrize(
+    "code",
+    [
+        "open('old', 'a')",
+        "open(b'old', 'r+')",
+        "Path('new').touch()",
+        "Path('old').replace('new')",
+        "Path('old').unlink()",
+        "os.truncate('old', 0)",
+        "os.makedirs('new')",
+        "shutil.copy('old', 'new')",
+        "np.ones(2).tofile('old')",
+        "sqlite3.connect(Path('new'))",
+        "sqlite3.connect('file:new?mode=rwc', uri=True)",
+        "pq.write_table(table, 'old')",
+        "pq.ParquetWriter(where=Path('old'), schema=table.schema)",
+        "pyarrow.dataset.write_dataset(table, 'new', format='csv')",
+        "write_csv(table, 'old')",
+        "CSVWriter('old', table.schema)",
+        "pa.ipc.new_file('old', table.schema)",
+        "pa.OSFile('old', 'wb')",
+        "pa.output_stream('old')",
+        "os.system('echo 1 > old')",
+        "subprocess.run([sys.executable, '-c', 'open(\"old\", \"w\")'])",
+        "multiprocessing.get_context('spawn').Process(target=os.remove, args=['old']).start()",
+        "try: os.remove('old')\nexcept BaseException: pass",
+        "try: os.remove('old')\nfinally: os.remove('old')",
+        "try: os.remove('old')\nexcept BaseException: raise ValueError",
+    ],
+)
+def test_an_operation_is_stopped_before_it_changes_anything(names, code):
+    before = list_files()
+    with pytest.raises(SideEffectError), forbid_side_effects():
+        exec(code, names)
+    assert list_files() == before
+
+
+@pytest.mark.parametrize(
+    "code",
+    [
+        "Path('old').read_bytes()",
+        "Path(os.devnull).write_text('1')",
+        "os.makedirs('.', exist_ok=True)",
+        "sqlite3.connect(':memory:').close()",
+        "sqlite3.connect('file:new?mode=memory&cache=shared', uri=True).close()",
+        "sqlite3.connect('file:old?mode=ro', uri=True).close()",
+        "pd.read_parquet('old'), pq.read_table('old'), pq.ParquetFile('old').close()",
+        "pq.write_table(table, io.BytesIO()), write_csv(table, io.BytesIO())",
+    ],
+)
+def test_a_harmless_operation_passes(names, code):
+    before = list_files()
+    with forbid_side_effects():
+        exec(code, names)
+    assert list_files() == before
+
+
+def test_only_threads_that_the_block_starts_are_guarded(tmp_path):
+    with ThreadPoolExecutor(1) as earlier:
+        earlier.submit(int).result()
+        with forbid_side_effects():
+            earlier.submit((tmp_path / "allowed").touch).result()
+    with pytest.raises(SideEffectError), forbid_side_effects(), ThreadPoolExecutor(1) as pool:
+        pool.submit((tmp_path / "stopped").touch)
+    assert [path.name for path in tmp_path.iterdir()] == ["allowed"]
+
+
+def test_other_errors_pass_and_the_guard_ends_with_its_block(tmp_path):
+    with pytest.raises(KeyError), forbid_side_effects():
+        raise KeyError
+    assert (tmp_path / "later").write_text("12") == 2
+
+
+@pytest.mark.slow
+def test_compiled_code_is_cached(tmp_path, monkeypatch):
+    (tmp_path / "doubling.py").write_text(
+        "import numba\n@numba.njit(cache=True)\ndef double(x): return 2 * x"
+    )
+    monkeypatch.syspath_prepend(tmp_path)
+    monkeypatch.setattr(sys, "dont_write_bytecode", False)
+    monkeypatch.setenv("NUMBA_CACHE_DIR", str(tmp_path / "compiled"))
+    monkeypatch.setattr("numba.core.config.CACHE_DIR", str(tmp_path / "compiled"))
+    with forbid_side_effects():
+        assert __import__("doubling").double(4) == 8
+    del sys.modules["doubling"]
+    assert {".pyc", ".nbi"} <= {path.suffix for path in tmp_path.rglob("*")}

@@ -1,0 +1,118 @@
+"""The runs that accord makes on its own initiative leave the files of the real runs as they are."""
+
+import sys
+from pathlib import Path
+from types import ModuleType
+
+import accord
+import pytest
+from accord.analysis.subjects.opinions import trajectory
+
+FARM = """
+import contextlib, sqlite3, mesa, numpy as np, pandas as pd, pyarrow as pa, pyarrow.parquet as pq
+from matplotlib.figure import Figure
+
+class Farm(mesa.Model):
+    def __init__(self, fields=1, rng=None):
+        super().__init__(rng=rng)
+        self.fields = fields
+        self.datacollector = mesa.DataCollector({"crop": "crop"})
+
+    def step(self):
+        self.crop, path = 10 * self.fields, f"crop-{self.fields}"
+        WRITE
+        self.datacollector.collect(self)
+"""
+WRITERS = {
+    "open": "with open(path, 'a') as file: file.write(str(self.crop))",
+    "caught": "with contextlib.suppress(BaseException), open(path, 'a') as file: file.write('1')",
+    "numpy": "np.save(path, [self.crop])",
+    "csv": "pd.DataFrame({'crop': [self.crop]}).to_csv(path)",
+    "parquet": "pd.DataFrame({'crop': [self.crop]}).to_parquet(path)",
+    "pyarrow": "pq.write_table(pa.table({'crop': [self.crop]}), path)",
+    "matplotlib": "Figure(dpi=self.crop).savefig(path)",
+    "sqlite": "base = sqlite3.connect(path); base.execute(f'create table t{self.crop} (x)'); base.close()",
+}
+
+
+@pytest.fixture(autouse=True)
+def in_own_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+def list_files():
+    return {path.name: (path.stat().st_mtime_ns, path.read_bytes()) for path in Path().glob("crop*")}
+
+
+@pytest.mark.usefixtures("copied_workers")
+@pytest.mark.parametrize("workers", [1, 2])
+@pytest.mark.parametrize("writer", WRITERS)
+def test_the_check_of_a_folder_changes_no_file(writer, workers, monkeypatch, caplog):
+    def sweep_farm(source):
+        module = ModuleType("__main__")
+        monkeypatch.setitem(sys.modules, "__main__", module)
+        exec(source.replace("WRITE", WRITERS[writer]), vars(module))
+        return accord.sweep(module.Farm, fields=[1, 3], max_steps=1, workers=workers, out="out")
+
+    monkeypatch.setattr("accord.experiments.user_code.repeats._SECONDS", 1000)
+    monkeypatch.setattr("accord.experiments.user_code.repeats._STOP", 1000)
+    sweep_farm(FARM)
+    before = list_files()
+    assert len(before) == 2
+
+    assert sweep_farm(FARM).runs["crop"].tolist() == [10, 30]
+    assert "compared only the checksums of Farm" in caplog.text
+    assert " crop-1" in caplog.text
+    with pytest.raises(accord.InputError, match=r"^Farm\.step has changed"):
+        sweep_farm(FARM.replace("10 *", "70 *"))
+    assert list_files() == before
+
+
+def write_line(number):
+    with Path(f"crop-{number}").open("a") as file:
+        file.write("line\n")
+
+
+class Diarist(accord.Negotiator):
+    def step(self):
+        write_line(self.node)
+
+
+class Clerk(accord.General):
+    def step(self):
+        write_line(self.node)
+        self.decide(1)
+
+
+@pytest.mark.parametrize(
+    ("name", "part"), [("averaging", {"rule": Diarist}), ("generals", {"protocol": Clerk})]
+)
+def test_the_picture_of_a_run_changes_no_file(name, part, caplog):
+    model = accord.models.models[name](**part, max_steps=3, rng=1).run()
+    before = list_files()
+    assert before
+    accord.plot(model)
+    assert list_files() == before
+    assert "shows only the recorded steps" in caplog.text
+
+
+def test_a_figure_of_a_sweep_changes_no_file_but_a_replay_does():
+    result = accord.sweep("averaging", rule=f"{__file__}:Diarist", max_steps=1)
+    with pytest.raises(accord.InputError, match="would then write the file crop-"):
+        trajectory(result.runs.iloc[0].to_dict())
+    assert Path("crop-0").read_text() == "line\n"
+    result.replay(0)
+    assert Path("crop-0").read_text() == "line\n" * 2
+
+
+def test_the_validation_of_a_society_changes_no_file():
+    class Village(accord.Society):
+        def __init__(self, **settings):
+            write_line(0)
+            super().__init__(accord.Negotiator, **settings)
+
+        def step(self):
+            self.running = False
+
+    assert accord.sweep(Village, replicates=3).counts == {"ok": 3}
+    assert Path("crop-0").read_text() == "line\n" * 3
