@@ -351,6 +351,8 @@ def _show_run(model: Any, out: Path | None, window: tuple[float, float] | None =
         try:
             chart = SequenceChart.of(model)
         except SideEffectError as error:
+            if out is not None:  # a script must not go on without its file
+                raise
             typer.echo("\n".join([*shown, "", f"no chart: {error}"]))
             return
         if window is not None:

@@ -152,6 +152,7 @@ MOVED = {
     "commands.entries": "commands.listing",
     "models.signatures": "models.declarations",
     "experiments.executors.copies": "experiments.executors.forks",
+    "experiments.executors.pickling": "core.pickling",
     "experiments.folder_files": "experiments.folders.file_names",
     "experiments.schema": "experiments.frames.columns",
     "experiments.shared_columns": "experiments.frames.columns",

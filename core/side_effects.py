@@ -113,6 +113,7 @@ def forbid_side_effects() -> Iterator[None]:
     """
     _install_hooks()
     guard = _Guard([current_thread()], _find_top_level())
+    was_empty = {figure: not figure.axes for figure in _list_figures()}
     _guards.append(guard)
     try:
         yield
@@ -128,6 +129,7 @@ def forbid_side_effects() -> Iterator[None]:
             _guards.remove(guard)
 
     if guard.actions:
+        _discard_drawings(was_empty)
         raise SideEffectError(f"{_REASON}{guard.actions[0]}{_REMEDY}")
 
 
@@ -136,6 +138,24 @@ def guard_repeat(model_class: type, scenario: object) -> AbstractContextManager[
     if is_of_accord(model_class) and not has_own_code(scenario):
         return nullcontext()
     return forbid_side_effects()
+
+
+def _list_figures() -> list[Any]:
+    """Return the open figures of pyplot, without importing it or changing its current figure."""
+    registry = getattr(sys.modules.get("matplotlib._pylab_helpers"), "Gcf", None)
+    return [manager.canvas.figure for manager in registry.get_all_fig_managers()] if registry else []
+
+
+def _discard_drawings(was_empty: dict[Any, bool]) -> None:
+    """Close new figures, and clear those that were empty.
+
+    A run that stops at `savefig` never closes its figure, so the next real run would draw on it and save both curves.
+    """
+    for figure in _list_figures():
+        if figure not in was_empty:
+            sys.modules["matplotlib.pyplot"].close(figure)
+        elif was_empty[figure]:
+            figure.clear()
 
 
 @cache  # an audit hook cannot be removed

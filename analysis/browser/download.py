@@ -61,7 +61,11 @@ def frames_of(playback: Playback) -> bytes:
             if columns:
                 archive.writestr(_new_file(archive, name), csv_text(pd.DataFrame(columns)))
         for name, values_of in _tables(model).items():
-            _write_values(archive, name, values_of, playback)
+            try:
+                with guard_repeat(type(model), model.scenario):
+                    _write_values(archive, name, values_of, playback)
+            except SideEffectError as error:
+                omission += f"The {name} of some or all steps are missing: {error}.\n"
         if omission:
             archive.writestr("missing.txt", omission)
         archive.writestr("address.txt", f"{playback.here}\n")

@@ -100,9 +100,8 @@ def best_reply(model: Any, address: Address) -> list[str]:
         with guard_repeat(type(model), model.scenario):
             for turns in range(rounds // 2 + 1):
                 closes(turns, Answer.ACCEPT)
-                bisect_left(
-                    offers, True, key=partial(closes, turns)
-                )  # later offers are better for the opponent
+                # later offers are better for the opponent
+                bisect_left(offers, True, key=partial(closes, turns))
     except SideEffectError:
         return []
     best, rival = max(plays, key=lambda play: play.gains()[seat]), table.tactics[1 - seat]

@@ -1,10 +1,12 @@
 """The length of a run, which the slider of a page needs before the run has got there."""
 
+from contextlib import suppress
 from sys import maxsize
 from threading import Event
 from time import thread_time
 
 from ...agents.language.speaker import speakers
+from ...core.side_effects import SideEffectError, guard_repeat
 from ...models.catalogue.averaging import Averaging
 from ...models.scenario import Scenario
 from .playback import Playback
@@ -17,7 +19,7 @@ _PARTIES = 500  # a second copy of a larger run would slow the page down
 
 
 def last_step(playback: Playback, cancelled: Event) -> int:
-    """Return the last step of a run, by computing a copy of it. If that takes too long, return `max_steps`.
+    """Return the last step of a run, by computing a copy. If that is slow or has side effects, return `max_steps`.
 
     If `max_steps` is not set, its usual value applies. A run with a person or a language model is not
     computed in advance. The result is then 0.
@@ -28,15 +30,24 @@ def last_step(playback: Playback, cancelled: Event) -> int:
         return playback.step
     network = getattr(playback.model, "network", None)
     if getattr(network, "n", 0) <= _PARTIES:
-        end = thread_time() + _EFFORT
-        if isinstance(playback.model, Averaging) and (batch := playback.model.leaping_copy()):
-            while thread_time() < end and not cancelled.wait(_PART):
-                batch.advance(batch.stride())
-                if not batch.running:
-                    return batch.steps(0)
-        else:
-            copy = Playback(playback.kind, playback.address.at(None))
-            while thread_time() < end and not cancelled.wait(_PART):
-                if copy.go(maxsize, _PART):
-                    return copy.step
+        with suppress(SideEffectError), guard_repeat(playback.kind, playback.scenario):
+            last = _run_copy(playback, cancelled)
+            if last is not None:
+                return last
     return int(playback.scenario.max_steps or Scenario.model_fields["max_steps"].default)
+
+
+def _run_copy(playback: Playback, cancelled: Event) -> int | None:
+    """Return the last step of a copy of the run; None if it does not end in time."""
+    end = thread_time() + _EFFORT
+    if isinstance(playback.model, Averaging) and (batch := playback.model.leaping_copy()):
+        while thread_time() < end and not cancelled.wait(_PART):
+            batch.advance(batch.stride())
+            if not batch.running:
+                return batch.steps(0)
+    else:
+        copy = Playback(playback.kind, playback.address.at(None))
+        while thread_time() < end and not cancelled.wait(_PART):
+            if copy.go(maxsize, _PART):
+                return copy.step
+    return None

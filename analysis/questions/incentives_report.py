@@ -34,10 +34,8 @@ def write_incentives(found: Incentives, folder: Path) -> Report:
         caveats += [f"{stage}: {text}" for text in caveats_of(result.runs)]
     if unknown := int(lies["temptation"].isna().sum()):
         caveats.append(f"Search: {unknown:,} of {len(lies):,} lies have no result.")
-    question, answer = (
-        f"Does a lie pay in {model_name}?",
-        replace(found, best=best.iloc[0]),
-    )
+    question = f"Does a lie pay in {model_name}?"
+    answer = replace(found, best=best.iloc[0])
     title = "The gain of one party from the best lie, in the final check with new random numbers."
     table = measure.of(found.sweep.without_absolute_paths())
     write_csv(lies, folder / "strategies.csv")

@@ -9,6 +9,7 @@ import pandas as pd
 from ...experiments.result import Result
 from ..labels import heading, number, plural, share, span
 from ..runs.frames import group_numbers
+from ..runs.outcomes import describe_dependence
 from ..statistics.by_factor import drawn_factors
 from ..statistics.directions import directions
 from ..statistics.endings import has_converged, outcome_of, title_of
@@ -35,7 +36,9 @@ class Comparison:
         if self._has_converged:
             outcome = outcome._replace(values=outcome.values * 0 + 0.0)
         self.name, self.title = name, title_of(name, [*runs.columns])
-        self._pairs, self._is_share, self._has_replicates = pairs, outcome.is_share, result.replicates > 1
+        self._pairs = pairs
+        self._is_share = outcome.is_share
+        self._has_replicates = result.replicates > 1 and not describe_dependence(result)
         self._cells = directions(result, outcome, pairs)
         factors = [factor for factor in varied(result) if runs[factor].nunique(dropna=False) > 1]
         self._levels = run_labels(result, factors, self._cells.index.tolist())

@@ -24,6 +24,7 @@ from ..figures import figures
 from ..labels import heading, number, plural
 from ..measures import measures
 from ..runs.frames import finished
+from ..runs.outcomes import describe_dependence
 from ..runs.scenarios import setting_warnings
 from .circumstances import circumstances
 from .document import Report, write_document
@@ -175,6 +176,8 @@ def write_report(
 def _main_table(result: Result, study: Study, measured: list[Section]) -> FirstScreen:
     """Return a first screen with the table of the first measure that could be computed."""
     caveats = caveats_of(result.runs)
+    if remark := describe_dependence(result):
+        caveats.append(remark)
     for name, part in zip(study.measures, measured, strict=True):
         if part.digest is not None:
             return FirstScreen("", ["See the table."], (), part.digest, measures[name].title, caveats)

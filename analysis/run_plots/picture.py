@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from functools import partial
 from logging import getLogger
-from typing import Any
+from typing import Any, NamedTuple
 
 from matplotlib.axes import Axes
 
@@ -36,6 +36,14 @@ _NODES = 500  # largest network that is drawn
 _SIDE_BY_SIDE = 5  # smallest width in inches at which two panels stand side by side
 
 
+class _Content(NamedTuple):
+    """The panels of a picture, and the plots or the sequence chart that they draw."""
+
+    panels: list[Paint]
+    plots: list[Plot]
+    chart: SequenceChart | None = None
+
+
 def picture(model: Any, *, width: float | None = None, panel: int | None = None) -> Page:
     """Return a picture of a run at its present step. `accord.models.AgreementModel.plot` explains the parameters.
 
@@ -43,10 +51,11 @@ def picture(model: Any, *, width: float | None = None, panel: int | None = None)
     two panels: where the parties are, and what they held over time. The model itself is not changed; for values over
     time, the run is repeated.
     """
-    run, (panels, plots) = getattr(model, "mesa_model", model), _chosen(model, panel)
+    run = getattr(model, "mesa_model", model)
+    panels, plots, chart = _choose_content(model, panel)
     with style():
-        if _has_chart(model):
-            page = SequenceChart.of(model).cut().figure(width)
+        if chart is not None:
+            page = chart.figure(width)
             recolour(page)
             if width is not None:
                 keep_width(page)
@@ -74,7 +83,7 @@ def picture_on(ax: Axes, model: Any, panel: int | None = None) -> Axes:
 
     Raises InputError if the picture has two panels and none is chosen, or if the Axes are too low for a sequence chart.
     """
-    panels, _ = _chosen(model, panel)
+    panels = _choose_content(model, panel).panels
     if len(panels) > 1:
         raise InputError(
             "ax is one panel, but the picture of this run has two; add panel=0 for the parties, or panel=1 for the "
@@ -82,7 +91,7 @@ def picture_on(ax: Axes, model: Any, panel: int | None = None) -> Axes:
         )
     earlier, formulas = ax.figure.findobj(), formulas_in(ax.figure)
     with style():
-        panels[0](ax, model if _has_chart(model) else getattr(model, "mesa_model", model))
+        panels[0](ax, getattr(model, "mesa_model", model))
         recolour(ax.figure, but=earlier)
         keep_as_text(ax.figure, but=formulas)
     return ax
@@ -107,45 +116,48 @@ def _has_chart(model: Any) -> bool:
     return has_messages and model.clock > 0 and not main_diagrams(model)
 
 
-def _chosen(model: Any, panel: int | None) -> tuple[list[Paint], list[Plot]]:
-    """Return all panels of a run's picture, or the one with the given number. Also return the picture's plots."""
+def _choose_content(model: Any, panel: int | None) -> _Content:
+    """Return all panels of a run's picture, or the one with the given number."""
     try:
-        panels, plots = _list_panels(model)
+        content = _build_content(model)
     except SideEffectError as error:
         getLogger(__name__).warning("the picture shows only the recorded steps; for more, %s", error)
-        panels, plots = [draw_columns], []
+        content = _Content([draw_columns], [])
     if panel is None:
-        return panels, plots
+        return content
+
+    panels = content.panels
     if not isinstance(panel, int) or not -len(panels) <= panel < len(panels):
         raise InputError(
             f"panel={quoted(panel)}: the picture of this run has {plural(len(panels), 'panel')}; use "
             f"{' or '.join(f'panel={each}' for each in range(len(panels)))}"
         )
-    return [panels[panel]], plots
+    return content._replace(panels=[panels[panel]])
 
 
-def _list_panels(model: Any) -> tuple[list[Paint], list[Plot]]:
-    """Return all panels of a run's picture, and its plots. This can repeat the run."""
+def _build_content(model: Any) -> _Content:
+    """Return all panels of a run's picture. This can repeat the run."""
     if _has_chart(model):
-        return [_chart], []
+        chart = SequenceChart.of(model).cut()
+        return _Content([partial(_draw_chart, chart)], [], chart)
     diagrams = main_diagrams(model) if isinstance(model, AgreementModel) else []
     plots = [plot for diagram in diagrams for plot in diagram.plots(model)]
     del plots[1:-1]  # two panels fit
     if not plots:
         run = getattr(model, "mesa_model", model)
-        return _panels(run) if isinstance(run, AgreementModel) else _mesa_panels(run), []
+        return _Content(_panels(run) if isinstance(run, AgreementModel) else _mesa_panels(run), [])
 
     panels: list[Paint] = [partial(_paint, plot) for plot in plots]
     if len(plots) == 1 and diagrams[0].with_history:
         panels.append(_history(held_so_far(model)))
-    return panels, plots
+    return _Content(panels, plots)
 
 
-def _chart(ax: Axes, model: Any) -> None:
+def _draw_chart(chart: SequenceChart, ax: Axes, model: Any) -> None:
     """Draw the sequence chart of a run. Its texts need a fixed height."""
     box = ax.get_window_extent()
     width, height = box.width / ax.figure.dpi, box.height / ax.figure.dpi
-    sheet = Sheet(SequenceChart.of(model).cut(), width)
+    sheet = Sheet(chart, width)
     if height < 0.9 * sheet.height:
         raise InputError(
             f"ax is {height:.1f} inches high, but the sequence chart of this run needs {sheet.height:.1f}; make it "

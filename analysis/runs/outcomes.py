@@ -1,9 +1,12 @@
 """The outcomes of a sweep that have a share or a mean: the properties of the runs, and columns with numbers."""
 
+from math import isfinite
+
+from ...experiments.designs.run_warnings import describe_shared_seeds
 from ...experiments.frames.outcomes import NO_OUTCOMES, is_property
 from ...experiments.result import Result
 
-__all__ = ["numbers", "one_replicate", "properties"]
+__all__ = ["describe_dependence", "equal_replicates", "numbers", "one_replicate", "properties"]
 
 _OTHERS = {*NO_OUTCOMES, "seconds"}
 
@@ -38,8 +41,21 @@ def one_replicate(result: Result) -> str:
     )
 
 
+def describe_dependence(result: Result) -> str:
+    """Return a remark if replicates of a Mesa model share their seed, and otherwise an empty text."""
+    runs = result.runs
+    if "model_seed" not in runs.columns:
+        return ""
+    rows = zip(runs["run"].tolist(), runs["model_seed"].tolist(), strict=True)
+    seeds = {run: int(seed) for run, seed in rows if isinstance(seed, int | float) and isfinite(seed)}
+    finding = describe_shared_seeds(seeds, result.replicates)
+    return f"{finding}." if finding else ""
+
+
 def equal_replicates(result: Result) -> str:
-    """Return a remark if all replicates have the same outcomes at every point, and otherwise an empty text."""
+    """Return a remark if replicates share a seed, or have the same outcomes at every point; else an empty text."""
+    if remark := describe_dependence(result):
+        return remark
     runs = result.runs
     if result.replicates < 2 or runs.empty or (runs["status"] != "ok").any():
         return ""

@@ -13,6 +13,7 @@ from scipy.special import bdtr, stdtr
 
 from ...experiments.result import Result
 from ..runs.frames import group_numbers
+from ..runs.outcomes import describe_dependence
 from .endings import Outcome
 from .of_result import Pairs, pairs_against, pairs_of, varied
 from .summary import summarise
@@ -47,7 +48,7 @@ def directions(result: Result, outcome: Outcome, pairs: Pairs | None) -> pd.Data
         `mean_unfinished` are as in a summary, and the `change` has the same columns. `counted` is the number of runs in
         the mean, or 0 if it has all. `least` and `most` bound the change; they are infinite if durations are
         unfinished. `way` is "higher", "lower", "same" or "open", or missing if no pair has values. `is_clear` marks
-        the changes that are significant at 5 %, or certain.
+        the changes that are significant at 5 %, or certain. Replicates that share a seed show neither.
     """
     runs = result.runs
     settings = group_numbers(runs, varied(result) or ["model"])
@@ -60,6 +61,8 @@ def directions(result: Result, outcome: Outcome, pairs: Pairs | None) -> pd.Data
         table = table.join(_summary(runs.iloc[pairs.treated], own, "change", change))
         table = table.join(_tested(outcome, change, pairs, own))
         table["is_clear"] = table["is_clear"].eq(True)
+        if describe_dependence(result):
+            table["is_clear"] = False
     return table.set_axis(np.flatnonzero(~settings.duplicated()))
 
 

@@ -11,7 +11,7 @@ from ...core.errors import InputError, UnknownNameError, quoted
 from ...experiments.result import Result
 from ..runs.frames import group_numbers, require
 from ..runs.headlines import headlines
-from ..runs.outcomes import one_replicate
+from ..runs.outcomes import describe_dependence, one_replicate
 from ..runs.reporters import with_reporter_advice, with_reporters
 from .endings import Outcome, outcome_of
 from .summary import summarise
@@ -113,7 +113,7 @@ def summary_of(
         if further:
             remark = f"{remark} The baseline has only one level of {' and '.join(further)}, so pairs can differ in it."
             remark = remark.lstrip()
-    if remark := " ".join(filter(None, [remark, one_replicate(result)])):
+    if remark := " ".join(filter(None, [remark, one_replicate(result), describe_dependence(result)])):
         table.attrs["remark"] = remark
     return table
 

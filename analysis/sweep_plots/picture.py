@@ -184,6 +184,14 @@ def _default(result: Result, x: str) -> tuple[str, str]:
     if x == STEP:
         recorded = _recorded(result)
         names = (*(each for each in names if each in recorded), *recorded, *names)
+    elif (
+        "model_seed" in result.runs.columns
+        and varied(result)
+        and not result.manifest["plan"].get("headlines")
+    ):
+        # the first reporter of a Mesa model may always end at the same value, as the number of infected does
+        counts = result.runs.filter(names).drop(columns="steps", errors="ignore").nunique()
+        names = (*counts.index[counts > 1], *names)
     return names[0], remark.replace("`", "")
 
 

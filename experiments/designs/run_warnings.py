@@ -8,7 +8,7 @@ from ...agents.party.lies import NO_LIE
 from ...core.errors import NoEffectWarning, SettingWarning, shortened
 from .design import Design
 
-__all__ = ["warn_of_runs", "warn_of_shared_seeds"]
+__all__ = ["describe_shared_seeds", "warn_of_runs", "warn_of_shared_seeds"]
 
 
 def warn_of_runs(cautions: Mapping[int, tuple[str, ...]], design: Design, replicates: int) -> None:
@@ -28,7 +28,18 @@ def warn_of_runs(cautions: Mapping[int, tuple[str, ...]], design: Design, replic
 
 
 def warn_of_shared_seeds(seeds: Mapping[int, int], replicates: int) -> None:
-    """Warn once if the replicates of a setting gave Mesa the same seed. `seeds` has the `model_seed` of each run."""
+    """Warn once if the replicates of a setting gave Mesa the same seed."""
+    if finding := describe_shared_seeds(seeds, replicates):
+        warn(
+            f"{finding}; give your constructor the parameter rng=None, call super().__init__(rng=rng) and set no "
+            "other seed, or vary your own seed with replicates=1",
+            SettingWarning,
+            stacklevel=2,
+        )
+
+
+def describe_shared_seeds(seeds: Mapping[int, int], replicates: int) -> str:
+    """Return how many replicates of a setting share a seed; empty if none do. `seeds` has each run's `model_seed`."""
     by_point: defaultdict[int, Counter[int]] = defaultdict(Counter)
     for run, seed in sorted(seeds.items()):
         by_point[run // replicates][seed] += 1
@@ -37,11 +48,8 @@ def warn_of_shared_seeds(seeds: Mapping[int, int], replicates: int) -> None:
         seed, count = counts.most_common(1)[0]
         if count > 1 and 2 * count >= counts.total():  # a few drawn seeds can be equal by chance
             shared = f"the seed {seed}" if seed >= 0 else "one seed"
-            warn(
+            return (
                 f"{count} of {counts.total()} replicates of a setting share {shared} in Mesa's generators, so they "
-                "are not independent and intervals are too narrow; give your constructor the parameter rng=None, "
-                "call super().__init__(rng=rng) and set no other seed, or vary your own seed with replicates=1",
-                SettingWarning,
-                stacklevel=2,
+                "are not independent and intervals are too narrow"
             )
-            return
+    return ""

@@ -10,11 +10,11 @@ from functools import cached_property
 from types import CodeType, FunctionType, GetSetDescriptorType, MemberDescriptorType, ModuleType
 from typing import Any
 
+from ...core.pickling import is_importable
 from ..user_code.level_contents import enclosed
 from ..user_code.loaded_code import function_checksum
 from ..user_code.user_modules import is_users, is_users_file
 from ..user_code.value_checksums import value_checksum
-from .pickling import is_importable
 
 __all__ = [
     "DEFINITION",

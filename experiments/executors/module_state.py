@@ -23,6 +23,7 @@ from typing import Any
 import numpy as np
 
 from ...core.named_objects import is_library
+from ...core.pickling import CACHED, Pickler, is_importable
 from ..user_code.loaded_code import nested_code
 from ..user_code.own_modules import FINDER
 from ..user_code.value_checksums import value_checksum
@@ -36,7 +37,6 @@ from .module_members import (
     members_of,
     owner_of,
 )
-from .pickling import CACHED, Pickler, is_importable
 
 __all__ = ["ModuleState"]
 

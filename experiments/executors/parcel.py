@@ -7,8 +7,8 @@ from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from ...core.pickling import Pickler
 from ...models.seeds import Seed
-from .pickling import Pickler
 
 if TYPE_CHECKING:  # a Dask worker also uses this module, and starts faster without all models
     from .block import Block

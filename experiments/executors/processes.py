@@ -26,11 +26,11 @@ from threadpoolctl import threadpool_limits
 from ...core.compiled import QUIET
 from ...core.errors import InputError, SettingWarning, shortened
 from ...core.named_objects import named_in
+from ...core.pickling import Pickler
 from ..user_code.own_modules import is_own_module
 from .forks import Fork, can_fork, postponed_interrupts
 from .packet import Outcome, Packet, RunStatus
 from .parcel import Parcel, parcels
-from .pickling import Pickler
 from .worker import REPEAT, main
 
 if TYPE_CHECKING:  # a Dask worker also uses this module, and starts faster without all models

@@ -9,7 +9,7 @@ so all runs are then repeated if time permits.
 """
 
 from collections.abc import Collection, Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from logging import getLogger
 from pathlib import Path
 from typing import Any
@@ -46,6 +46,24 @@ __all__ = ["check_code", "edited_files", "warn_of_carried"]
 _LOG = getLogger(__name__)
 
 
+@dataclass(frozen=True, kw_only=True)
+class _Comparison:
+    """What the checksums and the repeats say about a folder.
+
+    `names` has the user's classes. `edits` and `values` name the code and the values that have changed.
+    `is_comparable` is false if another version of accord or Python computed the stored checksums.
+    """
+
+    folder: Path
+    manifest: Mapping[str, Any]
+    identity: Mapping[str, Any]
+    names: str
+    is_comparable: bool
+    edits: list[str]
+    values: list[str]
+    repeat: Repeat
+
+
 def check_code(
     folder: Path,
     plan: Plan,
@@ -63,9 +81,29 @@ def check_code(
     If the sweep has a `time_limit`, a worker computes the repeats, so that a crash does not end this process. The limit
     is infinite for a sweep with workers but no limit. A worker starts slowly, so it is then used only after a change.
     """
+    found = _compare_code(folder, plan, retry, time_limit)
+    if found is None:
+        return set()
+
+    _refuse_changes(found)
+    if overwrite and found.repeat.difference and not _explain_difference(found):
+        reason = f"{found.names} no longer gives the results in {folder}: {found.repeat.difference}"
+        raise CannotContinueError(reason, ANOTHER_FOLDER, folder)
+
+    if not is_quiet:
+        for doubt in _list_doubts(found):
+            warn(doubt, SettingWarning, stacklevel=2)
+        _log_unchecked(found)
+    return found.repeat.changed
+
+
+def _compare_code(
+    folder: Path, plan: Plan, retry: Collection[str], time_limit: float | None
+) -> _Comparison | None:
+    """Compare the checksums, and repeat runs. Return None if the folder needs no check."""
     own = [key.removeprefix(LOADED) for key in plan.code() if key.startswith(LOADED)]
     if str(folder) in plan.opened or (is_of_accord(plan.model) and not own):
-        return set()
+        return None
     manifest, layout = read_manifest(folder)
     places = places_in_larger(folder, plan)
     if places is None:
@@ -75,9 +113,10 @@ def check_code(
     has_own_code = any(text for key, text in recorded["code"].items() if key != "accord")
     # earlier versions recorded no checksums of installed packages
     if is_of_accord(plan.model) and not has_own_code and plan.checked.keys() >= {*places.tolist()}:
-        return set()  # only the new levels have code of the user
+        return None  # only the new levels have code of the user
+
     plan = replace(plan, constants=first_defaults(manifest))
-    origins, names = [recorded, identity], _classes(plan, own)
+    origins = [recorded, identity]
     is_comparable = has_loaded_code(*origins) or not own
     edits = edited(origins) if is_comparable else edited_files(folder, manifest, plan.layout.model)
     is_changed = bool(edits or changed(origins, VALUE))
@@ -85,61 +124,77 @@ def check_code(
     limit = time_limit if is_changed else _finite(time_limit)
     # a changed value can be a cache, which only a repeat shows, but a few repeats cannot excuse an edit
     repeat = repeated(folder, plan, places, retry, limit, "all or none" if edits else amount)
+
     values = [name for name in changed(origins, VALUE) if name not in repeat.changed]
     if repeat.difference and is_comparable:
         edits += [name for name in find_replaced(recorded, identity) if name not in repeat.changed]
-    doubts = [
-        f"{name} has changed since the first runs in {folder}; if your code reads it, use another folder"
-        for name in changed(origins, INPUT)
-    ]
-    if repeat.difference or not repeat.is_complete:
-        # earlier versions left logs out of their checksums in another way
-        causes = [
-            *(values if is_comparable or repeat.difference else ()),
-            *edits,
-        ]
-        if causes:
-            effect = f" ({repeat.difference})" if repeat.difference else ", and this can affect their results"
-            raise CannotContinueError(
-                f"{causes[0]} has changed since the first runs in {folder}{effect}"
-                + (f"; {names} uses it" if causes[0].partition(".")[0] not in names else ""),
-                "restore it" if causes[0] in values else _remedy(folder, manifest, is_comparable),
-                folder,
-            )
+    return _Comparison(
+        folder=folder,
+        manifest=manifest,
+        identity=identity,
+        names=_classes(plan, own),
+        is_comparable=is_comparable,
+        edits=edits,
+        values=values,
+        repeat=repeat,
+    )
 
+
+def _refuse_changes(found: _Comparison) -> None:
+    """Refuse changed code or values, unless the repeats have confirmed all runs."""
+    difference = found.repeat.difference
+    # earlier versions left logs out of their checksums in another way
+    causes = [*found.values, *found.edits] if found.is_comparable or difference else found.edits
+    if not causes or found.repeat.confirms_all:
+        return
+
+    cause = causes[0]
+    reason = f"{cause} has changed since the first runs in {found.folder}"
+    reason += f" ({difference})" if difference else ", and this can affect their results"
+    if cause.partition(".")[0] not in found.names:
+        reason += f"; {found.names} uses it"
+    remedy = (
+        "restore it" if cause in found.values else _remedy(found.folder, found.manifest, found.is_comparable)
+    )
+    raise CannotContinueError(reason, remedy, found.folder)
+
+
+def _list_doubts(found: _Comparison) -> list[str]:
+    """Return the warnings about a folder that continues."""
+    doubts = [
+        f"{name} has changed since the first runs in {found.folder}; if your code reads it, use another folder"
+        for name in changed([found.manifest["identity"], found.identity], INPUT)
+    ]
     uncompared = (
         "another version of accord or Python wrote it, so accord cannot compare the checksums of "
-        f"{', '.join([names, *values])}; if you have changed this code, use another folder"
+        f"{', '.join([found.names, *found.values])}; if you have changed this code, use another folder"
     )
-    if repeat.difference:
-        explanations = _explain_difference(manifest, identity, repeat, names)
-        if overwrite and not explanations:
-            reason = f"{names} no longer gives the results in {folder}: {repeat.difference}"
-            raise CannotContinueError(reason, ANOTHER_FOLDER, folder)
-        if not is_comparable:
+    if found.repeat.difference:
+        explanations = _explain_difference(found)
+        if not found.is_comparable:
             explanations.append(uncompared)
-        doubts.append(_describe_difference(folder, repeat, explanations))
-    elif not is_comparable and not repeat.is_complete:
-        doubts.append(f"{folder} continues, but {uncompared}")
+        doubts.append(_describe_difference(found.folder, found.repeat, explanations))
+    elif not found.is_comparable and not found.repeat.is_complete:
+        doubts.append(f"{found.folder} continues, but {uncompared}")
+    return doubts
 
-    if not is_quiet:
-        for doubt in doubts:
-            warn(doubt, SettingWarning, stacklevel=2)
-        if repeat.left_out:
-            _LOG.warning(
-                "accord compared only the checksums of %s, and repeated no runs of %s because %s",
-                *(names, folder, repeat.left_out),
-            )
-        unchecked = [
-            name for name in {*unstable(recorded), *repeat.changed} if not name.startswith("the file ")
-        ]
-        if unchecked and (repeat.difference or not repeat.is_complete):
-            _LOG.warning(
-                "accord cannot see whether you have changed %s, because there is no stable checksum and repeats have "
-                "not confirmed all runs of %s; if you have, use another folder",
-                *(shortened(", ".join(sorted(unchecked))), folder),
-            )
-    return repeat.changed
+
+def _log_unchecked(found: _Comparison) -> None:
+    """Say which runs and values the check has left out."""
+    if found.repeat.left_out:
+        _LOG.warning(
+            "accord compared only the checksums of %s, and repeated no runs of %s because %s",
+            *(found.names, found.folder, found.repeat.left_out),
+        )
+
+    changing = {*unstable(found.manifest["identity"]), *found.repeat.changed}
+    unchecked = sorted(name for name in changing if not name.startswith("the file "))
+    if unchecked and not found.repeat.confirms_all:
+        _LOG.warning(
+            "accord cannot see whether you have changed %s, because there is no stable checksum and repeats have "
+            "not confirmed all runs of %s; if you have, use another folder",
+            *(shortened(", ".join(unchecked)), found.folder),
+        )
 
 
 def warn_of_carried(folder: Path, plan: Plan, names: Collection[str], time_limit: float | None) -> bool:
@@ -176,17 +231,16 @@ def _describe_difference(folder: Path, repeat: Repeat, explanations: list[str]) 
     )
 
 
-def _explain_difference(
-    manifest: Mapping[str, Any], identity: Mapping[str, Any], repeat: Repeat, names: str
-) -> list[str]:
+def _explain_difference(found: _Comparison) -> list[str]:
     """Return the known reasons, other than an edit, why a repeat can differ from its stored run."""
+    manifest, identity, repeat = found.manifest, found.identity, found.repeat
     explanations = []
     if carried := manifest.get("carried"):
         explanations.append(f"{', '.join(carried)} carries over between runs; create this state in __init__")
     elif not repeat.is_reproducible:
         explanations.append(
-            f"{names} is not reproducible, so accord cannot see whether it has changed; draw all random numbers from "
-            "self.random or self.rng, and do not use the time or a state that outlasts a run"
+            f"{found.names} is not reproducible, so accord cannot see whether it has changed; draw all random numbers "
+            "from self.random or self.rng, and do not use the time or a state that outlasts a run"
         )
 
     here = {"versions": identity["versions"], "code": {"accord": identity["code"]["accord"]}}

@@ -25,7 +25,8 @@ from ..folders.refusal import CannotContinueError
 from ..folders.shards import read_shards, read_statuses
 from .corrections import ANY, CORRECTIONS, MESA, NESTED, OWN_CODE, Correction, lost_the_seats
 from .inputs import are_read_differently
-from .shared_state import shared_state, warn_of_old_seeds
+from .old_seeds import warn_of_old_seeds
+from .shared_state import shared_state
 
 __all__ = ["check_mixture", "collections_in", "scenarios_of"]
 

@@ -1,4 +1,4 @@
-"""Old runs of the user's code: whether they shared a level, drew the same random numbers twice, or had another seed.
+"""Old runs of the user's code: whether they shared a level, or drew the same random numbers twice.
 
 Nothing in a folder shows this. A few runs are therefore repeated, and examined.
 """
@@ -15,8 +15,6 @@ from numpy.typing import NDArray
 
 from ...core.copies import is_immutable
 from ...core.errors import InputError
-from ...models.mesa_model import MesaModel
-from ...models.mesa_model.constructor import constructor
 from ..designs.plan import Plan
 from ..folders.code_changes import edited_files
 from ..folders.layout import Layout
@@ -25,7 +23,7 @@ from ..user_code.repeats import chosen_runs, guarded
 from ..user_code.value_checksums import value_checksum
 from .growing import places_in_larger
 
-__all__ = ["shared_state", "warn_of_old_seeds"]
+__all__ = ["find_own_places", "shared_state"]
 
 LEVELS, STREAMS = "own-levels", "own-streams"
 _OTHER_NUMBERS = "other numbers"
@@ -47,7 +45,7 @@ def shared_state(folder: Path, layout: Layout, plan: Plan, names: Collection[str
         return set()  # `check_code` refuses the folder, unless all its runs still give their results
     found: set[str] = set()
     try:
-        runs = chosen_runs(folder, plan, _own_places(folder, layout, plan), few=_POINTS)
+        runs = chosen_runs(folder, plan, find_own_places(folder, layout, plan), few=_POINTS)
         with guarded(plan, set()):
             for run in runs:
                 with suppress(Exception, SystemExit):  # the sweep reports failed runs itself
@@ -71,35 +69,7 @@ def shared_state(folder: Path, layout: Layout, plan: Plan, names: Collection[str
     return found - {_OTHER_NUMBERS}
 
 
-def warn_of_old_seeds(folder: Path, layout: Layout, plan: Plan) -> None:
-    """Warn if the runs in a folder lack the correction mesa-seeds, and Mesa did not receive their `model_seed`."""
-    manifest = read_manifest(folder)[0]
-    if "mesa-seeds" in manifest.get("corrections", ()) or not issubclass(plan.model, MesaModel):
-        return
-    if str(folder) in plan.opened or edited_files(folder, manifest, plan.layout.model):
-        return
-
-    models: list[Any] = []
-    with suppress(Exception, SystemExit):  # `check_code` says why runs cannot be repeated
-        runs = chosen_runs(folder, plan, _own_places(folder, layout, plan))
-        with guarded(plan, set()):
-            models = [plan.start(run).run() for run in [*runs][:1]]
-    if any(map(_had_another_seed, models)):
-        _LOG.warning(
-            "%s has runs from before the correction mesa-seeds, whose model_seed is not the seed that Mesa received; "
-            "they may share one seed, or not be repeatable; repeat the sweep with another folder",
-            folder,
-        )
-
-
-def _had_another_seed(model: MesaModel) -> bool:
-    """Return whether Mesa lacked accord's seed in earlier versions, which trusted a constructor that takes a seed."""
-    start, seeding = constructor(model.mesa_class), model._seeding
-    takes_seed = start.scenario is not None or "rng" in start.own or "seed" in start.own
-    return bool(seeding.received != seeding.offered or (takes_seed and seeding.was_missing))
-
-
-def _own_places(folder: Path, layout: Layout, plan: Plan) -> NDArray[np.int64]:
+def find_own_places(folder: Path, layout: Layout, plan: Plan) -> NDArray[np.int64]:
     """Return the number that each point of a folder has in the plan; -1 if it has no code of the user."""
     places = places_in_larger(folder, plan)
     if places is None and len(plan.design) != len(layout.design):  # the folder has another sweep

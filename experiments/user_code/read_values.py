@@ -215,9 +215,9 @@ class ReadValues:
             if (methods := _methods_in(members[name])) and is_closed and is_new:
                 self._where_named(kind.__qualname__, kind, [name])
             elif methods or not (_INTERNAL.fullmatch(name) or is_declaration):
-                counted |= (
-                    {name} if (any(map(self._is_tracked, methods)) if methods else not is_new) else set()
-                )
+                is_counted = any(map(self._is_tracked, methods)) if methods else not is_new
+                if is_counted:
+                    counted.add(name)
                 self._attribute(f"{kind.__qualname__}.{name}", kind, name)
             else:
                 self._waiting += _code_in([members[name]])

@@ -59,6 +59,11 @@ class Repeat:
     is_reproducible: bool = True
     changed: set[str] = field(default_factory=set)
 
+    @property
+    def confirms_all(self) -> bool:
+        """Whether all runs were repeated, and gave the stored results."""
+        return self.is_complete and not self.difference
+
 
 def repeated(
     folder: Path, plan: Plan, places: Numbers, retry: Collection[str], limit: float | None, amount: Amount

@@ -9,6 +9,7 @@ import pytest
 SCRIPT = """
 import dataclasses, functools
 import accord, mesa
+from accord.agents.bargaining.tactics.negmas import Negmas
 
 @dataclasses.dataclass
 class Rate:
@@ -49,6 +50,7 @@ class Stubborn(accord.Negotiator):
         pass
 
 if __name__ == "__main__":
+    assert Negmas(agent=Stubborn).agent == "__main__:Stubborn"  # this pickles the class
     for workers in (1, 2):
         for _ in range(2):
             farms = accord.sweep(Farm, {"size": ["2", 5], "max_steps": 1}, seed=1, workers=workers, out=f"o{workers}")

@@ -45,12 +45,12 @@ class Negmas(Tactic):
     def _name_of_class(cls, given: Any) -> Any:
         if not isinstance(given, type):
             return given
-        import cloudpickle
+        from ....core.pickling import Pickler
 
         name = f"{given.__module__}:{given.__qualname__}"
         if any(vars(sys.modules.get(home, sys)).get(given.__name__) is given for home in cls.homes):
             return given.__name__
-        OWN[name], GUESTS[name] = given, partial(pickle.loads, cloudpickle.dumps(given))
+        OWN[name], GUESTS[name] = given, partial(pickle.loads, Pickler().dumps(given))
         return name
 
     @model_validator(mode="after")

@@ -8,6 +8,7 @@ from weakref import WeakKeyDictionary
 import numpy as np
 
 from ....agents.messages.protocols import Problem
+from ....core.side_effects import SideEffectError, guard_repeat
 from ....core.signatures import read_signature
 from ....models.agreement import AgreementModel
 from ....models.catalogue.exchange import Exchange
@@ -109,7 +110,11 @@ def _theory(playback: Playback) -> Decay | None:
     if model not in _PREDICTIONS:
         kind: Any = playback.kind
         # a prediction needs the model before its first step
-        _PREDICTIONS[model] = decay(kind(model.scenario, rng=model.seed))
+        try:
+            with guard_repeat(kind, model.scenario):
+                _PREDICTIONS[model] = decay(kind(model.scenario, rng=model.seed))
+        except SideEffectError:
+            _PREDICTIONS[model] = None
     return _PREDICTIONS[model]
 
 

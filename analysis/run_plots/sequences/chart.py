@@ -71,8 +71,9 @@ class SequenceChart(Content):
         """
         whole = getattr(model, "schedule", None) is None
         generals: Any = model
-        with guard_repeat(type(model), model.scenario):
-            generals = Schedule.of(model).replay(generals) if whole else model
+        if whole:
+            with guard_repeat(type(model), model.scenario):
+                generals = Schedule.of(model).replay(generals)
         lines = lines_of(generals, lost=whole and not generals.script.promise.reliable)
         parties = _taking_part(lines)
         idle = [node for node in range(generals.network.n) if node not in parties]

@@ -4,7 +4,7 @@ import pickle
 import random
 from functools import cached_property, lru_cache
 
-from accord.experiments.executors.pickling import Pickler
+from accord.core.pickling import Pickler
 from accord.experiments.user_code.provenance import accord_code
 
 

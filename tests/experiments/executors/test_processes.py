@@ -9,10 +9,10 @@ import numpy as np
 import psutil
 import pytest
 from accord.core.errors import InputError
+from accord.core.pickling import is_importable
 from accord.experiments import sweep
 from accord.experiments.designs.plan import Plan
 from accord.experiments.executors.block import Job
-from accord.experiments.executors.pickling import is_importable
 from accord.experiments.executors.processes import _hello, processes
 from accord.experiments.user_code.loading import load_model
 from accord.experiments.user_code.own_modules import FINDER

@@ -5,8 +5,10 @@ from pathlib import Path
 from types import ModuleType
 
 import accord
+import mesa
 import pytest
 from accord.analysis.subjects.opinions import trajectory
+from matplotlib import pyplot as plt
 
 FARM = """
 import contextlib, sqlite3, mesa, numpy as np, pandas as pd, pyarrow as pa, pyarrow.parquet as pq
@@ -116,3 +118,37 @@ def test_the_validation_of_a_society_changes_no_file():
 
     assert accord.sweep(Village, replicates=3).counts == {"ok": 3}
     assert Path("crop-0").read_text() == "line\n" * 3
+
+
+def test_a_sequence_chart_gives_way_to_the_recorded_steps(caplog, monkeypatch):
+    monkeypatch.setattr("accord.analysis.run_plots.picture.main_diagrams", lambda model: [])
+    model = accord.models.Generals(protocol=Clerk, max_steps=3, rng=1).run()
+    before = list_files()
+    assert accord.plot(model).axes
+    assert list_files() == before
+    assert "shows only the recorded steps" in caplog.text
+
+
+class Painter(mesa.Model):
+    def __init__(self, closes=True, rng=None):
+        super().__init__(rng=rng)
+        self.closes = closes
+
+    def step(self):
+        plt.plot([1, 3])
+        write_line(len(plt.gca().lines))
+        if self.closes:
+            plt.close()
+        else:
+            plt.clf()
+
+
+@pytest.mark.parametrize("closes", [True, False])
+def test_a_stopped_repeat_leaves_no_curve_in_the_figure_of_the_next_run(closes, monkeypatch):
+    monkeypatch.setattr("accord.experiments.user_code.repeats._SECONDS", 1000)
+    monkeypatch.setattr("accord.experiments.user_code.repeats._STOP", 1000)
+    plt.close("all")
+    for replicates in (1, 2):
+        accord.sweep(Painter, closes=closes, max_steps=1, replicates=replicates, seed=1, out="out")
+    plt.close("all")
+    assert Path("crop-1").read_text() == "line\n" * 2

@@ -10,8 +10,8 @@ from typing import Any, ForwardRef
 
 import cloudpickle
 
-from ...core.copies import GLOBAL_GENERATORS
-from ...core.signatures import read_annotations
+from .copies import GLOBAL_GENERATORS
+from .signatures import read_annotations
 
 __all__ = ["CACHED", "Pickler", "is_importable"]
 
