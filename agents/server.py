@@ -5,7 +5,7 @@ and `stores/protocols/`.
 """
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, ClassVar
 
 from .party.acting import Shown
 from .party.base import Host
@@ -14,7 +14,26 @@ __all__ = ["Client", "Country", "General", "Server"]
 
 
 class Server(Host):
-    """An honest server, which stores its clients' data."""
+    """An honest server, which stores its clients' data.
+
+    A subclass with a `step` can be the `protocol` of `Generals`, or the `mechanism` of `PriceLedger`. There, its first
+    `opinion` is the price if it is a witness, and otherwise its guess.
+
+    Attributes
+    ----------
+    is_witness : bool
+        In `PriceLedger`: whether the server knows the price at the start.
+    root, proof
+        In `PriceLedger`: the trusted Merkle root, and a witness's proof of the price; other servers have the proof
+        None. ``Ledger.check(self.root, 0, price, proof)`` verifies a claim.
+    """
+
+    converges: ClassVar[bool] = False
+    """True if the server's ledger entry is its `opinion`, which it keeps revising, and not its `decision`."""
+
+    is_witness: bool
+    root: tuple[bytes, int]
+    proof: tuple[bytes, ...] | None
 
     @Shown
     def ledger(self) -> tuple[Any, ...]:

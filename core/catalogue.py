@@ -220,7 +220,7 @@ class Catalogue(Mapping[str, T], Generic[T]):
         """
         chosen = self._choose(choice)
         if getattr(type(chosen), "stands_for", self.noun) != self.noun:
-            chosen = chosen.for_deals()
+            chosen = chosen.convert_to(self.noun)
         if (place := getattr(type(chosen), "stands_for", self.noun)) != self.noun:
             raise InputError(
                 f"{chosen} is a class of agents, which can be a {place} but no {self.noun}; {self._instead}; "

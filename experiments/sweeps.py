@@ -152,8 +152,9 @@ def sweep(
     record
         Details to record in addition to one row for each run: "steps" (one row for each step), "parties" (one row for
         each party, at the first and the last step), "trajectories" (one row for each party and step). Only `Averaging`,
-        `Exchange`, `Legislature`, `Matching`, `Negotiation` and `Vectors` record parties at several steps. The other
-        models record them at the last step. `Servers`, `Registers` and `Disks` also record "operations" (one row for
+        `Exchange`, `Legislature`, `Matching`, `Negotiation` and `Vectors` record parties at several steps.
+        `PriceLedger` does so only for trajectories. The other models record them at the last step.
+        `Servers`, `Registers` and `Disks` also record "operations" (one row for
         each command of a client), and `Servers` also "leaders" (one row for each new leader). `Settlement` also records
         "evidence" (one row for each party that contradicted itself). Models with deals record "deals" (one row for each
         deal), `Negotiation` records "offers" (one row for each offer and answer, with its text), `Market` records

@@ -87,6 +87,8 @@ class Scenario(Parameters):
     """The parameters that accept classes of agents in this model, such as "rule"."""
     has_dynamic_links: ClassVar[bool] = False
     """Whether the model can use networks whose links have delays, or change during a run."""
+    has_witnesses: ClassVar[bool] = False
+    """Whether the model accepts ``placement="witnesses"``."""
     of_traitors: ClassVar[tuple[str, ...]] = (
         *("traitors", "conduct", "placement", "parties"),
         *("liars", "client_conduct"),
@@ -146,7 +148,7 @@ class Scenario(Parameters):
             elif "agent_class" in vars(type(part)) and name.partition(".")[0] not in self.acting:
                 raise InputError(
                     f"{name}={part}: this model would not call the step or other methods of such agents, which work "
-                    "only in averaging, generals, market and negotiation; here, derive a class from "
+                    "only in averaging, generals, market, negotiation and price-ledger; here, derive a class from "
                     "accord.agents.Rule, Protocol, Conduct, Tactic or Trader"
                 )
         for name, part in found.items():
@@ -268,6 +270,8 @@ class Scenario(Parameters):
         """
         unusable = _DYNAMIC if parameter == "network" and not cls.has_dynamic_links else ()
         names = entries(cls.model_fields[parameter])
+        if parameter.endswith("placement") and not cls.has_witnesses:
+            names = tuple(name for name in names if name != "witnesses")
         return tuple(name for name in names if name not in unusable and cls.accepts(parameter, name))
 
     @classmethod

@@ -972,6 +972,9 @@ class PriceLedger(_PriceLedger):
         guess_error: float = 0.5,
         relative_tolerance: float = 0.01,
         parties: Table | None | str | Any = None,
+        channel: Channel | str | Mapping[Any, Any] | type[Channel] = 'constant',
+        resends: int = 0,
+        patience: int = 100,
         rng: Any = None,
         replicate: int = 0,
         record: Iterable[str] = ('steps',),
@@ -984,17 +987,20 @@ class PriceLedger(_PriceLedger):
             mechanism: rule by which servers learn prices from their neighbours
             network: network of the servers; the weights of its links play no role
             witnesses: servers that receive the deals from the negotiators: a number of random servers, or a list of node ids or names; by default, just over a third of the servers
-            traitors: number of servers that lie; witnesses can be among them
+            traitors: number of servers that lie or crash; witnesses can be among them
             conduct: behaviour of the traitors; by default, they all add 50 % to the price
             placement: choice of the traitors' nodes
             head_start: whether the traitors speak one round before the witnesses
-            pairs: number of pairs of a buyer and a seller, each of which bargains over one deal
+            pairs: number of pairs of a buyer and a seller, each of which bargains over one deal; 1 if the mechanism is a class of servers
             tactic: tactic of all negotiators
             buyer_bluff: share of the way from their true values to 0 by which the buyers bluff
             seller_bluff: share of the way from their true costs to 100 by which the sellers bluff
             guess_error: greatest error of a server's private guess, as a share of the true price
             relative_tolerance: greatest error of an entry that counts as true, as a share of the true price
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
+            channel: losses, delays and partitions of the honest messages; lies always arrive in the next round
+            resends: number of further rounds in which a server sends each vote, proof or announcement again
+            patience: number of uneventful rounds that end a run which may not be over, such as one with your code
         """
 
 class _ExactlyRegisters(Protocol):

@@ -129,6 +129,8 @@ class Conduct(Parameters, ABC):
         True if `quote` reads `View.luck`.
     is_constant
         True if `quote` returns the same opinions in every step. Long runs are then much faster.
+    settles
+        True if `quote` has no memory, clock or chance. `price-ledger` then does not wait for a later lie.
     needs_briefing
         True if the conduct needs the rules of the model in words. Models that state them then call `under`, `claim_by`
         and `honours_by`. All other models refuse the conduct.
@@ -143,6 +145,7 @@ class Conduct(Parameters, ABC):
 
     needs_luck: ClassVar[bool] = False
     is_constant: ClassVar[bool] = False
+    settles: ClassVar[bool | None] = None
     needs_briefing: ClassVar[bool] = False
     in_markets_only: ClassVar[tuple[str, ...]] = ()
 

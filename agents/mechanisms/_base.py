@@ -60,12 +60,15 @@ class Mechanism(Parameters, ABC):
     """Base class of mechanisms, by which servers learn the price of a deal from their neighbours.
 
     A mechanism needs only the method `learn`. Traitors run `announce` with a false price, so they attack your own
-    mechanism in the form that it expects. A run ends once no honest server says or records anything in a round.
+    mechanism in the form that it expects.
 
     Attributes
     ----------
     converges
         True if servers revise their prices in every round. The run then ends when the prices have come to rest.
+    settles
+        True if servers act only on new messages, and never after a wait or by chance. The first round in which nothing
+        happens then ends the run. Otherwise, the model waits for `patience` such rounds, unless all ledgers are full.
 
     Examples
     --------
@@ -80,6 +83,11 @@ class Mechanism(Parameters, ABC):
     """
 
     converges: ClassVar[bool] = False
+    settles: ClassVar[bool | None] = None
+
+    def count_messages(self, witnesses: int) -> int:
+        """Return the most messages about one deal that cross a link in one round. This limits the size of a run."""
+        return 1
 
     def commit(self, prices: Sequence[float]) -> Any:
         """Return what all servers receive over a trusted channel, given the prices of all deals; by default nothing."""

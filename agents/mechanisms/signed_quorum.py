@@ -22,6 +22,10 @@ __all__ = ["SignedQuorum"]
 class SignedQuorum(Mechanism):
     """Record the price that most witnesses have signed."""
 
+    def count_messages(self, witnesses: int) -> int:
+        """Return one message for each witness, because a server forwards all their votes."""
+        return witnesses
+
     def announce(self, entry: Entry, price: float) -> None:
         """Sign the price. An honest witness has only its own key, but traitors share theirs."""
         for signer in entry.keys.owners:

@@ -1,6 +1,7 @@
 """The ability of a party to act: what its own `step` can read and do.
 
-A party acts if the user gives its class as `rule`, `protocol` or `conduct`. All other parties are views of their model.
+A party acts if the user gives its class as `rule`, `protocol`, `mechanism` or `conduct`. All other parties are views of
+their model.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -61,9 +62,9 @@ class Acting(mesa.Agent):  # type: ignore[misc]  # Mesa 3.3 ships no types
     heard, weights : dict
         In `Averaging`: the opinion that each neighbour has quoted in this step, and its weight, by node.
     inbox : tuple of Mail
-        In `Generals`: the messages that have arrived since the last step.
+        In `Generals` and `PriceLedger`: the messages that have arrived since the last step.
     decision : number or None
-        In `Generals`: the value that the agent has decided.
+        In `Generals` and `PriceLedger`: the value that the agent has decided.
     """
 
     reporters: ClassVar[Sequence[str]] = ()
@@ -160,9 +161,10 @@ class Acting(mesa.Agent):  # type: ignore[misc]  # Mesa 3.3 ships no types
         several = to if isinstance(to, Iterable) and not isinstance(to, str) else (to,)
         nodes = tuple(party.node if isinstance(party, Acting) else _frozen(party) for party in several)
         if strangers := set(nodes).difference(self.model.audience(self.node)):
+            relay = ", or use relay=True" if hasattr(self.model.scenario, "relay") else ""
             raise InputError(
                 f"party {self.node} has no link to {quoted(strangers.pop())}; send to self.neighbours or to their "
-                "nodes, or use relay=True"
+                f"nodes{relay}"
             )
         for message in self.model.messages_of(self.node, _number(value), topic, _frozen(data)):
             self._stage.effects.append(Send(nodes, message))
@@ -178,7 +180,8 @@ class Acting(mesa.Agent):  # type: ignore[misc]  # Mesa 3.3 ships no types
         if self._stage.turn is not self or self._stage.effects is None:
             raise InputError(
                 f"{type(self).__name__}.{method} works only in the agent's own step, if its class is the protocol or "
-                "the conduct of the model generals; in the model averaging, set self.opinion"
+                "the conduct of the model generals, or the mechanism of price-ledger; in the model averaging, set "
+                "self.opinion"
             )
 
 

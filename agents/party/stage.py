@@ -55,6 +55,8 @@ class Stage:
         hidden follower, which updates its opinion as an honest party would.
     liars : dict
         The agents of the class `Traitor`, by node.
+    size : int
+        The number of parties.
     has_fixed_steps : bool
         Whether a class wants the run to go on until `max_steps`.
     turn : Party or None
@@ -69,6 +71,7 @@ class Stage:
         self.model = model
         self._shown = shown or model
         self._f = f
+        self.size: int = model.network.n
         self.turn: Any = None
         self.effects: list[Effect] | None = None
         self.followers: dict[int, Any] = {}
@@ -205,7 +208,7 @@ class Stage:
         return [*dict.fromkeys(name for kind in self.classes for name in kind.reporters)]
 
     def _values(self, reporter: str) -> list[Any]:
-        return [_value(self.agent(node), reporter) for node in range(self.model.network.n)]
+        return [_value(self.agent(node), reporter) for node in range(self.size)]
 
     def means(self) -> dict[str, float]:
         """Return the mean of each reporter with numbers. Traitors count only if no honest party has the reporter.
@@ -219,7 +222,7 @@ class Stage:
             except Exception as error:  # a property of the user can raise anything
                 problem = f"the reporter {name} has no mean in runs where it raises {type(error).__name__}"
                 self.names.tell(str(error) if isinstance(error, InputError) else problem)
-                values = [None] * self.model.network.n
+                values = [None] * self.size
             if all(isinstance(value, Real | np.bool_ | None) for value in values):
                 with suppress(OverflowError), np.errstate(all="ignore"):  # a long key is no quantity
                     numbers = np.array(values, dtype=float)  # None becomes NaN

@@ -31,6 +31,7 @@ __all__ = ["Strategies", "Strategy"]
 Strategy = dict[str, Any]
 """The level of each factor that the traitors choose, such as their conduct and their placement."""
 
+_WITNESSES = "witnesses"
 _REVERSED = "slanderers first"  # with default parameters, this candidate repeats "breach + slander"
 
 
@@ -67,7 +68,8 @@ class Strategies:
 
         A factor with one level is a setting. If it has several levels, the traitors choose one of them. The traitors
         also choose their conduct and their placement, unless these have one level. If the network is the same in all
-        runs, they choose nodes, and otherwise one of the placements in the catalogue.
+        runs, they choose nodes, and otherwise one of the placements in the catalogue. In both cases, they can
+        take the witnesses instead, if the model has any.
 
         Raises
         ------
@@ -119,6 +121,8 @@ class Strategies:
                 nodes = np.argsort(-network.out_degrees, kind="stable")
             else:
                 chosen["placement"] = {name: name for name in _placements(part, scenario.traitors)}
+                if scenario.has_witnesses:
+                    chosen["placement"][_WITNESSES] = _WITNESSES
         return cls(model, settings, candidates, chosen, nodes, network)
 
     @property
@@ -143,7 +147,14 @@ class Strategies:
             for name, each in self.candidates.items()
             for start in each.starts(name)
         ]
-        return [*known, *({"conduct": name} for name in self.candidates)]
+        # the strategies in `defaults` have tried each conduct at random nodes
+        seats = {"placement": _WITNESSES} if self._can_take_witnesses else {}
+        return [*known, *({"conduct": name, **seats} for name in self.candidates)]
+
+    @property
+    def _can_take_witnesses(self) -> bool:
+        is_free = self.network is not None or _WITNESSES in self.levels.get("placement", ())
+        return is_free and self.model.Scenario.has_witnesses
 
     def suggest(self, trial: Any) -> Strategy:
         """Return the strategy that an Optuna trial suggests. It can be invalid; see `check`."""
@@ -151,7 +162,15 @@ class Strategies:
         strategy: Strategy = {"conduct": self.candidates[name].suggest(trial, name)}
         for factor, each in self.levels.items():
             strategy[factor] = each[trial.suggest_categorical(factor, list(each))]
-        if self.network is not None:
+        if self.network is None:
+            return strategy
+
+        if (
+            self._can_take_witnesses
+            and trial.suggest_categorical("placement", [_WITNESSES, "given"]) == _WITNESSES
+        ):
+            strategy["placement"] = _WITNESSES
+        else:
             free = self.nodes.tolist()  # with hubs first, similar numbers stand for similar nodes
             chosen = [
                 free.pop(trial.suggest_int(f"node {place}", 0, len(free) - 1))

@@ -29,8 +29,8 @@ python -m accord.experiments.frames.column_page docs
 - `result.runs` has one row for each run. `result.steps` has one row for each run and step. `result.parties` has one row
   for each run and party, at the first and at the last step. A sweep records the parties only with
   `record=["steps", "parties"]`. With `"trajectories"` instead of `"parties"`, it records them at every step. Only
-  `Averaging`, `Exchange`, `Legislature`, `Matching` and `Negotiation` record parties at several steps. The other models
-  record them at the last step.
+  `Averaging`, `Exchange`, `Legislature`, `Matching`, `Negotiation` and `Vectors` record parties at several steps, and
+  `PriceLedger` does so only for trajectories. The other models record them at the last step.
 - `result.steps_with(["mean"])` reads only some columns of the steps, which saves time and memory in a large sweep.
 - `Servers`, `Registers` and `Disks` also have the frame `result.operations`, with one row for each command of a client,
   and `Servers` has `result.leaders`, with one row for each new leader. To record them, use

@@ -15,7 +15,7 @@ from ...agents.conducts.stale import Stale
 from ...agents.opinions.rules import Contact
 from ...agents.party.parts import Agents
 from ...core.by_party import parts_of
-from ...core.parameters import is_of_accord, name_of
+from ...core.parameters import has_own_code, is_of_accord, name_of
 from ...models.bargaining.domains.trade import Trade
 from ...models.bargaining.procedures.alternating_offers import AlternatingOffers
 from ...models.bargaining.procedures.sealed_offers import SealedOffers
@@ -29,6 +29,7 @@ from ...models.networks.changing import ChangingTopology
 from ...models.networks.laplacian import own_weights
 from ...models.networks.schemes.trust import Trust
 from ...models.opinions.setup import same_in_all_runs
+from ...models.placements.worst import Worst
 from ..designs.seats import SEATS
 
 __all__ = ["ANY", "CORRECTIONS", "MESA", "NESTED", "OWN_CODE", "lost_the_seats"]
@@ -399,6 +400,27 @@ CORRECTIONS: Mapping[str, Correction] = {
         OWN_CODE,
         "Mesa's generators always get a seed, and model_seed has the seed that they received",
         lambda scenario: False,  # earlier runs were valid draws, so new runs fit them
+    ),
+    "ledger-verdicts": Correction(
+        "price-ledger",
+        "a refused lie counts as a test, and a violation has the step at which it began",
+        lambda scenario: scenario.mechanism.converges or (scenario.traitors > 0 and scenario.conduct.lies),
+    ),
+    "ledger-patience": Correction(
+        "price-ledger",
+        "a run with your mechanism or conduct ends only after a stated number of uneventful rounds",
+        lambda scenario: has_own_code((scenario.mechanism, scenario.conduct)),
+    ),
+    "worst-witnesses": Correction(
+        "price-ledger",
+        "the placement worst also tries the witnesses",
+        lambda scenario: scenario.traitors > 0 and isinstance(scenario.placement, Worst),
+    ),
+    "ledger-trajectories": Correction(
+        "price-ledger",
+        "trajectories have every step, and not only the last one",
+        lambda scenario: True,
+        frame="trajectories",
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

@@ -7,7 +7,7 @@ far a lie does. The `mechanism` decides what an honest server believes.
 
 In the first round, each buyer bargains with its seller by alternating offers. Values are uniform between 60 and 100,
 and costs between 10 and 50. The traitors begin to speak in the same round, and the honest servers in the next. A
-message takes one round. The run ends when the ledgers no longer change.
+message takes one round, unless the `channel` delays or loses it. The run ends when the ledgers no longer change.
 
 **Emergence.** The true price and the lies spread from neighbour to neighbour, so the network decides which arrives.
 **Objectives.** Negotiators want a good price. Honest servers follow the mechanism, and traitors follow their conduct.
@@ -15,46 +15,41 @@ message takes one round. The run ends when the ledgers no longer change.
 **Names.** Reliable dissemination; averaging, quorum voting or Merkle proofs for a shared ledger.
 """
 
-from collections import defaultdict
 from collections.abc import Collection, Sequence
-from math import inf, nan
+from functools import cached_property
+from math import isnan, nan
 from typing import Any, ClassVar
+from warnings import warn
 
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.conducts._several import Several, conducts_of
-from ...agents.mechanisms import Entry
-from ...agents.messages.keys import Keys
-from ...core.errors import InputError
+from ...agents.messages.machine import Value
+from ...agents.party.acting import Said
+from ...core.errors import InputError, SettingWarning, quoted
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature
+from ..dissemination.audit import Audit
+from ..dissemination.history import Ending, History
+from ..dissemination.rounds import Rounds
+from ..dissemination.task import Task, tells_lies
+from ..mesa_model.calls import Sale
+from ..mesa_model.values import with_reporters
 from ..networks.built import build
 from ..networks.network import Network
-from ..placements.given import Given
-from ..price_ledger.agents import LedgerServer, LyingServer, PriceNegotiator
-from ..price_ledger.audit import Audit
+from ..price_ledger.agents import LedgerServer, LyingServer
+from ..price_ledger.columns import MEASURES, PARTY_COLUMNS, RUN_COLUMNS, STEP_COLUMNS, describe_agents
 from ..price_ledger.judge import PROPERTIES, Account, judge
-from ..price_ledger.post import Post
-from ..price_ledger.rest import Rest
+from ..price_ledger.negotiation import NO_DEAL, create_negotiators, negotiate_deals
+from ..price_ledger.own_servers import OwnServerRounds
 from ..price_ledger.scenario import PriceLedgerScenario
-from ..records import TRAITOR_NODES, Column, by_step
+from ..price_ledger.setup import assign_conducts, build_task, place_traitors
+from ..price_ledger.stage import LedgerStage
+from ..records import Column, Detail, by_step
 from ..seeds import Purpose
 from ..verdict import Judgement, Property
 
 __all__ = ["PriceLedger"]
-
-_ENTRIES = "of the entries of the honest servers that are not witnesses"
-_MEASURES = {
-    "true_share": Column("float64", "1", f"share {_ENTRIES} that are within the tolerance of the true price"),
-    "false_share": Column("float64", "1", f"share {_ENTRIES} that have a false price"),
-    "missing_share": Column("float64", "1", f"share {_ENTRIES} that have no price"),
-    "price_error": Column(
-        "float64",
-        "value",
-        f"mean absolute error {_ENTRIES}, in money; missing if they have recorded no price",
-    ),
-}
 
 
 class PriceLedger(AgreementModel[PriceLedgerScenario]):
@@ -90,157 +85,120 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
     quantity = ("prices", "value")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     witness_column = "affected"
-    outcomes: ClassVar[dict[str, Column]] = {
-        "nodes": Column("int64", "parties", "number of servers, including the traitors"),
-        "edges": Column("int64", "edges", "number of links in the network"),
-        "witnesses": Column("int64", "parties", "number of witnesses"),
-        "traitor_witnesses": Column("int64", "parties", "number of witnesses that are traitors"),
-        "traitor_nodes": TRAITOR_NODES,
-        "deals": Column("int64", "deals", "number of negotiations that ended with a deal"),
-        "price": Column("float64", "value", "mean price of the deals; missing without a deal"),
-        **_MEASURES,
-        "messages": Column(
-            "int64", "messages", "messages of honest servers, each with one price for one neighbour"
-        ),
-        "rounds": Column("int64", "rounds", "last round in which a server recorded or revised a price"),
-    }
-    step_outcomes: ClassVar[dict[str, Column]] = {
-        **_MEASURES,
-        "disagreement": Column(
-            "float64", "value", "greatest difference between two honest entries for one deal"
-        ),
-    }
-    party_outcomes: ClassVar[dict[str, Column]] = {
-        "party": Column("int64", "1", "node id of the agent"),
-        "label": Column("str", "1", "name of the agent"),
-        "role": Column("str", "1", "server, traitor, buyer or seller"),
-        "witness": Column("bool", "1", "whether the agent is a witness"),
-        "true_entries": Column(
-            "int64", "deals", "true prices in the ledger of an honest server; 0 for other agents"
-        ),
-        "false_entries": Column("int64", "deals", "false prices in the ledger of an honest server"),
-    }
+    outcomes: ClassVar[dict[str, Column]] = RUN_COLUMNS
+    step_outcomes: ClassVar[dict[str, Column]] = STEP_COLUMNS
+    party_outcomes: ClassVar[dict[str, Column]] = PARTY_COLUMNS
 
     # The run ------------------------------------------------------------------------------------
 
     def setup(self) -> None:
-        """Build the network, choose the witnesses and the traitors, and create the agents."""
+        """Build the network, choose the witnesses and the traitors, and prepare the user's agents."""
         scenario = self.scenario
         self.network: Network = build(scenario.topology, self.seed.stream(Purpose.NETWORK))
         scenario.check_fit(self.network)
         self.witness_nodes = frozenset(
             scenario.draw_witnesses(self.network, self.seed.stream(Purpose.PARTNERS))
         )
-        self.traitors = self._placed_traitors()
-        self.first_honest_round = 2 if scenario.head_start else 1
-        self.secret = self.seed.stream(Purpose.COIN).bytes(16)
-        self.luck = self.seed.stream(Purpose.CONDUCT)
+        self.traitors = place_traitors(self)
+        self.conducts = assign_conducts(self)
+
         self.prices: list[float] = []
-        self.post = Post(self.network, 0)
-        self._has_turn = self._is_at_rest = False
-        agents = list(self.agents)
-        self.negotiators = [agent for agent in agents if isinstance(agent, PriceNegotiator)]
-        self.servers = [agent for agent in agents if isinstance(agent, LedgerServer | LyingServer)]
-        self._honest = [server for server in self.servers if isinstance(server, LedgerServer)]
-        self._liars = [server for server in self.servers if isinstance(server, LyingServer)]
-        self._rest = Rest(scenario.mechanism.converges, [liar.lies for liar in self._liars])
-        # the traitors of a control run follow the mechanism, but still do not count
-        excluded = self.witness_nodes.union(self.traitors.tolist())
-        self._learners = [server for server in self._honest if server.node not in excluded]
-        self.audit = self._audit()
-        self._measures = [self.audit.measures()]
+        self._sales: list[Sale] = []
+        self._has_turn = False
+        self._task = build_task(self, [])
+        empty = np.empty((self.network.n, 0))
+        self._history = History(ledgers=empty, audit=self._task.audit_ledgers(empty))
+
+        self.stage = LedgerStage(self) if scenario.has_own_agents else None
+        if self.stage is not None:
+            self._start_own_agents(self.stage)
+        self._earlier_steps: list[tuple[dict[str, NDArray[Any]], dict[str, list[Any]]]] = []
+
+    def _start_own_agents(self, stage: LedgerStage) -> None:
+        """Call the ``__init__`` of the user's agents. Servers need the price there, so the deals are closed now."""
+        self._look()
+        for negotiator in stage.negotiators.values():
+            stage.initialise(negotiator)
+        if stage.followers or stage.liars:
+            prices = self.rounds.task.prices
+            for liar in stage.quoting:
+                liar._opinion_of_accord = prices[0] if prices else nan
+                stage.initialise(liar)
 
     def parties(self) -> None:
-        """Create a server or a traitor on each node, and then a buyer and a seller for each deal."""
-        scenario, conduct = self.scenario, self.scenario.conduct
-        if isinstance(conduct, Several):
-            conduct = conduct.seated(self.network.node_labels, ())
-        lying = {node: own for node, own in conducts_of(conduct, self.traitors).items() if own.lies}
-        signers = defaultdict(list)  # traitors with the same conduct share one object, and their keys
-        for node in sorted(self.witness_nodes.intersection(lying)):
-            signers[id(lying[node])].append(node)
+        """Create a server or a traitor on each node, and then a seller and a buyer for each deal."""
         for node in range(self.network.n):
-            if node in lying:
-                LyingServer(self, node, lying[node], signers[id(lying[node])])
+            own = None
+            if self.stage is not None:
+                own = (self.stage.liars if self._is_liar(node) else self.stage.followers).get(node)
+            if own is not None:
+                self.register_agent(own)
+            elif node in self.conducts and self.conducts[node].lies:
+                LyingServer(self, node)
             else:
                 LedgerServer(self, node)
-        limits = self.seed.stream(Purpose.DATA).uniform((60, 10), (100, 50), (scenario.pairs, 2)).tolist()
-        for pair, (value, cost) in enumerate(limits):
-            node = self.network.n + 2 * pair
-            seller = PriceNegotiator(self, node, cost, scenario.seller_bluff)
-            PriceNegotiator(self, node + 1, value, scenario.buyer_bluff, seller)
+        create_negotiators(self)
+
+    @cached_property
+    def servers(self) -> list[Any]:
+        """The agents on the nodes of the network, including the traitors."""
+        return self.parties_at(range(self.network.n))
+
+    @cached_property
+    def negotiators(self) -> list[Any]:
+        """The seller and then the buyer of each deal."""
+        return self.parties_at(range(self.network.n, self.network.n + 2 * self.scenario.pairs))
+
+    @cached_property
+    def rounds(self) -> Rounds:
+        """The rounds of the servers. The negotiations take place when these are first needed."""
+        self._has_turn = True
+        self._sales = negotiate_deals(self)
+        self._has_turn = False
+
+        task = build_task(self, [sale.price for sale in self._sales if sale])
+        if self.stage is None:
+            return Rounds(task)
+        if self.stage.followers:
+            return OwnServerRounds(task, self.stage)
+        return Rounds(task, self.stage.ask_traitor)
 
     def advance(self) -> None:
         """Let the agents act for one round, deliver their messages, and compare the ledgers with the true prices."""
-        self._has_turn = True
+        if Detail.TRAJECTORIES in self.record:
+            self._earlier_steps.append(self._describe_parties())
         if self.clock == 1:
-            for negotiator in self.negotiators:
-                negotiator.step()
-            self._open_ledgers()
-        sent = self.post.broadcasts
-        self._knowledge: tuple[NDArray[np.float64], ...] | None = None
-        for server in self.servers if self.clock >= self.first_honest_round else self._liars:
-            server.step()
-        self.post.deliver()
+            self._open_ledgers(self.rounds.task, self.rounds.history)
+
+        self._has_turn = True
+        self.rounds.play_round(self._give_turn)
         self._has_turn = False
-        self._take_stock(has_spoken=self.post.broadcasts > sent)
 
-    def _open_ledgers(self) -> None:
-        """Give the prices to the witnesses, and an empty entry for each deal to all other honest servers."""
-        self.post = Post(self.network, len(self.prices))
-        self._commitment = self.scenario.mechanism.commit(tuple(self.prices)) if self.prices else None
-        errors = self.seed.stream(Purpose.INITIAL).uniform(-1, 1, (len(self.prices), self.network.n)).T
-        self.guesses = np.array(self.prices) * (1 + self.scenario.guess_error * errors)
-        for server in self._honest:
-            server.entries = [self.new_entry(server.node, deal) for deal in range(len(self.prices))]
-        self.audit = self._audit()
+        has_deadline = self.stage is not None and self.stage.has_fixed_steps and bool(self.prices)
+        self.running = has_deadline or self._history.ending is None
+        if self.stage is not None and (not self.running or self.clock >= self.scenario.max_steps):
+            self.stage.check_names()
+            if has_deadline:
+                self._history.ending = Ending.AT_REST
 
-    def new_entry(self, node: int, deal: int) -> Entry:
-        """Return what a server knows about a deal before it has heard anything."""
-        is_witness = node in self.witness_nodes
-        return Entry(
-            node=node,
-            deal=deal,
-            price=self.prices[deal] if is_witness else None,
-            guess=float(self.guesses[node, deal]),
-            witnesses=self.witness_nodes,
-            keys=Keys((node,), self.secret),
-            commitment=self._commitment,
-            book=tuple(self.prices) if is_witness else (),
-        )
+    def _open_ledgers(self, task: Task, history: History) -> None:
+        """Hand the prices to the witnesses."""
+        self._task = task
+        self._history = history
+        self.prices = list(task.prices)
+        self.guesses = task.guesses
+        if not self.prices and self.issues_warnings:
+            warn(NO_DEAL.format(self.scenario.tactic), SettingWarning, stacklevel=2)
 
-    def _take_stock(self, *, has_spoken: bool) -> None:
-        """Record the state of the ledgers, and end the run if they will not change any more."""
-        before, self.audit = self.audit, self._audit()
-        self._measures.append(self.audit.measures())
-        is_quiet = self._rest.is_reached(self.clock, before, self.audit, has_spoken=has_spoken)
-        self._is_at_rest = not self.prices or (is_quiet and self.clock > self.first_honest_round)
-        self.running = not self._is_at_rest
+    def _give_turn(self, node: int) -> None:
+        server = self._agent_of_node.get(node)
+        if isinstance(server, (LedgerServer, LyingServer)):
+            server.step()
+        else:  # the rounds prepare the inbox or the opinion of a user's agent, and then call it
+            self.rounds.take_turn(node)
 
-    def _audit(self) -> Audit:
-        recorded = [entry.price for server in self._learners for entry in server.entries]
-        return Audit(
-            learners=[server.node for server in self._learners],
-            recorded=np.array(recorded, dtype=float).reshape(len(self._learners), len(self.prices)),
-            prices=np.array(self.prices),
-            tolerance=self.scenario.relative_tolerance,
-            has_honest_witness=not self.witness_nodes.issubset(self.traitors.tolist()),
-        )
-
-    def _placed_traitors(self) -> NDArray[np.intp]:
-        """Return the traitors' nodes. Of several candidates, choose the one that leaves the fewest true entries."""
-        scenario = self.scenario
-        if not scenario.traitors:
-            return np.empty(0, dtype=np.intp)
-
-        def harmlessness(nodes: NDArray[np.intp]) -> tuple[float, float]:
-            given = scenario.but(placement=Given.at(nodes.tolist(), self.network))
-            true, false, *_ = type(self)(given, rng=self.seed).run().audit.measures()
-            return (inf, 0) if np.isnan(true) else (true, -false)
-
-        luck = self.seed.stream(Purpose.PLACEMENT)
-        candidates = scenario.placement.candidates(self.network, scenario.traitors, luck)
-        return np.sort(candidates[0] if len(candidates) == 1 else min(candidates, key=harmlessness))
+    def _is_liar(self, node: int) -> bool:
+        return node in self.conducts and tells_lies(self.conducts[node])
 
     # What agents ask ----------------------------------------------------------------------------
 
@@ -252,29 +210,43 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
                 "only agents of your own"
             )
 
-    def known_to_traitors(self) -> tuple[NDArray[np.float64], ...]:
-        """Return the latest opinion of each server on each deal, and the honest minimum, maximum and mean.
+    def audience(self, node: int) -> list[int]:
+        """Return the nodes to which a server can send, including its own."""
+        return sorted([node, *self.network.out_neighbours(node).tolist()])
 
-        A server without an entry holds its guess.
-        """
-        if self._knowledge is None:
-            opinions = self.guesses.copy()
-            opinions[list(self.witness_nodes)] = self.prices
-            learners, recorded = self.audit.learners, self.audit.recorded
-            opinions[learners] = np.where(np.isnan(recorded), opinions[learners], recorded)
-            honest = np.delete(opinions, self.traitors, axis=0)
-            self._knowledge = opinions, honest.min(axis=0), honest.max(axis=0), honest.mean(axis=0)
-        return self._knowledge
+    def messages_of(self, node: int, value: Value, topic: str, data: Any) -> Sequence[Said]:
+        """Return the message for what a server of the user says."""
+        servers: Any = self.scenario.mechanism
+        if not any(topic in kind.topics for kind in servers.classes):
+            raise InputError(
+                f"add {quoted(topic)} to the class attribute topics, so that traitors can forge it"
+            )
+        return (Said(value, topic, data),)
+
+    @property
+    def audit(self) -> Audit:
+        """The ledgers of the servers that must learn the prices, at the end of the latest round."""
+        return self._history.audit
 
     def ledger(self, node: int) -> tuple[float | None, ...]:
-        """Return the price that an agent has recorded for each deal, or None. Only honest servers keep a ledger."""
-        return tuple(entry.price for entry in getattr(self.party(node), "entries", ()))
+        """Return the price that an agent has recorded for each deal, or None. Liars and negotiators keep no ledger."""
+        if self.stage is not None and self.stage.turn is not self.stage.followers.get(node):
+            self.stage.check_turn()
+        if node >= self.network.n or self._is_liar(node):
+            return ()
+        return tuple(None if isnan(price) else price for price in self._history.ledgers[node].tolist())
 
     @property
     def opinions(self) -> NDArray[np.float64]:
         """The price of the first deal in the ledger of each agent; NaN if it has none."""
-        agents = range(len(self.servers) + len(self.negotiators))
-        return np.array([next(iter(self.ledger(node)), None) for node in agents], dtype=float)
+        opinions = np.full(self.network.n + 2 * self.scenario.pairs, nan)
+        if self.prices:
+            opinions[: self.network.n] = self._history.ledgers[:, 0]
+        if self.stage is not None:
+            self.stage.check_turn()
+            if self.stage.opinions is not None:
+                opinions[: self.network.n] = self.stage.opinions
+        return opinions
 
     def neighbours(self, node: int) -> Sequence[int]:
         """Return the neighbours of a server. Negotiators have none."""
@@ -287,11 +259,11 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
 
     def holding(self, node: int) -> str:
         """Return the ledger of a server, the conduct of a traitor, or the price of a negotiator's deal."""
-        agent = self.party(node)
-        if isinstance(agent, LyingServer):
-            return str(agent.lies.conduct)
-        if isinstance(agent, PriceNegotiator):
-            return f"{agent.sale.price:.4g}" if agent.sale else "no deal"
+        if node in self.conducts and self.conducts[node].lies:
+            return str(self.conducts[node])
+        if node >= self.network.n:
+            sale = self._sales[(node - self.network.n) // 2] if self.prices else None
+            return f"{sale.price:.4g}" if sale else "no deal"
         return (
             ", ".join("-" if price is None else f"{price:.4g}" for price in self.ledger(node)) or "no entries"
         )
@@ -299,15 +271,16 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
     # Results ------------------------------------------------------------------------------------
 
     def judge(self) -> list[Judgement]:
-        is_binding = self._is_at_rest or (bool(self.prices) and not self.scenario.mechanism.converges)
-        return judge(
-            Account(
-                audit=self.audit, step=self._rest.last_change, is_over=self._is_at_rest, is_binding=is_binding
-            )
-        )
+        return judge(Account(self._history, self.scenario.mechanism))
+
+    def cautions_of_run(self) -> tuple[str, ...]:
+        if self.clock and not self.prices:
+            return (NO_DEAL.format(self.scenario.tactic),)
+        return () if self.stage is None else self.stage.cautions
 
     def outcome(self) -> dict[str, Any]:
-        return {
+        history = self._history
+        outcome = {
             "nodes": self.network.n,
             "edges": self.network.m,
             "witnesses": len(self.witness_nodes),
@@ -315,28 +288,31 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
             "traitor_nodes": self.names_of(self.traitors.tolist()),
             "deals": len(self.prices),
             "price": sum(self.prices) / len(self.prices) if self.prices else nan,
-            **dict(zip(_MEASURES, self._measures[-1], strict=False)),
-            "messages": self.post.broadcasts,
-            "rounds": self._rest.last_change,
+            **dict(zip(MEASURES, history.measure_round(history.clock), strict=False)),
+            "messages": history.messages,
+            "rounds": history.last_change,
         }
+        return self.with_means(outcome, self.stage.means() if self.stage else {})
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return the shares, the error and the disagreement after each round."""
-        return by_step(self._measures, PriceLedger.step_outcomes)
+        history = self._history
+        return by_step([history.measure_round(step) for step in range(history.clock + 1)], STEP_COLUMNS)
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
-        """Return the role of each agent, and the numbers of true and false prices in its ledger."""
-        servers, agents = self.network.n, self.network.n + 2 * self.scenario.pairs
-        roles = np.array(["server"] * servers + ["seller", "buyer"] * self.scenario.pairs, dtype=object)
-        roles[self.traitors] = "traitor"
-        true, false = np.zeros((2, agents), dtype=np.int64)
-        true[list(self.witness_nodes.difference(self.traitors.tolist()))] = len(self.prices)
-        true[self.audit.learners] = self.audit.is_true.sum(axis=1)
-        false[self.audit.learners] = self.audit.is_false.sum(axis=1)
-        return {
-            **self.identities(agents),
-            "role": roles,
-            "witness": np.isin(np.arange(agents), list(self.witness_nodes)),
-            "true_entries": true,
-            "false_entries": false,
-        }
+        """Return the role and the entries of each agent at the last step, or with trajectories at every step."""
+        states, reports = zip(*self._earlier_steps, self._describe_parties(), strict=True)
+        columns = {name: np.concatenate([state[name] for state in states]) for name in states[0]}
+        return with_reporters(columns, reports)
+
+    def _describe_parties(self) -> tuple[dict[str, NDArray[Any]], dict[str, list[Any]]]:
+        """Return the columns of the agents after the latest round, and the values of the user's reporters."""
+        columns = self.identities(self.network.n + 2 * self.scenario.pairs)
+        columns["step"][:] = self._history.clock
+        columns |= describe_agents(
+            self._task,
+            self._history.ledgers,
+            self.scenario.pairs,
+            all_deals=Detail.TRAJECTORIES in self.record,
+        )
+        return columns, self.stage.reported() if self.stage else {}

@@ -105,7 +105,11 @@ class HabitChecks(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 has no types
 
     def _advice_on(self, kind: type, name: str) -> str:
         """Return how the user can give parties of this model a behaviour, in place of a method that nobody calls."""
-        if {"rule", "protocol"} & {*self.scenario.acting} and name == "step" and issubclass(kind, Party):
+        if (
+            {"rule", "protocol", "mechanism"} & {*self.scenario.acting}
+            and name == "step"
+            and issubclass(kind, Party)
+        ):
             parameter = "conduct" if issubclass(kind, Traitor) else self.scenario.acting[0]
             return f"pass the class to the model as {parameter}={kind.__name__}"
         call = f"call self.agents.shuffle_do({name!r}) in the method advance of your own model"

@@ -1,7 +1,8 @@
 """The base class of placements."""
 
 from abc import ABC, abstractmethod
-from typing import ClassVar
+from collections.abc import Collection
+from typing import ClassVar, Self
 
 import numpy as np
 from numpy.typing import NDArray
@@ -34,6 +35,10 @@ class Placement(Parameters, ABC):
 
         Most placements return one candidate. If there are several, the model uses the most harmful one.
         """
+
+    def with_witnesses(self, nodes: Collection[int]) -> Self:
+        """Return this placement for a run that has these witnesses. Most placements ignore them."""
+        return self
 
     def fixed(self, network: Network, traitors: int) -> list[int] | None:
         """Return the nodes that the traitors have in every run on a network; None if they can differ between runs."""

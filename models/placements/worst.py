@@ -4,13 +4,15 @@
 each candidate, always with the same random numbers, and uses the most harmful candidate. In averaging and in models
 with messages, the most harmful run violates the most properties. If several runs violate equally many properties, the
 widest final range of the honest opinions decides in averaging, and the greatest number of missing decisions or answers
-in models with messages. In `price-ledger`, it leaves the fewest true entries.
+in models with messages. In `price-ledger`, it leaves the fewest true entries, and random candidates are followed by
+one more, the placement `witnesses`.
 In all other models, the most harmful run is the one in which the honest parties gain least.
 **Names.** Adversarial placement by random search; a lower bound on the worst case.
-**Cost.** Up to `draws` + 1 runs instead of one.
+**Cost.** One further run for each candidate.
 """
 
-from typing import Annotated
+from collections.abc import Collection
+from typing import Annotated, Self
 
 import numpy as np
 from numpy.typing import NDArray
@@ -18,6 +20,8 @@ from pydantic import Field
 
 from ..networks.network import Network
 from . import Placement, placements
+from .random import Random
+from .witnesses import Witnesses
 
 __all__ = ["Worst"]
 
@@ -30,6 +34,14 @@ class Worst(Placement):
         "random", "placement that draws the candidates"
     )
 
+    _last_candidate: Placement | None = None
+
+    def with_witnesses(self, nodes: Collection[int]) -> Self:
+        placement = self.model_copy(update={"of": self.of.with_witnesses(nodes)})
+        if type(self.of) is Random:  # random draws hardly ever contain most of the witnesses
+            placement._last_candidate = Witnesses().with_witnesses(nodes)
+        return placement
+
     @property
     def tried(self) -> int:
         return self.draws * self.of.tried
@@ -38,4 +50,7 @@ class Worst(Placement):
         """Return all candidates, one in each row."""
         if not traitors:
             return self.of.candidates(network, traitors, rng)
-        return np.concatenate([self.of.candidates(network, traitors, rng) for _ in range(self.draws)])
+        candidates = [self.of.candidates(network, traitors, rng) for _ in range(self.draws)]
+        if self._last_candidate is not None:
+            candidates.append(self._last_candidate.candidates(network, traitors, rng))
+        return np.concatenate(candidates)

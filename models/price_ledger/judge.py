@@ -1,11 +1,16 @@
 """Judge: whether the honest servers of a price ledger all recorded the true prices."""
 
+from collections.abc import Callable
 from dataclasses import dataclass
+from math import inf
 
 import numpy as np
 
+from ...agents.mechanisms import Mechanism
+from ...agents.party.parts import Agents
+from ..dissemination.audit import Tally
+from ..dissemination.history import Ending, History
 from ..verdict import Judgement, Kind, Property, Status
-from .audit import Audit
 
 __all__ = ["PROPERTIES", "Account", "judge"]
 
@@ -14,7 +19,7 @@ PROPERTIES = (
         "agreement",
         Kind.SAFETY,
         "the prices that honest servers record for a deal differ by at most twice the tolerance",
-        "an honest server recorded a price that it had not witnessed",
+        "an honest server recorded a price that it had not witnessed, or refused a false one",
         "ledgers differ",
         violation="honest servers held different prices for the same deal",
     ),
@@ -22,7 +27,7 @@ PROPERTIES = (
         "validity",
         Kind.SAFETY,
         "no honest server records a false price",
-        "an honest server recorded a price that it had not witnessed",
+        "an honest server recorded a price that it had not witnessed, or refused a false one",
         "false price",
         violation="an honest server held a false price",
     ),
@@ -38,62 +43,83 @@ PROPERTIES = (
 )
 
 
-@dataclass(frozen=True, kw_only=True)
+@dataclass(frozen=True)
 class Account:
-    """The facts by which a run is judged.
+    """The facts by which a run is judged: the history of the ledgers, and the mechanism that filled them."""
 
-    Parameters
-    ----------
-    audit
-        The ledgers, beside the true prices.
-    step
-        The round in which an entry last changed.
-    is_over
-        Whether the ledgers have come to rest.
-    is_binding
-        Whether the entries count already. Opinions that are still converging do not.
-    """
-
-    audit: Audit
-    step: int
-    is_over: bool
-    is_binding: bool
+    history: History
+    mechanism: Mechanism
 
 
 def judge(account: Account) -> list[Judgement]:
     """Return the judgements on `PROPERTIES`."""
-    if not account.is_binding:
+    history, mechanism = account.history, account.mechanism
+    if not history.clock or (mechanism.converges and not _have_opinions_settled(history)):
         return [Judgement(Status.INCONCLUSIVE, reason="the ledgers have not come to rest")] * 3
+    are_decisions = isinstance(mechanism, Agents) and not mechanism.converges
     return [
-        _agreement(account.audit, account.step),
-        _validity(account.audit, account.step),
-        _termination(account),
+        _judge_agreement(history, _date_violation(history, lambda tally: tally.differs, are_decisions)),
+        _judge_validity(history, _date_violation(history, lambda tally: tally.false > 0, are_decisions)),
+        _judge_termination(history),
     ]
 
 
-def _agreement(audit: Audit, step: int) -> Judgement:
-    for deal in np.flatnonzero(audit.ranges > 2 * audit.limits):
-        farthest = audit.learners[np.nanargmax(audit.errors[:, deal])]
-        reason = f"the prices of deal {deal} differ by {audit.ranges[deal]:.4g}"
-        return Judgement(Status.VIOLATED, step, (farthest,), reason)
-    return Judgement(Status.HELD, vacuous=bool(audit.is_missing.all()))
+def _have_opinions_settled(history: History) -> bool:
+    """Return whether converging opinions count as entries. Opinions that never moved may still be waiting to start."""
+    if history.ending is Ending.OUT_OF_PATIENCE:
+        has_moved = any(0 < tally.movement < inf for tally in history.tallies)
+        return has_moved or not history.tallies[-1].false
+    return history.ending is Ending.AT_REST
 
 
-def _validity(audit: Audit, step: int) -> Judgement:
-    for row, deal in np.argwhere(audit.is_false):
-        reason = (
-            f"deal {deal} was recorded at {audit.recorded[row, deal]:.4g}, not at {audit.prices[deal]:.4g}"
+def _date_violation(
+    history: History, is_violated: Callable[[Tally], bool], are_decisions: bool
+) -> int | None:
+    """Return the round since which a property is violated; None if it holds. A decision cannot be taken back."""
+    if are_decisions:
+        return next((step for step, tally in enumerate(history.tallies, 1) if is_violated(tally)), None)
+    last_held = history.find_last_round(lambda tally: not is_violated(tally))
+    return last_held + 1 if last_held < history.clock else None
+
+
+def _judge_agreement(history: History, step: int | None) -> Judgement:
+    audit = history.audit
+    if step is None:
+        return Judgement(Status.HELD, vacuous=not history.is_tested)
+    if not history.tallies[-1].differs:
+        return Judgement(
+            Status.VIOLATED, step, reason="the ledgers differed until a server changed its decision"
         )
-        return Judgement(Status.VIOLATED, step, (audit.learners[row],), reason)
-    return Judgement(Status.HELD, vacuous=bool(audit.is_missing.all()))
+
+    deal = np.argmax(audit.ranges > 2 * audit.limits)
+    farthest = audit.learners[np.nanargmax(audit.errors[:, deal])]
+    reason = f"the prices of deal {deal} now differ by {audit.ranges[deal]:.4g}"
+    return Judgement(Status.VIOLATED, step, (farthest,), reason)
 
 
-def _termination(account: Account) -> Judgement:
-    audit = account.audit
-    lacking = [audit.learners[row] for row in np.flatnonzero(audit.is_missing.any(axis=1))]
-    if not lacking:
-        return Judgement(Status.HELD, account.step, vacuous=not audit.recorded.size)
+def _judge_validity(history: History, step: int | None) -> Judgement:
+    audit = history.audit
+    if step is None:
+        return Judgement(Status.HELD, vacuous=not history.is_tested)
+    if not history.tallies[-1].false:
+        return Judgement(Status.VIOLATED, step, reason="a server decided a false price, and later changed it")
+
+    row, deal = np.argwhere(audit.is_false)[0]
+    reason = (
+        f"deal {deal} is now recorded at {audit.recorded[row, deal]:.4g}, not at {audit.prices[deal]:.4g}"
+    )
+    return Judgement(Status.VIOLATED, step, (audit.learners[row],), reason)
+
+
+def _judge_termination(history: History) -> Judgement:
+    audit = history.audit
+    lacking = np.flatnonzero(audit.is_missing.any(axis=1))
+    if not len(lacking):
+        return Judgement(Status.HELD, history.last_change, vacuous=not audit.recorded.size)
+
     reason = f"{len(lacking)} of the {len(audit.learners)} servers that must learn the prices lack one"
-    if account.is_over:
-        return Judgement(Status.VIOLATED, account.step, (lacking[0],), reason)
+    if history.ending is Ending.AT_REST:
+        return Judgement(Status.VIOLATED, history.last_change, (audit.learners[lacking[0]],), reason)
+    if history.ending is Ending.OUT_OF_PATIENCE:
+        reason += ", but they might still learn it; raise patience, or set settles = True in your class"
     return Judgement(Status.INCONCLUSIVE, reason=reason)

@@ -8,24 +8,30 @@ from pydantic import Field, model_validator
 
 from ...agents.bargaining.tactics import Tactic, tactics
 from ...agents.conducts import Conduct, Joined, conducts
+from ...agents.conducts.crash import Crash
 from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.replaying import Replaying
 from ...agents.mechanisms import Mechanism, mechanisms
+from ...agents.party.parts import Agents
 from ...core.errors import InputError, UnknownNameError
 from ...core.parameters import changed, has_own_code, name_of
+from ..dissemination.evidence import EVIDENCE
+from ..dissemination.lies import USUAL_LIE, can_lie
+from ..dissemination.rest import is_predictable
+from ..dissemination.task import is_perfect
 from ..limits import LEDGER_MESSAGES, Sizes
 from ..mesa_model.calls import check_tactic
+from ..messages.channels import Channel, channels
+from ..messages.channels.leader_partition import LeaderPartition
 from ..networks.built import build, check_traitors, size_of
 from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
-from ..parties.hooks import Calls, calls
+from ..parties.hooks import Calls, agent_calls, calls
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, parties_field
 from ..placements import Placement, placements
 from ..placements.given import Given
 from ..scenario import Scenario
-from .evidence import EVIDENCE
-from .lies import USUAL_LIE, can_lie
 
 __all__ = ["PriceLedgerScenario"]
 
@@ -44,7 +50,9 @@ class PriceLedgerScenario(PartyScenario):
         description="servers that receive the deals from the negotiators: a number of random servers, or a list of "
         "node ids or names; by default, just over a third of the servers",
     )
-    traitors: int = Field(0, ge=0, description="number of servers that lie; witnesses can be among them")
+    traitors: int = Field(
+        0, ge=0, description="number of servers that lie or crash; witnesses can be among them"
+    )
     conduct: Annotated[Conduct, *conducts.choice] = conducts.option(
         str(USUAL_LIE), "behaviour of the traitors; by default, they all add 50 % to the price"
     )
@@ -56,7 +64,8 @@ class PriceLedgerScenario(PartyScenario):
         3,
         ge=1,
         le=200,
-        description="number of pairs of a buyer and a seller, each of which bargains over one deal",
+        description="number of pairs of a buyer and a seller, each of which bargains over one deal; 1 if the "
+        "mechanism is a class of servers",
     )
     tactic: Annotated[Tactic, *tactics.choice] = tactics.option("time-dependent", "tactic of all negotiators")
     buyer_bluff: float = Field(
@@ -79,34 +88,100 @@ class PriceLedgerScenario(PartyScenario):
     )
     parties: Parties = parties_field()
     max_steps: int = Field(2000, ge=1, le=10_000_000, description="maximal number of rounds")
+    channel: Annotated[Channel, *channels.choice] = channels.option(
+        "constant",
+        "losses, delays and partitions of the honest messages; lies always arrive in the next round",
+    )
+    resends: int = Field(
+        0,
+        ge=0,
+        le=1000,
+        description="number of further rounds in which a server sends each vote, proof or announcement again",
+    )
+    patience: int = Field(
+        100,
+        ge=1,
+        description="number of uneventful rounds that end a run which may not be over, such as one with your code",
+    )
 
     conduct_hooks: ClassVar[tuple[str, ...]] = ("quote",)
-    sometimes_idle: ClassVar[tuple[str, ...]] = ("guess_error",)
+    sometimes_idle: ClassVar[tuple[str, ...]] = ("guess_error", "patience")
+    acting: ClassVar[tuple[str, ...]] = ("mechanism", "conduct", "tactic")
+    has_witnesses: ClassVar[bool] = True
 
     @classmethod
     def accepts(cls, parameter: str, entry: str) -> bool:
         """Return whether a parameter accepts a catalogue entry. A conduct must lie about prices."""
         if parameter == "conduct":
             return can_lie(conducts[entry])
+        if parameter == "channel":
+            return channels[entry] is not LeaderPartition
         return parameter != "tactic" or _is_playable(entry)
 
     def limited_sizes(self) -> Sizes:
         nodes, links = size_of(self.network)
-        votes = self._witness_count(int(nodes)) if name_of(type(self.mechanism)) == "signed-quorum" else 1
-        return {**super().limited_sizes(), LEDGER_MESSAGES: (nodes + 2 * links) * self.pairs * votes}
+        per_link = self.mechanism.count_messages(self._witness_count(int(nodes))) * (1 + self.resends)
+        return {**super().limited_sizes(), LEDGER_MESSAGES: (nodes + 2 * links) * self.pairs * per_link}
+
+    @property
+    def _server_parts(self) -> list[Any]:
+        """The mechanism, and the single conducts of the traitors."""
+        return [self.mechanism, *self.conduct.singles] if self.traitors else [self.mechanism]
+
+    @property
+    def has_own_agents(self) -> bool:
+        """Whether the user has given a class of servers, traitors or negotiators."""
+        return any(Agents in type(part).__mro__ for part in (self.tactic, *self._server_parts))
 
     @model_validator(mode="after")
     def _is_valid(self) -> Self:
-        check_tactic(self.tactic)
+        if not isinstance(self.tactic, Agents):
+            check_tactic(self.tactic)
+        network = build(self.topology, np.random.default_rng(0))
+        if isinstance(self.mechanism, Agents):
+            self._check_servers(self.mechanism, network)
         if self.traitors:
             self._check_conduct()
-        network = build(self.topology, np.random.default_rng(0))
+        if any(isinstance(stage, LeaderPartition) for stage in self.channel.joined):
+            raise InputError(f"channel={self.channel}: these servers have no leader; use partition")
+
         self.check_fit(network)
         self.draw_witnesses(network, np.random.default_rng(0))
         return self
 
+    def _check_servers(self, servers: Agents, network: Network) -> None:
+        servers.of_parties(network.node_labels)
+        self._set_default("pairs", 1)
+        if self.pairs != 1:
+            raise InputError(
+                f"pairs={self.pairs}, but the servers of mechanism={servers} handle one deal; use pairs=1, or derive "
+                "a class from accord.agents.Mechanism"
+            )
+
+    def _check_traitor_class(self, traitors: Agents) -> None:
+        """Raise InputError unless the model would call the `quote` or the `step` of the user's traitors."""
+        for kind in traitors.classes:
+            if kind.defines("step"):
+                if not isinstance(self.mechanism, Agents) or isinstance(self.conduct, Joined):
+                    raise InputError(
+                        f"conduct={self.conduct}: {kind.__name__}.step works only as the whole conduct, among servers "
+                        "of your own class; move its code into quote(self, listener)"
+                    )
+            elif not kind.defines("quote"):
+                raise InputError(
+                    f"conduct={traitors} does not say which price a server claims; give {kind.__name__} a method "
+                    "quote(self, listener)"
+                )
+
     def _check_conduct(self) -> None:
         for single in self.conduct.singles:
+            if isinstance(single, Agents):
+                self._check_traitor_class(single)
+            if isinstance(single, Crash) and not changed(single) <= {"at", "stagger"}:
+                raise InputError(
+                    f"conduct={single}: these servers crash between two rounds, and never restart; use "
+                    f"crash(at={single.at:g}), or an outage such as channel=partition(groups=[[0]], at=1, until=5)"
+                )
             if single.needs_briefing:
                 single.check(opinions=True)  # it explains why it cannot quote here
             if not can_lie(type(single)):
@@ -120,7 +195,8 @@ class PriceLedgerScenario(PartyScenario):
                     f"conduct={single}: its parameters apply only to message protocols; use {name}"
                 )
             if isinstance(single, Replaying) and self.pairs == 1:
-                raise InputError("conduct=replaying needs the proof of another deal; use pairs=2 or more")
+                fix = "conduct=forging" if isinstance(self.mechanism, Agents) else "pairs=2 or more"
+                raise InputError(f"conduct=replaying needs the proof of another deal; use {fix}")
         kinds = {type(single) for single in self.conduct.singles}
         if isinstance(self.conduct, Joined) and kinds.issuperset(EVIDENCE):
             raise InputError(
@@ -128,10 +204,11 @@ class PriceLedgerScenario(PartyScenario):
             )
 
     def check_fit(self, network: Network) -> None:
-        """Raise InputError unless the traitors can be placed on a network, and leave an honest server."""
+        """Raise InputError unless the channel and the traitors fit a network, and an honest server remains."""
         check_traitors(self.traitors, network.name, network.n, honest=1)
         if self.traitors:
-            self.placement.check_fit(network, self.traitors)
+            self.placement.with_witnesses(()).check_fit(network, self.traitors)
+        self.channel.among(network.n, network.n).check(network.n)
 
     def _witness_count(self, servers: int) -> int:
         if self.witnesses is None:
@@ -165,22 +242,41 @@ class PriceLedgerScenario(PartyScenario):
 
     def called_hooks(self) -> Calls:
         """Return the methods of the conduct and of the tactic that a run can call."""
+        if isinstance(self.tactic, Agents):
+            return super().called_hooks() + agent_calls(self.tactic.classes, "answer_offer")
         hooks = ["begin_session", "end_session", "bid", "respond", "answer", "least"]
         if self.tactic.keeps_to_plan and not self.tactic.follows_session:
             hooks.append("plan")
         return super().called_hooks() + calls(self.tactic, *hooks)
 
     def reading_notes(self, others: Sequence[Scenario] = ()) -> list[str]:
-        """Return the notes on the user's files, and say so if their network has weights, which servers ignore."""
+        """Return the notes on the user's files, on weights that servers ignore, and on the end of a run."""
         notes = super().reading_notes(others)
         if notes and (self._nodes().edge_list[2] != 1).any():
             notes.append(
                 "price-ledger ignores the weights of the links, because every neighbour has one voice"
             )
+        for part in self._server_parts:
+            for kind in getattr(part, "classes", [type(part)]):
+                if kind.settles is None and not is_predictable(part):
+                    notes.append(
+                        f"{kind.__name__}: a run ends after patience={self.patience} uneventful rounds, and missing "
+                        "entries are then inconclusive; if the class never acts after a wait or by chance, give it "
+                        "the attribute settles = True, and otherwise settles = False"
+                    )
         return notes
 
+    def switched_rules(self) -> dict[str, bool]:
+        if "pairs" in self.model_fields_set:
+            return {}
+        sentence = (
+            "a class of servers handles one deal, but the other mechanisms have three deals, which changes their "
+            "messages and verdicts; set pairs=1 for all"
+        )
+        return {sentence: self.pairs == 1}
+
     def idle_settings(self) -> list[str]:
-        """Return a sentence for a lie that changes no price, and for guesses that nobody uses."""
+        """Return a sentence for a lie that changes no price, and for guesses or patience that nobody needs."""
         sentences = super().idle_settings()
         if self.traitors and self.conduct == Misreport(factor=1):
             sentences.append(
@@ -193,6 +289,14 @@ class PriceLedgerScenario(PartyScenario):
             sentences.append(
                 f"guess_error has no effect, because servers do not guess with mechanism={self.mechanism}; remove it, "
                 "or use mechanism=averaging"
+            )
+        may_wait = any(map(has_own_code, self._server_parts)) or (
+            self.mechanism.converges and not is_perfect(self.channel)
+        )
+        if "patience" in changed(self) and not may_wait:
+            sentences.append(
+                f"patience has no effect, because accord knows when a run with mechanism={self.mechanism} is over; "
+                "remove it"
             )
         return sentences
 

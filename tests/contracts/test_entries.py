@@ -13,7 +13,9 @@ from accord.models import models
 from accord.models.networks.topologies import topologies
 
 pytestmark = pytest.mark.filterwarnings(
-    "ignore::accord.core.errors.NoEffectWarning", "ignore:.*has no effect:FutureWarning"
+    "ignore::accord.core.errors.NoEffectWarning",
+    "ignore:.*has no effect:FutureWarning",
+    "ignore:.*the negotiators closed no deal",
 )
 
 NEED_INPUT = {"attribute", "file", "given", "language-model", "person"}

@@ -62,6 +62,7 @@ SPECIAL: dict[tuple[str, str], tuple[dict[str, Any], Any]] = {
     ("optimisation", "data"): ({}, "random(features=3)"),
     ("price-ledger", "guess_error"): ({"mechanism": "averaging"}, 0.2),
     ("price-ledger", "head_start"): ({"traitors": 9}, False),
+    ("price-ledger", "patience"): ({"mechanism": "averaging", "channel": "loss(p=1)", "max_steps": 50}, 3),
     ("price-ledger", "relative_tolerance"): ({"traitors": 9}, 0.6),
     ("registers", "allow_below_bound"): ({"traitors": 2, "f": 1}, True),
     ("registers", "client_conduct"): ({"liars": 1, "clients": 3}, "silent"),
@@ -155,7 +156,9 @@ def as_text(values: Any) -> Any:
         if (name, each) not in UNUSED
     ],
 )
-@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
+@pytest.mark.filterwarnings(
+    "ignore::accord.agents.NoEffectWarning", "ignore:.*the negotiators closed no deal"
+)
 def test_a_parameter_changes_the_results(name: str, parameter: str) -> None:
     fields = models[name].Scenario.model_fields
     contexts = [{}, {"traitors": 1}, {"traitors": 1, "placement": "first"}]

@@ -127,9 +127,7 @@ def test_folders_of_earlier_versions_are_checked_by_repeats(load: Any, tmp_path:
         }
     (out / "manifest.json").write_text(json.dumps(manifest))
     assert len(Result.open(out).runs) == 1
-    with pytest.warns(
-        SettingWarning, match="wealth was 1 and is now 7|cannot compare the checksums"
-    ) as warned:
+    with pytest.warns(SettingWarning, match=r"wealth was 1 and is now 7.*cannot compare the checksums"):
         sweep(Town, {"income": [FORMS[form](load(SAVERS.replace("RATE = 1", "RATE = 7")))]}, out=out)
     result = sweep(Town, {"income": [FORMS[form](load())]}, out=out)
     assert result.sessions[0]["runs"] == [[0, 0]]

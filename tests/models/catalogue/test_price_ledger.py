@@ -8,7 +8,7 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord import InputError, Negotiator, Server, Traitor, deals, sweep
-from accord.agents import Mechanism, NoEffectWarning
+from accord.agents import Mechanism, NoEffectWarning, SettingWarning
 from accord.agents.mechanisms import mechanisms
 from accord.models import PriceLedger
 
@@ -57,16 +57,60 @@ def test_a_race_along_a_path():
     assert model.step_columns()["disagreement"][-1] == price / 2
     assert model.verdict.violated == ("agreement", "validity")
     assert model.verdict["validity"].witnesses == (2,)
+    assert [judgement.step for judgement in model.verdict.values()] == [2, 2, 3]
     parties = pd.DataFrame(model.party_columns())
     assert parties["role"].tolist() == [*["server"] * 4, "traitor", "seller", "buyer"]
     assert parties["true_entries"].tolist() == [1, 1, 0, 0, 0, 0, 0]
     assert parties["false_entries"].tolist() == [0, 0, 1, 1, 0, 0, 0]
 
 
+def test_trajectories_have_each_entry_at_each_step():
+    factors = {name: [value] for name, value in PATH.items() if name != "rng"}
+    result = sweep(
+        "price-ledger", factors | {"mechanism": "quorum(size=1)", "pairs": [2, 1]}, record="trajectories"
+    )
+    for column, price in zip(["entry", "entry_1"], result.replay(0).prices, strict=True):
+        entries = result.parties.query("run == 0 and party < 5").pivot(
+            index="step", columns="party", values=column
+        )
+        assert (entries / price).fillna(0).to_numpy().tolist() == [
+            [0, 0, 0, 0, 0],
+            [1, 0, 0, 0, 0],
+            [1, 0, 0, 1.5, 0],
+            [1, 1, 1.5, 1.5, 0],
+            [1, 1, 1.5, 1.5, 0],
+        ]
+
+
+def test_converging_opinions_violate_validity_from_the_step_since_which_they_are_false():
+    """The guesses are false, the opinions pass through the tolerance, and a small lie then pulls them out again."""
+    settings = {
+        "mechanism": "averaging",
+        "network": "path(n=3)",
+        "conduct": "misreport(factor=1.021)",
+        "guess_error": 0.05,
+    }
+    models = [PriceLedger(**PATH | settings | {"rng": seed}).run() for seed in range(12)]
+    for model in models:
+        false, step = model.step_columns()["false_share"], model.verdict["validity"].step
+        assert false[step - 1] == 0
+        assert false[step:].all()
+    assert any(
+        model.step_columns()["false_share"][2] and model.verdict["validity"].step > 2 for model in models
+    )
+
+
+def test_a_sweep_warns_once_if_a_tactic_closes_no_deal():
+    with pytest.warns(SettingWarning, match="tactic=tit-for-tat, the negotiators closed no deal") as warned:
+        sweep("price-ledger", {"tactic": ["tit-for-tat", "time-dependent"]}, replicates=2)
+    assert len(warned) == 1
+
+
 def test_a_quorum_that_stalls_violates_only_termination():
     model = PriceLedger(**PATH).run()
     assert (model.verdict.violated, model.outcome()["missing_share"]) == (("termination",), 1)
-    assert model.verdict["validity"].vacuous
+    assert not model.verdict["validity"].vacuous  # server 3 has refused a lie
+    assert PriceLedger(**PATH, conduct="silent").run().verdict["validity"].vacuous
     assert np.isnan(model.outcome()["price_error"])
 
 
@@ -120,7 +164,8 @@ def test_no_mechanism_notices_a_bluff(mechanism):
 
 
 def test_a_run_without_a_deal_tests_nothing():
-    model = PriceLedger(mechanism="merkle", traitors=3, seller_bluff=1, rng=1).run()
+    with pytest.warns(SettingWarning, match="closed no deal"):
+        model = PriceLedger(mechanism="merkle", traitors=3, seller_bluff=1, rng=1).run()
     assert (model.clock, model.outcome()["deals"]) == (1, 0)
     assert np.isnan(model.outcome()["true_share"])
     assert all(judgement.vacuous for judgement in model.verdict.values())
@@ -208,12 +253,15 @@ def test_batch_run_collects_the_shares():
         ({"witnesses": [36]}, "witnesses: .*36"),
         ({"traitors": 36}, "use traitors <= 35"),
         (
-            {"traitors": 1, "conduct": "crash"},
+            {"traitors": 1, "conduct": "delaying"},
             "does not say which price a server claims; use one of .*forging",
         ),
         ({"traitors": 1, "conduct": "replaying(after=2)"}, "only to message protocols; use replaying"),
         ({"traitors": 1, "conduct": "replaying", "pairs": 1}, "use pairs=2 or more"),
         ({"traitors": 1, "conduct": "forging + replaying"}, "use one of the two"),
+        ({"traitors": 1, "conduct": "crash(at=2, recover=1)"}, r"never restart; use crash\(at=2\)"),
+        ({"channel": "loss + leader-partition"}, "have no leader"),
+        ({"channel": "partition(groups=[[36]])"}, "no party 36"),
         ({"tactic": "equilibrium"}, "works only in the model negotiation"),
         ({"network": "failing(of=ring)"}, "work only in averaging and vectors"),
     ],
@@ -224,7 +272,7 @@ def test_invalid_settings_are_refused_before_the_run(settings, message):
 
 
 @pytest.mark.parametrize(
-    "settings", [{"guess_error": 0.2}, {"traitors": 1, "conduct": "misreport(factor=1)"}]
+    "settings", [{"guess_error": 0.2}, {"patience": 7}, {"traitors": 1, "conduct": "misreport(factor=1)"}]
 )
 def test_a_setting_without_effect_warns(settings):
     with pytest.warns(NoEffectWarning, match="has no effect"):

@@ -3,11 +3,23 @@
 from dataclasses import dataclass
 from functools import cached_property
 from math import inf, nan
+from typing import NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
 
-__all__ = ["Audit"]
+__all__ = ["Audit", "Tally"]
+
+
+class Tally(NamedTuple):
+    """The learners' entries after one round, in a few numbers."""
+
+    true: int
+    false: int
+    error: float  # the sum of the absolute errors
+    spread: float  # the greatest range of the honest entries for one deal
+    differs: bool  # whether a range is more than twice the tolerance
+    movement: float  # see `Audit.movement_since`
 
 
 @dataclass(frozen=True)
@@ -22,8 +34,8 @@ class Audit:
         The prices in their ledgers; NaN if an entry is missing.
     prices : (deals,) array
         The true prices.
-    tolerance
-        The greatest error of a true entry, as a share of the true price.
+    scales, tolerance
+        The greatest error of a true entry is the share `tolerance` of its deal's scale, such as the true price.
     has_honest_witness
         Whether an honest witness also holds the true prices.
     """
@@ -31,6 +43,7 @@ class Audit:
     learners: list[int]
     recorded: NDArray[np.float64]
     prices: NDArray[np.float64]
+    scales: NDArray[np.float64]
     tolerance: float
     has_honest_witness: bool
 
@@ -42,7 +55,7 @@ class Audit:
     @cached_property
     def limits(self) -> NDArray[np.float64]:
         """The greatest error of a true entry for each deal, in money. Rounding does not decide an exact tie."""
-        return self.tolerance * self.prices * (1 + 1e-9)
+        return self.tolerance * self.scales * (1 + 1e-9)
 
     @property
     def is_true(self) -> NDArray[np.bool_]:
@@ -60,10 +73,10 @@ class Audit:
         return np.isnan(self.recorded)
 
     def movement_since(self, earlier: "Audit") -> float:
-        """Return the greatest change of an entry, as a share of the true price; infinite if an entry is new."""
+        """Return the greatest change of an entry, as a share of its scale; infinite if an entry is new."""
         if (self.is_missing != earlier.is_missing).any():
             return inf
-        return float(np.fmax.reduce(np.abs(self.recorded - earlier.recorded) / self.prices, None, initial=0))
+        return float(np.fmax.reduce(np.abs(self.recorded - earlier.recorded) / self.scales, None, initial=0))
 
     @property
     def ranges(self) -> NDArray[np.float64]:
@@ -74,12 +87,14 @@ class Audit:
         ranges: NDArray[np.float64] = high - low
         return ranges
 
-    def measures(self) -> tuple[float, float, float, float, float]:
-        """Return the shares of true, false and missing entries, the mean error, and the greatest range of a deal."""
-        total = self.recorded.size
-        if not total:
-            return nan, nan, nan, nan, nan
-        true, false = int(np.count_nonzero(self.is_true)), int(np.count_nonzero(self.is_false))
-        error = float(self.errors.sum(where=self.errors > 0)) / (true + false) if true + false else nan
-        spread = float(np.fmax.reduce(self.ranges))
-        return true / total, false / total, (total - true - false) / total, error, spread
+    def tally_since(self, earlier: "Audit") -> Tally:
+        """Sum up the entries, and their change since an earlier audit."""
+        errors, ranges = self.errors.T[self.errors.T > 0], self.ranges
+        return Tally(
+            true=int(np.count_nonzero(self.is_true)),
+            false=int(np.count_nonzero(self.is_false)),
+            error=float(errors.cumsum()[-1]) if errors.size else 0.0,  # unlike sum, this fixes the order
+            spread=float(np.fmax.reduce(ranges, initial=nan)),
+            differs=bool((ranges > 2 * self.limits).any()),
+            movement=self.movement_since(earlier),
+        )

@@ -8,14 +8,12 @@ proof of the true price. Two conducts try other evidence:
 """
 
 from collections.abc import Sequence
-from typing import Any
 
-from ...agents.conducts import Conduct
 from ...agents.conducts.forging import Forging
 from ...agents.conducts.replaying import Replaying
-from ...agents.mechanisms import Entry
 from ...agents.messages.keys import Keys
 from ...agents.messages.mail import Mail
+from .task import Coalition, Task
 
 __all__ = ["EVIDENCE", "Evidence"]
 
@@ -24,7 +22,7 @@ EVIDENCE = (Forging, Replaying)
 
 
 class Evidence:
-    """The evidence that one traitor can produce.
+    """The evidence that the traitors of one coalition can produce.
 
     Attributes
     ----------
@@ -34,39 +32,41 @@ class Evidence:
         Whether the conduct includes `forging` or `replaying`.
     """
 
-    def __init__(self, model: Any, node: int, conduct: Conduct, signers: Sequence[int]) -> None:
-        self.model = model
-        self.node = node
-        self.keys = Keys(tuple(signers), model.secret)
+    def __init__(self, task: Task, coalition: Coalition) -> None:
+        self._task = task
+        self.conduct = conduct = coalition.conduct
+        self.keys = Keys(tuple(coalition.signers), task.secret)
         self.forges = any(isinstance(single, Forging) for single in conduct.singles)
         self.replays = any(isinstance(single, Replaying) for single in conduct.singles)
 
     def source(self, deal: int) -> int:
         """Return the deal whose price and evidence the traitor starts from."""
-        return (deal + 1) % len(self.model.prices) if self.replays else deal
+        return (deal + 1) % len(self._task.prices) if self.replays else deal
 
-    def claim(self, deal: int, book: tuple[float, ...]) -> list[Mail]:
-        """Return the messages that claim the price of a deal, given the prices that the traitor tells for all deals."""
+    def claim(self, node: int, deal: int, book: tuple[float, ...]) -> list[Mail]:
+        """Return a traitor's messages about a deal, given the prices that it tells for all deals."""
         if self.replays:
-            return self._replayed(deal, book[deal])
-        messages = self._as_witness(deal, book[deal], self.keys, self.model.prices)
+            return self._replay_deal(node, deal, book[deal])
+        messages = self._announce_price(node, deal, book[deal], self.keys, self._task.prices)
         if self.forges:
-            imitated = Keys(tuple(self.model.witness_nodes), b"not the secret")
-            messages += self._as_witness(deal, book[deal], imitated, book)
+            imitated = Keys(tuple(self._task.witnesses), b"not the secret")
+            messages += self._announce_price(node, deal, book[deal], imitated, book)
         return messages
 
-    def _replayed(self, deal: int, price: float) -> list[Mail]:
+    def _replay_deal(self, node: int, deal: int, price: float) -> list[Mail]:
         """Return what the witnesses announce about another deal. Their evidence fits only its true price."""
-        model, source = self.model, self.source(deal)
+        task, source = self._task, self.source(deal)
         if source == deal:  # only one negotiation ended with a deal, so there is nothing to replay
             return []
-        overheard = Keys(tuple(model.witness_nodes), model.secret)
-        genuine = self._as_witness(source, model.prices[source], overheard, model.prices)
+        overheard = Keys(tuple(task.witnesses), task.secret)
+        genuine = self._announce_price(node, source, task.prices[source], overheard, task.prices)
         return [mail._replace(value=price) for mail in genuine]
 
-    def _as_witness(self, deal: int, price: float, keys: Keys, book: Sequence[float]) -> list[Mail]:
+    def _announce_price(
+        self, node: int, deal: int, price: float, keys: Keys, book: Sequence[float]
+    ) -> list[Mail]:
         """Return the messages with which a witness that has these keys and this book would announce a price."""
-        entry: Entry = self.model.new_entry(self.node, deal)
+        entry = self._task.create_entry(node, deal)
         entry.price, entry.keys, entry.book = price, keys, book
-        self.model.scenario.mechanism.announce(entry, price)
+        self._task.mechanism.announce(entry, price)
         return entry.outbox

@@ -1,0 +1,78 @@
+"""History: the state of the ledgers after each round, from which a run is measured and judged."""
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from enum import Enum, auto
+from math import nan
+
+import numpy as np
+from numpy.typing import NDArray
+
+from .audit import Audit, Tally
+
+__all__ = ["Ending", "History"]
+
+
+class Ending(Enum):
+    """The reason why the rounds have ended."""
+
+    AT_REST = auto()  # the ledgers will not change any more
+    OUT_OF_PATIENCE = auto()  # nothing has happened for a long time, but something still might
+
+
+@dataclass(kw_only=True)
+class History:
+    """The course of a dissemination so far.
+
+    Attributes
+    ----------
+    ledgers : (n, deals) array
+        The present entries of all servers; NaN if an entry is missing, and for liars.
+    audit
+        The present entries of the learners, beside the true prices.
+    tallies
+        One for each round, beginning with round 1.
+    messages
+        The number of messages that servers have sent by the mechanism, counted once for each link.
+    is_tested
+        Whether a learner has recorded a price, or has heard a false one.
+    ending
+        None while the rounds go on.
+    """
+
+    ledgers: NDArray[np.float64]
+    audit: Audit
+    tallies: list[Tally] = field(default_factory=list)
+    messages: int = 0
+    is_tested: bool = False
+    ending: Ending | None = None
+
+    @property
+    def clock(self) -> int:
+        """The number of finished rounds."""
+        return len(self.tallies)
+
+    @property
+    def last_change(self) -> int:
+        """The latest round in which a learner recorded or revised a price; 0 if there is none."""
+        return self.find_last_round(lambda tally: tally.movement > 0)
+
+    def find_last_round(self, condition: Callable[[Tally], bool]) -> int:
+        """Return the latest round whose tally meets a condition; 0 if there is none."""
+        return next((step for step in range(self.clock, 0, -1) if condition(self.tallies[step - 1])), 0)
+
+    def measure_round(self, step: int) -> tuple[float, float, float, float, float]:
+        """Return the shares of true, false and missing entries, the mean error, and the greatest range of a deal."""
+        total = self.audit.recorded.size
+        if not step or not total:
+            return nan, nan, nan, nan, nan
+
+        tally = self.tallies[step - 1]
+        recorded = tally.true + tally.false
+        total_error = tally.error
+        if (
+            step == self.clock
+        ):  # replays compare every bit of the final error, so it keeps numpy's order of summation
+            total_error = float(self.audit.errors.sum(where=self.audit.errors > 0))
+        error = total_error / recorded if recorded else nan
+        return tally.true / total, tally.false / total, (total - recorded) / total, error, tally.spread

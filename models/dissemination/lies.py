@@ -1,0 +1,166 @@
+"""Lies: how the conduct of a traitor becomes messages about the prices of deals.
+
+A conduct that quotes opinions chooses the price that each neighbour hears, and `misreport` multiplies the true price.
+`evidence.py` adds the signatures and proofs.
+"""
+
+from collections.abc import Callable
+from functools import cached_property
+from math import isfinite
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...agents.conducts import Claims, Conduct, View
+from ...agents.conducts.crash import Crash
+from ...agents.conducts.forging import Forging
+from ...agents.conducts.misreport import Misreport
+from ...agents.messages.mail import Mail
+from ...agents.party.parts import Agents
+from .audit import Audit
+from .evidence import EVIDENCE, Evidence
+from .task import Coalition, Task
+
+__all__ = ["USUAL_LIE", "AskAgent", "Insight", "Lies", "can_lie", "choose_prices", "list_distortions"]
+
+USUAL_LIE = Misreport(factor=1.5)
+
+Values = NDArray[np.float64]
+Nodes = NDArray[np.integer]
+AskAgent = Callable[[int, int, float, Values], float | None]
+"""Asks a user's `Traitor` for its quote, given its node, the listener, the honest price, and all opinions on it."""
+
+
+def can_lie(kind: type[Conduct]) -> bool:
+    """Return whether a server can follow a kind of conduct."""
+    is_special = issubclass(kind, (Misreport, Crash, *EVIDENCE))
+    return not kind.needs_briefing and (is_special or kind.defines("quote"))
+
+
+def list_distortions(conduct: Conduct) -> list[Conduct]:
+    """Return the parts of a conduct that change the price, in the order in which they apply."""
+    distortions = [single for single in conduct.singles if not isinstance(single, (Crash, *EVIDENCE))]
+    if not distortions and any(isinstance(single, Forging) for single in conduct.singles):
+        return [USUAL_LIE]
+    return distortions
+
+
+class Insight:
+    """What the traitors know at the start of the round `clock`: the task, and all ledgers."""
+
+    def __init__(self, task: Task, clock: int, audit: Audit) -> None:
+        self.task = task
+        self._clock = clock
+        self._audit = audit
+
+    @cached_property
+    def opinions(self) -> Values:
+        """The opinion of each server on each deal, (n, deals). A server without an entry holds its guess."""
+        task, audit = self.task, self._audit
+        opinions = task.guesses.copy()
+        opinions[task.is_witness] = task.prices
+        opinions[task.is_learner] = np.where(audit.is_missing, opinions[task.is_learner], audit.recorded)
+        return opinions
+
+    @cached_property
+    def _honest_statistics(self) -> dict[str, Values]:
+        honest = np.delete(self.opinions, list(self.task.conducts), axis=0)
+        return {
+            "honest_low": honest.min(axis=0),
+            "honest_high": honest.max(axis=0),
+            "honest_mean": honest.mean(axis=0),
+        }
+
+    def build_view(self, speakers: Nodes, listeners: Nodes, own: Values) -> View:
+        """Return what a conduct sees, with one entry for each link and deal. The links are sorted by their speakers."""
+        task = self.task
+        degrees = task.network.out_degrees[speakers]
+        places = np.arange(len(speakers)) - np.searchsorted(speakers, speakers)
+        # an even number of turns, because the middle one of an odd number would stand for the true price
+        last_places = degrees + degrees % 2 - 1
+        turns = np.where(places == last_places, 1.0, places * (1 / last_places))
+
+        arrays = {
+            "own": own,
+            "opening": task.guesses[speakers],
+            "listener": self.opinions[listeners],
+            "low": task.hull[0],
+            "high": task.hull[1],
+            **self._honest_statistics,
+            "turn": turns[:, None],
+            "luck": task.conduct_rng.random(own.shape),
+        }
+        flat = {name: np.broadcast_to(array, own.shape).ravel() for name, array in arrays.items()}
+        return View(step=self._clock, **flat)
+
+
+def choose_prices(
+    insight: Insight, evidence: Evidence, speakers: Nodes, listeners: Nodes, ask_agent: AskAgent | None = None
+) -> Values:
+    """Return the prices that members of a coalition tell over all their links, (links, deals); NaN means silence."""
+    prices = insight.task.prices
+    sources = [prices[evidence.source(deal)] for deal in range(len(prices))]
+    told = np.full((len(listeners), len(prices)), sources)
+    if not told.size:
+        return told
+
+    for distortion in list_distortions(evidence.conduct):
+        if isinstance(distortion, Misreport):  # like a seller that overstates its cost, without limit
+            own = told.ravel()
+            lie = distortion.claim(Claims(own, own < 0, np.zeros_like(own), np.full_like(own, np.inf)))
+        elif ask_agent is not None and isinstance(distortion, Agents):
+            quotes = [
+                ask_agent(int(speakers[link]), int(listeners[link]), float(price), insight.opinions[:, deal])
+                for (link, deal), price in np.ndenumerate(told)
+            ]
+            lie = np.array(quotes, dtype=float)
+        else:
+            lie = distortion.quote(insight.build_view(speakers, listeners, told))
+        told = np.full(told.size, np.asarray(lie, dtype=float)).reshape(told.shape)
+    return told
+
+
+class Lies:
+    """The lies of one traitor.
+
+    Attributes
+    ----------
+    have_changed : bool
+        Whether the latest round had other prices than the one before it.
+    """
+
+    def __init__(self, task: Task, node: int, coalition: Coalition, ask_agent: AskAgent | None) -> None:
+        self._node = node
+        self._listeners = task.network.out_neighbours(node)
+        self._evidence = Evidence(task, coalition)
+        self._ask_agent = ask_agent
+        distortions = list_distortions(coalition.conduct)
+        self._is_constant = all(type(single) is Misreport or single.is_constant for single in distortions)
+        self.have_changed = False
+        self._told: Values | None = None
+        self._messages: list[tuple[int, int, list[Mail]]] = []
+
+    def write_messages(self, insight: Insight) -> list[tuple[int, int, list[Mail]]]:
+        """Return the messages of this round, as triples of a listener, a deal and the messages about it."""
+        if self._told is None or not self._is_constant:
+            speakers = np.full(len(self._listeners), self._node)
+            told = choose_prices(insight, self._evidence, speakers, self._listeners, self._ask_agent)
+            if self._told is None or not np.array_equal(told, self._told, equal_nan=True):
+                self.have_changed = True
+                self._told = told
+                self._messages = self._add_evidence(told)
+        return self._messages
+
+    def _add_evidence(self, told: Values) -> list[tuple[int, int, list[Mail]]]:
+        books = [tuple(row) for row in told.tolist()]
+        claims = {book: self._claim_book(book) for book in set(books)}
+        return [
+            (listener, deal, messages)
+            for listener, book in zip(self._listeners.tolist(), books, strict=True)
+            for deal, messages in claims[book].items()
+        ]
+
+    def _claim_book(self, book: tuple[float, ...]) -> dict[int, list[Mail]]:
+        """Return the messages that claim these prices, by deal."""
+        deals = [deal for deal, price in enumerate(book) if isfinite(price)]
+        return {deal: self._evidence.claim(self._node, deal, book) for deal in deals}

@@ -1,0 +1,135 @@
+"""Post: the delivery of messages along the links of a network, in whole rounds.
+
+The channel affects the messages of all servers that follow the mechanism. Lies bypass it, which is the worst case.
+"""
+
+from collections import Counter, defaultdict
+from collections.abc import Sequence
+from math import inf
+from operator import attrgetter
+
+from ...agents.messages.mail import Mail
+from ...agents.party.acting import Said
+from ...core.parameters import has_own_code
+from ..messages.channels import Row
+from .task import Task, count_rounds, is_perfect
+
+__all__ = ["Post"]
+
+
+class Post:
+    """The messages between servers. None arrives in its own round, so the order of the servers does not matter.
+
+    Attributes
+    ----------
+    clock : int
+        The present round.
+    listeners : list of list of int
+        The servers that hear each server.
+    channel : Row or None
+        None if every message arrives in the next round.
+    messages : int
+        The number of honest messages in the finished rounds, counted once for each link, even if they were lost.
+    busy_until : int
+        The round by which all honest messages so far have arrived or been lost.
+    news_until : int
+        The same, but without the messages that a mechanism of the user merely repeats.
+    """
+
+    def __init__(self, task: Task) -> None:
+        network = task.network
+        self._task = task
+        self.clock = 1
+        self.listeners: list[list[int]] = [network.out_neighbours(node).tolist() for node in range(network.n)]
+        self.channel = None if is_perfect(task.channel) else Row.of(task.channel).among(network.n, network.n)
+        self.messages = self.busy_until = self.news_until = 0
+
+        # by listener and deal
+        self._arrived: list[list[list[Mail]]] = [[[] for _ in task.prices] for _ in self.listeners]
+        self._next: list[list[list[Mail]]] = [[[] for _ in task.prices] for _ in self.listeners]
+        # by round
+        self._routed: defaultdict[int, list[tuple[int, int, int, Mail]]] = defaultdict(list)
+        self._counts: Counter[int] = Counter()
+        # by sender, listener and deal: the round of the latest message that was sent, and of the latest that arrived
+        self._sent: dict[tuple[int, int, int], int] = {}
+        self._heard: dict[tuple[int, int, int], int] = {}
+
+        self._may_repeat = has_own_code(task.mechanism) and not task.mechanism.converges
+        self._statements: set[str] = set()
+
+    def collect(self, listener: int) -> list[list[Mail]]:
+        """Remove and return the messages that have arrived for a server, by deal. It must do so in every round."""
+        messages = [inbox.copy() for inbox in self._arrived[listener]]
+        for inbox in self._arrived[listener]:
+            inbox.clear()  # new inboxes in each round would keep the garbage collector busy in large networks
+        return messages
+
+    def send(self, sender: int, listeners: Sequence[int], deal: int, messages: Sequence[Mail]) -> None:
+        """Send honest messages through the channel."""
+        if not listeners:
+            return
+        if self.channel is None and not self._task.resends:
+            for listener in listeners:
+                self._next[listener][deal] += messages
+            self._counts[self.clock] += len(listeners) * len(messages)
+            last_arrival = self.clock + 1
+        else:
+            last_arrival = self._route_messages(sender, listeners, deal, messages)
+
+        self.busy_until = max(self.busy_until, last_arrival)
+        if self._may_repeat:
+            statement = repr((listeners, deal, messages))  # the data of a message need not be hashable
+            if statement in self._statements:
+                return
+            self._statements.add(statement)
+        self.news_until = max(self.news_until, last_arrival)
+
+    def send_directly(self, listener: int, deal: int, messages: Sequence[Mail]) -> None:
+        """Let messages arrive in the next round without counting them: lies, or a server's messages to itself."""
+        self._next[listener][deal] += messages
+
+    def deliver(self) -> None:
+        """End a round, so that the messages that arrive in the next one can be collected."""
+        self.messages += self._counts.pop(self.clock, 0)
+        self.clock += 1
+
+        routed = self._routed.pop(self.clock, [])
+        for sent, listener, deal, mail in routed:
+            self._next[listener][deal].append(mail)
+            self._heard[mail.sender, listener, deal] = sent
+        for listener, deal in {(listener, deal) for _, listener, deal, _ in routed}:
+            self._next[listener][deal].sort(key=attrgetter("sender"))
+        self._arrived, self._next = self._next, self._arrived
+
+    def is_up_to_date(self, since: int) -> bool:
+        """Return whether each link that was used after a round has also delivered a message from after this round."""
+        return all(self._heard.get(link, 0) > since for link, sent in self._sent.items() if sent > since)
+
+    def _route_messages(
+        self, sender: int, listeners: Sequence[int], deal: int, messages: Sequence[Mail]
+    ) -> int:
+        """Schedule messages and their repetitions, and return the round by which all have arrived or been lost."""
+        task = self._task
+        is_superseded = task.mechanism.converges and sender not in task.witnesses  # by the next opinion
+        resends = 0 if is_superseded else task.resends
+        last_attempt = min(self.clock + resends, int(task.last_rounds[sender]))
+
+        last_arrival = last_attempt + 1
+        for attempt in range(self.clock, last_attempt + 1):
+            self._counts[attempt] += len(listeners) * len(messages)
+            for listener in listeners:
+                self._sent[sender, listener, deal] = self.clock
+                for mail in messages:
+                    for arrival in self._draw_arrivals(attempt, listener, mail):
+                        self._routed[arrival].append((self.clock, listener, deal, mail))
+                        last_arrival = max(last_arrival, arrival)
+        return last_arrival
+
+    def _draw_arrivals(self, sent: int, listener: int, mail: Mail) -> list[int]:
+        """Return the rounds in which a message arrives: usually one, and none if it is lost."""
+        if self.channel is None:
+            return [sent + 1]
+        now = float(sent - self._task.first_honest_round)
+        message = Said(mail.value, mail.topic, mail.data)
+        times = self.channel.route(self._task.channel_rng, now, mail.sender, listener, message, (now,))
+        return [sent + max(count_rounds(time - now), 1) for time in times if time < inf]

@@ -1,0 +1,126 @@
+"""Rest: the rule that ends a dissemination.
+
+accord's own mechanisms only react to messages, so a silent round proves that their run is over. Code of the user may be
+waiting for a later round. Unless it declares that it `settles`, its run goes on until all entries are final, or until
+nothing has happened for `patience` rounds. The second kind of end proves nothing about the entries that are missing.
+"""
+
+from collections.abc import Collection
+from math import inf
+from typing import Any
+
+from ...agents.mechanisms import Mechanism
+from ...agents.party.parts import Agents
+from ...core.parameters import has_own_code, is_of_accord
+from ..messages.borders import Border
+from ..messages.channels import Row
+from .history import Ending, History
+from .lies import Lies
+from .post import Post
+from .task import Task, count_rounds
+
+__all__ = ["Rest", "has_converged", "is_predictable"]
+
+
+class Rest:
+    """The rule that ends one run. `lies` has those of all traitors."""
+
+    def __init__(self, task: Task, history: History, post: Post, lies: Collection[Lies]) -> None:
+        self._task = task
+        self._history = history
+        self._post = post
+        self._lies = lies
+        singles = [single for coalition in task.coalitions for single in coalition.conduct.singles]
+        self._is_predictable = all(map(is_predictable, [task.mechanism, *singles]))
+        self._has_own_code = any(map(has_own_code, [task.mechanism, *singles]))
+
+        # the latest noticeable change of the ledgers, and the round by which the messages up to then have arrived
+        self._changed_at = self._delivered_at = 0
+        self._ledgers_then = history.audit
+
+        periods = [getattr(stage, "every", None) or 0 for stage in task.channel.joined]
+        self._patience = task.patience + count_rounds(max(periods))  # a periodic partition opens in this time
+        self._channel_recovers_at = task.first_honest_round + count_rounds(_find_recovery(task))
+
+    def find_ending(self) -> Ending | None:
+        """Take note of the latest round, and return why the run ends with it; None if it goes on."""
+        task, history = self._task, self._history
+        if not task.prices:
+            return Ending.AT_REST
+
+        noticeable = task.tolerance / 1000 if task.mechanism.converges else 0
+        if history.audit.movement_since(self._ledgers_then) > noticeable:
+            self._changed_at = history.clock
+            self._delivered_at = self._post.busy_until
+            self._ledgers_then = history.audit
+
+        if history.clock <= task.first_honest_round:
+            return None
+        return self._end_opinions() if task.mechanism.converges else self._end_records()
+
+    def _end_records(self) -> Ending | None:
+        """Apply the rule for servers that record a price once."""
+        clock, post = self._history.clock, self._post
+        if self._changed_at == clock:
+            return None
+
+        is_silent = post.busy_until <= clock
+        is_complete = not self._history.audit.is_missing.any()
+        lies_can_surprise = self._has_own_code and self._have_lies_changed()
+        if is_silent and (is_complete or (self._is_predictable and not lies_can_surprise)):
+            return Ending.AT_REST
+        are_decisions = isinstance(self._task.mechanism, Agents)  # a `Mechanism` may revise its entries
+        if is_complete and are_decisions and clock >= self._delivered_at:
+            return Ending.AT_REST
+        return self._wait_after(max(self._changed_at, post.news_until))
+
+    def _end_opinions(self) -> Ending | None:
+        """Apply the rule for servers that revise their opinions, and therefore never fall silent."""
+        history, post = self._history, self._post
+        earlier, latest = (tally.movement for tally in history.tallies[-2:])
+        if not has_converged(earlier, latest, self._task.tolerance):
+            return None
+
+        if self._is_predictable:
+            if self._have_lies_changed():
+                return None
+            if post.channel is None:
+                return Ending.AT_REST if post.busy_until <= history.clock + 1 else None
+            # opinions also stand still while the news is lost or late
+            has_waited = history.clock > max(self._changed_at, self._delivered_at)
+            if has_waited and post.is_up_to_date(self._changed_at):
+                return Ending.AT_REST
+        return self._wait_after(max(self._changed_at, self._delivered_at))
+
+    def _have_lies_changed(self) -> bool:
+        return any(lies.have_changed for lies in self._lies)
+
+    def _wait_after(self, last_event: int) -> Ending | None:
+        waited = self._history.clock - max(last_event, self._channel_recovers_at)
+        return Ending.OUT_OF_PATIENCE if waited >= self._patience else None
+
+
+def _find_recovery(task: Task) -> float:
+    """Return the time until which a run waits for its channel. This is the first end of its last partition."""
+    channel = Row.of(task.channel)
+    borders = [stage for stage in channel.stages if isinstance(stage, Border)]
+    ends = [border.until for border in borders]
+    return max((end for end in (channel.stable_from(), *ends) if end < inf), default=0.0)
+
+
+def is_predictable(part: Any) -> bool:
+    """Return whether a mechanism or a single conduct has no plan for later rounds."""
+    if isinstance(part, Agents):
+        return all(kind.settles for kind in part.classes)
+    if part.settles is not None:
+        return bool(part.settles)
+    if isinstance(part, Mechanism):
+        return is_of_accord(part.learn) and is_of_accord(part.relay)
+    return part.is_constant or not has_own_code(part)
+
+
+def has_converged(earlier: float, latest: float, tolerance: float) -> bool:
+    """Return whether opinions with these two last movements are within a hundredth of the tolerance of their limits."""
+    # Small steps are not enough on a network that mixes slowly, so also add up the geometric series of all steps.
+    remaining = latest * latest / (earlier - latest) if latest < earlier else inf
+    return latest < 1e-14 or (latest < tolerance / 1000 and remaining < tolerance / 100)

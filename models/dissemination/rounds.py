@@ -1,0 +1,121 @@
+"""Rounds: servers follow the mechanism, traitors lie, and the post delivers their messages."""
+
+from collections.abc import Callable
+from functools import cached_property
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...agents.mechanisms import Entry
+from ...agents.messages.machine import is_value
+from ...agents.messages.mail import Mail
+from .history import History
+from .lies import AskAgent, Insight, Lies
+from .post import Post
+from .rest import Rest
+from .task import Task, tells_lies
+
+__all__ = ["Rounds"]
+
+
+class Rounds:
+    """A dissemination that is played message by message.
+
+    Attributes
+    ----------
+    history : History
+    lies : dict
+        The lies of each traitor that does not follow the mechanism, by node.
+    """
+
+    def __init__(self, task: Task, ask_agent: AskAgent | None = None) -> None:
+        self.task = task
+        self.post = Post(task)
+        self.lies = {
+            node: Lies(task, node, coalition, ask_agent)
+            for coalition in task.coalitions
+            if tells_lies(coalition.conduct)
+            for node in coalition.nodes
+        }
+        empty = np.full(task.guesses.shape, np.nan)
+        self.history = History(ledgers=empty, audit=task.audit_ledgers(empty))
+        self._rest = Rest(task, self.history, self.post, list(self.lies.values()))
+
+    @cached_property
+    def entries(self) -> dict[int, list[Entry]]:
+        """What each server that follows the mechanism knows about each deal, by node."""
+        task = self.task
+        followers = [node for node in range(task.network.n) if node not in self.lies]
+        return {
+            node: [task.create_entry(node, deal) for deal in range(len(task.prices))] for node in followers
+        }
+
+    def play_round(self, give_turn: Callable[[int], None]) -> None:
+        """Play one round. `give_turn` lets the server at a node act, usually through `take_turn`."""
+        task, history, clock = self.task, self.history, self.post.clock
+        self._insight = Insight(task, clock, history.audit)
+        for lies in self.lies.values():
+            lies.have_changed = False
+
+        for node, last_round in enumerate(task.last_rounds.tolist()):
+            first_round = 1 if node in self.lies else task.first_honest_round
+            if task.prices and first_round <= clock <= last_round:
+                give_turn(node)
+            else:
+                self.post.collect(node)
+
+        before = history.audit
+        history.ledgers = self._read_ledgers()
+        history.audit = task.audit_ledgers(history.ledgers)
+        history.tallies.append(history.audit.tally_since(before))
+        history.is_tested = history.is_tested or not history.audit.is_missing.all()
+        history.ending = self._rest.find_ending()
+
+        self.post.deliver()
+        history.messages = self.post.messages
+
+    def take_turn(self, node: int) -> None:
+        """Let the server at a node act, whether it lies or not."""
+        if node in self.lies:
+            self.tell_lies(node)
+        else:
+            self.follow_mechanism(node)
+
+    def follow_mechanism(self, node: int) -> None:
+        """Let a server read its messages about each deal, update its ledger, and speak to its neighbours."""
+        task, post, mechanism = self.task, self.post, self.task.mechanism
+        for entry, inbox in zip(self.entries[node], self._collect_mail(node), strict=True):
+            if node not in task.witnesses:
+                mechanism.learn(entry, inbox)
+            else:
+                if post.clock == task.first_honest_round:
+                    mechanism.announce(entry, task.prices[entry.deal])
+                mechanism.relay(entry, inbox)
+
+            if entry.outbox:
+                post.send(node, post.listeners[node], entry.deal, entry.outbox)
+                entry.outbox.clear()
+
+    def tell_lies(self, node: int) -> None:
+        """Let a traitor tell each neighbour a price for each deal, with the best evidence that it can produce."""
+        self.post.collect(node)  # it knows more than its messages could tell it
+        for listener, deal, messages in self.lies[node].write_messages(self._insight):
+            self.post.send_directly(listener, deal, messages)
+
+    def _collect_mail(self, node: int) -> list[list[Mail]]:
+        """Return a server's messages by deal, and note if they put a learner to the test."""
+        inboxes, history = self.post.collect(node), self.history
+        if not history.is_tested and self.task.is_learner[node]:
+            for inbox, price, limit in zip(inboxes, self.task.prices, history.audit.limits, strict=True):
+                if any(is_value(mail.value) and abs(mail.value - price) > limit for mail in inbox):
+                    history.is_tested = True
+        return inboxes
+
+    def _read_ledgers(self) -> NDArray[np.float64]:
+        """Return the entries of all servers, (n, deals); NaN where there is none."""
+        prices = [entry.price for entries in self.entries.values() for entry in entries]
+        ledgers = np.full(self.task.guesses.shape, np.nan)
+        ledgers[list(self.entries)] = np.array(prices, dtype=float).reshape(
+            len(self.entries), len(self.task.prices)
+        )
+        return ledgers

@@ -1,0 +1,181 @@
+"""The task of a dissemination: which prices must spread, over which network, and against which faults."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from math import ceil
+from typing import Any, NamedTuple
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...agents.conducts import Conduct
+from ...agents.conducts.crash import Crash
+from ...agents.mechanisms import Entry, Mechanism
+from ...agents.messages.keys import Keys
+from ...core.parameters import has_own_code
+from ..messages.channels import Channel, Row
+from ..networks.network import Network
+from .audit import Audit
+
+__all__ = ["NEVER", "Coalition", "Task", "count_rounds", "is_perfect", "tells_lies"]
+
+Values = NDArray[np.float64]
+
+NEVER = 2**40
+"""A round that no run reaches."""
+
+
+class Coalition(NamedTuple):
+    """The traitors that share one conduct, ascending. They also share the keys of the `signers`, their witnesses."""
+
+    conduct: Conduct
+    nodes: list[int]
+    signers: list[int]
+
+
+@dataclass(frozen=True, kw_only=True, eq=False)
+class Task:
+    """Everything that determines a dissemination.
+
+    Parameters
+    ----------
+    network, mechanism, witnesses
+        The links between the servers, the rule of the honest ones, and the nodes that know the prices.
+    conducts
+        The conduct of each traitor, by node. Traitors with the same object form a coalition.
+    prices
+        The true price of each deal.
+    guesses : (n, deals) array
+        Each server's private estimates.
+    hull
+        The lowest and the highest credible price of each deal, by which conducts measure their lies.
+    tolerance, scales
+        An entry is true if its error is at most the share `tolerance` of its deal's scale.
+    head_start
+        Whether the traitors speak one round before the honest servers.
+    channel, resends
+        What happens to the messages of servers that follow the mechanism, and how often these are sent again.
+    patience
+        The number of uneventful rounds that end a run if it is not certain to be over.
+    secret
+        The source of all signatures.
+    conduct_rng, channel_rng
+        The random numbers of the lies and of the channel.
+    """
+
+    network: Network
+    mechanism: Mechanism
+    witnesses: frozenset[int]
+    conducts: Mapping[int, Conduct]
+    prices: tuple[float, ...]
+    guesses: Values
+    hull: tuple[Values, Values]
+    tolerance: float
+    scales: Values
+    head_start: bool
+    channel: Channel
+    resends: int
+    patience: int
+    secret: bytes
+    conduct_rng: np.random.Generator
+    channel_rng: np.random.Generator
+
+    @property
+    def first_honest_round(self) -> int:
+        """The round in which the witnesses announce the prices. Crashes and channels count their time from here."""
+        return 2 if self.head_start else 1
+
+    @cached_property
+    def is_witness(self) -> NDArray[np.bool_]:
+        """Whether each server is a witness, (n,)."""
+        is_witness = np.zeros(self.network.n, dtype=np.bool_)
+        is_witness[list(self.witnesses)] = True
+        return is_witness
+
+    @cached_property
+    def is_learner(self) -> NDArray[np.bool_]:
+        """Whether each server must learn the prices, (n,). Traitors do not count, even if they follow the mechanism."""
+        is_learner = ~self.is_witness
+        is_learner[list(self.conducts)] = False
+        return is_learner
+
+    @cached_property
+    def learners(self) -> list[int]:
+        """The nodes of the servers that must learn the prices, ascending."""
+        nodes: list[int] = np.flatnonzero(self.is_learner).tolist()
+        return nodes
+
+    @cached_property
+    def coalitions(self) -> list[Coalition]:
+        """The traitors, grouped by their conducts."""
+        groups: dict[int, list[int]] = {}
+        for node in sorted(self.conducts):
+            groups.setdefault(id(self.conducts[node]), []).append(node)
+        return [
+            Coalition(self.conducts[nodes[0]], nodes, sorted(self.witnesses.intersection(nodes)))
+            for nodes in groups.values()
+        ]
+
+    @cached_property
+    def last_rounds(self) -> NDArray[np.int64]:
+        """The last round in which each server acts, (n,); `NEVER` unless it crashes."""
+        last_rounds = np.full(self.network.n, NEVER, dtype=np.int64)
+        for conduct, nodes, _ in self.coalitions:
+            for crash in (single for single in conduct.singles if isinstance(single, Crash)):
+                for place, node in enumerate(nodes):
+                    lifetime = count_rounds(crash.at + place * crash.stagger)
+                    last_round = self.first_honest_round + lifetime - 1 if lifetime else 0
+                    last_rounds[node] = min(last_rounds[node], last_round)
+        return last_rounds
+
+    @cached_property
+    def commitment(self) -> Any:
+        """What all servers have received over a trusted channel, such as a Merkle root."""
+        return self.mechanism.commit(self.prices)
+
+    def create_entry(self, node: int, deal: int) -> Entry:
+        """Return what a server knows about a deal before it has heard anything."""
+        is_witness = node in self.witnesses
+        return Entry(
+            node=node,
+            deal=deal,
+            price=self.prices[deal] if is_witness else None,
+            guess=float(self.guesses[node, deal]),
+            witnesses=self.witnesses,
+            keys=Keys((node,), self.secret),
+            commitment=self.commitment,
+            book=self.prices if is_witness else (),
+        )
+
+    def audit_ledgers(self, ledgers: Values) -> Audit:
+        """Compare the learners' entries with the true prices. `ledgers` has the entries of all servers, (n, deals)."""
+        return Audit(
+            learners=self.learners,
+            recorded=ledgers.compress(self.is_learner, axis=0),
+            prices=np.array(self.prices),
+            scales=self.scales,
+            tolerance=self.tolerance,
+            has_honest_witness=any(node not in self.conducts for node in self.witnesses),
+        )
+
+
+def tells_lies(conduct: Conduct) -> bool:
+    """Return whether a traitor with this conduct speaks for itself, instead of following the mechanism."""
+    return any(single.lies and not isinstance(single, Crash) for single in conduct.singles)
+
+
+def is_perfect(channel: Channel) -> bool:
+    """Return whether a channel is known to deliver every message once, in the next round."""
+    row = Row.of(channel)
+    is_prompt = row.worst() <= 1 and row.stable_from() == 0
+    return is_prompt and row.reliable() and not row.repeats and not has_own_code(channel)
+
+
+def count_rounds(duration: float) -> int:
+    """Round a duration up to whole rounds, without regard to errors of floating-point arithmetic.
+
+    >>> count_rounds(2.1), count_rounds((0.1 + 0.2) * 10)
+    (3, 3)
+    """
+    return ceil(round(min(duration, NEVER), 9))

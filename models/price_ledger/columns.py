@@ -1,0 +1,82 @@
+"""The columns of `price-ledger`, and the rows that describe its agents."""
+
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ..dissemination.task import Task
+from ..records import TRAITOR_NODES, Column
+
+__all__ = ["MEASURES", "PARTY_COLUMNS", "RUN_COLUMNS", "STEP_COLUMNS", "describe_agents"]
+
+_ENTRIES = "of the entries of the honest servers that are not witnesses"
+MEASURES = {
+    "true_share": Column("float64", "1", f"share {_ENTRIES} that are within the tolerance of the true price"),
+    "false_share": Column("float64", "1", f"share {_ENTRIES} that have a false price"),
+    "missing_share": Column("float64", "1", f"share {_ENTRIES} that have no price"),
+    "price_error": Column(
+        "float64",
+        "value",
+        f"mean absolute error {_ENTRIES}, in money; missing if they have recorded no price",
+    ),
+}
+RUN_COLUMNS = {
+    "nodes": Column("int64", "parties", "number of servers, including the traitors"),
+    "edges": Column("int64", "edges", "number of links in the network"),
+    "witnesses": Column("int64", "parties", "number of witnesses"),
+    "traitor_witnesses": Column("int64", "parties", "number of witnesses that are traitors"),
+    "traitor_nodes": TRAITOR_NODES,
+    "deals": Column("int64", "deals", "number of negotiations that ended with a deal"),
+    "price": Column("float64", "value", "mean price of the deals; missing without a deal"),
+    **MEASURES,
+    "messages": Column(
+        "int64", "messages", "messages of honest servers, each with one price for one neighbour"
+    ),
+    "rounds": Column("int64", "rounds", "last round in which a server recorded or revised a price"),
+}
+STEP_COLUMNS = {
+    **MEASURES,
+    "disagreement": Column("float64", "value", "greatest difference between two honest entries for one deal"),
+}
+PARTY_COLUMNS = {
+    "party": Column("int64", "1", "node id of the agent"),
+    "label": Column("str", "1", "name of the agent"),
+    "role": Column("str", "1", "server, traitor, buyer or seller"),
+    "witness": Column("bool", "1", "whether the agent is a witness"),
+    "true_entries": Column(
+        "int64", "deals", "true prices in the ledger of an honest server; 0 for other agents"
+    ),
+    "false_entries": Column("int64", "deals", "false prices in the ledger of an honest server"),
+    "entry": Column(
+        "float64",
+        "value",
+        "price of deal 0 in the server's ledger; missing if it has none; trajectories also have `entry_1` and so on",
+    ),
+}
+
+
+def describe_agents(
+    task: Task, ledgers: NDArray[np.float64], pairs: int, *, all_deals: bool
+) -> dict[str, NDArray[Any]]:
+    """Return the role and the entries of each server and negotiator, given the ledgers at one step, (n, deals)."""
+    servers, agents = task.network.n, task.network.n + 2 * pairs
+    roles = np.array(["server"] * servers + ["seller", "buyer"] * pairs, dtype=object)
+    roles[list(task.conducts)] = "traitor"
+
+    audit = task.audit_ledgers(ledgers)
+    true, false = np.zeros((2, agents), dtype=np.int64)
+    true[list(task.witnesses.difference(task.conducts))] = len(task.prices)
+    true[audit.learners] = audit.is_true.sum(axis=1)
+    false[audit.learners] = audit.is_false.sum(axis=1)
+
+    entries = np.full((pairs, agents), np.nan)
+    entries[: len(task.prices), :servers] = ledgers.T
+    return {
+        "role": roles,
+        "witness": np.isin(np.arange(agents), list(task.witnesses)),
+        "true_entries": true,
+        "false_entries": false,
+        "entry": entries[0],
+        **{f"entry_{deal}": entries[deal] for deal in range(1, pairs) if all_deals},
+    }

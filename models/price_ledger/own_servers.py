@@ -1,0 +1,149 @@
+"""The rounds of `price-ledger` if the mechanism is a user's class of servers, which handles one deal.
+
+A lie must have the form that these servers expect. Each liar therefore runs a hidden server of the same class as if it
+were a witness, and copies the data of its messages. For a topic that witnesses do not use, it copies overheard data.
+"""
+
+from collections import defaultdict
+from math import nan
+from numbers import Real
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...agents.merkle.ledger import Ledger
+from ...agents.messages.machine import Decide, Send
+from ...agents.messages.mail import Mail
+from ...core.errors import InputError, quoted
+from ..dissemination.rounds import Rounds
+from ..dissemination.task import Task
+from .stage import LedgerStage
+
+__all__ = ["OwnServerRounds"]
+
+
+class OwnServerRounds(Rounds):
+    """Rounds in which the `step` of the user's agents takes the place of a mechanism."""
+
+    def __init__(self, task: Task, stage: LedgerStage) -> None:
+        super().__init__(task, stage.ask_traitor)
+        self._stage = stage
+        self._price = task.prices[0] if task.prices else nan
+        self._topics = [topic for kind in stage.model.scenario.mechanism.classes for topic in kind.topics]
+        self._unsent: defaultdict[int, list[Any]] = defaultdict(list)  # an agent can speak in its __init__
+        self._own_data: defaultdict[int, dict[str, Any]] = defaultdict(dict)  # by liar and topic
+        self._overheard_data: dict[str, Any] = {}
+        self._latest_lies: dict[int, list[tuple[int, Mail]]] = {}
+        self._create_servers()
+
+    def _create_servers(self) -> None:
+        """Give each agent what it knows at the start, and call its ``__init__``."""
+        task, stage = self.task, self._stage
+        book = Ledger([self._price])
+        root, proof = book.root, book.proof(0)
+        for node, agent in stage.followers.items():
+            knows_price = node in task.witnesses or node in self.lies
+            guess = float(task.guesses[node, 0]) if task.prices else nan
+            known: dict[str, Any] = {"root": root, "proof": proof if knows_price else None, "inbox": ()}
+            known["is_witness"] = node in task.witnesses if agent is stage.liars.get(node) else knows_price
+            vars(agent).update(known, decision=None, _opinion_of_accord=self._price if knows_price else guess)
+            self._call_agent(agent, stage.initialise)
+            stage.names.check(agent, **known)
+
+    def follow_mechanism(self, node: int) -> None:
+        """Let an honest agent make its step, and send its messages."""
+        for listeners, mail in self._make_step(node):
+            self._overheard_data[mail.topic] = mail.data
+            self.post.send(node, listeners, 0, [mail])
+
+    def tell_lies(self, node: int) -> None:
+        """Send the messages of a traitor's own step, or else its false prices in the form of the honest messages."""
+        sent = self._make_step(node)
+        if self._stage.followers[node] is self._stage.liars.get(node):
+            lies = self._apply_quotes(node, sent)
+        else:
+            self._own_data[node] |= {mail.topic: mail.data for _, mail in sent}
+            lies = self._imitate_messages(node)
+
+        self.lies[node].have_changed = lies != self._latest_lies.get(node)
+        self._latest_lies[node] = lies
+        for listener, mail in lies:
+            self.post.send_directly(listener, 0, [mail])
+
+    def _apply_quotes(self, node: int, sent: list[tuple[list[int], Mail]]) -> list[tuple[int, Mail]]:
+        """Return a traitor's messages for each listener, with the values that its method `quote` chooses."""
+        lies = []
+        for listeners, mail in sent:
+            for listener in listeners:
+                quote = self._stage.ask_traitor(node, listener, mail.value, self._insight.opinions[:, 0])
+                if quote is not None:
+                    lies.append((listener, mail._replace(value=quote)))
+        return lies
+
+    def _imitate_messages(self, node: int) -> list[tuple[int, Mail]]:
+        """Return a liar's false price for each listener, once for each topic whose form it knows."""
+        data_by_topic = self._overheard_data | self._own_data[node]
+        if data_by_topic and all(data is None for data in data_by_topic.values()):
+            data_by_topic = dict.fromkeys(self._topics)
+        return [
+            (listener, claims[0]._replace(topic=topic, data=data))
+            for listener, _, claims in self.lies[node].write_messages(self._insight)
+            for topic, data in data_by_topic.items()
+        ]
+
+    def _make_step(self, node: int) -> list[tuple[list[int], Mail]]:
+        """Call the `step` of an agent, and return its messages to others, each with its listeners."""
+        stage, agent = self._stage, self._stage.followers[node]
+        (inbox,) = self._collect_mail(node)
+        vars(agent)["inbox"] = tuple(inbox)
+        is_watched = stage.lies.are_missing and node not in self.lies
+        if is_watched and any(mail.sender in self.lies and mail.value != self._price for mail in inbox):
+            stage.lies.watch(agent, "inbox")
+
+        self._call_agent(agent, stage.call, type(agent).step)
+        stage.lies.are_missing &= not stage.lies.were_read
+
+        sent = []
+        for effect in self._unsent.pop(node, []):
+            mail = Mail(node, effect.message.value, effect.message.topic, effect.message.data)
+            if node in effect.to:
+                self.post.send_directly(node, 0, [mail])
+            sent.append(([listener for listener in effect.to if listener != node], mail))
+        return sent
+
+    def _call_agent(self, agent: Any, call: Any, *arguments: Any) -> None:
+        """Run code of an agent in which it may speak and decide."""
+        stage, decision = self._stage, agent.decision
+        effects: list[Any] = []
+        stage.effects = effects
+        try:
+            call(agent, *arguments)
+        finally:
+            stage.effects = None
+
+        self._unsent[agent.node] += [effect for effect in effects if type(effect) is Send]
+        decisions = [decision, *(effect.value for effect in effects if type(effect) is Decide)]
+        stage.names.check(agent, decision=decisions[-1])
+
+    def _read_ledgers(self) -> NDArray[np.float64]:
+        task = self.task
+        ledgers = np.full(task.guesses.shape, nan)
+        for node, agent in self._stage.followers.items():
+            if node in self.lies:
+                continue
+            if node in task.witnesses:
+                ledgers[node] = self._price
+            elif min(self.post.clock, task.last_rounds[node]) >= task.first_honest_round:
+                ledgers[node] = _read_entry(agent)
+        return ledgers
+
+
+def _read_entry(agent: Any) -> float:
+    """Return the price in the ledger of an agent; NaN if it has none."""
+    entry = agent._opinion_of_accord if agent.converges else agent.decision
+    if entry is not None and not isinstance(entry, Real):
+        raise InputError(
+            f"{type(agent).__name__} has the entry {quoted(entry)}; give it a number, or None while it knows no price"
+        )
+    return nan if entry is None else float(entry)

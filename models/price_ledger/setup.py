@@ -1,0 +1,65 @@
+"""The set-up of a run of `price-ledger`: the traitors' nodes and conducts, and the task of the servers."""
+
+from collections.abc import Sequence
+from math import inf, isnan
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...agents.conducts import Conduct
+from ...agents.conducts._several import Several, conducts_of
+from ..dissemination.task import Task
+from ..placements.given import Given
+from ..seeds import Purpose
+
+__all__ = ["assign_conducts", "build_task", "place_traitors"]
+
+
+def place_traitors(model: Any) -> NDArray[np.intp]:
+    """Return the traitors' nodes. Of several candidates, choose the one that leaves the fewest true entries."""
+    scenario = model.scenario
+    if not scenario.traitors:
+        return np.empty(0, dtype=np.intp)
+
+    def rate_ledgers(nodes: NDArray[np.intp]) -> tuple[float, float]:
+        given = scenario.but(placement=Given.at(nodes.tolist(), model.network))
+        outcome = type(model)(given, rng=model.seed).run().outcome()
+        true, false = outcome["true_share"], outcome["false_share"]
+        return (inf, 0) if isnan(true) else (true, -false)
+
+    placement = scenario.placement.with_witnesses(model.witness_nodes)
+    candidates = placement.candidates(model.network, scenario.traitors, model.seed.stream(Purpose.PLACEMENT))
+    return np.sort(candidates[0] if len(candidates) == 1 else min(candidates, key=rate_ledgers))
+
+
+def assign_conducts(model: Any) -> dict[int, Conduct]:
+    """Return the conduct of each traitor, by node."""
+    conduct = model.scenario.conduct
+    if isinstance(conduct, Several):
+        conduct = conduct.seated(model.network.node_labels, ())
+    return conducts_of(conduct, model.traitors)
+
+
+def build_task(model: Any, prices: Sequence[float]) -> Task:
+    """Return the task of spreading some prices among the servers of a model."""
+    scenario, seed, truth = model.scenario, model.seed, np.array(prices)
+    errors = seed.stream(Purpose.INITIAL).uniform(-1, 1, (len(prices), model.network.n)).T
+    return Task(
+        network=model.network,
+        mechanism=scenario.mechanism,
+        witnesses=model.witness_nodes,
+        conducts=model.conducts,
+        prices=tuple(prices),
+        guesses=truth * (1 + scenario.guess_error * errors),
+        hull=(truth * (1 - scenario.guess_error), truth * (1 + scenario.guess_error)),
+        tolerance=scenario.relative_tolerance,
+        scales=np.maximum(truth, 1.0),  # the user's negotiators can agree on 0, and the next price is 1
+        head_start=scenario.head_start,
+        channel=scenario.channel,
+        resends=scenario.resends,
+        patience=scenario.patience,
+        secret=seed.stream(Purpose.COIN).bytes(16),
+        conduct_rng=seed.stream(Purpose.CONDUCT),
+        channel_rng=seed.stream(Purpose.CHANNEL),
+    )

@@ -1,0 +1,66 @@
+"""The user's agents in `price-ledger`: their creation, their reporters, and the quotes of their traitors."""
+
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...agents.messages.machine import is_value
+from ...agents.party.parts import Agents
+from ...agents.party.reserved_names import ReservedNames
+from ...agents.party.stage import Stage
+from ...core.errors import InputError, quoted
+
+__all__ = ["LedgerStage"]
+
+
+class LedgerStage(Stage):
+    """The acting servers, traitors and negotiators of one run.
+
+    Attributes
+    ----------
+    negotiators : dict
+        The agents of the tactic's class, by node. Their nodes follow those of the servers.
+    opinions : (n,) array or None
+        While a traitor quotes, the servers' opinions on the deal in question.
+    """
+
+    def __init__(self, model: Any) -> None:
+        scenario = model.scenario
+        given = ("inbox", "decision", "is_witness", "root", "proof")
+        names = ReservedNames(given, ("topics", "settles", "converges"), warns=model.issues_warnings)
+        super().__init__(model, scenario.mechanism, scenario.traitors, names)
+        self.opinions: NDArray[np.float64] | None = None
+        for agent in (*self.followers.values(), *self.liars.values()):
+            vars(agent)["is_witness"] = agent.node in model.witness_nodes
+        if not self.classes or len(self.quoting) < len(self.liars):
+            self.lies.are_missing = False  # a traitor with its own step can be silent on purpose
+
+        self.size += 2 * scenario.pairs
+        self.negotiators: dict[int, Any] = {}
+        if isinstance(scenario.tactic, Agents):
+            self.classes += scenario.tactic.classes
+            for node in range(model.network.n, self.size):
+                self.negotiators[node] = self._made(scenario.tactic, node)
+                self.negotiators[node].data = {}  # a table of people describes only the servers
+
+    def agent(self, node: int) -> Any:
+        return self.negotiators.get(node) or super().agent(node)
+
+    def ask_traitor(
+        self, speaker: int, listener: int, price: float, opinions: NDArray[np.float64]
+    ) -> float | None:
+        """Return the price that a traitor of the user tells a listener in place of the honest one; None for silence."""
+        self.opinions = opinions
+        try:
+            quote = self.quote(speaker, listener, price)
+        finally:
+            self.opinions = None
+
+        if isinstance(quote, np.generic):
+            quote = quote.item()
+        if quote is None or (isinstance(quote, float) and np.isnan(quote)):
+            return None
+        if not is_value(quote):
+            raise InputError(f"quote has returned {quoted(quote)}; return a number, or None for silence")
+        return float(quote)
