@@ -1,4 +1,4 @@
-# make run    install accord in .venv, and run the study mechanisms with few replicates into results/mechanisms
+# make run    install accord in .venv, and run the study mechanisms into results/mechanisms
 # make run STUDY=bluffs  run a whole study into results/bluffs; OUT=FOLDER alone runs the study traitors
 # make watch  install the packages for the browser, and open the page with all models
 # make test   run the quick tier of the tests (at most five minutes); SEED=7 tries another order and other examples
@@ -24,8 +24,6 @@ OUT ?= results/$(STUDY)
 WORKERS ?= 2
 SEED ?= 0
 ARGS ?=
-# Five replicates keep make run under a minute, unless ARGS chooses the size.
-FEW = $(if $(filter --replicates% --small --until%,$(ARGS)),,--replicates 5)
 
 export PIP_DISABLE_PIP_VERSION_CHECK = 1
 unexport PYTHONDONTWRITEBYTECODE # let Python store compiled modules, because the tests start many processes
@@ -36,9 +34,8 @@ INSTALL = $(VENV)/bin/python -m pip install --quiet --no-compile --constraint co
 .PHONY: run watch test quick test-all test-rest test-oldest test-newest tools lint docs generate bench mutations clean
 run: $(VENV)/with-run
 ifeq ($(origin STUDY) $(origin OUT),file file) # neither was given
-	$(VENV)/bin/accord run mechanisms --out results/mechanisms --overwrite --workers $(WORKERS) $(FEW) $(ARGS)
+	$(VENV)/bin/accord run mechanisms --out results/mechanisms --overwrite --workers $(WORKERS) $(ARGS)
 	@echo "figure   results/mechanisms/figures/ledger-entries.png"
-	@$(if $(FEW),echo "note     This run has 5 replicates. The README's figure has 30: make run STUDY=mechanisms")
 	@echo "next     make run STUDY=bluffs               Does a bluff pay in a negotiation?"
 	@echo "         make run STUDY=market-liars         What do lying traders cost a market?"
 	@echo "         make run STUDY=byzantine-threshold  How many traitors does consensus tolerate?"

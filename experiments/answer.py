@@ -56,7 +56,8 @@ class Answer(Parameters):
     """
 
     text: str = Field(
-        description="the sentences, with names of cells in braces and optional formats, as in {gain:.0%}"
+        description="the sentences, with names of cells in braces and optional formats, as in {gain:.0%}; "
+        "{gain!i:.0%} adds the interval"
     )
     holds: str = Field(description="condition on the names of the cells, in the language of `where`")
     cells: dict[str, Cell] = Field(description="the cells by name; in Python, they can also be keywords")

@@ -36,7 +36,10 @@ class Averaging(Mechanism):
             entry.price = entry.guess
         else:
             opinions = self.trusted(entry.price, entry.memory.values())
-            entry.price = (entry.price + sum(opinions)) / (1 + len(opinions))
+            total = 0.0
+            for opinion in opinions:  # the rounding of `sum` depends on the version of Python
+                total += opinion
+            entry.price = (entry.price + total) / (1 + len(opinions))
         entry.say(entry.price)
 
     def trusted(self, own: float, opinions: Collection[float]) -> Collection[float]:

@@ -29,8 +29,27 @@ def filled(answer: Answer, result: Result, tables: Mapping[str, pd.DataFrame]) -
     found = {name: _found(name, cell, _table(cell, result, tables)) for name, cell in answer.cells.items()}
     if not _true_rows(answer.holds, pd.DataFrame([{name: ends[0] for name, ends in found.items()}])).all():
         raise InputError(f"these runs do not meet its condition {answer.holds}")
-    parts = Formatter().parse(answer.text)
-    return "".join(text + (_span(*found[name], form or "") if name else "") for text, name, form, _ in parts)
+
+    pieces = []
+    for text, name, form, conversion in Formatter().parse(answer.text):
+        pieces.append(text)
+        if name:
+            pieces.append(_span(*found[name], form or ""))
+            if conversion == "i":
+                cell = answer.cells[name]
+                pieces.append(_write_interval(name, cell, _table(cell, result, tables), form or ""))
+    return "".join(pieces)
+
+
+def _write_interval(name: str, cell: Cell, table: pd.DataFrame, form: str) -> str:
+    """Return the interval of a cell in brackets. There is none if all replicates are equal, for example."""
+    try:
+        low, high = (
+            _found(name, cell.but(column=f"{cell.column}_{end}"), table)[0] for end in ("low", "high")
+        )
+    except InputError:
+        return " (no interval)"
+    return f" ({span(_written(low, form), _written(high, form))})"
 
 
 def columns_of(answer: Answer, result: Result) -> list[str]:

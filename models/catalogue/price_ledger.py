@@ -18,7 +18,7 @@ message takes one round, unless the `channel` delays or loses it. The run ends w
 from collections.abc import Collection, Sequence
 from functools import cached_property
 from math import isnan, nan
-from typing import Any, ClassVar
+from typing import Any, ClassVar, Self
 from warnings import warn
 
 import numpy as np
@@ -29,18 +29,19 @@ from ...agents.party.acting import Said
 from ...core.errors import InputError, SettingWarning, quoted
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature
+from ..dissemination.arrays.playing import are_arrays_worthwhile, play_on_arrays
 from ..dissemination.audit import Audit
 from ..dissemination.history import Ending, History
 from ..dissemination.rounds import Rounds
 from ..dissemination.task import Task, tells_lies
 from ..mesa_model.calls import Sale
 from ..mesa_model.values import with_reporters
-from ..networks.built import build
+from ..networks.built import share_network
 from ..networks.network import Network
 from ..price_ledger.agents import LedgerServer, LyingServer
 from ..price_ledger.columns import MEASURES, PARTY_COLUMNS, RUN_COLUMNS, STEP_COLUMNS, describe_agents
 from ..price_ledger.judge import PROPERTIES, Account, judge
-from ..price_ledger.negotiation import NO_DEAL, create_negotiators, negotiate_deals
+from ..price_ledger.negotiation import NO_DEAL, create_negotiators, negotiate_apart, negotiate_deals
 from ..price_ledger.own_servers import OwnServerRounds
 from ..price_ledger.scenario import PriceLedgerScenario
 from ..price_ledger.setup import assign_conducts, build_task, place_traitors
@@ -94,7 +95,7 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
     def setup(self) -> None:
         """Build the network, choose the witnesses and the traitors, and prepare the user's agents."""
         scenario = self.scenario
-        self.network: Network = build(scenario.topology, self.seed.stream(Purpose.NETWORK))
+        self.network: Network = share_network(scenario.topology, self.seed.stream(Purpose.NETWORK))
         scenario.check_fit(self.network)
         self.witness_nodes = frozenset(
             scenario.draw_witnesses(self.network, self.seed.stream(Purpose.PARTNERS))
@@ -137,7 +138,10 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
                 LyingServer(self, node)
             else:
                 LedgerServer(self, node)
-        create_negotiators(self)
+
+        negotiators = create_negotiators(self)
+        for seller, buyer, sale in zip(negotiators[::2], negotiators[1::2], self._sales, strict=False):
+            seller.sale = buyer.sale = sale._replace(buyer=buyer, seller=seller)  # closed by the fast path
 
     @cached_property
     def servers(self) -> list[Any]:
@@ -162,6 +166,27 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
         if self.stage.followers:
             return OwnServerRounds(task, self.stage)
         return Rounds(task, self.stage.ask_traitor)
+
+    def run(self) -> Self:
+        """Make steps until the run is over, and return the model. If possible, all rounds are computed on arrays."""
+        if self._can_use_arrays():
+            self._sales = negotiate_apart(self)
+            task = build_task(self, [sale.price for sale in self._sales if sale])
+            history = play_on_arrays(task, self.scenario.max_steps)
+            if history is not None:
+                self._open_ledgers(task, history)
+                self._end_at(history.clock)
+        return super().run()
+
+    def _can_use_arrays(self) -> bool:
+        """Return whether nothing needs the single steps. Agents that exist already may have been changed."""
+        is_untouched = type(self) is PriceLedger and self.clock == 0 and not self._looked_at
+        if not (is_untouched and self.running and self.can_skip_steps) or Detail.TRAJECTORIES in self.record:
+            return False
+        scenario = self.scenario
+        return scenario.has_fast_path and are_arrays_worthwhile(
+            scenario.mechanism, self.network, len(self.witness_nodes), scenario.pairs
+        )
 
     def advance(self) -> None:
         """Let the agents act for one round, deliver their messages, and compare the ledgers with the true prices."""

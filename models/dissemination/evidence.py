@@ -39,6 +39,11 @@ class Evidence:
         self.forges = any(isinstance(single, Forging) for single in conduct.singles)
         self.replays = any(isinstance(single, Replaying) for single in conduct.singles)
 
+    @property
+    def is_lacking(self) -> bool:
+        """Whether the traitors stay silent, because there is no other deal to replay."""
+        return self.replays and len(self._task.prices) == 1
+
     def source(self, deal: int) -> int:
         """Return the deal whose price and evidence the traitor starts from."""
         return (deal + 1) % len(self._task.prices) if self.replays else deal
@@ -56,7 +61,7 @@ class Evidence:
     def _replay_deal(self, node: int, deal: int, price: float) -> list[Mail]:
         """Return what the witnesses announce about another deal. Their evidence fits only its true price."""
         task, source = self._task, self.source(deal)
-        if source == deal:  # only one negotiation ended with a deal, so there is nothing to replay
+        if self.is_lacking:
             return []
         overheard = Keys(tuple(task.witnesses), task.secret)
         genuine = self._announce_price(node, source, task.prices[source], overheard, task.prices)

@@ -9,11 +9,11 @@ import numpy as np
 
 from ...core.by_party import parts_of
 from ...core.errors import InputError
-from ...core.parameters import is_of_accord
+from ...core.parameters import has_own_code, is_of_accord
 from ..seeds import numbers_for
 from .network import Network
 
-__all__ = ["Same", "build", "build_undirected", "check_traitors", "size_of"]
+__all__ = ["Same", "build", "build_undirected", "check_traitors", "share_network", "size_of"]
 
 
 _written = JSONEncoder().encode  # `json.dumps` creates an encoder at each call
@@ -141,6 +141,34 @@ def _drawn(part: Any, rng: np.random.Generator) -> Any:
     _random_parts[key] = found
     built, rng.bit_generator.state = found
     return built
+
+
+_shared_networks: dict[tuple[Same, str], Network] = {}
+_MAX_SHARED_SIZE = 5_000_000  # nodes and arcs of all shared networks, which then take about 100 MB
+_MAX_SHARED_NETWORKS = 400
+
+
+def share_network(topology: Any, rng: np.random.Generator) -> Network:
+    """Build a network as `build` does, but draw a random one only once for all runs of a replicate.
+
+    The caller must not use the generator again, because its state depends on whether the network was known.
+    """
+    network: Network
+    if not topology.is_random or has_own_code(topology):
+        network = build(topology, rng)
+        return network
+
+    key = Same(topology), str(rng.bit_generator.state)
+    known = _shared_networks.get(key)
+    if known is not None:
+        return known
+
+    network = build(topology, rng)
+    size = sum(shared.n + len(shared.indices) for shared in [network, *_shared_networks.values()])
+    if size > _MAX_SHARED_SIZE or len(_shared_networks) >= _MAX_SHARED_NETWORKS:
+        _shared_networks.clear()
+    _shared_networks[key] = network
+    return network
 
 
 def check_traitors(traitors: int, network: str, nodes: int, honest: int = 2) -> None:

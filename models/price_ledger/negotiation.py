@@ -70,7 +70,7 @@ class _Room(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 has no types
 
     def __init__(self, model: Any) -> None:
         super().__init__(rng=0)
-        vars(self).update(scenario=model.scenario, seed=model.seed, network=model.network, rng=model.rng)
+        self.__dict__.update(scenario=model.scenario, seed=model.seed, network=model.network, rng=model.rng)
         self.negotiators = create_negotiators(self)
         forget_ids(self)
 

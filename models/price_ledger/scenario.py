@@ -8,6 +8,7 @@ from pydantic import Field, model_validator
 
 from ...agents.bargaining.tactics import Tactic, tactics
 from ...agents.conducts import Conduct, Joined, conducts
+from ...agents.conducts._several import Several
 from ...agents.conducts.crash import Crash
 from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.replaying import Replaying
@@ -15,6 +16,7 @@ from ...agents.mechanisms import Mechanism, mechanisms
 from ...agents.party.parts import Agents
 from ...core.errors import InputError, UnknownNameError
 from ...core.parameters import changed, has_own_code, name_of
+from ..dissemination.arrays.playing import fits_arrays
 from ..dissemination.evidence import EVIDENCE
 from ..dissemination.lies import USUAL_LIE, can_lie
 from ..dissemination.rest import is_predictable
@@ -23,7 +25,7 @@ from ..limits import LEDGER_MESSAGES, Sizes
 from ..mesa_model.calls import check_tactic
 from ..messages.channels import Channel, channels
 from ..messages.channels.leader_partition import LeaderPartition
-from ..networks.built import build, check_traitors, size_of
+from ..networks.built import check_traitors, share_network, size_of
 from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
 from ..parties.hooks import Calls, agent_calls, calls
@@ -34,6 +36,8 @@ from ..placements.given import Given
 from ..scenario import Scenario
 
 __all__ = ["PriceLedgerScenario"]
+
+_MAX_BRIEF_LINKS = 1_000  # counted once for each deal and placement
 
 
 class PriceLedgerScenario(PartyScenario):
@@ -133,11 +137,23 @@ class PriceLedgerScenario(PartyScenario):
         """Whether the user has given a class of servers, traitors or negotiators."""
         return any(Agents in type(part).__mro__ for part in (self.tactic, *self._server_parts))
 
+    @property
+    def has_fast_path(self) -> bool:
+        """Whether the runs can be computed on arrays, without the servers' steps."""
+        conducts = {*self.conduct.by_node} - {None} if isinstance(self.conduct, Several) else [self.conduct]
+        fits = fits_arrays(self.mechanism, conducts if self.traitors else (), self.channel, self.resends)
+        return fits and not has_own_code(self.tactic)
+
+    @property
+    def is_brief(self) -> bool:
+        links = size_of(self.network)[1] * self.pairs * self._placements
+        return 0 < links <= _MAX_BRIEF_LINKS and self.has_fast_path
+
     @model_validator(mode="after")
     def _is_valid(self) -> Self:
         if not isinstance(self.tactic, Agents):
             check_tactic(self.tactic)
-        network = build(self.topology, np.random.default_rng(0))
+        network = share_network(self.topology, np.random.default_rng(0))
         if isinstance(self.mechanism, Agents):
             self._check_servers(self.mechanism, network)
         if self.traitors:

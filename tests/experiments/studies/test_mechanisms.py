@@ -39,6 +39,9 @@ def test_the_terminal_shows_the_answer_and_a_small_table(small, tmp_path, capsys
     answer, _, rest = capsys.readouterr().out.partition("\ntable ")
     table = rest.partition("\nreport ")[0].splitlines()
     assert "Merkle proofs, given a trusted root" in answer
+    row = small("mechanisms").select(mechanism="averaging", placement="random", traitors=6).summary().iloc[0]
+    ends = [round(100 * row[f"true_share_{end}"]) for end in ("low", "high")]
+    assert f"({ends[0]}\N{EN DASH}{ends[1]} %) with averaging" in " ".join(answer.split())
     assert len(table) == 7
     assert max(map(len, table)) <= 100
 
@@ -47,7 +50,7 @@ def test_the_terminal_shows_the_answer_and_a_small_table(small, tmp_path, capsys
 @pytest.mark.parametrize(
     ("given", "arguments"),
     [
-        ("", "mechanisms --out results/mechanisms --overwrite --workers 2 --replicates 5"),
+        ("", "mechanisms --out results/mechanisms --overwrite --workers 2"),
         ("ARGS=--small", "mechanisms --out results/mechanisms --overwrite --workers 2 --small"),
         ("ARGS=--replicates=9", "mechanisms --out results/mechanisms --overwrite --workers 2 --replicates=9"),
         ("STUDY=mechanisms", "mechanisms --out results/mechanisms --overwrite --workers 2"),
@@ -65,5 +68,4 @@ def test_make_run_starts_one_study(given, arguments):
         check=True,
     ).stdout
     assert [line.split()[2:] for line in lines.splitlines() if "accord run" in line] == [arguments.split()]
-    assert ("5 replicates" in lines) == (not given)
     assert set(re.findall(r"STUDY=([\w-]+)", lines)) <= set(studies)

@@ -1,0 +1,116 @@
+"""The constant lies of a task as arrays, and the verification of all evidence.
+
+No lie is assumed to fail. Each distinct claim is written with its real evidence and handed to the real mechanism, as if
+a server that knows nothing had received it. The loops then spread whatever this server has accepted.
+"""
+
+from math import isfinite
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ....agents.mechanisms import Entry
+from ....agents.messages.mail import Mail
+from ..audit import Audit
+from ..evidence import Evidence
+from ..lies import Insight, choose_prices
+from ..task import Task, tells_lies
+
+__all__ = ["Claims", "are_witnesses_believed"]
+
+Values = NDArray[np.float64]
+
+
+class Claims:
+    """The distinct claims of the liars. A claim has a price for each deal, and belongs to one coalition.
+
+    Attributes
+    ----------
+    of_links : (links,) array
+        The number of the claim on each link of the network; -1 if its speaker is no liar.
+    prices : (claims, deals) array
+        NaN if no message is sent. For signed votes, this is known only after `verify_votes`.
+    is_liar : (n,) array
+    """
+
+    def __init__(self, task: Task, audit: Audit) -> None:
+        self._task = task
+        network = task.network
+        self.of_links = np.full(len(network.indices), -1, dtype=np.int32)
+        self.is_liar = np.zeros(network.n, dtype=np.bool_)
+        self._authors: list[tuple[int, Evidence]] = []
+
+        insight = Insight(task, 1, audit)
+        books: list[Values] = [np.empty((0, len(task.prices)))]
+        for coalition in task.coalitions:
+            if not tells_lies(coalition.conduct):
+                continue
+            self.is_liar[coalition.nodes] = True
+            links = self._find_links(coalition.nodes)
+            evidence = Evidence(task, coalition)
+            told = choose_prices(insight, evidence, network.indices[links], network.rows[links])
+            if evidence.is_lacking:
+                told[:] = np.nan
+
+            distinct, places = _find_distinct_rows(told)
+            self.of_links[links] = len(self._authors) + places
+            self._authors += [(coalition.nodes[0], evidence)] * len(distinct)
+            books.append(distinct)
+        self.prices = np.concatenate(books)
+
+    def _find_links(self, nodes: list[int]) -> NDArray[np.intp]:
+        """Return the links over which some nodes speak, sorted by speaker and then by listener."""
+        network = self._task.network
+        is_chosen = np.zeros(network.n, dtype=np.bool_)
+        is_chosen[nodes] = True
+        links = np.flatnonzero(is_chosen.take(network.indices))
+        return links[np.argsort(network.indices[links], kind="stable")]
+
+    def verify_proofs(self) -> Values:
+        """Return the price that a server records on each claim alone, (claims, deals); NaN if it rejects the claim."""
+        accepted = [self._present_claim(claim, deal).price for claim, deal in np.ndindex(self.prices.shape)]
+        return np.array(accepted, dtype=float).reshape(self.prices.shape)
+
+    def verify_votes(self, deal: int) -> tuple[list[int], NDArray[np.bool_]]:
+        """Return the witnesses whose valid signatures occur in lies, and the claims that have each, (claims, them)."""
+        votes = [self._present_claim(claim, deal).votes for claim in range(len(self.prices))]
+        signers = sorted({signer for valid in votes for signer in valid})
+        is_signed = np.array([[signer in valid for signer in signers] for valid in votes], dtype=np.bool_)
+        return signers, is_signed.reshape(len(votes), len(signers))
+
+    def _present_claim(self, claim: int, deal: int) -> Entry:
+        (node, evidence), book = self._authors[claim], tuple(self.prices[claim].tolist())
+        messages = evidence.claim(node, deal, book) if isfinite(book[deal]) else []
+        if not messages:
+            self.prices[claim, deal] = np.nan
+        return _show_to_newcomer(self._task, deal, messages)
+
+
+def are_witnesses_believed(task: Task, witnesses: list[int]) -> bool:
+    """Return whether the mechanism accepts and forwards the true announcement of each of these witnesses."""
+    for deal, price in enumerate(task.prices):
+        messages = []
+        for node in witnesses:
+            entry = task.create_entry(node, deal)
+            task.mechanism.announce(entry, price)
+            messages += entry.outbox
+        if len(_show_to_newcomer(task, deal, messages).outbox) != len(witnesses):
+            return False
+    return True
+
+
+def _show_to_newcomer(task: Task, deal: int, messages: list[Mail]) -> Entry:
+    """Return the entry of a server that has heard only these messages."""
+    entry = task.create_entry(0, deal)
+    entry.price, entry.book = None, ()
+    task.mechanism.learn(entry, messages)
+    return entry
+
+
+def _find_distinct_rows(table: Values) -> tuple[Values, NDArray[np.intp]]:
+    """Return the distinct rows of a table, and the place of each row among them. NaN equals NaN."""
+    bits = table.view(np.int64)
+    if (bits == bits[:1]).all():  # the usual case needs no sorting
+        return table[:1], np.zeros(len(table), dtype=np.intp)
+    _, firsts, places = np.unique(bits, axis=0, return_index=True, return_inverse=True)
+    return table[firsts], places.ravel()

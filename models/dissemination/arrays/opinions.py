@@ -1,0 +1,131 @@
+"""Plain and trimmed averaging in compiled loops.
+
+Trimming is discontinuous at ties, so every sum has the order in which `Averaging.learn` adds its terms. Each deal has a
+row of opinions: first those of the servers, and then the prices of the liars' claims, which never change.
+"""
+
+from math import isnan, nan
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ....core.compiled import callable_in_loops, compiled
+from ..rest import has_converged
+from .layout import Servers, Truth, Values
+from .tallies import Row, tally_entries
+
+__all__ = ["average_opinions"]
+
+Places = NDArray[np.uint32]
+
+callable_in_loops(has_converged)
+
+
+@compiled
+def average_opinions(
+    servers: Servers, truth: Truth, opinions: Values, trim: int, tolerance: float
+) -> tuple[Values, list[Row], bool]:
+    """Return the final opinions, the tally of each round, and whether the opinions have converged.
+
+    `opinions` has those of the first honest round, with NaN for silence. A negative `trim` means plain averaging.
+    """
+    starts, sources = _list_sources(servers, opinions[0])
+    ranked = np.empty(len(starts))
+    sorted_sources = [sources.copy() for _ in range(len(opinions) if trim >= 0 else 0)]  # by deal
+    now, before = opinions.copy(), opinions.copy()
+    missing = np.full(opinions.shape, nan)
+    movers, last_round = np.empty(0, dtype=np.uint32), 0
+
+    rows = []
+    for clock in range(1, servers.max_rounds + 1):
+        if clock <= servers.first_round:
+            rows.append(tally_entries(truth, missing, now if clock == servers.first_round else missing))
+            continue
+
+        if clock > last_round:  # at the start, and after a crash
+            movers, last_round = _list_movers(servers, clock)
+            before = now.copy()
+        before, now = now, before
+        for deal in range(len(now)):
+            if trim < 0:
+                _average_all(movers, starts, sources, before[deal], now[deal])
+            else:
+                _average_trimmed(movers, starts, sorted_sources[deal], before[deal], now[deal], trim, ranked)
+
+        rows.append(tally_entries(truth, before, now))
+        if has_converged(rows[-2][5], rows[-1][5], tolerance):
+            return now, rows, True
+    return now, rows, False
+
+
+@compiled
+def _list_sources(servers: Servers, opinions: Values) -> tuple[Places, Places]:
+    """Return the places of the opinions that each server hears, in the order in which it has first heard them."""
+    size = len(servers.is_witness)
+    starts, sources = np.empty(size + 1, dtype=np.uint32), np.empty(len(servers.speakers), dtype=np.uint32)
+    starts[0] = count = 0
+    for node in range(size):
+        for clock in range(1, servers.first_round + 1):
+            for link in range(servers.starts[node], servers.starts[node + 1]):
+                is_lie = servers.claims[link] >= 0
+                source = size + servers.claims[link] if is_lie else servers.speakers[link]
+                first_sent = 1 if is_lie else servers.first_round
+                if first_sent == clock and not isnan(opinions[source]):
+                    sources[count] = source
+                    count += 1
+        starts[node + 1] = count
+    return starts, sources
+
+
+@compiled
+def _list_movers(servers: Servers, clock: int) -> tuple[Places, int]:
+    """Return the servers that revise their opinions in a round, and the last round in which they all do."""
+    movers = np.empty(len(servers.is_witness), dtype=np.uint32)
+    count, last_round = 0, servers.max_rounds
+    for node in range(len(movers)):
+        if not servers.is_witness[node] and clock <= servers.last_rounds[node]:
+            movers[count] = node
+            count += 1
+            last_round = min(last_round, servers.last_rounds[node])
+    return movers[:count], last_round
+
+
+@compiled
+def _average_all(movers: Places, starts: Places, sources: Places, before: Values, now: Values) -> None:
+    for node in movers:
+        first, end = starts[node], starts[node + 1]
+        total = 0.0
+        for link in range(first, end):
+            total += before[sources[link]]
+        now[node] = (before[node] + total) / (1 + end - first)
+
+
+@compiled
+def _average_trimmed(
+    movers: Places, starts: Places, sources: Places, before: Values, now: Values, trim: int, ranked: Values
+) -> None:
+    for node in movers:
+        own, start = before[node], np.int64(starts[node])
+        count = starts[node + 1] - start
+        below = above = 0
+
+        # This insertion sort also reorders `sources`. The order changes little between rounds, so hubs sort quickly.
+        for position in range(count):
+            source = sources[start + position]
+            opinion, place = before[source], position
+            while place > 0 and ranked[place - 1] > opinion:
+                ranked[place] = ranked[place - 1]
+                sources[start + place] = sources[start + place - 1]
+                place -= 1
+            ranked[place] = opinion
+            sources[start + place] = source
+            if opinion < own:
+                below += 1
+            if opinion > own:
+                above += 1
+
+        first, end = min(trim, below), count - min(trim, above)
+        total = 0.0
+        for place in range(first, end):
+            total += ranked[place]
+        now[node] = (own + total) / (1 + end - first)

@@ -1,0 +1,167 @@
+"""Play a whole task on arrays, if its mechanism, its conducts and its channel allow it."""
+
+from collections.abc import Iterable
+
+import numpy as np
+
+from ....agents.conducts import Conduct
+from ....agents.conducts.crash import Crash
+from ....agents.conducts.equivocating import Equivocating
+from ....agents.conducts.misreport import Misreport
+from ....agents.mechanisms import Mechanism
+from ....agents.mechanisms.averaging import Averaging
+from ....agents.mechanisms.merkle import Merkle
+from ....agents.mechanisms.quorum import Quorum
+from ....agents.mechanisms.signed_quorum import SignedQuorum
+from ....agents.mechanisms.trimmed_averaging import TrimmedAveraging
+from ....core.compiled import is_worthwhile
+from ....core.parameters import has_own_code
+from ...messages.channels import Channel
+from ...networks.network import Network
+from ..audit import Tally
+from ..history import Ending, History
+from ..lies import list_distortions
+from ..task import NEVER, Task, is_perfect, tells_lies
+from .claims import Claims, are_witnesses_believed
+from .layout import Servers, Spread, Truth, Values
+
+__all__ = ["are_arrays_worthwhile", "fits_arrays", "play_on_arrays"]
+
+_MECHANISMS = (Averaging, TrimmedAveraging, Quorum, SignedQuorum, Merkle)
+_MAX_LIE = 1e150  # sums of larger prices could overflow
+_USUAL_ROUNDS_OF_AVERAGING = 100
+
+
+def fits_arrays(mechanism: Mechanism, conducts: Iterable[Conduct], channel: Channel, resends: int) -> bool:
+    """Return whether the fast path can play a task with these parts."""
+    has_usual_post = is_perfect(channel) and not resends
+    return type(mechanism) in _MECHANISMS and has_usual_post and all(map(_is_constant, conducts))
+
+
+def _is_constant(conduct: Conduct) -> bool:
+    """Return whether a traitor tells the same lies in every round, or else follows the mechanism while it lives."""
+    if has_own_code(conduct):
+        return False
+    if not tells_lies(conduct):
+        return True
+    if any(isinstance(single, Crash) for single in conduct.singles):
+        return False
+    return all(
+        type(single) in (Misreport, Equivocating) or single.is_constant
+        for single in list_distortions(conduct)
+    )
+
+
+def are_arrays_worthwhile(mechanism: Mechanism, network: Network, witnesses: int, deals: int) -> bool:
+    """Return whether compiled loops are available, and save more time than their import takes."""
+    per_link = _USUAL_ROUNDS_OF_AVERAGING if mechanism.converges else 5 + mechanism.count_messages(witnesses)
+    return is_worthwhile(len(network.indices) * deals * per_link)  # a message takes about a microsecond
+
+
+def play_on_arrays(task: Task, max_rounds: int) -> History | None:
+    """Return the history that `Rounds` would have at its end, or after `max_rounds`.
+
+    The task must fit the arrays. The result is None in the rare cases that only `Rounds` handles.
+    """
+    if not task.prices or max_rounds <= task.first_honest_round:
+        return None
+    audit = task.audit_ledgers(np.full(task.guesses.shape, np.nan))
+    claims = Claims(task, audit)
+    if (np.abs(claims.prices) > _MAX_LIE).any():
+        return None
+
+    network = task.network
+    servers = Servers(
+        starts=network.indptr.astype(np.uint32),
+        speakers=network.indices.astype(np.uint32),
+        claims=claims.of_links,
+        audiences=network.out_degrees.astype(np.int64),
+        is_witness=task.is_witness,
+        last_rounds=np.where(claims.is_liar, 0, task.last_rounds),
+        first_round=task.first_honest_round,
+        max_rounds=max_rounds,
+    )
+    learners = np.flatnonzero(task.is_learner).astype(np.uint32)
+    truth = Truth(learners, audit.prices, audit.limits, audit.scales, audit.has_honest_witness)
+    play = _play_opinions if task.mechanism.converges else _play_records
+    return play(task, servers, truth, claims)
+
+
+def _play_opinions(task: Task, servers: Servers, truth: Truth, claims: Claims) -> History:
+    from .opinions import average_opinions
+
+    opening = np.where(task.is_witness, truth.prices[:, None], task.guesses.T)
+    opening = np.where(servers.last_rounds >= servers.first_round, opening, np.nan)
+    opinions = np.ascontiguousarray(np.hstack([opening, claims.prices.T]))
+    trim = min(task.mechanism.f, task.network.n) if isinstance(task.mechanism, TrimmedAveraging) else -1
+    opinions, rows, is_at_rest = average_opinions(servers, truth, opinions, trim, task.tolerance)
+
+    # a witness speaks once, and any other server in every round of its life
+    last_turns = np.minimum(servers.last_rounds, np.where(task.is_witness, servers.first_round, len(rows)))
+    turns = np.maximum(last_turns - servers.first_round + 1, 0)
+    messages = int(turns @ servers.audiences) * len(task.prices)
+    tallies = list(map(Tally._make, rows))
+    return _write_history(task, claims, opinions[:, : task.network.n], tallies, messages, is_at_rest)
+
+
+def _play_records(task: Task, servers: Servers, truth: Truth, claims: Claims) -> History | None:
+    from .tallies import tally_spread
+
+    spread = _spread_prices(task, servers, truth, claims)
+    if spread is None:
+        return None
+    rows, is_at_rest = tally_spread(truth, spread, servers.first_round, servers.max_rounds)
+    tallies = list(map(Tally._make, rows))
+    history = _write_history(task, claims, spread.entries, tallies, int(spread.messages.sum()), is_at_rest)
+
+    if not history.is_tested:  # unless a false price has reached a learner
+        is_heard = task.is_learner[task.network.rows]
+        told = claims.prices[claims.of_links[is_heard & (claims.of_links >= 0)]]
+        was_told = (np.abs(told - truth.prices) > truth.limits).any()
+        was_passed_on = (spread.misled_at[servers.speakers[is_heard]] < history.clock).any()
+        history.is_tested = bool(was_told or was_passed_on)
+    return history
+
+
+def _spread_prices(task: Task, servers: Servers, truth: Truth, claims: Claims) -> Spread | None:
+    """Verify the evidence, and let the accepted prices spread. Return None if true evidence is rejected."""
+    from .signatures import spread_signatures
+    from .votes import spread_votes
+
+    shape = len(task.prices), task.network.n
+    spread = Spread(
+        entries=np.full(shape, np.nan),
+        recorded_at=np.full(shape, NEVER, dtype=np.int64),
+        misled_at=np.full(task.network.n, NEVER, dtype=np.int64),
+        messages=np.zeros(task.network.n + 4, dtype=np.int64),  # news reaches a further server in each round
+    )
+    if isinstance(task.mechanism, Quorum):
+        spread_votes(servers, truth, claims.prices, min(task.mechanism.size, NEVER), spread)
+        return spread
+
+    announcers = np.flatnonzero(task.is_witness & ~claims.is_liar).tolist()
+    if isinstance(task.mechanism, Merkle):
+        spread_votes(servers, truth, claims.verify_proofs(), 0, spread)
+        announcers = announcers[:1]  # all witnesses send the same proof
+    else:
+        for deal in range(len(task.prices)):
+            doubtful, is_signed = claims.verify_votes(deal)
+            signers = np.array([*doubtful, *task.witnesses.difference(doubtful)], dtype=np.int64)
+            spread_signatures(servers, truth, deal, signers, claims.prices, is_signed, spread)
+    return spread if are_witnesses_believed(task, announcers) else None
+
+
+def _write_history(
+    task: Task, claims: Claims, entries: Values, tallies: list[Tally], messages: int, is_at_rest: bool
+) -> History:
+    """Return the history of a run whose final `entries` have one row for each deal."""
+    ledgers = entries.T.copy()
+    ledgers[task.is_witness & ~claims.is_liar] = task.prices
+    return History(
+        ledgers=ledgers,
+        audit=task.audit_ledgers(ledgers),
+        tallies=tallies,
+        messages=messages,
+        is_tested=tallies[-1].true + tallies[-1].false > 0,
+        ending=Ending.AT_REST if is_at_rest else None,
+    )
