@@ -31,7 +31,9 @@ RUN_COLUMNS = {
     "price": Column("float64", "value", "mean price of the deals; missing without a deal"),
     **MEASURES,
     "messages": Column(
-        "int64", "messages", "messages of honest servers, each with one price for one neighbour"
+        "int64",
+        "messages",
+        "messages of all servers except liars, each with one price for one neighbour; lost messages count too",
     ),
     "rounds": Column("int64", "rounds", "last round in which a server recorded or revised a price"),
 }

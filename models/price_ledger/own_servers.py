@@ -5,6 +5,7 @@ were a witness, and copies the data of its messages. For a topic that witnesses 
 """
 
 from collections import defaultdict
+from collections.abc import Callable
 from math import nan
 from numbers import Real
 from typing import Any
@@ -21,6 +22,19 @@ from ..dissemination.task import Task
 from .stage import LedgerStage
 
 __all__ = ["OwnServerRounds"]
+
+_NO_DECISION = (
+    "{} revised its opinion but never decided, so its ledger is empty; call self.decide(price), or set "
+    "converges = True in the class to record the opinion"
+)
+_SEVERAL_DECISIONS = (
+    "{} decided different prices in one step, and only the last one is judged; call decide only while self.decision is "
+    "None"
+)
+_FALSE_WITNESS = (
+    "a witness of the class {} ended with a false price, but the results assume that honest witnesses keep the true "
+    "one; let only servers without is_witness change their price"
+)
 
 
 class OwnServerRounds(Rounds):
@@ -50,6 +64,27 @@ class OwnServerRounds(Rounds):
             vars(agent).update(known, decision=None, _opinion_of_accord=self._price if knows_price else guess)
             self._call_agent(agent, stage.initialise)
             stage.names.check(agent, **known)
+
+    def play_round(self, give_turn: Callable[[int], None]) -> None:
+        """Play one round, and after the last one, warn of prices that the ledgers do not show."""
+        super().play_round(give_turn)
+        stage, history = self._stage, self.history
+        ends_early = history.ending is not None and not stage.has_fixed_steps
+        if self.task.prices and (ends_early or history.clock >= stage.model.scenario.max_steps):
+            self._warn_of_unrecorded_prices()
+
+    def _warn_of_unrecorded_prices(self) -> None:
+        task, stage, audit = self.task, self._stage, self.history.audit
+        honest = {node: agent for node, agent in stage.followers.items() if node not in task.conducts}
+        has_decisions = any(agent.decision is not None for agent in honest.values())
+        for node, agent in honest.items():
+            if node in task.witnesses:
+                if abs(_read_entry(agent) - self._price) > audit.limits[0]:
+                    stage.names.tell(_FALSE_WITNESS.format(type(agent).__name__))
+            elif not has_decisions and not agent.converges:
+                opinion = agent._opinion_of_accord
+                if isinstance(opinion, Real) and opinion != task.guesses[node, 0]:
+                    stage.names.tell(_NO_DECISION.format(type(agent).__name__))
 
     def follow_mechanism(self, node: int) -> None:
         """Let an honest agent make its step, and send its messages."""
@@ -123,8 +158,10 @@ class OwnServerRounds(Rounds):
             stage.effects = None
 
         self._unsent[agent.node] += [effect for effect in effects if type(effect) is Send]
-        decisions = [decision, *(effect.value for effect in effects if type(effect) is Decide)]
-        stage.names.check(agent, decision=decisions[-1])
+        decisions = [effect.value for effect in effects if type(effect) is Decide]
+        stage.names.check(agent, decision=decisions[-1] if decisions else decision)
+        if len(decisions) > 1 and agent.node not in self.task.conducts and not agent.converges:
+            stage.names.tell(_SEVERAL_DECISIONS.format(type(agent).__name__))
 
     def _read_ledgers(self) -> NDArray[np.float64]:
         task = self.task
