@@ -20,7 +20,7 @@ from ...models.scenario import Traitors
 from ...models.seeds import Purpose, Seed
 from ..labels import plural
 from ..runs.frames import finished, group_numbers
-from ..runs.scenarios import recorded_model, scenario_of, settings, some_scenarios
+from ..runs.scenarios import UNKNOWN, recorded_model, scenario_of, settings, some_scenarios, values
 from ..statistics.by_factor import MOST, drawn_factors
 from ..statistics.of_result import varied
 from ..sweep_plots.factor_labels import run_labels, setting_name
@@ -53,6 +53,10 @@ def conduct_lines(runs: pd.DataFrame) -> list[str]:
     deciding = [factor for factor, field in factors.items() if field in kind.Scenario.of_traitors]
     some = runs[~group_numbers(runs, deciding).duplicated().to_numpy()]
     points = [found for scenario in some_scenarios(kind, some) if (found := scenario.traitors_by_kind())]
+    if not points:
+        return []
+    points += [[Traitors("traitor", conduct, "conduct")] for conduct in _list_conducts_with_own_code(some)]
+
     kinds: dict[tuple[str, bool], list[Traitors]] = {}
     for traitors in (traitors for point in points for traitors in point):
         kinds.setdefault((traitors.noun, traitors.implied > 0), []).append(traitors)
@@ -65,7 +69,17 @@ def conduct_lines(runs: pd.DataFrame) -> list[str]:
             who = f"{limit}{plural(max(counts), noun)} that became faulty with them"
         is_default = found[0].parameter and found[0].parameter not in factors.values()
         clauses.append(f"of {who}: {_conducts(found)}{' (the default)' if is_default else ''}")
-    return [f"Conduct {'; '.join(clauses)}."] if clauses else []
+    return [f"Conduct {'; '.join(clauses)}."]
+
+
+def _list_conducts_with_own_code(runs: pd.DataFrame) -> list[str]:
+    """Return the conducts of the runs whose scenarios cannot be built again, because they need a user's class."""
+    if not {"conduct", "traitors"} <= set(runs.columns):
+        return []
+    runs = finished(runs[runs["traitors"] > 0])
+    fields = [factor for factor in settings(recorded_model(runs), runs.columns) if "." not in factor]
+    rows = zip(runs["conduct"], *(values(runs, field) for field in fields), strict=True)
+    return [str(conduct) for conduct, *parts in rows if any(part is UNKNOWN for part in parts)]
 
 
 def _conducts(found: Sequence[Traitors]) -> str:

@@ -110,6 +110,11 @@ The parameters determine the initial state. Section 7 explains the rules, networ
 {references}
 """
 
+_UNSURE_DEFAULTS = (
+    "*Check this table. accord cannot rebuild the settings that use your own classes, so it shows the general defaults "
+    "for them. The runs may have used other values where a default depends on another parameter.*"
+)
+
 _ENTITIES = {
     Feature.NETWORK: "Each party is a node of a network.",
     Feature.OPINIONS: "Each party has an opinion, which is a number.",
@@ -237,8 +242,12 @@ def _details(kind: type[AgreementModel], parameters: Settings, references: Refer
         for part in parts_of(value)
         if "path" in type(part).model_fields
     ]
+    table = _table(("Parameter", "Value", "Meaning"), rows)
+    if any(value is UNKNOWN for levels in parameters.values() for value in levels.values()):
+        table += f"\n\n{_UNSURE_DEFAULTS}"
+
     return {
-        "parameters": _table(("Parameter", "Value", "Meaning"), rows),
+        "parameters": table,
         "files": f"The runs read these files before the first step: {', '.join(dict.fromkeys(files))}."
         if files
         else "No parameter names a file with input data.",

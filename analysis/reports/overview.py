@@ -151,10 +151,12 @@ def _means(result: Result, names: Sequence[str], folder: Path) -> list[str]:
         for name in names
         if name in declared and declared[name].meaning != name
     ]
-    counts = {name: int((runs[name] == "violated").sum()) for name in properties(result)}
-    items += [
-        f"- {count:,} of {len(runs):,} runs violated {code(name)}." for name, count in counts.items() if count
-    ]
+    for name in properties(result):
+        counts = runs[name].value_counts()
+        if violated := counts.get("violated"):
+            items.append(f"- {violated:,} of {len(runs):,} runs violated {code(name)}.")
+        if inconclusive := counts.get("inconclusive"):
+            items.append(f"- {inconclusive:,} of {len(runs):,} runs were inconclusive about {code(name)}.")
     return [
         "## Means",
         "",

@@ -12,6 +12,7 @@ from ...core.fields import entries
 from ...core.parameters import Parameters, name_of, spelled
 from ...models.agreement import AgreementModel
 from ...models.bargaining.tactics import OwnTactics
+from ...models.parties.tables import Table
 from ..labels import number
 from ..runs.scenarios import described, recorded_model, settings, values
 from .citation import bibtex, citation
@@ -29,6 +30,9 @@ __all__ = [
 
 Settings = Mapping[str, Mapping[str, Any]]
 """The values of each parameter, by their texts. The value of an unknown object is `UNKNOWN`."""
+
+_OBJECTS = (OwnTactics, Table | None)
+"""The types of the parameters that hold objects, although they list no catalogue."""
 
 _NEEDS = {"conduct": "traitors", "placement": "traitors", "client_conduct": "liars"}
 """Parameters that have no effect if another parameter is 0."""
@@ -57,7 +61,7 @@ def parameters_of(kind: type[AgreementModel], runs: pd.DataFrame) -> Settings:
             _written(text, value): value
             for text, value in zip(
                 runs[name],
-                values(runs, name) if entries(info) or info.annotation is OwnTactics else runs[name],
+                values(runs, name) if entries(info) or info.annotation in _OBJECTS else runs[name],
                 strict=True,
             )
         }

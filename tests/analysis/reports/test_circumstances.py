@@ -105,3 +105,13 @@ def test_all_summaries_and_reports_have_the_lines(tmp_path: Path, capsys: pytest
     for text in texts:
         assert text.count("has 10 nodes and 15 links") == text.count("stubborn") == 1
     assert not {"nodes", "edges", "conduct"} & {*table.columns}
+
+
+def test_a_users_traitor_is_named_beside_the_other_conducts() -> None:
+    class Doubler(accord.Traitor):
+        def quote(self, listener):
+            return 2 * self.opinion
+
+    result = swept("averaging", {"traitors": 1, "conduct": ["silent", Doubler]})
+    assert conduct_lines(result.runs) == ["Conduct of the traitors: `silent`, `doubler`."]
+    assert conduct_lines(result.runs.assign(traitors=0)) == []

@@ -153,3 +153,16 @@ def test_a_model_that_is_not_loaded_is_named(
     monkeypatch.setattr("accord.analysis.reports.odd.known_model", lambda name: None)
     with pytest.raises(InputError, match="use --model averaging"):
         write_odd(result, tmp_path)
+
+
+@pytest.mark.parametrize(("rule", "is_unsure"), [(Keep(), True), ("linear", False)])
+def test_defaults_that_cannot_be_derived_are_marked(rule: Any, is_unsure: bool, tmp_path: Path) -> None:
+    result = sweep("averaging", {"rule": rule, "max_steps": 2})
+    assert ("general defaults" in sections(write_odd(result, tmp_path))["5. Initialization"]) == is_unsure
+
+
+def test_a_table_of_people_is_input_data(tmp_path: Path) -> None:
+    table = tmp_path / "people.csv"
+    table.write_text("name,opinion\nAnn,0.1\nBob,0.7\n")
+    result = sweep("averaging", {"parties": str(table), "initial": "attribute(name=opinion)"})
+    assert "people.csv" in sections(write_odd(result, tmp_path))["6. Input data"]

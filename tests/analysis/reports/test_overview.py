@@ -59,3 +59,11 @@ def test_the_table_in_latex_has_few_columns_and_equal_decimals() -> None:
     changes = result.latex("steps", against={"network": "complete(n=10)"})
     assert "Paired differences to the runs with" in changes
     assert "geq" not in changes
+
+
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
+def test_inconclusive_runs_are_counted_beside_the_violations(tmp_path: Path) -> None:
+    factors = {"network": "path(n=5)", "witnesses": [[0]], "max_steps": [1, 2, 9]}
+    report = accord.sweep("price-ledger", factors, record=()).report(tmp_path).read_text()
+    assert "1 of 3 runs violated `termination`" in report
+    assert "2 of 3 runs were inconclusive about `termination`" in report
