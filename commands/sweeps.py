@@ -167,8 +167,9 @@ def sweep(
         typer.Option(
             metavar="FRAMES",
             help="Data to record in addition to the results of each run: steps, parties (at the first and the last "
-            "step) or trajectories (parties at every step). Only averaging, exchange, legislature, matching and "
-            "negotiation record parties at several steps. The other models record them at the last step. Models with "
+            "step) or trajectories (parties at every step). Only averaging, exchange, legislature, matching, "
+            "negotiation and vectors record parties at several steps, and price-ledger does so only for trajectories. "
+            "The other models record them at the last step. Models with "
             "servers also record operations (one row for each command of a client) and leaders, and settlement "
             "records evidence (one row for each party that contradicted itself). Models with deals record "
             "deals (one row for each deal), negotiation records offers (one row for each offer and answer, with its "

@@ -44,9 +44,9 @@ _CATALOGUES: list["Catalogue[Any]"] = []  # those that are imported
 _OWN_CLASSES = {
     "rule": "Rule, or in the model averaging from accord.agents.Negotiator",
     "protocol": "Protocol, or in the model generals from accord.agents.Server",
-    "conduct": "Conduct, or in averaging, generals, market and negotiation from accord.agents.Traitor",
-    "mechanism": "Mechanism",
-    "tactic": "Tactic, or in the model negotiation from accord.Negotiator, with a method answer_offer",
+    "conduct": "Conduct, or in averaging, generals, market, negotiation and price-ledger from accord.agents.Traitor",
+    "mechanism": "Mechanism, or from accord.Server",
+    "tactic": "Tactic, or in negotiation and price-ledger from accord.Negotiator, with a method answer_offer",
     "trader": "Trader, or in the model market from accord.Buyer or Seller, with a method name_price",
 }
 _JOINED = 100  # largest number of parts that are joined with +

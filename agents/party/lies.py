@@ -14,7 +14,8 @@ __all__ = ["NO_LIE", "Lies"]
 
 NO_LIE = (
     "no lie reached an honest agent, so these runs say nothing about liars; let the agents read self.heard or "
-    "self.inbox, give a Traitor a method quote or step, or use another conduct, such as extreme or corrupting"
+    "self.inbox, give a Traitor a method quote or step, or use another conduct, such as extreme (in generals, "
+    "corrupting)"
 )
 
 

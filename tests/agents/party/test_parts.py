@@ -157,7 +157,10 @@ def test_what_would_not_act_is_refused(kind, given, message):
 
 @pytest.mark.parametrize("name", sorted({*models} - {"averaging", "generals"}))
 def test_no_other_model_ignores_a_class(name):
-    for field, kind in {"rule": Haggler, "protocol": Voter, "conduct": Liar}.items():
+    refused = {"rule": Haggler, "protocol": Voter}
+    if name != "price-ledger":  # this model calls a traitor's quote
+        refused["conduct"] = Liar
+    for field, kind in refused.items():
         with pytest.raises(InputError):
             models[name](**{field: kind})
 
