@@ -8,6 +8,8 @@ from collections.abc import Sequence
 from math import inf
 from operator import attrgetter
 
+import numpy as np
+
 from ...agents.messages.mail import Mail
 from ...agents.party.acting import Said
 from ...core.parameters import has_own_code
@@ -54,8 +56,10 @@ class Post:
         self._sent: dict[tuple[int, int, int], int] = {}
         self._heard: dict[tuple[int, int, int], int] = {}
 
-        self._may_repeat = has_own_code(task.mechanism) and not task.mechanism.converges
-        self._statements: set[str] = set()
+        self._may_repeat = has_own_code(task.mechanism)
+        self._first_rounds: dict[str, int] = {}  # of each statement
+        self._seed = 0 if self.channel is None else int(task.channel_rng.integers(2**62))
+        self._rngs: dict[tuple[int, int], np.random.Generator] = {}
 
     def collect(self, listener: int) -> list[list[Mail]]:
         """Remove and return the messages that have arrived for a server, by deal. It must do so in every round."""
@@ -68,21 +72,31 @@ class Post:
         """Send honest messages through the channel."""
         if not listeners:
             return
-        if self.channel is None and not self._task.resends:
+        task = self._task
+        is_opinion = task.mechanism.converges and sender not in task.witnesses  # the next one replaces it
+        age = 0 if is_opinion else self._find_age(listeners, deal, messages)
+        if 0 < age <= task.resends:
+            return  # these messages are being resent anyway
+
+        if self.channel is None and not task.resends:
             for listener in listeners:
                 self._next[listener][deal] += messages
             self._counts[self.clock] += len(listeners) * len(messages)
             last_arrival = self.clock + 1
         else:
-            last_arrival = self._route_messages(sender, listeners, deal, messages)
+            resends = 0 if is_opinion or age else task.resends
+            last_arrival = self._route_messages(sender, listeners, deal, messages, resends)
 
         self.busy_until = max(self.busy_until, last_arrival)
-        if self._may_repeat:
-            statement = repr((listeners, deal, messages))  # the data of a message need not be hashable
-            if statement in self._statements:
-                return
-            self._statements.add(statement)
-        self.news_until = max(self.news_until, last_arrival)
+        if not age:
+            self.news_until = max(self.news_until, last_arrival)
+
+    def _find_age(self, listeners: Sequence[int], deal: int, messages: Sequence[Mail]) -> int:
+        """Return the number of rounds since the same messages were first sent; 0 if they are new."""
+        if not self._may_repeat:
+            return 0
+        statement = repr((listeners, deal, messages))  # the data of a message need not be hashable
+        return self.clock - self._first_rounds.setdefault(statement, self.clock)
 
     def send_directly(self, listener: int, deal: int, messages: Sequence[Mail]) -> None:
         """Let messages arrive in the next round without counting them: lies, or a server's messages to itself."""
@@ -106,13 +120,10 @@ class Post:
         return all(self._heard.get(link, 0) > since for link, sent in self._sent.items() if sent > since)
 
     def _route_messages(
-        self, sender: int, listeners: Sequence[int], deal: int, messages: Sequence[Mail]
+        self, sender: int, listeners: Sequence[int], deal: int, messages: Sequence[Mail], resends: int
     ) -> int:
         """Schedule messages and their repetitions, and return the round by which all have arrived or been lost."""
-        task = self._task
-        is_superseded = task.mechanism.converges and sender not in task.witnesses  # by the next opinion
-        resends = 0 if is_superseded else task.resends
-        last_attempt = min(self.clock + resends, int(task.last_rounds[sender]))
+        last_attempt = min(self.clock + resends, int(self._task.last_rounds[sender]))
 
         last_arrival = last_attempt + 1
         for attempt in range(self.clock, last_attempt + 1):
@@ -120,16 +131,20 @@ class Post:
             for listener in listeners:
                 self._sent[sender, listener, deal] = self.clock
                 for mail in messages:
-                    for arrival in self._draw_arrivals(attempt, listener, mail):
+                    for arrival in self._draw_arrivals(attempt, listener, deal, mail):
                         self._routed[arrival].append((self.clock, listener, deal, mail))
                         last_arrival = max(last_arrival, arrival)
         return last_arrival
 
-    def _draw_arrivals(self, sent: int, listener: int, mail: Mail) -> list[int]:
+    def _draw_arrivals(self, sent: int, listener: int, deal: int, mail: Mail) -> list[int]:
         """Return the rounds in which a message arrives: usually one, and none if it is lost."""
         if self.channel is None:
             return [sent + 1]
+
+        # Each sender has its own random numbers, so that a traitor does not change the losses of other servers.
+        if (mail.sender, deal) not in self._rngs:
+            self._rngs[mail.sender, deal] = np.random.default_rng([self._seed, mail.sender, deal])
         now = float(sent - self._task.first_honest_round)
         message = Said(mail.value, mail.topic, mail.data)
-        times = self.channel.route(self._task.channel_rng, now, mail.sender, listener, message, (now,))
+        times = self.channel.route(self._rngs[mail.sender, deal], now, mail.sender, listener, message, (now,))
         return [sent + max(count_rounds(time - now), 1) for time in times if time < inf]

@@ -17,7 +17,7 @@ from ..messages.channels import Row
 from .history import Ending, History
 from .lies import Lies
 from .post import Post
-from .task import Task, count_rounds
+from .task import NEVER, Task, count_rounds
 
 __all__ = ["Rest", "has_converged", "is_predictable"]
 
@@ -34,9 +34,19 @@ class Rest:
         self._is_predictable = all(map(is_predictable, [task.mechanism, *singles]))
         self._has_own_code = any(map(has_own_code, [task.mechanism, *singles]))
 
+        # unlike a decision, an entry of the user's `Mechanism` can change, for example after a late lie
+        can_revise = has_own_code(task.mechanism) and not isinstance(task.mechanism, Agents)
+        has_late_events = task.mechanism.settles is False or not all(map(is_predictable, singles))
+        self._may_revise_later = can_revise and has_late_events
+
         # the latest noticeable change of the ledgers, and the round by which the messages up to then have arrived
         self._changed_at = self._delivered_at = 0
         self._ledgers_then = history.audit
+
+        # the user's servers may forget a neighbour, so its crash can still move their opinions
+        crashes = task.last_rounds[task.last_rounds < NEVER]
+        may_forget = task.mechanism.converges and has_own_code(task.mechanism)
+        self._last_crash = int(crashes.max(initial=0)) + 1 if may_forget else 0
 
         periods = [getattr(stage, "every", None) or 0 for stage in task.channel.joined]
         self._patience = task.patience + count_rounds(max(periods))  # a periodic partition opens in this time
@@ -54,7 +64,7 @@ class Rest:
             self._delivered_at = self._post.busy_until
             self._ledgers_then = history.audit
 
-        if history.clock <= task.first_honest_round:
+        if history.clock <= max(task.first_honest_round, self._last_crash + 1):
             return None
         return self._end_opinions() if task.mechanism.converges else self._end_records()
 
@@ -64,12 +74,15 @@ class Rest:
         if self._changed_at == clock:
             return None
 
-        is_silent = post.busy_until <= clock
+        # over a perfect channel, a repeated message cannot change the mind of a server that settles
+        ignores_repeats = self._is_predictable and post.channel is None
+        is_silent = (post.news_until if ignores_repeats else post.busy_until) <= clock
         is_complete = not self._history.audit.is_missing.any()
         lies_can_surprise = self._has_own_code and self._have_lies_changed()
-        if is_silent and (is_complete or (self._is_predictable and not lies_can_surprise)):
+        is_final = is_complete and not self._may_revise_later
+        if is_silent and (is_final or (self._is_predictable and not lies_can_surprise)):
             return Ending.AT_REST
-        are_decisions = isinstance(self._task.mechanism, Agents)  # a `Mechanism` may revise its entries
+        are_decisions = isinstance(self._task.mechanism, Agents)
         if is_complete and are_decisions and clock >= self._delivered_at:
             return Ending.AT_REST
         return self._wait_after(max(self._changed_at, post.news_until))

@@ -12,6 +12,7 @@ In all other models, the most harmful run is the one in which the honest parties
 """
 
 from collections.abc import Collection
+from copy import deepcopy
 from typing import Annotated, Self
 
 import numpy as np
@@ -50,7 +51,8 @@ class Worst(Placement):
         """Return all candidates, one in each row."""
         if not traitors:
             return self.of.candidates(network, traitors, rng)
+        unused = deepcopy(rng) if self._last_candidate else rng  # it then draws the same nodes as by itself
         candidates = [self.of.candidates(network, traitors, rng) for _ in range(self.draws)]
         if self._last_candidate is not None:
-            candidates.append(self._last_candidate.candidates(network, traitors, rng))
+            candidates.append(self._last_candidate.candidates(network, traitors, unused))
         return np.concatenate(candidates)

@@ -7,23 +7,20 @@ import numpy as np
 from pydantic import Field, model_validator
 
 from ...agents.bargaining.tactics import Tactic, tactics
-from ...agents.conducts import Conduct, Joined, conducts
+from ...agents.conducts import Conduct, conducts
 from ...agents.conducts._several import Several
-from ...agents.conducts.crash import Crash
 from ...agents.conducts.misreport import Misreport
-from ...agents.conducts.replaying import Replaying
 from ...agents.mechanisms import Mechanism, mechanisms
 from ...agents.party.parts import Agents
 from ...core.errors import InputError, UnknownNameError
-from ...core.parameters import changed, has_own_code, name_of
+from ...core.parameters import changed, has_own_code
 from ..dissemination.arrays.playing import fits_arrays
-from ..dissemination.evidence import EVIDENCE
 from ..dissemination.lies import USUAL_LIE, can_lie
 from ..dissemination.rest import is_predictable
 from ..dissemination.task import is_perfect
 from ..limits import LEDGER_MESSAGES, Sizes
 from ..mesa_model.calls import check_tactic
-from ..messages.channels import Channel, channels
+from ..messages.channels import Channel, Row, channels
 from ..messages.channels.leader_partition import LeaderPartition
 from ..networks.built import check_traitors, share_network, size_of
 from ..networks.network import Network
@@ -34,6 +31,7 @@ from ..parties.tables import Parties, parties_field
 from ..placements import Placement, placements
 from ..placements.given import Given
 from ..scenario import Scenario
+from .conduct_checks import check_conduct
 
 __all__ = ["PriceLedgerScenario"]
 
@@ -157,7 +155,7 @@ class PriceLedgerScenario(PartyScenario):
         if isinstance(self.mechanism, Agents):
             self._check_servers(self.mechanism, network)
         if self.traitors:
-            self._check_conduct()
+            check_conduct(self.conduct, self.mechanism, self.pairs)
         if any(isinstance(stage, LeaderPartition) for stage in self.channel.joined):
             raise InputError(f"channel={self.channel}: these servers have no leader; use partition")
 
@@ -172,51 +170,6 @@ class PriceLedgerScenario(PartyScenario):
             raise InputError(
                 f"pairs={self.pairs}, but the servers of mechanism={servers} handle one deal; use pairs=1, or derive "
                 "a class from accord.agents.Mechanism"
-            )
-
-    def _check_traitor_class(self, traitors: Agents) -> None:
-        """Raise InputError unless the model would call the `quote` or the `step` of the user's traitors."""
-        for kind in traitors.classes:
-            if kind.defines("step"):
-                if not isinstance(self.mechanism, Agents) or isinstance(self.conduct, Joined):
-                    raise InputError(
-                        f"conduct={self.conduct}: {kind.__name__}.step works only as the whole conduct, among servers "
-                        "of your own class; move its code into quote(self, listener)"
-                    )
-            elif not kind.defines("quote"):
-                raise InputError(
-                    f"conduct={traitors} does not say which price a server claims; give {kind.__name__} a method "
-                    "quote(self, listener)"
-                )
-
-    def _check_conduct(self) -> None:
-        for single in self.conduct.singles:
-            if isinstance(single, Agents):
-                self._check_traitor_class(single)
-            if isinstance(single, Crash) and not changed(single) <= {"at", "stagger"}:
-                raise InputError(
-                    f"conduct={single}: these servers crash between two rounds, and never restart; use "
-                    f"crash(at={single.at:g}), or an outage such as channel=partition(groups=[[0]], at=1, until=5)"
-                )
-            if single.needs_briefing:
-                single.check(opinions=True)  # it explains why it cannot quote here
-            if not can_lie(type(single)):
-                raise InputError(
-                    f"conduct={single} does not say which price a server claims; use one of "
-                    f"{', '.join(self.choices('conduct'))}"
-                )
-            if isinstance(single, EVIDENCE) and changed(single):
-                name = name_of(type(single))
-                raise InputError(
-                    f"conduct={single}: its parameters apply only to message protocols; use {name}"
-                )
-            if isinstance(single, Replaying) and self.pairs == 1:
-                fix = "conduct=forging" if isinstance(self.mechanism, Agents) else "pairs=2 or more"
-                raise InputError(f"conduct=replaying needs the proof of another deal; use {fix}")
-        kinds = {type(single) for single in self.conduct.singles}
-        if isinstance(self.conduct, Joined) and kinds.issuperset(EVIDENCE):
-            raise InputError(
-                f"conduct={self.conduct}: a traitor cannot forge what it replays; use one of the two"
             )
 
     def check_fit(self, network: Network) -> None:
@@ -272,6 +225,14 @@ class PriceLedgerScenario(PartyScenario):
             notes.append(
                 "price-ledger ignores the weights of the links, because every neighbour has one voice"
             )
+
+        is_comparison = len({type(vars(other)["mechanism"]) for other in others}) > 1
+        if is_comparison and "resends" not in self.model_fields_set and not Row.of(self.channel).reliable():
+            notes.append(
+                "resends: the built-in mechanisms send votes, proofs and announcements only once, so lost messages "
+                "favour any mechanism that repeats itself; for a fair comparison, also try resends=10"
+            )
+
         for part in self._server_parts:
             for kind in getattr(part, "classes", [type(part)]):
                 if kind.settles is None and not is_predictable(part):

@@ -3,7 +3,7 @@
 import networkx as nx
 import numpy as np
 import pytest
-from accord import InputError, attack
+from accord import InputError, attack, sweep
 from accord.agents.mechanisms import mechanisms
 from accord.models import Averaging, PriceLedger
 
@@ -104,6 +104,21 @@ def test_no_channel_breaks_a_safety_guarantee(mechanism, channel):
         assert outcome["false_share"] == 0 < outcome["true_share"]
 
 
+def test_a_traitor_does_not_change_the_losses_of_other_servers():
+    settings = {"mechanism": "merkle", "channel": "loss(p=0.6)", "traitors": 2}
+    for seed in range(5):
+        silent, honest = (run(seed, **settings, conduct=conduct).audit for conduct in ("silent", "honest"))
+        assert (silent.is_true <= honest.is_true).all()
+
+
+def test_a_comparison_under_loss_mentions_resends(caplog):
+    factors = {"mechanism": ["quorum", "merkle"], "channel": "loss"}
+    sweep("price-ledger", factors, resends=0)
+    assert "only once" not in caplog.text
+    sweep("price-ledger", factors)
+    assert "only once" in caplog.text
+
+
 COMMITTEE = {"mechanism": "signed-quorum", "witnesses": 5, "traitors": 3, "pairs": 1}
 
 
@@ -111,6 +126,7 @@ COMMITTEE = {"mechanism": "signed-quorum", "witnesses": 5, "traitors": 3, "pairs
 def test_three_of_five_witnesses_break_a_signed_quorum(placement):
     outcome = run(**COMMITTEE, placement=placement).outcome()
     assert (outcome["traitor_witnesses"], outcome["false_share"]) == (3, 1)
+    assert outcome["traitor_nodes"] == run(**COMMITTEE, placement="witnesses").outcome()["traitor_nodes"]
 
 
 def test_further_traitors_take_other_servers_and_other_models_have_no_witnesses():

@@ -170,6 +170,40 @@ def test_only_a_certain_end_violates_termination(settings, status, steps):
     assert (str(model.verdict["termination"].status), model.clock) == (status, steps)
 
 
+class QuickAverager(Averager):
+    settles = True
+
+
+def test_resends_do_not_multiply_what_a_server_repeats_anyway():
+    once, resent = (run(**PATH, **LIAR, mechanism=QuickAverager, resends=count) for count in (0, 3))
+    assert once.recorded() == resent.recorded()
+
+
+def test_a_run_waits_for_the_crash_of_a_liar_that_servers_would_forget():
+    model = run(**PATH, **LIAR, mechanism=QuickAverager, conduct="misreport + crash(at=150)")
+    assert read_shares(model) == [1, 0, 0]
+
+
+def test_a_server_that_settles_may_repeat_itself():
+    class QuickCounter(HopCounter):
+        settles = True
+
+    model = run(**PATH, mechanism=QuickCounter)
+    assert (model.verdict.violated, model.clock) == (("termination",), 4)
+
+
+def test_a_late_lie_can_change_the_full_ledgers_of_a_mechanism():
+    class Fickle(Mechanism):
+        def learn(self, entry, inbox):
+            if inbox:
+                if entry.price is None:
+                    entry.say(inbox[-1].value)
+                entry.price = inbox[-1].value
+
+    late = {"conduct": Inflater, "conduct.start": 20}
+    assert run(**PATH, **LIAR, **late, mechanism=Fickle).verdict["validity"].step == 21
+
+
 def test_negotiators_of_the_user_bargain_and_bluff():
     honest, bluffing = run(tactic=Haggler), run(tactic=Haggler, seller_bluff=0.2)
     assert honest.prices != run().prices
@@ -179,8 +213,9 @@ def test_negotiators_of_the_user_bargain_and_bluff():
 
 @pytest.mark.slow
 def test_a_sweep_varies_arguments_and_records_reporters_with_two_workers(tmp_path):
-    factors = {"mechanism": Sceptic, "mechanism.quorum": [1, 3], "conduct": Inflater, "tactic": Haggler}
-    factors |= {"traitors": 3, "channel": "loss(p=0.2)", "patience": 3}
+    classes = {"mechanism": "Sceptic", "conduct": "Inflater", "tactic": "Haggler"}
+    factors = {factor: f"{__file__}:{name}" for factor, name in classes.items()}
+    factors |= {"mechanism.quorum": [1, 3], "traitors": 3, "channel": "loss(p=0.2)", "patience": 3}
     result = accord.sweep("price-ledger", factors, workers=2, record="trajectories", out=tmp_path)
     assert result.runs[["quorum", "sales", "deals"]].to_numpy().tolist() == [[1, 1, 1], [3, 1, 1]]
     assert set(result.parties.query("run == 1 and role == 'server'")["quorum"]) == {3}

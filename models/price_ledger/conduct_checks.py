@@ -1,0 +1,58 @@
+"""The conducts that the traitors of `price-ledger` can follow, and the reasons for refusing all others."""
+
+from ...agents.conducts import Conduct, Joined, conducts
+from ...agents.conducts.crash import Crash
+from ...agents.conducts.replaying import Replaying
+from ...agents.mechanisms import Mechanism
+from ...agents.party.parts import Agents
+from ...core.errors import InputError
+from ...core.parameters import changed, name_of
+from ..dissemination.evidence import EVIDENCE
+from ..dissemination.lies import can_lie
+
+__all__ = ["check_conduct"]
+
+
+def check_conduct(conduct: Conduct, mechanism: Mechanism, pairs: int) -> None:
+    """Raise InputError unless traitors can follow a conduct among the servers of a mechanism."""
+    for single in conduct.singles:
+        if isinstance(single, Agents):
+            _check_traitor_class(single, conduct, mechanism)
+        if isinstance(single, Crash) and not changed(single) <= {"at", "stagger"}:
+            raise InputError(
+                f"conduct={single}: these servers crash between two rounds, and never restart; use "
+                f"crash(at={single.at:g}), or an outage such as channel=partition(groups=[[0]], at=1, until=5)"
+            )
+        if single.needs_briefing:
+            single.check(opinions=True)  # it explains why it cannot quote here
+        if not can_lie(type(single)):
+            raise InputError(
+                f"conduct={single} does not say which price a server claims; use one of "
+                f"{', '.join(name for name in conducts if can_lie(conducts[name]))}"
+            )
+        if isinstance(single, EVIDENCE) and changed(single):
+            name = name_of(type(single))
+            raise InputError(f"conduct={single}: its parameters apply only to message protocols; use {name}")
+        if isinstance(single, Replaying) and pairs == 1:
+            fix = "conduct=forging" if isinstance(mechanism, Agents) else "pairs=2 or more"
+            raise InputError(f"conduct=replaying needs the proof of another deal; use {fix}")
+
+    kinds = {type(single) for single in conduct.singles}
+    if isinstance(conduct, Joined) and kinds.issuperset(EVIDENCE):
+        raise InputError(f"conduct={conduct}: a traitor cannot forge what it replays; use one of the two")
+
+
+def _check_traitor_class(traitors: Agents, conduct: Conduct, mechanism: Mechanism) -> None:
+    """Raise InputError unless the model would call the `quote` or the `step` of the user's traitors."""
+    for kind in traitors.classes:
+        if kind.defines("step"):
+            if not isinstance(mechanism, Agents) or isinstance(conduct, Joined):
+                raise InputError(
+                    f"conduct={conduct}: {kind.__name__}.step works only as the whole conduct, among servers "
+                    "of your own class; move its code into quote(self, listener)"
+                )
+        elif not kind.defines("quote"):
+            raise InputError(
+                f"conduct={traitors} does not say which price a server claims; give {kind.__name__} a method "
+                "quote(self, listener)"
+            )
