@@ -51,6 +51,17 @@ class Plain(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 has no types
         self.datacollector.collect(self)
 
 
+class Gossip(accord.Society):
+    def __init__(self, **settings: Any) -> None:
+        super().__init__(**settings)
+        for agent in self.at:
+            agent.opinion = self.random.random()
+
+    def step(self) -> None:
+        for listener, speaker in self.meetings():
+            listener.opinion += 0.3 * (self.hear(listener, speaker, "opinion") - listener.opinion)
+
+
 def _old(model: Any) -> float:
     return sum(agent.words == (0,) and not agent.is_traitor for agent in model.at) / len(model.at)
 
@@ -71,3 +82,10 @@ def measure() -> Iterator[str]:
         assert own() == plain()
         society, peer = fastest(9, own, plain)
         yield f"{network}: {society / peer:.2f} times the {peer * 1e3:.0f} ms of plain Mesa (target 1.5)"
+
+    for conduct in ("plausible", "colluding"):
+        models = [
+            Gossip(network=f"ring(n={n})", traitors=n // 10, conduct=conduct, rng=1) for n in (1000, 10_000)
+        ]
+        small, large = fastest(5, *(model.step for model in models))
+        yield f"{conduct}: a step of 10,000 agents takes {large / small:.0f} times the {small * 1e3:.1f} ms of 1,000"

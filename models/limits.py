@@ -4,8 +4,8 @@ A *size* is a number to which the memory of a run is proportional, such as parti
 states its sizes in `Scenario.limited_sizes`, and is refused before anything is built if a size is above its limit. Code
 that learns a size only during the run calls `Limit.require` itself.
 
-Outside the browser, a limit refuses only runs that need more than 16 GB. In the browser, a run at a limit needs less
-than about 1 GB. The table in ``docs/files.md`` has all limits.
+Outside the browser, a limit refuses only runs that need more than 16 GB or far too much time. In the browser, a run at
+a limit needs less than about 1 GB. The table in ``docs/files.md`` has all limits.
 """
 
 from dataclasses import dataclass
@@ -31,6 +31,7 @@ __all__ = [
     "PLACED",
     "PRODUCTS",
     "QUOTES",
+    "RELAYED",
     "SEARCHED",
     "SEEN",
     "SETTLED",
@@ -133,6 +134,9 @@ TRADER_PAIRS: Final = Limit(
 )
 CONNECTIONS: Final = Limit(
     "pairs of a sender and a recipient", "use fewer parties, servers or clients", 500_000
+)
+RELAYED: Final = Limit(
+    "pairs of parties that need a relay", "use fewer parties, or a complete network", 500_000, 1e8
 )
 MESSAGES: Final = Limit("messages in a round from all to all", "use fewer parties", 500_000, 1e9)
 LEDGER_MESSAGES: Final = Limit(

@@ -182,12 +182,14 @@ class Scenario(Parameters):
         A model or a sweep issues these sentences as a `SettingWarning`, in the same way as those of `idle_settings`. By
         default, the only one says that the default of `max_steps` cuts the `planned_steps`.
         """
+        if self.max_steps != type(self).model_fields["max_steps"].default:
+            return []  # another limit than the default is a cut that the user has chosen
+        limit = self.max_steps or Scenario.model_fields["max_steps"].default
         return [
-            f"{name}={getattr(self, name)} plans a longer run than max_steps={self.max_steps} allows; use "
+            f"{name}={getattr(self, name)} plans a longer run than max_steps={limit} allows; use "
             f"max_steps={ceil(min(steps, _MOST_STEPS))} or more"
             for name, steps in self.planned_steps().items()
-            # another limit than the default is a cut that the user has chosen
-            if steps > self.max_steps == type(self).model_fields["max_steps"].default
+            if steps > limit
         ]
 
     def planned_steps(self) -> Mapping[str, float]:

@@ -305,6 +305,8 @@ class Seat:
         until the first command. If this is empty, each command follows the answer to the previous one.
     concurrent
         Whether clients send commands that are due without waiting for the answers to earlier ones.
+    longest_route
+        For servers and clients with a relay, the number of links of its longest route.
     """
 
     node: int
@@ -319,6 +321,7 @@ class Seat:
     warmup: float = 0.0
     gaps: tuple[float, ...] = ()
     concurrent: bool = False
+    longest_route: int = 1
 
     def __post_init__(self) -> None:
         if self.servers is None:

@@ -30,84 +30,16 @@ References
        doi:10.1145/3419614.3423250.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
-from itertools import product
 from typing import Any, NamedTuple, Self
 from zlib import crc32
 
 from .machine import Effect, Machine, Message, Persist, Seat, Send, State, Step, Timer, Value
+from .routes import Route, Routes
 
 __all__ = ["Relay", "RelayState", "Route", "Routes"]
-
-Route = tuple[int, ...]
-"""The parties on a path through the network, including both ends."""
-
-
-class _Hop(NamedTuple):
-    """A party's position on a route: the parties before and after it."""
-
-    before: int
-    after: int | None  # None where the route ends
-
-
-@dataclass(frozen=True, eq=False)
-class Routes:
-    """The links of the network, and the routes between parties without a link.
-
-    Parameters
-    ----------
-    neighbours
-        The parties to which each party can send.
-    between
-        For any two parties, in either order, if the first cannot send to the second: the routes from the first to the
-        second. These routes share no party except their ends.
-    """
-
-    neighbours: tuple[frozenset[int], ...]
-    between: Mapping[tuple[int, int], tuple[Route, ...]]
-
-    @cached_property
-    def longest(self) -> int:
-        """Number of links of the longest route; 1 in a complete network."""
-        return max((len(route) - 1 for routes in self.between.values() for route in routes), default=1)
-
-    @cached_property
-    def hops(self) -> tuple[Mapping[tuple[int, int, int], _Hop], ...]:
-        """For each party, its position on each route through it, by origin, target and number of the route."""
-        hops: tuple[dict[tuple[int, int, int], _Hop], ...] = tuple({} for _ in self.neighbours)
-        for (origin, target), routes in self.between.items():
-            for path, route in enumerate(routes):
-                for before, node, after in zip(route, route[1:], (*route[2:], None), strict=False):
-                    hops[node][origin, target, path] = _Hop(before, after)
-        return hops
-
-    def with_clients(self, homes: Sequence[int]) -> "Routes":
-        """Return the routes with further parties, each of which sits beside its home node.
-
-        Such a client is linked with its home, and has the same links and routes as its home. No route passes through a
-        client, and clients cannot reach each other.
-
-        >>> links = frozenset({1}), frozenset({0, 2}), frozenset({1})
-        >>> path = Routes(links, {(0, 2): ((0, 1, 2),), (2, 0): ((2, 1, 0),)})
-        >>> more = path.with_clients([0])
-        >>> sorted(more.neighbours[3]), more.between[3, 2], more.between[2, 3]
-        ([0, 1], ((3, 1, 2),), ((2, 1, 3),))
-        """
-        nodes = range(len(self.neighbours))
-        near = [self.neighbours[node] | {node} for node in nodes]
-        clients, between = dict(enumerate(homes, start=len(nodes))), dict(self.between)
-        for (client, home), node in product(clients.items(), nodes):
-            if (home, node) in self.between:
-                between[client, node] = tuple((client, *route[1:]) for route in self.between[home, node])
-            if (node, home) in self.between:
-                between[node, client] = tuple((*route[:-1], client) for route in self.between[node, home])
-        of_nodes = [
-            self.neighbours[node] | {client for client, home in clients.items() if home in near[node]}
-            for node in nodes
-        ]
-        return Routes((*of_nodes, *(near[home] for home in homes)), between)
 
 
 @dataclass(frozen=True, slots=True)
@@ -209,10 +141,6 @@ class Relay(Machine):
         return self.machine.seat
 
     @cached_property
-    def _hops(self) -> Mapping[tuple[int, int, int], _Hop]:
-        return self.routes.hops[self.seat.node]
-
-    @cached_property
     def _near(self) -> frozenset[int]:
         return self.routes.neighbours[self.seat.node] | {self.seat.node}
 
@@ -223,15 +151,15 @@ class Relay(Machine):
         """Pass a packet on, count a packet that has reached its target, or handle a neighbour's message."""
         if not isinstance(message, _Packet):
             return self._carried(state, self.machine.receive(state.inner, sender, message))
-        hop = self._hops.get((message.origin, message.target, message.path)) if _sound(message) else None
-        if hop is None or hop.before != sender:
+        ahead = self._find_way_ahead(message, sender)
+        if ahead is None:
             return state, ()
         if isinstance(message, _Authenticated) and not message.intact:
             if sender != message.origin:
                 return state, ()
             message = replace(message, intact=True)  # a traitor can authenticate its own lies
-        if hop.after is not None:
-            return state, (Send((hop.after,), message),)
+        if ahead:
+            return state, (Send(ahead, message),)
         return self._arrived(state, message)
 
     def timeout(self, state: RelayState, name: Any) -> Step:
@@ -259,6 +187,23 @@ class Relay(Machine):
         if to in self._near or isinstance(message, _Packet):
             return (Send((to,), message),)
         return self._packed(to, -1 - crc32(repr(message).encode()), message)
+
+    def _find_way_ahead(self, packet: _Packet, sender: int) -> Route | None:
+        """Return a tuple with the next party on a packet's route, which is empty at its end.
+
+        Return None if the route does not lead from the sender to this party.
+        """
+        if not _sound(packet):
+            return None
+        routes = self.routes.between.get((packet.origin, packet.target), ())
+        if not 0 <= packet.path < len(routes):
+            return None
+
+        route, node = routes[packet.path], self.seat.node
+        if node == packet.origin or node not in route:
+            return None
+        place = route.index(node)
+        return route[place + 1 : place + 2] if route[place - 1] == sender else None
 
     def _fresh(self) -> RelayState:
         n = self.seat.n
@@ -330,7 +275,8 @@ class Relay(Machine):
 
 
 def _sound(packet: _Packet) -> bool:
-    return all(isinstance(each, int) for each in (packet.origin, packet.target, packet.path, packet.number))
+    has_ends = isinstance(packet.origin, int) and isinstance(packet.target, int)
+    return has_ends and isinstance(packet.path, int) and isinstance(packet.number, int)
 
 
 def _with(state: RelayState, origin: int, inbox: _Inbox) -> RelayState:

@@ -17,6 +17,7 @@ from ...core.errors import InputError, quoted
 from ...core.parameters import owner_of
 from ...core.printing import printable
 from ...experiments.designs.levels import label, levels
+from ...experiments.designs.plan import check_integer
 from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model
 from ...experiments.user_code.own_parts import import_parts
@@ -32,6 +33,7 @@ from .game.equilibria import gain_text
 from .game.menus import read_menu
 from .game.one_lie import one_lie
 from .game.outlook import outlook
+from .game.payoffs import PayoffTable, check_population
 from .game.players import Players
 from .game.replies import Search
 from .game.solving import Solving
@@ -149,13 +151,18 @@ def incentives(
     InputError
         If an argument is invalid, or the payoff table of a menu would need more than 20,000 runs or 2,000 profiles.
     """
-    check_sizes(1 if menu is not None and budget == 0 else budget, replicates, checks, seed)
+    if menu is not None:  # the budget is then only an upper bound
+        check_integer("budget", budget, 0)
+    check_sizes(budget if menu is None else 1, replicates, checks, seed)
     model, factors = _with_deals(load_model(model), factors), import_parts(factors)
     folder = None if out is None else Path(out)
     if menu is not None:
         settings, conducts = _settings(model, factors)
         stages = Stages(Strategies(model, settings), seed, folder, workers, time_limit, record=("parties",))
-        players = Players(stages, read_menu(menu, model.Scenario), progress)
+        choices = read_menu(menu, model.Scenario)
+        check_population(model.Scenario(**settings), choices)
+        players = Players(stages, choices, progress)
+        PayoffTable(players, replicates).check_size(players.menu)
         warn_of_menu(players.scenarios)
         solving = Solving(Search(players, budget, replicates, checks), conducts)
         if folder is not None:

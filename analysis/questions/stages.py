@@ -16,20 +16,31 @@ from warnings import warn
 import numpy as np
 
 from ...agents.conducts.honest import Honest
-from ...core.errors import InputError, SettingWarning
+from ...core.errors import InputError, SettingWarning, quoted
 from ...core.parameters import name_of
 from ...experiments.designs.design import paired
-from ...experiments.designs.plan import check_integer, check_seed
+from ...experiments.designs.plan import MOST_RUNS, check_integer, check_seed
 from ...experiments.executors.progress import bar
 from ...experiments.result import Result
 from ...experiments.sweeps import sweep
 from .optimiser import Optimiser
 from .strategies import Strategies, Strategy
 
-__all__ = ["FINALISTS", "Stage", "Stages", "check_sizes", "warn_of_menu", "warn_of_settings"]
+__all__ = [
+    "FINALISTS",
+    "MAX_SEARCH_SIZE",
+    "Stage",
+    "Stages",
+    "check_sizes",
+    "warn_of_menu",
+    "warn_of_settings",
+]
 
 _TOGETHER = 10  # strategies that are proposed at once, whatever the number of workers
 FINALISTS = 3  # strategies of the search, and conducts with default parameters, that compete again
+MAX_SEARCH_SIZE = (
+    MOST_RUNS // _TOGETHER
+)  # with more replicates, a stage can have more runs than a sweep allows
 _APART = 1_000_000  # difference between the seeds of the stages, so that searches with seeds 0, 1, 2 ... share no runs
 _START = 20.0  # seconds; shorter computations use one process, because others take time to start
 
@@ -112,6 +123,13 @@ def check_sizes(budget: int, replicates: int, checks: int, seed: int) -> None:
     check_integer("replicates", replicates, 1)
     check_integer("checks", checks, 2)
     check_seed(seed)
+
+    for name, size in {"budget": budget, "replicates": replicates, "checks": checks}.items():
+        if size > MAX_SEARCH_SIZE:
+            raise InputError(
+                f"{name}={quoted(size)} is above the limit of {MAX_SEARCH_SIZE:,}, so the search could not finish; "
+                f"use a smaller number, such as {name}=100"
+            )
 
 
 def _level() -> int:

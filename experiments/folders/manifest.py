@@ -252,7 +252,7 @@ def files_in(folder: str) -> StoredFiles:
 
 
 def first_defaults(manifest: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the defaults of the parameters `max_steps` and `f` when the sweep began.
+    """Return the defaults of the parameters `max_steps`, `max_events` and `f` when the sweep began.
 
     Later versions of accord can have other defaults. All runs of a folder, and their replays, use the first ones. The
     result omits parameters that are factors, or whose defaults are unknown or have not changed.
@@ -262,6 +262,8 @@ def first_defaults(manifest: Mapping[str, Any]) -> dict[str, Any]:
     first = {}
     if "default" in fields.get("max_steps", {}):
         first["max_steps"] = fields["max_steps"]["default"]
+    if "scheduler" in fields and fields.get("max_events", {}).get("default"):  # before it grew with a relay
+        first["max_events"] = fields["max_events"]["default"]
     if "clients" in fields and "warmup" not in fields:  # servers, before `f` had another default
         first["f"] = "traitors"
     return {name: value for name, value in first.items() if name not in plan["factors"]}

@@ -11,9 +11,12 @@ import numpy as np
 
 from ...agents.bargaining.solutions import solve
 from ...agents.conducts.misreport import Misreport
+from ...agents.conducts.random import Random
+from ...agents.conducts.replaying import Replaying
 from ...agents.conducts.stale import Stale
 from ...agents.opinions.rules import Contact
 from ...agents.party.parts import Agents
+from ...agents.stores.protocols.raft import Raft
 from ...core.by_party import parts_of
 from ...core.parameters import has_own_code, is_of_accord, name_of
 from ...models.bargaining.domains.trade import Trade
@@ -27,6 +30,7 @@ from ...models.market.valuations.shocks import Shocks
 from ...models.networks.built import build, build_undirected, size_of
 from ...models.networks.changing import ChangingTopology
 from ...models.networks.laplacian import own_weights
+from ...models.networks.routes import is_complete
 from ...models.networks.schemes.trust import Trust
 from ...models.opinions.setup import same_in_all_runs
 from ...models.placements.worst import Worst
@@ -186,6 +190,20 @@ def _joined_components(scenario: Any) -> bool:
     if scenario.delay or topology.is_random:
         return not scenario.delay and getattr(topology, "connected", "") == "any"
     return not build_undirected(topology, np.random.default_rng(0)).is_connected
+
+
+def _repeats_requests(scenario: Any) -> bool:
+    """Return whether faulty servers may ask again and again for the same writes."""
+    repeats = any(isinstance(part, Random | Replaying) for _, part in parts_of(scenario))
+    return scenario.traitors > 0 and (repeats or has_own_code((scenario.conduct,)))
+
+
+def _split_votes(scenario: Any) -> bool:
+    """Return whether Raft has so many servers on an incomplete network that its timeouts can now spread."""
+    if not (scenario.relay and isinstance(scenario.protocol, Raft)):
+        return False
+    network = build(scenario.topology, np.random.default_rng(0))
+    return network.n > 3 * scenario.protocol.patience and not is_complete(network)
 
 
 CORRECTIONS: Mapping[str, Correction] = {
@@ -421,6 +439,14 @@ CORRECTIONS: Mapping[str, Correction] = {
         "trajectories have every step, and not only the last one",
         lambda scenario: True,
         frame="trajectories",
+    ),
+    "repeated-requests": Correction(
+        "disks", "servers pause if another one keeps asking for the same writes", _repeats_requests
+    ),
+    "split-votes": Correction(
+        "servers",
+        "with a relay, many servers of Raft spread their timeouts after failed elections",
+        _split_votes,
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

@@ -222,7 +222,7 @@ class Generals(MessageModel):
     def advance(self) -> None:
         """Handle the events of the next round. After the last one, check the names of the agents' attributes."""
         super().advance()
-        if self.stage is not None and (not self.running or self.clock >= self.scenario.max_steps):
+        if self.stage is not None and not self.running:
             self.stage.check_names()
 
     def cautions_of_run(self) -> tuple[str, ...]:
@@ -273,7 +273,7 @@ class Generals(MessageModel):
         Traitors can decide if safety also applies to them: they do not lie, and at most fail.
         """
         if self.stage is not None and self.stage.has_fixed_steps:  # the last step is the deadline
-            return bool(self.clock >= self.scenario.max_steps)
+            return self._is_last_step
         if self._decided < self.network.n - len(self._traitors):
             return False
         if self.stage is not None and self.stage.followers:  # their timers never end
@@ -354,8 +354,11 @@ class Generals(MessageModel):
 
         If the batch has no result for this run, or if the run exceeds a limit, nothing changes.
         """
-        scenario = self.scenario
-        if result is None or len(result.steps) > scenario.max_steps or result.events > scenario.max_events:
+        if (
+            result is None
+            or self._exceeds_step_limit(len(result.steps))
+            or self._exceeds_event_limit(result.events)
+        ):
             return
         self.__dict__["simulation"] = result
         self._steps += result.steps

@@ -90,7 +90,7 @@ class DealingScenario(PartyScenario):
             return self.placement if isinstance(self.placement, NamedPlacement) else None
         given = self.conduct.by_name
         liars = tuple(name for name in given if given[name].lies)
-        honest = tuple(name for name in given if name not in liars)
+        honest = tuple(name for name in given if not given[name].lies)
         return NamedPlacement(parties=liars, honest=honest) if honest else NamedPlacement(parties=liars)
 
     def _classes_among(self, honest: Iterable[Any]) -> list[Any]:

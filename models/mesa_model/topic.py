@@ -8,11 +8,14 @@ from typing import Any
 import numpy as np
 
 from ...agents.conducts import Conduct, conducts
+from ...agents.conducts.colluding import Colluding
+from ...agents.conducts.plausible import Plausible
 from ...agents.party.own_traitors import own_quote, without_class
 from ...core.errors import InputError, quoted
 from ...core.parameters import is_of_accord
 from ..deals import quotes
 from ..mesa_bridge.versions import steps_of
+from .honest_values import Assignments, HonestValues
 from .values import is_finite
 
 __all__ = ["Topic"]
@@ -31,6 +34,8 @@ class Topic:
         The classes of traitors among the conducts.
     luck
         The generator of the conducts.
+    assignments
+        Reports the changes of the agents during a step.
 
     Attributes
     ----------
@@ -44,7 +49,12 @@ class Topic:
     """
 
     def __init__(
-        self, name: str, agents: list[Any], classes: Sequence[Any], luck: np.random.Generator
+        self,
+        name: str,
+        agents: list[Any],
+        classes: Sequence[Any],
+        luck: np.random.Generator,
+        assignments: Assignments,
     ) -> None:
         values: list[Any] = [getattr(agent, name, None) for agent in agents]
         for agent, value in zip(agents, values, strict=True):
@@ -59,6 +69,7 @@ class Topic:
         self._agents = agents
         self._classes = classes
         self._luck = luck
+        self._honest = HonestValues(name, agents, assignments)
         self._opening = values
         self._hull = min(honest), max(honest)
         self._is_whole = all(isinstance(value, (int, Integral)) for value in values)
@@ -82,8 +93,8 @@ class Topic:
         return said
 
     def _lie(self, conduct: Conduct, listener: Any, speaker: Any, truth: float) -> float | None:
-        audience = speaker.neighbours if listener in speaker.neighbours else self._agents
-        turn = audience.index(listener) / max(len(audience) - 1, 1) if listener in audience else 0.0
+        needs_only_range = type(conduct) in (Plausible, Colluding)
+        turn = 0.0 if needs_only_range else self._find_turn(listener, speaker)
         lies = quotes.quoted(
             conduct,
             self._luck,
@@ -93,7 +104,7 @@ class Topic:
             opening=np.array([self._opening[speaker.node]], dtype=float),
             listener=np.array([getattr(listener, self._name, truth)], dtype=float),
             believed=self._hull,
-            honest=self._honest_values,
+            honest=self._honest.read_range if needs_only_range else self._honest.read_values,
             turn=np.array([turn]),
         )
         said = float(lies[0])
@@ -101,6 +112,12 @@ class Topic:
             return None
         return int(said) if self._is_whole and said.is_integer() else said
 
-    def _honest_values(self) -> quotes.Values:
-        honest = (agent for agent in self._agents if agent.conduct is None)
-        return np.array([getattr(agent, self._name) for agent in honest], dtype=float)
+    def _find_turn(self, listener: Any, speaker: Any) -> float:
+        """Return the listener's place from 0 to 1 among the speaker's neighbours, or else among all agents."""
+        neighbours: list[Any] = speaker.neighbours
+        if listener in neighbours:
+            return neighbours.index(listener) / max(len(neighbours) - 1, 1)
+        node = getattr(listener, "node", None)
+        if isinstance(node, int) and listener in self._agents[node : node + 1]:
+            return node / max(len(self._agents) - 1, 1)
+        return 0.0

@@ -20,10 +20,11 @@ from ...agents.conducts import Conduct, conducts
 from ...agents.messages.machine import Effect, Machine, State
 from ...agents.messages.protocols import Problem, Protocol, Timing, protocols
 from ...agents.party.base import Party
+from ...agents.party.parts import Agents
 from ...agents.traitor import Traitor
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature, Theory
-from ..limits import CONNECTIONS, MESSAGES, Sizes
+from ..limits import CONNECTIONS, MESSAGES, RELAYED, Sizes
 from ..networks.built import size_of
 from ..networks.network import Network
 from ..networks.routes import connectivity
@@ -50,6 +51,8 @@ from .trace import Promise, Schedule, Script
 __all__ = ["CONNECTIVITY", "MessageModel", "MessageScenario", "relay_field"]
 
 _NOT_RANDOM = Constant, Earliest  # a class derived from them can be random
+_USUAL_STEPS = 1000
+_USUAL_EVENTS = 1_000_000
 
 
 CONNECTIVITY = Column(
@@ -71,6 +74,13 @@ def relay_field() -> Any:
 class MessageScenario(PartyScenario):
     """Parameters of all models whose parties send messages."""
 
+    max_steps: int | None = Field(  # type: ignore[assignment]  # most other models have a number
+        None,
+        ge=1,
+        le=10_000_000,
+        description="maximal number of steps in a run; none: 1,000, times the length of a relay's longest route if "
+        "termination is guaranteed",
+    )
     network: Annotated[Topology, *topologies.choice] = topologies.option(
         "complete(n=4)", "network of the parties: who can send to whom; messages travel along arcs only"
     )
@@ -104,7 +114,11 @@ class MessageScenario(PartyScenario):
         False,
         description="whether to allow a run with too few parties or too many traitors for the protocol's guarantees",
     )
-    max_events: int = Field(1_000_000, ge=1, description="maximal number of events in a run")
+    max_events: int | None = Field(
+        None,
+        ge=1,
+        description="maximal number of events in a run; none: 1,000,000, times the same factor as for max_steps",
+    )
     parties: Parties = parties_field()
 
     problems: ClassVar[frozenset[Problem]]
@@ -128,8 +142,9 @@ class MessageScenario(PartyScenario):
         # with a relay, each party has routes to all others
         pairs = nodes * (nodes - 1) if getattr(self, "relay", False) else 2 * edges
         # an event makes only one party send
-        messages = min(pairs, self.max_events * nodes) if self.protocol.all_to_all else 0
-        return {**super().limited_sizes(), CONNECTIONS: pairs, MESSAGES: messages}
+        messages = min(pairs, (self.max_events or _USUAL_EVENTS) * nodes) if self.protocol.all_to_all else 0
+        relayed = max(pairs - 2 * edges, 0)
+        return {**super().limited_sizes(), CONNECTIONS: pairs, RELAYED: relayed, MESSAGES: messages}
 
     @model_validator(mode="after")
     def _fits(self) -> "MessageScenario":
@@ -276,7 +291,7 @@ class MessageModel(AgreementModel):
             links=self.party_setup.links,
             seize=self._seize if scenario.conduct.adaptive and scenario.traitors else None,
             traced=self._traced,
-            max_events=scenario.max_events,
+            max_events=scenario.max_events or _USUAL_EVENTS,
         )
 
     # The simulation gets methods and not local functions, which cannot be pickled, and which a copy would share.
@@ -320,13 +335,44 @@ class MessageModel(AgreementModel):
         """Handle all events that are due in the next round of the network."""
         simulation = self.simulation
         left = simulation.drain(self.clock)
+        if simulation.cut and not self._exceeds_event_limit(simulation.events + 1):
+            simulation.max_events *= self._stretch
+            simulation.cut = False
+            left = simulation.drain(self.clock)
         self.noted()
         if self.script is not None and self.schedule is not None:
             over = not (left or self.script.guaranteed() or self.schedule.cut)
         else:
             over = not left or self.is_done()
-        if over or not left or simulation.cut:
+        if over or not left or simulation.cut or self._is_last_step:
             self.over, self.running = over, False
+
+    @cached_property
+    def _stretch(self) -> int:
+        """The factor of the default limits. It is read only at the usual limits, because it can need all routes.
+
+        A run that may never end keeps the usual limits, and so do classes of agents, for which they can be a deadline.
+        """
+        routes = self.party_setup.routes
+        if routes is None or self.unguaranteed or isinstance(self.scenario.protocol, Agents):
+            return 1
+        stage = self.party_setup.stage
+        return 1 if stage is not None and stage.has_fixed_steps else routes.longest
+
+    def _exceeds_step_limit(self, steps: int) -> bool:
+        return self._exceeds_limit(steps, self.scenario.max_steps, _USUAL_STEPS)
+
+    def _exceeds_event_limit(self, events: int) -> bool:
+        return self._exceeds_limit(events, self.scenario.max_events, _USUAL_EVENTS)
+
+    def _exceeds_limit(self, count: int, given: int | None, usual: int) -> bool:
+        if given is not None:
+            return count > given
+        return count > usual and count > usual * self._stretch
+
+    @property
+    def _is_last_step(self) -> bool:
+        return self._exceeds_step_limit(self.clock + 1)
 
     @property
     def _reached_limit(self) -> str:

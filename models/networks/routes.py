@@ -11,16 +11,13 @@ References
 """
 
 from functools import lru_cache
-from itertools import combinations, permutations
-from typing import TYPE_CHECKING, Any
+from itertools import combinations, pairwise, permutations, product
 
 import numpy as np
 
-from ...agents.messages.relay import Route, Routes
+from ...agents.messages.routes import Route, Routes, RouteTable
 from .network import Network
-
-if TYPE_CHECKING:
-    import networkx as nx
+from .route_search import RouteSearch
 
 __all__ = ["connectivity", "disjoint_routes", "is_complete"]
 
@@ -41,13 +38,13 @@ def connectivity(network: Network) -> int:
     >>> connectivity(Petersen().build())
     3
     """
-    return _connectivity(*_pattern(network))
+    return network.n - 1 if is_complete(network) else _connectivity(*_pattern(network))
 
 
 def disjoint_routes(network: Network, most: int) -> Routes:
     """Return disjoint routes between each pair of nodes without a link, with the shortest routes first.
 
-    A pair has `most` routes, or fewer if the network does not have this many.
+    A pair has `most` routes, or fewer if the network does not have this many. They are found when they are first read.
 
     Notes
     -----
@@ -69,62 +66,74 @@ def _pattern(network: Network) -> tuple[bytes, bytes, bool]:
     return network.indptr.tobytes(), network.indices.tobytes(), network.directed
 
 
-def _graph(indptr: bytes, indices: bytes, directed: bool) -> "nx.Graph[int]":
-    from networkx import DiGraph, Graph
-
-    starts, ends = (np.frombuffer(part, dtype=np.int32).tolist() for part in (indptr, indices))
-    graph: nx.Graph[int] = DiGraph() if directed else Graph()
-    graph.add_nodes_from(range(len(starts) - 1))
-    # each node hears the nodes in its row, so the arcs of a directed network lead to the node
-    graph.add_edges_from(
-        (other, node) if directed else (node, other)
-        for node in graph
-        for other in ends[starts[node] : starts[node + 1]]
-        if directed or node < other
-    )
-    return graph
+def _list_recipients(indptr: bytes, indices: bytes) -> tuple[frozenset[int], ...]:
+    """Return the nodes to which each node can send."""
+    starts, senders = (np.frombuffer(part, dtype=np.int32).tolist() for part in (indptr, indices))
+    recipients: list[list[int]] = [[] for _ in starts[1:]]
+    for node, (start, stop) in enumerate(pairwise(starts)):
+        for sender in senders[start:stop]:  # each node hears the nodes in its row
+            recipients[sender].append(node)
+    return tuple(map(frozenset, recipients))
 
 
 @lru_cache(maxsize=64)
 def _connectivity(indptr: bytes, indices: bytes, directed: bool) -> int:
-    from networkx import node_connectivity
+    neighbours = _list_recipients(indptr, indices)
+    nodes = range(len(neighbours))
+    pivot = min(nodes, key=lambda node: len(neighbours[node]))
+    senders = [node for node in nodes if pivot in neighbours[node]]
 
-    graph = _graph(indptr, indices, directed)
-    if not directed:
-        return int(node_connectivity(graph))
-    # For directed graphs, networkx omits the routes to a node and can return too large a number. Removing the nodes of
-    # a smallest cut separates some pair of nodes. The first `least` + 1 nodes include one that is not in this cut, so
-    # it is enough to compare each of them with all other nodes, in both directions.
-    least, place = len(graph) - 1, 0
-    while place <= least and place < len(graph):
-        pairs = [pair for other in graph for pair in ((place, other), (other, place)) if other != place]
-        for pair in pairs:
-            if not graph.has_edge(*pair):
-                least = min(least, int(node_connectivity(graph, *pair)))
-        place += 1
+    # A smallest cut separates the pivot from another node, or contains it and then separates two of its neighbours.
+    pairs = {*product([pivot], nodes), *product(nodes, [pivot]), *product(senders, neighbours[pivot])}
+    search = RouteSearch(neighbours)
+    least = len(neighbours[pivot])
+    for origin, target in pairs:
+        is_new = origin != target if directed else origin < target
+        if is_new and target not in neighbours[origin]:
+            least = len(search.find_routes(origin, target, least))
     return least
 
 
 @lru_cache(maxsize=64)
 def _disjoint_routes(indptr: bytes, indices: bytes, directed: bool, most: int) -> Routes:
-    from networkx import NetworkXNoPath, node_disjoint_paths
-    from networkx.algorithms.connectivity import build_auxiliary_node_connectivity
-    from networkx.algorithms.flow import build_residual_network
+    neighbours = _list_recipients(indptr, indices)
+    return Routes(neighbours, _DisjointTable(neighbours, directed, most))
 
-    graph = _graph(indptr, indices, directed)
-    # all pairs of nodes share these two graphs
-    split: Any = build_auxiliary_node_connectivity(graph)
-    residual: Any = build_residual_network(split, "capacity")
-    between: dict[tuple[int, int], tuple[Route, ...]] = {}
-    for one, other in permutations(graph, 2) if directed else combinations(graph, 2):
-        if graph.has_edge(one, other):
-            continue
-        try:
-            found = node_disjoint_paths(graph, one, other, cutoff=most, auxiliary=split, residual=residual)
-            routes = sorted(map(tuple, found), key=lambda route: (len(route), route))
-        except NetworkXNoPath:
-            routes = []
-        between[one, other] = tuple(routes)
-        if not directed:
-            between[other, one] = tuple(route[::-1] for route in routes)
-    return Routes(tuple(frozenset(graph[node]) for node in graph), between)
+
+class _DisjointTable(RouteTable):
+    """Up to `most` disjoint routes for each pair of nodes without a link."""
+
+    def __init__(self, neighbours: tuple[frozenset[int], ...], directed: bool, most: int) -> None:
+        super().__init__(len(neighbours))
+        self._neighbours = neighbours
+        self._directed = directed
+        self._most = most
+        self._search = RouteSearch(neighbours)
+
+    def find_routes(self, origin: int, target: int) -> tuple[Route, ...]:
+        if target in self._neighbours[origin]:
+            raise KeyError((origin, target))
+        if origin > target and not self._directed:
+            return tuple(route[::-1] for route in self[target, origin])
+        return self._search.find_routes(origin, target, self._most)
+
+    def measure_longest(self) -> int:
+        if self._most == 1:  # a single route is a shortest path
+            return max(1, *map(self._measure_reach, self._parties))
+
+        longest = 1
+        pairs = permutations(self._parties, 2) if self._directed else combinations(self._parties, 2)
+        for origin, target in pairs:
+            if target not in self._neighbours[origin]:
+                for route in self.find_routes(origin, target):
+                    longest = max(longest, len(route) - 1)
+        return longest
+
+    def _measure_reach(self, origin: int) -> int:
+        """Return the distance from a node to the farthest node that it can reach."""
+        seen, front = {origin}, {origin}
+        distance = 0
+        while front := {other for node in front for other in self._neighbours[node]} - seen:
+            seen |= front
+            distance += 1
+        return distance

@@ -482,7 +482,7 @@ class StoreModel(MessageModel):
             if client not in liars and any(command not in returned for command in work)
         )
         reason = self.unguaranteed
-        if reason and self.party_setup.routes and not self.over and self.clock >= self.scenario.max_steps:
+        if reason and self.party_setup.routes and not self.over and self._is_last_step:
             reason += "; relayed messages are slow, so a greater max_steps may still bring the answers"
         return Account(returned, waiting, self.over, reason)
 

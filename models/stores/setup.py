@@ -111,7 +111,8 @@ class StoreSetup(MessageSetup):
         commands = self.work[node - servers] if node >= servers else ()
         scenario = self.scenario
         # machines count rounds of the protocol, which a relay makes as long as its longest route
-        pace = scenario.pace * (1 if self.routes is None else self.routes.longest)
+        longest_route = 1 if self.routes is None else self.routes.longest
+        pace = scenario.pace * longest_route
         pause, warmup = scenario.pause / pace, scenario.warmup / pace
         gaps: tuple[float, ...] = ()
         if self.due and node >= servers:
@@ -129,6 +130,7 @@ class StoreSetup(MessageSetup):
             warmup,
             gaps,
             scenario.rate is not None and scenario.protocol.concurrent,
+            longest_route,
         )
 
 

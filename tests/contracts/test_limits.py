@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 from accord.analysis.browser import bounds, small_sweep
 from accord.analysis.questions.fitting import fit, settings
+from accord.analysis.questions.stages import MAX_SEARCH_SIZE
 from accord.analysis.theory import voting_power
 from accord.core.errors import InputError
 from accord.core.fields import entries, form
@@ -99,6 +100,7 @@ ROWS = {
     "Other whole numbers": (None, bounds._COUNT),
     "Units of the valuation": (uniform._MOST_UNITS, None),
     "Miners": (lags.MOST, None),
+    "`budget`": (MAX_SEARCH_SIZE, None),
     "Commands": (StoreScenario.most, None),
     "Members of a legislature": (weighted.MOST_MEMBERS, None),
     "Votes": (weighted.MOST_VOTES, None),

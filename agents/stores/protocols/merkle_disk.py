@@ -8,7 +8,9 @@ unless the claim names an earlier version of the disk. To write a block, the cli
 block is also the path of the new one, so the client can compute the new root hash from it. Then it numbers and signs
 the write, and sends it to all servers until n - f of them have confirmed it. Servers execute each client's writes in
 order. A server that lacks some writes waits for `patience` rounds, and then asks the other servers for them. After 10
-requests without any progress, it stops until the owner sends another message that shows missing writes.
+requests without any progress, it stops until the owner sends another message that shows missing writes. A server that
+has answered 100 requests of another one without seeing any progress pauses for `patience` / 2 rounds after each further
+answer to it. Otherwise, a liar that replies to forwarded writes with new requests would cause ever more messages.
 **Guarantee.** Safety holds with any number of lying servers, whatever the network does: the owner accepts no false
 claim, unless hashes collide. A claim from an earlier version of the disk also counts as false. Liveness needs a network
 that delivers every message, and n >= f + 1 servers, so that at least one of them is honest. A write ends when n - f
@@ -41,7 +43,6 @@ Examples
 """
 
 from bisect import insort
-from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property, lru_cache
 from typing import Any, ClassVar, Literal, NamedTuple
@@ -62,6 +63,7 @@ __all__ = ["MerkleDisk"]
 _EARLY = 1024  # greatest number of an owner's writes that wait for earlier writes
 _BATCH = 64  # greatest number of writes that a server forwards at a time
 _REQUESTS = 10  # requests for missing writes after which a server stops, unless it makes progress
+_PROMPT_ANSWERS = 100  # to a server that makes no progress; each further answer is followed by a pause
 
 
 class MerkleDisk(Protocol):
@@ -153,6 +155,22 @@ class _Lacking(Message):
     version: int
 
 
+class _Asker(NamedTuple):
+    """Another server that has asked for missing writes of one disk."""
+
+    server: int
+    version: int = -1  # greatest number of writes that it has claimed to have
+    answers: int = 0  # since this number last grew
+    is_ignored: bool = False
+
+
+class _Pause(NamedTuple):
+    """The timer after which a server answers the repeated requests of another one again."""
+
+    owner: int
+    server: int
+
+
 class _Kept(NamedTuple):
     """One owner's disk, as a server stores it."""
 
@@ -161,6 +179,14 @@ class _Kept(NamedTuple):
     early: tuple[Write, ...] = ()  # writes that wait for earlier ones, in order
     known: int = 0  # number of writes that the owner has made, as far as its messages show
     waits: int = 0  # timeouts after which the server stops asking for missing writes; 0: no timer runs
+    askers: tuple[_Asker, ...] = ()
+
+    def find_asker(self, server: int) -> _Asker:
+        return next((asker for asker in self.askers if asker.server == server), _Asker(server))
+
+    def with_asker(self, asker: _Asker) -> "_Kept":
+        others = [other for other in self.askers if other.server != asker.server]
+        return self._replace(askers=tuple(sorted([*others, asker])))
 
 
 _State = tuple[_Kept, ...]
@@ -184,7 +210,7 @@ class _Server(Machine):
     def recover(self, kept: _State | None) -> Step:
         if kept is None:
             return self.start()
-        return tuple(each._replace(early=(), waits=0) for each in kept), ()
+        return tuple(disk._replace(early=(), waits=0, askers=()) for disk in kept), ()
 
     def receive(self, state: _State, sender: int, message: Message) -> Step:
         if isinstance(message, Write):
@@ -192,10 +218,15 @@ class _Server(Machine):
         if isinstance(message, Fetch):
             return self._fetched(state, sender, message)
         if isinstance(message, _Lacking) and sender < self.servers and self._is_client(message.client):
-            return state, self._forwarded(state, sender, message)
+            return self._forward_writes(state, sender, message)
         return state, ()
 
-    def timeout(self, state: _State, name: int) -> Step:
+    def timeout(self, state: _State, name: int | _Pause) -> Step:
+        if isinstance(name, _Pause):
+            kept = state[name.owner - self.servers]
+            asker = kept.find_asker(name.server)._replace(is_ignored=False)
+            return self._with(state, name.owner, kept.with_asker(asker)), ()
+
         kept = state[name - self.servers]
         have = len(kept.writes)
         # a client that lies may claim writes that do not exist; an honest one repeats its messages while it waits
@@ -245,12 +276,25 @@ class _Server(Machine):
             effects.append(Persist(state))
         return state, (*effects, Send((owner,), Written(len(kept.writes))))
 
-    def _forwarded(self, state: _State, sender: int, message: _Lacking) -> Sequence[Effect]:
-        have = message.version
-        if type(have) is not int or have < 0:
-            return ()
-        writes = state[message.client - self.servers].writes[have : have + _BATCH]
-        return [Send((sender,), write) for write in writes]
+    def _forward_writes(self, state: _State, sender: int, message: _Lacking) -> Step:
+        owner, have = message.client, message.version
+        kept = state[owner - self.servers]
+        if type(have) is not int or not 0 <= have < len(kept.writes):
+            return state, ()
+
+        asker = kept.find_asker(sender)
+        if have > asker.version:
+            asker = _Asker(sender, have)
+        if asker.is_ignored:
+            return state, ()
+
+        effects: list[Effect] = [Send((sender,), write) for write in kept.writes[have : have + _BATCH]]
+        if asker.answers < _PROMPT_ANSWERS:
+            asker = asker._replace(answers=asker.answers + 1)
+        else:  # an honest server waits twice as long between its requests
+            asker = asker._replace(is_ignored=True)
+            effects.append(Timer(_Pause(owner, sender), self.patience / 2))
+        return self._with(state, owner, kept.with_asker(asker)), effects
 
     def _heard_of(self, state: _State, owner: int, kept: _Kept, version: int) -> Step:
         """Record that the owner has made `version` writes. If some of them are missing, wait for them."""

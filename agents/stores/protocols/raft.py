@@ -11,6 +11,10 @@ sends earlier entries too. If the two logs differ, the follower replaces its ent
 difference on. An entry from the leader's current term is committed when a majority of servers has it. All entries
 before it are then committed too. Servers persist their term, vote and log before they send a message about them.
 
+There are only `patience` different timeouts, so many servers of a large network are candidates at once. With a relay,
+each of them wins the votes near it, and none gets a majority. If there are more than 3 `patience` servers, they
+therefore draw from n different timeouts once term x `patience` x the length of the longest route reaches 1,000.
+
 With `pre_vote`, a server first asks the others whether they would vote for it. They agree if its log is up to date, and
 if they have not heard from a leader for `patience` rounds. Only with a majority does it begin a new term. A server that
 was disconnected can therefore not depose the leader when it returns [2]_.
@@ -69,6 +73,10 @@ __all__ = ["Raft"]
 
 _BATCH = 1000  # greatest number of entries in a message
 _TICK = Timer("tick", 1)
+_MAX_TIED_SERVERS = (
+    3  # mean number of servers with the same timeout up to which relayed elections soon succeed
+)
+_NARROW_ROUNDS = 1000  # of the network, for which even more servers try the usual timeouts
 
 
 class _Entry(NamedTuple):
@@ -167,7 +175,7 @@ class Raft(Protocol):
         10,
         ge=2,
         description="least number of rounds without a leader's message before a server starts an election; the "
-        "greatest is 2 * patience - 1",
+        "greatest is usually 2 * patience - 1",
     )
     heartbeat: int = Field(
         2, ge=1, description="rounds between two messages of a leader that has no new entries"
@@ -278,7 +286,11 @@ class _Server(Machine):
         return state, (self._coin(kept.term), _TICK)
 
     def _coin(self, term: int) -> Flip:
-        return Flip(("patience", term), range(self.patience, 2 * self.patience))
+        route = self.seat.longest_route
+        splits_votes = route > 1 and self.servers > _MAX_TIED_SERVERS * self.patience
+        is_overdue = term * self.patience * route >= _NARROW_ROUNDS
+        choices = self.servers if splits_votes and is_overdue else self.patience
+        return Flip(("patience", term), range(self.patience, self.patience + choices))
 
     def flip(self, state: _State, key: Any, value: int) -> Step:
         return state._replace(patience=value), ()

@@ -10,10 +10,12 @@ import pandas as pd
 from scipy.stats import t
 
 from ....core.errors import InputError
+from ....models.networks.built import size_of
+from ...labels import plural
 from ...subjects.games import Floats, Game
 from ..stages import Stage
 from .menus import HONEST, Choice, Menu
-from .players import Players, Seating
+from .players import PARTY, Players, Seating
 
 __all__ = [
     "MOST_PROFILES",
@@ -21,6 +23,7 @@ __all__ = [
     "SITUATIONS",
     "Mixture",
     "PayoffTable",
+    "check_population",
     "deviations",
     "mixture_of",
     "upper_bound",
@@ -61,6 +64,18 @@ class PayoffTable:
         """Return whether a menu is small enough."""
         return self.profiles(menu) <= MOST_PROFILES and self.runs(menu) <= MOST_RUNS
 
+    def describe_size(self, menu: Menu) -> str:
+        """Return the numbers of runs and profiles of a menu as a phrase."""
+        return f"{self.runs(menu):,} runs for {plural(self.profiles(menu), 'profile')}"
+
+    def check_size(self, menu: Menu) -> None:
+        """Raise InputError if a menu is too large."""
+        if not self.fits(menu):
+            raise InputError(
+                f"the game is too large: its payoff table needs {self.describe_size(menu)}, and the limits are "
+                f"{MOST_RUNS:,} and {MOST_PROFILES:,}; use fewer strategies, parties or replicates"
+            )
+
     def game(self, menu: Menu) -> Game:
         """Return the game of a menu, after measuring its new profiles. Replicates with a failed run are left out."""
         parts = product(*(combinations_with_replacement(menu[role], self._sizes[role]) for role in menu))
@@ -99,6 +114,17 @@ class PayoffTable:
         """Return the roles and strategies of a seating in sorted order, and the seats in this order."""
         plays = [(role, choice.text) for role, choice in zip(self.players.roles, seating, strict=True)]
         return tuple(sorted(plays)), sorted(range(len(plays)), key=plays.__getitem__)
+
+
+def check_population(scenario: Any, menu: Menu) -> None:
+    """Raise InputError if too many parties have a choice. This needs no model, which is slow to set up for so many."""
+    parties = int(size_of(getattr(scenario, "network", None))[0])
+    covers_all = "*" in menu or PARTY in menu
+    if covers_all and min(map(len, menu.values())) > 1 and parties >= MOST_PROFILES:
+        raise InputError(
+            f"the game is too large: {parties:,} parties with a choice have more than the limit of "
+            f"{MOST_PROFILES:,} profiles; use fewer parties"
+        )
 
 
 def mixture_of(shares: Floats, menu: Menu) -> Mixture:

@@ -5,6 +5,7 @@ are therefore those of a party that knows its role, but not its node or its priv
 """
 
 from collections.abc import Collection, Iterable, Sequence
+from functools import cached_property
 from typing import Any, NamedTuple
 from zlib import crc32
 
@@ -60,7 +61,7 @@ class Players:
     Raises
     ------
     InputError
-        If the menu names an unknown role, or the model refuses a strategy.
+        If the menu names an unknown role.
     """
 
     def __init__(self, stages: Stages, menu: Menu, progress: bool | None) -> None:
@@ -72,7 +73,11 @@ class Players:
         for role in self._named - {*self.roles, "*"}:
             raise UnknownNameError("role", role, {*self.roles})
         self.menu = {role: menu.get(role, menu.get("*", [HONEST])) for role in self.roles}
-        self.scenarios = [self.scenario(role, choice) for role in self.menu for choice in self.menu[role]]
+
+    @cached_property
+    def scenarios(self) -> list[Any]:
+        """The scenario of each role and strategy. Raises InputError if the model refuses a strategy."""
+        return [self.scenario(role, choice) for role in self.menu for choice in self.menu[role]]
 
     def scenario(self, role: str, choice: Choice) -> Any:
         """Return the scenario in which a whole role plays a strategy. Raise InputError if the model refuses it."""

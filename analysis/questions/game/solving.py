@@ -24,7 +24,7 @@ from ...subjects.games import Equilibrium, Game
 from ..stages import Stage
 from .equilibria import Equilibria, described, gain_text
 from .menus import Menu
-from .payoffs import MOST_PROFILES, MOST_RUNS, Mixture, PayoffTable, deviations, mixture_of, upper_bound
+from .payoffs import Mixture, PayoffTable, deviations, mixture_of, upper_bound
 from .replies import Search, space_of
 
 __all__ = ["Solving"]
@@ -49,18 +49,12 @@ _REGRETS = ["regret", "regret_high", "best_switch"]
 class Solving:
     """The game of a menu before its first run. `lies` has the user's factors for the conducts of the search.
 
-    Raises InputError if the game is too large, or if these factors have no effect.
+    Raises InputError if these factors have no effect.
     """
 
     def __init__(self, search: Search, lies: Mapping[str, Any]) -> None:
         self._search, self._menu = search, search.players.menu
         self._table, menu = PayoffTable(search.players, search.replicates), self._menu
-        size = f"{self._table.runs(menu):,} runs for {plural(self._table.profiles(menu), 'profile')}"
-        if not self._table.fits(menu):
-            raise InputError(
-                f"the game is too large: its payoff table needs {size}, and the limits are {MOST_RUNS:,} and "
-                f"{MOST_PROFILES:,}; use fewer strategies, parties or replicates"
-            )
         spaces = {role: space_of(search.players, menu[role], lies) for role in menu if search.budget}
         self._spaces = {role: space for role, space in spaces.items() if space}
         if lies and not self._spaces:
@@ -69,7 +63,9 @@ class Solving:
                 "budget and a conduct with this parameter"
             )
         further = f"regrets and {search.budget} possible replies" if self._spaces else "regrets"
-        _LOG.warning("the payoff table needs %s; the %s need further runs", size, further)
+        _LOG.warning(
+            "the payoff table needs %s; the %s need further runs", self._table.describe_size(menu), further
+        )
         self._replies: list[dict[str, Any]] = []
 
     def equilibria(self) -> Equilibria:

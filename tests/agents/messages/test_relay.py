@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from itertools import combinations
+from itertools import combinations, pairwise, product
 from typing import Any
 
 import numpy as np
@@ -231,6 +231,23 @@ def test_a_made_up_message_is_addressed_over_all_routes_and_believed_beside_hone
     assert forger.address(4, packet(0)) == (Send((4,), packet(0)),)
 
 
+def test_a_packet_moves_only_along_its_route() -> None:
+    routes = disjoint_routes(topologies.choose("harary(k=3, n=8)").build(), most=3)
+    for node in range(8):
+        relay = crier(node, routes=routes)
+        start = relay.start()[0]
+        for (pair, ways), path, sender in product(routes.between.items(), range(-1, 4), range(8)):
+            packet = _Packet(*pair, path, 0, Word("a"))
+            way = ways[path] if 0 <= path < 3 else ()
+            state, effects = relay.receive(start, sender, packet)
+            if (sender, node) not in pairwise(way):
+                assert (state, effects) == (start, ())
+            elif node == way[-1]:
+                assert state.inboxes[way[0]].open
+            else:
+                assert effects == (Send((way[way.index(node) + 1],), packet),)
+
+
 # Whole networks ---------------------------------------------------------------------------------
 
 
@@ -238,13 +255,14 @@ class Liar(Machine):
     """Passes nothing on truly: it forges, along every route that it is on, what every origin might send."""
 
     def __init__(self, relay: Relay) -> None:
-        self.seat, self.hops = relay.seat, relay._hops
+        self.seat, self.routes = relay.seat, relay.routes
 
     def start(self) -> Step:
         lies = [
-            Send((hop.after,), _Packet(*route, number, Word("lie")))
-            for route, hop in self.hops.items()
-            if hop.after is not None
+            Send((route[route.index(self.seat.node) + 1],), _Packet(*pair, path, number, Word("lie")))
+            for pair, routes in self.routes.between.items()
+            for path, route in enumerate(routes)
+            if self.seat.node in route[1:-1]
             for number in (0, 1)
         ]
         return (), lies

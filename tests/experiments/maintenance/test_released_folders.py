@@ -296,9 +296,13 @@ def test_the_page_of_upgrades_names_714d4108_for_the_corrections_that_it_lacks(t
     included = Result.open(released("714d4108", tmp_path) / "zip").manifest["corrections"]
     page = (Path(__file__).parents[3] / "docs" / "upgrading.md").read_text()
     versions = dict(re.findall(r"^\| `([\w-]+)` \| (.*?) \|", page, re.MULTILINE))
-    assert [name for name in CORRECTIONS if not re.search(r"0\.[12]\.0|714d4108", versions[name])] == included
+    # price-ledger and the relay of servers are new in 0.4.0; see test_old_ledgers.py and test_old_relays.py
+    newer = {"ledger-verdicts", "ledger-patience", "worst-witnesses", "ledger-trajectories", "split-votes"}
+    assert {versions[name] for name in newer} == {"0.4.0"}
+    older = [name for name in CORRECTIONS if name not in newer]
+    assert [name for name in older if not re.search(r"0\.[12]\.0|714d4108", versions[name])] == included
     included = Result.open(released("pairs", tmp_path)).manifest["corrections"]
-    assert [name for name in CORRECTIONS if "0.2.0" not in versions[name]] == included
+    assert [name for name in older if "0.2.0" not in versions[name]] == included
     # see test_inputs.py, test_cuts.py, test_controls.py, test_shared_state.py and test_agent_means.py
     elsewhere = {
         "own-levels",
@@ -310,8 +314,9 @@ def test_the_page_of_upgrades_names_714d4108_for_the_corrections_that_it_lacks(t
         "cut-ledgers",
         "separate-miners",
         "stale-relay",
+        "repeated-requests",  # in test_old_relays.py
     }
-    assert set(CORRECTIONS) - set(included) <= {*LATER, *OWN, *elsewhere}
+    assert set(older) - set(included) <= {*LATER, *OWN, *elsewhere}
 
 
 @pytest.mark.slow

@@ -96,22 +96,28 @@ def test_routes_are_simple_disjoint_and_as_many_as_there_are(n: int, p: float, s
     assert connectivity(network) == least
 
 
-def test_parties_know_their_places_on_routes() -> None:
-    routes = disjoint_routes(built("harary(k=3, n=8)"), most=3)
+@pytest.mark.parametrize("directed", [False, True])
+@pytest.mark.parametrize("most", [1, 2, 5])
+@pytest.mark.parametrize("seed", range(3))
+def test_routes_are_those_of_networkx(seed: int, most: int, directed: bool) -> None:
+    graph = nx.gnp_random_graph(12, 0.3, seed=seed, directed=directed)
+    routes = disjoint_routes(Network.from_networkx(graph), most)
     for (origin, target), ways in routes.between.items():
-        for path, way in enumerate(ways):
-            node = origin
-            while (after := _next(routes, node, origin, target, path)) is not None:
-                node = after
-            assert node == target
-            assert {node for node in range(8) if (origin, target, path) in routes.hops[node]} == set(way[1:])
+        if (directed or origin < target) and nx.has_path(graph, origin, target):
+            assert set(ways) == set(map(tuple, nx.node_disjoint_paths(graph, origin, target, cutoff=most)))
+    assert routes.longest == max(len(way) - 1 for ways in routes.between.values() for way in ways)
 
 
-def _next(routes: Any, node: int, origin: int, target: int, path: int) -> int | None:
-    if node == origin:
-        return int(routes.between[origin, target][path][1])
-    hop = routes.hops[node][origin, target, path]
-    return None if hop.after is None else int(hop.after)
+def test_routes_are_found_when_they_are_needed() -> None:
+    routes = disjoint_routes(built("ring(n=3001)"), most=2)
+    with_client = routes.with_clients([4])
+    assert list(map(len, with_client.between[3001, 7])) == [4, 2999]
+    assert list(routes.between.found) == [(4, 7)]
+
+
+@pytest.mark.parametrize("pair", [(2, 2), (-1, 2), (2, 8), (6, 7), (6, 0), (1, 6)])
+def test_clients_neighbours_and_unknown_parties_have_no_routes(pair: tuple[int, int]) -> None:
+    assert pair not in disjoint_routes(built("ring(n=6)"), most=2).with_clients([0, 3]).between
 
 
 def test_routes_are_the_same_in_every_process() -> None:

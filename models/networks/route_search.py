@@ -1,0 +1,106 @@
+"""The search for routes between two nodes that have no inner node in common.
+
+Each node v is split into an entrance 2v and an exit 2v + 1, with an arc between them that only one route can use.
+Disjoint routes are then a flow, which the method of Edmonds and Karp finds: it adds a shortest path of free arcs, and
+reverses these arcs, so that a later path can undo a part of an earlier one.
+
+networkx uses the same method, but visits the whole network for each pair. Ties are broken in the same way as there.
+"""
+
+from collections.abc import Sequence
+from itertools import pairwise
+
+from ...agents.messages.routes import Route
+
+__all__ = ["RouteSearch"]
+
+_Arcs = list[list[int]]  # for each entrance and exit, the other ends of its free arcs
+_Tree = dict[int, int]  # for each place that a search has reached, the place from which it came
+
+
+class RouteSearch:
+    """Finds disjoint routes in a network. `neighbours` has the nodes to which each node can send.
+
+    >>> RouteSearch([{1, 3}, {0, 2}, {1, 3}, {0, 2}]).find_routes(0, 2, most=3)
+    ((0, 1, 2), (0, 3, 2))
+    """
+
+    def __init__(self, neighbours: Sequence[frozenset[int]]) -> None:
+        self._forward: _Arcs = []
+        for node, others in enumerate(neighbours):
+            self._forward.append([2 * node + 1])
+            self._forward.append([2 * other for other in sorted(others)])
+
+        self._backward: _Arcs = [[] for _ in self._forward]
+        for tail, heads in enumerate(self._forward):
+            for head in heads:
+                self._backward[head].append(tail)
+
+    def find_routes(self, origin: int, target: int, most: int) -> tuple[Route, ...]:
+        """Return up to `most` disjoint routes between two nodes without a link, with the shortest first."""
+        source, sink = 2 * origin + 1, 2 * target
+        forward, backward = self._forward.copy(), self._backward.copy()
+        used: set[tuple[int, int]] = set()
+        for _ in range(min(most, len(forward[source]), len(backward[sink]))):
+            path = _find_path(forward, backward, source, sink)
+            if not path:
+                break
+            for tail, head in pairwise(path):
+                _reverse_arc(forward, tail, head)
+                _reverse_arc(backward, head, tail)
+                if (head, tail) in used:
+                    used.remove((head, tail))
+                else:
+                    used.add((tail, head))
+
+        following = {tail // 2: head // 2 for tail, head in used if tail % 2}
+        routes = [
+            (origin, *_trace_path(following, head // 2, target)) for tail, head in used if tail == source
+        ]
+        return tuple(sorted(routes, key=lambda route: (len(route), route)))
+
+
+def _reverse_arc(arcs: _Arcs, tail: int, head: int) -> None:
+    """Reverse an arc. The inner lists are replaced, because all searches share them."""
+    arcs[tail] = arcs[tail].copy()
+    arcs[tail].remove(head)
+    ends = sorted([*arcs[head], tail])
+    if head % 2 and head - 1 in ends:  # an exit tries its own entrance first
+        ends.remove(head - 1)
+        ends.insert(0, head - 1)
+    arcs[head] = ends
+
+
+def _find_path(forward: _Arcs, backward: _Arcs, source: int, sink: int) -> list[int]:
+    """Return a shortest path, by a breadth-first search from both ends; empty if there is none."""
+    from_source, from_sink = {source: source}, {sink: sink}
+    source_front, sink_front = [source], [sink]
+    while source_front and sink_front:
+        if len(source_front) <= len(sink_front):
+            source_front, meeting = _advance_front(source_front, forward, from_source, from_sink)
+        else:
+            sink_front, meeting = _advance_front(sink_front, backward, from_sink, from_source)
+        if meeting is not None:
+            first_half = _trace_path(from_source, meeting, source)[::-1]
+            return first_half + _trace_path(from_sink, meeting, sink)[1:]
+    return []
+
+
+def _advance_front(front: list[int], arcs: _Arcs, tree: _Tree, other: _Tree) -> tuple[list[int], int | None]:
+    """Add a level to a tree. Return this level, and the first place that is also in the other tree, if any."""
+    level: list[int] = []
+    for place in front:
+        for end in arcs[place]:
+            if end not in tree:
+                tree[end] = place
+                if end in other:
+                    return level, end
+                level.append(end)
+    return level, None
+
+
+def _trace_path(following: dict[int, int], first: int, last: int) -> list[int]:
+    path = [first]
+    while path[-1] != last:
+        path.append(following[path[-1]])
+    return path
