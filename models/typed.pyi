@@ -342,7 +342,7 @@ class Disks(_Disks):
         self,
         scenario: AnyScenario | None = None,
         *,
-        max_steps: int = 1000,
+        max_steps: int | None = None,
         network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = 'complete(n=5)',
         protocol: MessagesProtocol | str | Mapping[Any, Any] | type[Party] | type[MessagesProtocol] = 'merkle-disk',
         traitors: int = 0,
@@ -353,7 +353,7 @@ class Disks(_Disks):
         scheduler: Scheduler | str | Mapping[Any, Any] | type[Scheduler] = 'earliest',
         pace: float = 1.0,
         allow_below_bound: bool = False,
-        max_events: int = 1000000,
+        max_events: int | None = None,
         parties: Table | None | str | Any = None,
         clients: int = 1,
         liars: int = 0,
@@ -376,7 +376,7 @@ class Disks(_Disks):
         r"""Clients that store blocks on servers, and check every answer because the servers can lie.
 
         Args:
-            max_steps: maximal number of steps in a run
+            max_steps: maximal number of steps in a run; none: 1,000, times the length of a relay's longest route if termination is guaranteed
             network: network of the n servers: who can send to whom; client k is linked with server k mod n and with its neighbours
             protocol: protocol by which servers store disks and clients check the answers
             traitors: number of faulty servers, which lie or fail
@@ -387,7 +387,7 @@ class Disks(_Disks):
             scheduler: order in which pending events happen
             pace: length of a protocol round, in rounds of the network; the protocol's timers count protocol rounds
             allow_below_bound: whether to allow a run with too few parties or too many traitors for the protocol's guarantees
-            max_events: maximal number of events in a run
+            max_events: maximal number of events in a run; none: 1,000,000, times the same factor as for max_steps
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
             clients: number of clients; each has its own disk
             liars: number of faulty clients, which lie or fail; they have the highest node ids
@@ -525,7 +525,7 @@ class Generals(_Generals):
         self,
         scenario: AnyScenario | None = None,
         *,
-        max_steps: int = 1000,
+        max_steps: int | None = None,
         network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = 'complete(n=4)',
         protocol: MessagesProtocol | str | Mapping[Any, Any] | type[Party] | type[MessagesProtocol] = 'bracha',
         traitors: int = 0,
@@ -536,7 +536,7 @@ class Generals(_Generals):
         scheduler: Scheduler | str | Mapping[Any, Any] | type[Scheduler] = 'earliest',
         pace: float = 1.0,
         allow_below_bound: bool = False,
-        max_events: int = 1000000,
+        max_events: int | None = None,
         parties: Table | None | str | Any = None,
         initial: Opening | str | Mapping[Any, Any] | Any | type[Opening] = 'bits',
         relay: bool = False,
@@ -550,7 +550,7 @@ class Generals(_Generals):
         r"""One-shot agreement by messages on any network, with network faults and traitors.
 
         Args:
-            max_steps: maximal number of steps in a run
+            max_steps: maximal number of steps in a run; none: 1,000, times the length of a relay's longest route if termination is guaranteed
             network: network of the parties: who can send to whom; messages travel along arcs only
             protocol: protocol that honest parties follow
             traitors: number of traitors: parties that lie or fail
@@ -561,7 +561,7 @@ class Generals(_Generals):
             scheduler: order in which pending events happen
             pace: length of a protocol round, in rounds of the network; the protocol's timers count protocol rounds
             allow_below_bound: whether to allow a run with too few parties or too many traitors for the protocol's guarantees
-            max_events: maximal number of events in a run
+            max_events: maximal number of events in a run; none: 1,000,000, times the same factor as for max_steps
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
             initial: inputs of the parties
             relay: whether parties relay messages between parties without a link, over disjoint routes
@@ -1020,7 +1020,7 @@ class Registers(_Registers):
         self,
         scenario: AnyScenario | None = None,
         *,
-        max_steps: int = 1000,
+        max_steps: int | None = None,
         network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = 'complete(n=5)',
         protocol: MessagesProtocol | str | Mapping[Any, Any] | type[Party] | type[MessagesProtocol] = 'abd',
         traitors: int = 0,
@@ -1031,7 +1031,7 @@ class Registers(_Registers):
         scheduler: Scheduler | str | Mapping[Any, Any] | type[Scheduler] = 'earliest',
         pace: float = 1.0,
         allow_below_bound: bool = False,
-        max_events: int = 1000000,
+        max_events: int | None = None,
         parties: Table | None | str | Any = None,
         clients: int = 2,
         liars: int = 0,
@@ -1054,7 +1054,7 @@ class Registers(_Registers):
         r"""Registers that several servers replicate.
 
         Args:
-            max_steps: maximal number of steps in a run
+            max_steps: maximal number of steps in a run; none: 1,000, times the length of a relay's longest route if termination is guaranteed
             network: network of the n servers: who can send to whom; client k is linked with server k mod n and with its neighbours
             protocol: protocol by which clients write and read
             traitors: number of faulty servers, which lie or fail
@@ -1065,7 +1065,7 @@ class Registers(_Registers):
             scheduler: order in which pending events happen
             pace: length of a protocol round, in rounds of the network; the protocol's timers count protocol rounds
             allow_below_bound: whether to allow a run with too few parties or too many traitors for the protocol's guarantees
-            max_events: maximal number of events in a run
+            max_events: maximal number of events in a run; none: 1,000,000, times the same factor as for max_steps
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
             clients: number of clients
             liars: number of faulty clients, which lie or fail; they have the highest node ids
@@ -1142,7 +1142,7 @@ class Servers(_Servers):
         self,
         scenario: AnyScenario | None = None,
         *,
-        max_steps: int = 1000,
+        max_steps: int | None = None,
         network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = 'complete(n=5)',
         protocol: MessagesProtocol | str | Mapping[Any, Any] | type[Party] | type[MessagesProtocol] = 'raft',
         traitors: int = 0,
@@ -1153,7 +1153,7 @@ class Servers(_Servers):
         scheduler: Scheduler | str | Mapping[Any, Any] | type[Scheduler] = 'earliest',
         pace: float = 1.0,
         allow_below_bound: bool = False,
-        max_events: int = 1000000,
+        max_events: int | None = None,
         parties: Table | None | str | Any = None,
         clients: int = 2,
         liars: int = 0,
@@ -1176,7 +1176,7 @@ class Servers(_Servers):
         r"""A ledger that several servers replicate.
 
         Args:
-            max_steps: maximal number of steps in a run
+            max_steps: maximal number of steps in a run; none: 1,000, times the length of a relay's longest route if termination is guaranteed
             network: network of the n servers: who can send to whom; client k is linked with server k mod n and with its neighbours
             protocol: protocol by which the servers replicate the ledger
             traitors: number of faulty servers, which lie or fail
@@ -1187,7 +1187,7 @@ class Servers(_Servers):
             scheduler: order in which pending events happen
             pace: length of a protocol round, in rounds of the network; the protocol's timers count protocol rounds
             allow_below_bound: whether to allow a run with too few parties or too many traitors for the protocol's guarantees
-            max_events: maximal number of events in a run
+            max_events: maximal number of events in a run; none: 1,000,000, times the same factor as for max_steps
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
             clients: number of clients
             liars: number of faulty clients, which lie or fail; they have the highest node ids
@@ -1374,7 +1374,7 @@ class Treaty(_Treaty):
         self,
         scenario: AnyScenario | None = None,
         *,
-        max_steps: int = 1000,
+        max_steps: int | None = None,
         network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = 'complete(n=4)',
         protocol: MessagesProtocol | str | Mapping[Any, Any] | type[Party] | type[MessagesProtocol] = 'ratification',
         traitors: int = 0,
@@ -1385,7 +1385,7 @@ class Treaty(_Treaty):
         scheduler: Scheduler | str | Mapping[Any, Any] | type[Scheduler] = 'earliest',
         pace: float = 1.0,
         allow_below_bound: bool = False,
-        max_events: int = 1000000,
+        max_events: int | None = None,
         parties: Table | None | str | Any = None,
         domain: Domain | str | Mapping[Any, Any] | PathLike[str] | Any | type[Domain] = 'random(parties=4, reservation=0.4)',
         draft: Literal['passable', 'selfish', 'utilitarian'] | str = 'passable',
@@ -1400,7 +1400,7 @@ class Treaty(_Treaty):
         r"""Ratification of a deal: n parties vote, and a quorum of votes makes the deal binding.
 
         Args:
-            max_steps: maximal number of steps in a run
+            max_steps: maximal number of steps in a run; none: 1,000, times the length of a relay's longest route if termination is guaranteed
             network: network of the parties: who can send to whom; messages travel along arcs only
             protocol: protocol by which countries vote; its parameters define how many votes a deal needs
             traitors: number of traitors: parties that lie or fail
@@ -1411,7 +1411,7 @@ class Treaty(_Treaty):
             scheduler: order in which pending events happen
             pace: length of a protocol round, in rounds of the network; the protocol's timers count protocol rounds
             allow_below_bound: whether to allow a run with too few parties or too many traitors for the protocol's guarantees
-            max_events: maximal number of events in a run
+            max_events: maximal number of events in a run; none: 1,000,000, times the same factor as for max_steps
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
             domain: issues of the deal and preferences of the countries; the domain needs one party for each node
             draft: deal that country 0 drafts: its best deal among those that a quorum would accept (passable), its best deal of all (selfish), or the deal with the greatest sum of utilities (utilitarian)
