@@ -36,7 +36,9 @@ class Merkle(Mechanism):
 
     def learn(self, entry: Entry, inbox: Sequence[Mail]) -> None:
         """Record and forward the first claim with a valid proof."""
-        for _, price, _, (position, proof) in inbox if entry.price is None else ():
+        if entry.price is not None:
+            return
+        for _, price, _, (position, proof) in inbox:
             if Ledger.check(entry.commitment, position, self.leaf(entry.deal, price), proof):
                 entry.price = price
                 entry.say(price, (position, proof))

@@ -30,7 +30,8 @@ from ...agents.party.acting import Said
 from ...core.errors import InputError, SettingWarning, quoted
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature
-from ..dissemination.arrays.playing import are_arrays_worthwhile, play_on_arrays
+from ..dissemination.arrays.choice import are_arrays_worthwhile
+from ..dissemination.arrays.playing import play_on_arrays
 from ..dissemination.audit import Audit
 from ..dissemination.history import Ending, History
 from ..dissemination.rounds import Rounds
@@ -163,10 +164,18 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
 
         task = build_task(self, [sale.price for sale in self._sales if sale])
         if self.stage is None:
-            return Rounds(task)
+            return self._repeat_skipped_rounds(Rounds(task))
         if self.stage.followers:
             return OwnServerRounds(task, self.stage)
         return Rounds(task, self.stage.ask_traitor)
+
+    def _repeat_skipped_rounds(self, rounds: Rounds) -> Rounds:
+        """Bring new rounds up to date after the fast path, which keeps neither messages nor the servers' memories."""
+        if self._history.clock:
+            for _ in range(self._history.clock):
+                rounds.play_round(rounds.take_turn)
+            self._history = rounds.history
+        return rounds
 
     def run(self) -> Self:
         """Make steps until the run is over, and return the model. If possible, all rounds are computed on arrays."""
@@ -193,11 +202,12 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
         """Let the agents act for one round, deliver their messages, and compare the ledgers with the true prices."""
         if Detail.TRAJECTORIES in self.record:
             self._earlier_steps.append(self._describe_parties())
+        rounds = self.rounds
         if self.clock == 1:
-            self._open_ledgers(self.rounds.task, self.rounds.history)
+            self._open_ledgers(rounds.task, rounds.history)
 
         self._has_turn = True
-        self.rounds.play_round(self._give_turn)
+        rounds.play_round(self._give_turn)
         self._has_turn = False
 
         has_deadline = self.stage is not None and self.stage.has_fixed_steps and bool(self.prices)
@@ -290,9 +300,8 @@ class PriceLedger(AgreementModel[PriceLedgerScenario]):
         if node >= self.network.n:
             sale = self._sales[(node - self.network.n) // 2] if self.prices else None
             return f"{sale.price:.4g}" if sale else "no deal"
-        return (
-            ", ".join("-" if price is None else f"{price:.4g}" for price in self.ledger(node)) or "no entries"
-        )
+        entries = ["-" if price is None else f"{price:.4g}" for price in self.ledger(node)]
+        return ", ".join(entries) or "no entries"
 
     # Results ------------------------------------------------------------------------------------
 

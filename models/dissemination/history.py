@@ -70,9 +70,8 @@ class History:
         tally = self.tallies[step - 1]
         recorded = tally.true + tally.false
         total_error = tally.error
-        if (
-            step == self.clock
-        ):  # replays compare every bit of the final error, so it keeps numpy's order of summation
+        if step == self.clock:
+            # replays compare every bit of the final error, so it keeps numpy's order of summation
             total_error = float(self.audit.errors.sum(where=self.audit.errors > 0))
         error = total_error / recorded if recorded else nan
         return tally.true / total, tally.false / total, (total - recorded) / total, error, tally.spread

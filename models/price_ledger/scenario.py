@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Annotated, Any, ClassVar, Self
 
 import numpy as np
-from pydantic import Field, model_validator
+from pydantic import Field, ValidationError, ValidatorFunctionWrapHandler, field_validator, model_validator
 
 from ...agents.bargaining.tactics import Tactic, tactics
 from ...agents.conducts import Conduct, conducts
@@ -14,13 +14,12 @@ from ...agents.mechanisms import Mechanism, mechanisms
 from ...agents.party.parts import Agents
 from ...core.errors import InputError, UnknownNameError
 from ...core.parameters import changed, has_own_code
-from ..dissemination.arrays.playing import fits_arrays
+from ..dissemination.arrays.choice import fits_arrays
 from ..dissemination.lies import USUAL_LIE, can_lie
-from ..dissemination.rest import is_predictable
 from ..dissemination.task import is_perfect
 from ..limits import LEDGER_MESSAGES, Sizes
 from ..mesa_model.calls import check_tactic
-from ..messages.channels import Channel, Row, channels
+from ..messages.channels import Channel, channels
 from ..messages.channels.leader_partition import LeaderPartition
 from ..networks.built import check_traitors, share_network, size_of
 from ..networks.network import Network
@@ -32,6 +31,7 @@ from ..placements import Placement, placements
 from ..placements.given import Given
 from ..scenario import Scenario
 from .conduct_checks import check_conduct
+from .notes import write_notes
 
 __all__ = ["PriceLedgerScenario"]
 
@@ -147,6 +147,16 @@ class PriceLedgerScenario(PartyScenario):
         links = size_of(self.network)[1] * self.pairs * self._placements
         return 0 < links <= _MAX_BRIEF_LINKS and self.has_fast_path
 
+    @field_validator("witnesses", mode="wrap")
+    @classmethod
+    def _read_witnesses(cls, witnesses: Any, read: ValidatorFunctionWrapHandler) -> Any:
+        try:
+            return read(witnesses)
+        except ValidationError:
+            raise ValueError(
+                "give a whole number of random servers, or a list of node ids or names"
+            ) from None
+
     @model_validator(mode="after")
     def _is_valid(self) -> Self:
         if not isinstance(self.tactic, Agents):
@@ -219,29 +229,13 @@ class PriceLedgerScenario(PartyScenario):
         return super().called_hooks() + calls(self.tactic, *hooks)
 
     def reading_notes(self, others: Sequence[Scenario] = ()) -> list[str]:
-        """Return the notes on the user's files, on weights that servers ignore, and on the end of a run."""
+        """Return the notes on the user's files, on weights that servers ignore, and on misleading settings."""
         notes = super().reading_notes(others)
         if notes and (self._nodes().edge_list[2] != 1).any():
             notes.append(
                 "price-ledger ignores the weights of the links, because every neighbour has one voice"
             )
-
-        is_comparison = len({type(vars(other)["mechanism"]) for other in others}) > 1
-        if is_comparison and "resends" not in self.model_fields_set and not Row.of(self.channel).reliable():
-            notes.append(
-                "resends: the built-in mechanisms send votes, proofs and announcements only once, so lost messages "
-                "favour any mechanism that repeats itself; for a fair comparison, also try resends=10"
-            )
-
-        for part in self._server_parts:
-            for kind in getattr(part, "classes", [type(part)]):
-                if kind.settles is None and not is_predictable(part):
-                    notes.append(
-                        f"{kind.__name__}: a run ends after patience={self.patience} uneventful rounds, and missing "
-                        "entries are then inconclusive; if the class never acts after a wait or by chance, give it "
-                        "the attribute settles = True, and otherwise settles = False"
-                    )
-        return notes
+        return [*notes, *write_notes(self, others)]
 
     def switched_rules(self) -> dict[str, bool]:
         if "pairs" in self.model_fields_set:

@@ -1,6 +1,7 @@
 """The fast path: a whole dissemination on arrays, for the built-in mechanisms and constant lies.
 
 `Rounds` and the files in `agents/mechanisms/` are the definition. This folder computes the same `History`, to the last
-bit, without objects for servers or messages. `playing.py` is its entrance. `claims.py` lets the real mechanism verify
-each distinct claim, and the other files have compiled loops, which are imported only if numba is available.
+bit, without objects for servers or messages. `choice.py` decides whether a run takes this path, and `playing.py` plays
+it. `claims.py` lets the real mechanism verify each distinct claim. The compiled loops read the arrays of `layout.py`,
+and are imported only if numba is available.
 """

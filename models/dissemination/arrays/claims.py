@@ -73,10 +73,17 @@ class Claims:
 
     def verify_votes(self, deal: int) -> tuple[list[int], NDArray[np.bool_]]:
         """Return the witnesses whose valid signatures occur in lies, and the claims that have each, (claims, them)."""
-        votes = [self._present_claim(claim, deal).votes for claim in range(len(self.prices))]
-        signers = sorted({signer for valid in votes for signer in valid})
-        is_signed = np.array([[signer in valid for signer in signers] for valid in votes], dtype=np.bool_)
-        return signers, is_signed.reshape(len(votes), len(signers))
+        # equivocators make thousands of claims, but these usually have the same signers
+        groups: dict[frozenset[int], list[int]] = {}
+        for claim in range(len(self.prices)):
+            valid = frozenset(self._present_claim(claim, deal).votes)
+            groups.setdefault(valid, []).append(claim)
+
+        signers = sorted({signer for valid in groups for signer in valid})
+        is_signed = np.empty((len(self.prices), len(signers)), dtype=np.bool_)
+        for valid, claims in groups.items():
+            is_signed[claims] = [signer in valid for signer in signers]
+        return signers, is_signed
 
     def _present_claim(self, claim: int, deal: int) -> Entry:
         (node, evidence), book = self._authors[claim], tuple(self.prices[claim].tolist())

@@ -18,6 +18,8 @@ __all__ = ["average_opinions"]
 
 Places = NDArray[np.uint32]
 
+_MAX_DEGREE_FOR_INSERTION = 2_000
+
 callable_in_loops(has_converged)
 
 
@@ -33,6 +35,9 @@ def average_opinions(
     ranked = np.empty(len(starts))
     sorted_sources = [sources.copy() for _ in range(len(opinions) if trim >= 0 else 0)]  # by deal
     now, before = opinions.copy(), opinions.copy()
+    hubs = [
+        node for node in range(len(starts) - 1) if starts[node + 1] - starts[node] > _MAX_DEGREE_FOR_INSERTION
+    ]
     missing = np.full(opinions.shape, nan)
     movers, last_round = np.empty(0, dtype=np.uint32), 0
 
@@ -50,6 +55,8 @@ def average_opinions(
             if trim < 0:
                 _average_all(movers, starts, sources, before[deal], now[deal])
             else:
+                for hub in hubs:
+                    _sort_roughly(sorted_sources[deal][starts[hub] : starts[hub + 1]], before[deal])
                 _average_trimmed(movers, starts, sorted_sources[deal], before[deal], now[deal], trim, ranked)
 
         rows.append(tally_entries(truth, before, now))
@@ -101,6 +108,20 @@ def _average_all(movers: Places, starts: Places, sources: Places, before: Values
 
 
 @compiled
+def _sort_roughly(sources: Places, opinions: Values) -> None:
+    """Make all passes of Shell's sort but the last, so that the insertion sort of a hub is not quadratic."""
+    gap = len(sources)
+    while gap > 8:
+        gap = gap // 4 + 1
+        for position in range(gap, len(sources)):
+            source, place = sources[position], position
+            while place >= gap and opinions[sources[place - gap]] > opinions[source]:
+                sources[place] = sources[place - gap]
+                place -= gap
+            sources[place] = source
+
+
+@compiled
 def _average_trimmed(
     movers: Places, starts: Places, sources: Places, before: Values, now: Values, trim: int, ranked: Values
 ) -> None:
@@ -109,7 +130,7 @@ def _average_trimmed(
         count = starts[node + 1] - start
         below = above = 0
 
-        # This insertion sort also reorders `sources`. The order changes little between rounds, so hubs sort quickly.
+        # This insertion sort also reorders `sources`. The order changes little between rounds, so it is fast.
         for position in range(count):
             source = sources[start + position]
             opinion, place = before[source], position

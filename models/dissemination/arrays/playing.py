@@ -1,61 +1,19 @@
-"""Play a whole task on arrays, if its mechanism, its conducts and its channel allow it."""
-
-from collections.abc import Iterable
+"""Play a whole task on arrays: prepare the input of the compiled loops, and turn their output into a history."""
 
 import numpy as np
 
-from ....agents.conducts import Conduct
-from ....agents.conducts.crash import Crash
-from ....agents.conducts.equivocating import Equivocating
-from ....agents.conducts.misreport import Misreport
-from ....agents.mechanisms import Mechanism
-from ....agents.mechanisms.averaging import Averaging
 from ....agents.mechanisms.merkle import Merkle
 from ....agents.mechanisms.quorum import Quorum
-from ....agents.mechanisms.signed_quorum import SignedQuorum
 from ....agents.mechanisms.trimmed_averaging import TrimmedAveraging
-from ....core.compiled import is_worthwhile
-from ....core.parameters import has_own_code
-from ...messages.channels import Channel
-from ...networks.network import Network
 from ..audit import Tally
 from ..history import Ending, History
-from ..lies import list_distortions
-from ..task import NEVER, Task, is_perfect, tells_lies
+from ..task import NEVER, Task
 from .claims import Claims, are_witnesses_believed
 from .layout import Servers, Spread, Truth, Values
 
-__all__ = ["are_arrays_worthwhile", "fits_arrays", "play_on_arrays"]
+__all__ = ["play_on_arrays"]
 
-_MECHANISMS = (Averaging, TrimmedAveraging, Quorum, SignedQuorum, Merkle)
 _MAX_LIE = 1e150  # sums of larger prices could overflow
-_USUAL_ROUNDS_OF_AVERAGING = 100
-
-
-def fits_arrays(mechanism: Mechanism, conducts: Iterable[Conduct], channel: Channel, resends: int) -> bool:
-    """Return whether the fast path can play a task with these parts."""
-    has_usual_post = is_perfect(channel) and not resends
-    return type(mechanism) in _MECHANISMS and has_usual_post and all(map(_is_constant, conducts))
-
-
-def _is_constant(conduct: Conduct) -> bool:
-    """Return whether a traitor tells the same lies in every round, or else follows the mechanism while it lives."""
-    if has_own_code(conduct):
-        return False
-    if not tells_lies(conduct):
-        return True
-    if any(isinstance(single, Crash) for single in conduct.singles):
-        return False
-    return all(
-        type(single) in (Misreport, Equivocating) or single.is_constant
-        for single in list_distortions(conduct)
-    )
-
-
-def are_arrays_worthwhile(mechanism: Mechanism, network: Network, witnesses: int, deals: int) -> bool:
-    """Return whether compiled loops are available, and save more time than their import takes."""
-    per_link = _USUAL_ROUNDS_OF_AVERAGING if mechanism.converges else 5 + mechanism.count_messages(witnesses)
-    return is_worthwhile(len(network.indices) * deals * per_link)  # a message takes about a microsecond
 
 
 def play_on_arrays(task: Task, max_rounds: int) -> History | None:

@@ -15,23 +15,27 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 CONDUCTS = [
-    *(
-        "misreport(factor=1.5)",
-        "misreport(factor=1.004)",
-        "misreport(factor=1)",
-        "stubborn",
-        "stubborn(value=50)",
-    ),
-    *(
-        "silent",
-        "equivocating",
-        "extreme",
-        "forging",
-        "equivocating + forging",
-        "replaying",
-        "misreport + replaying",
-    ),
-    *("honest", "crash(at=0)", "crash(at=2)", "crash(at=1, stagger=1)"),
+    "misreport(factor=1.5)",
+    "misreport(factor=1.004)",
+    "misreport(factor=1)",
+    "stubborn",
+    "stubborn(value=50)",
+    "stubborn(value=0)",
+    "silent",
+    "equivocating",
+    "equivocating(reach=3)",
+    "extreme",
+    "extreme(side=low) + misreport",
+    "forging",
+    "equivocating + forging",
+    "silent + forging",
+    "replaying",
+    "misreport + replaying",
+    "equivocating + replaying",
+    "honest",
+    "crash(at=0)",
+    "crash(at=2)",
+    "crash(at=1, stagger=1)",
 ]
 VARIANTS = {"quorum": ("size", [1, 2, 3]), "trimmed-averaging": ("f", [0, 1, 2])}
 
@@ -78,6 +82,7 @@ def test_both_paths_agree_on_random_graphs(mechanism, random):
         "pairs": random.randint(2, 3),
         "seller_bluff": random.choice([0, 0, 0.6]),
         "guess_error": random.choice([0, 0.3]),
+        "relative_tolerance": random.choice([0.01, 0.01, 0.5, 1e-15]),
         "max_steps": random.choice([3, 4, 150, 150]),
     }
     if mechanism in VARIANTS:
@@ -179,3 +184,19 @@ def test_the_runs_of_a_replicate_share_their_network():
     )
     assert one is same
     assert one != other
+
+
+def test_the_agents_can_continue_a_run_that_was_cut():
+    fast, slow = (PriceLedger(mechanism="averaging", traitors=3, max_steps=5, rng=1) for _ in range(2))
+    slow.step()
+    assert has_used_arrays(fast.run())
+    for model in (fast, slow.run()):
+        model.running = True
+        model.step()
+    assert fast.outcome() == slow.outcome()
+    assert fast.rounds.entries == slow.rounds.entries
+
+
+def test_a_hub_trims_thousands_of_opinions():
+    parameters = {"network": "star(n=2100)", "witnesses": [5, 9], "pairs": 1, "max_steps": 3}
+    assert has_used_arrays(compare_paths(mechanism="trimmed-averaging(f=70)", **parameters))
