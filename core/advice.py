@@ -9,13 +9,14 @@ import re
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from difflib import get_close_matches
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple, get_args, get_origin
 
 from pydantic import BeforeValidator
 
 from .errors import InputError, quoted
 from .fields import entries
-from .parameters import has_own_code, name_of, owner_of, spelled
+from .message_loss import LOSS_WORDS, read_loss, state_loss
+from .parameters import Parameters, is_of_accord, name_of, owner_of, spelled
 from .text_form import written
 
 __all__ = ["COUNTS", "advice"]
@@ -40,6 +41,9 @@ _SYNONYMS = {
         "trader",
         "rule",
         "protocol",
+        "mechanism",
+        "procedure",
+        "institution",
         "behaviour",
         "conduct",
     ),
@@ -73,7 +77,7 @@ def advice(kind: Any, given: Mapping[str, Any], several: Collection[str] = (), n
 
     >>> from accord.models import Market
     >>> print(advice(Market.Scenario, {"buyers": 8, "sellers": 5}))
-    unknown market parameter 'buyers'; write valuation="uniform(buyers=8, sellers=5)" in place of buyers=8, sellers=5
+    unknown market parameter 'buyers'; write valuation="smith(buyers=8, sellers=5)" in place of buyers=8, sellers=5
 
     Parameters
     ----------
@@ -100,14 +104,17 @@ def advice(kind: Any, given: Mapping[str, Any], several: Collection[str] = (), n
     fixes: dict[str, _Fix] = {}
     unknown = f"unknown {noun or f'{owner_of(kind)} parameter'} "
     for name in wrong:
+        if _asks_for_loss(kind, name) and not state_loss(kind, 0, {}):
+            return f"{unknown}{quoted(name)}; this model has no channel, and no setting for lost messages"
         possible = [*_fixes(kind, name, given[name], settings)]
         # another setting can be invalid too, and then the scenario accepts no fix together with it
         tried = (fix for others in (settings, {}) for fix in possible if _made(kind, others | fix.settings))
         # after these fixes, the scenario itself says what is wrong with the value
         certain = (fix for fix in possible if fix.reason or fix.target in kind.model_fields)
         if fix := next(tried, None) or next(certain, None):
-            if refusal := _refusal(kind, fix.target, given[name]):
-                return f"{unknown}{quoted(name)}; {fix.target} refuses this class too ({refusal})"
+            if refusal := _refusal(kind, fix.target, given[name], settings):
+                problem = fix.reason or f"{unknown}{quoted(name)}"
+                return f"{problem}; {fix.target} refuses this value too ({refusal})"
             fixes[name] = fix
             settings |= fix.settings
     for name in wrong:
@@ -130,7 +137,7 @@ def _is_mistake(kind: Any, name: str, value: Any) -> bool:
         return False
     if name == "traitors" and isinstance(value, list | tuple):
         return True
-    if field.annotation in (int, float):
+    if field.annotation in (int, float, float | None):
         return _share(value) is not None and (isinstance(value, str) or field.annotation is int)
     return type(value) is int and (name in ("parties", "traders") or bool(entries(field)))
 
@@ -158,14 +165,46 @@ def _made(kind: Any, settings: Mapping[str, Any]) -> Any:
     return None
 
 
-def _refusal(kind: Any, field: str, value: Any) -> str:
-    """Return why a parameter refuses a user's class or its object; empty if it does not, and for other values."""
+def _refusal(kind: Any, field: str, value: Any, settings: Mapping[str, Any]) -> str:
+    """Return why a parameter refuses a value, both with the other settings and alone; empty if it does not."""
+    if field not in kind.model_fields or _made(kind, {**settings, field: value}):
+        return ""
     try:
-        if field in kind.model_fields and (isinstance(value, type) or has_own_code(value)):
-            kind(**{field: value})
+        kind(**{field: value})
     except InputError as error:
         return str(error)
     return ""
+
+
+def _list_choosers(kind: Any, value: Any) -> list[str]:
+    """Return the parameters whose choices include a value, such as "quorum" or a class of the user."""
+    choosers = []
+    for field, info in kind.model_fields.items():
+        if get_origin(info.annotation) is Literal:
+            is_known = isinstance(value, str) and value in get_args(info.annotation)
+        else:
+            is_choice = isinstance(value, str | type | Mapping | Parameters)
+            part = _part(kind, field, {field: value}) if is_choice else None
+            is_known = isinstance(part, Parameters) and isinstance(part, info.annotation)
+        if is_known:
+            choosers.append(field)
+    # users seldom mean these two, which also have common names such as "random"
+    return sorted(choosers, key=lambda field: field in ("conduct", "placement"))
+
+
+def _asks_for_loss(kind: Any, name: str) -> bool:
+    """Return whether an unknown name asks a built-in model or a society for lost messages."""
+    is_known_model = is_of_accord(kind) or hasattr(kind, "_society")
+    return is_known_model and name not in kind.model_fields and bool(LOSS_WORDS.fullmatch(name))
+
+
+def _fix_loss(kind: Any, value: Any, settings: Mapping[str, Any]) -> _Fix:
+    """Return the model's own setting for lost messages. If the value has no probability, it is an example."""
+    probability = _share(value) or read_loss(value)
+    network = _part(kind, "network", settings) if "network" in kind.model_fields else None
+    loss = state_loss(kind, 0.1 if probability is None else probability, {"network": network or "..."})
+    reason = "" if "channel" in loss else "this model loses messages without a channel"
+    return _Fix("", loss, reason)
 
 
 def _part(kind: Any, field: str, settings: Mapping[str, Any]) -> Any:
@@ -183,22 +222,29 @@ def _part(kind: Any, field: str, settings: Mapping[str, Any]) -> Any:
 def _fixes(kind: Any, name: str, value: Any, settings: Mapping[str, Any]) -> Iterator[_Fix]:
     """Yield the possible fixes of a mistake, the most likely one first."""
     fields, word = kind.model_fields, _word(name)
-    if _TRAITORS.fullmatch(word):
+    if _TRAITORS.fullmatch(word) or (word == "traitor" and name not in (word, *fields)):
         # in a chain, a share of the computing power belongs to a traitor only together with an attack
         attack = {"attack": "selfish"} if {"share", "attack"} <= fields.keys() - settings.keys() else {}
         yield from (
             fix._replace(settings=fix.settings | attack) for fix in _for_traitors(kind, value, settings)
         )
-    elif name in fields and fields[name].annotation is float:
+    elif name in fields and fields[name].annotation in (float, float | None):
         yield _Fix("", {name: _share(value)}, f"{name} is a number")
+    elif _asks_for_loss(kind, name):
+        yield _fix_loss(kind, value, settings)
     elif _PARTIES.fullmatch(word) and type(value) is int:
         yield from _for_parties(kind, value, settings, is_one_deal=word == "parties")
     elif not _as_argument(name, value, is_varied=False):
         for field in fields:
             if word in getattr(type(_part(kind, field, settings)), "model_fields", ()):
                 yield _Fix(f"{field}.{word}", {f"{field}.{word}": value})
-        yield from (_Fix(field, {field: value}) for field in _synonyms(kind, name) if field not in settings)
-        if name in fields or not get_close_matches(name, fields, cutoff=0.8):
+        synonyms, choosers = _synonyms(kind, name), _list_choosers(kind, value)
+        similar = get_close_matches(name, fields, cutoff=0.8)
+        likely = [field for field in (*synonyms, *similar) if field in choosers]
+        meant = likely or choosers or synonyms
+        if synonyms or not similar:  # a misspelt name has its own message
+            yield from (_Fix(field, {field: value}) for field in meant if field not in settings)
+        if name in fields or not similar:
             yield from _in_other_entries(kind, word, value)
 
 
@@ -218,6 +264,9 @@ def _for_traitors(kind: Any, value: Any, settings: Mapping[str, Any]) -> Iterato
         )
         if "placement" in kind.model_fields and len(value) < _LISTED:
             yield _Fix("", {field: len(value), "placement": f"given(nodes={written(value)})"}, reason)
+    elif share is not None and field == "traitors" and "traitor_share" in kind.model_fields:
+        target = "" if isinstance(value, str) else "traitor_share"
+        yield _Fix(target, {"traitor_share": share}, "traitors is a number of parties")
     elif share is not None and not wants_share:
         reason = f"{field} is a number of parties, and {100 * share:g}% of {parties} is {share * parties:g}"
         yield from [_Fix("", {field: max(1, int(share * parties + 0.5))}, reason)] if parties else []

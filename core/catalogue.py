@@ -25,7 +25,7 @@ from .parameters import Parameters, check_again, is_complete
 from .permissions import has_file
 from .text_form import parse, read, split
 
-__all__ = ["GUESTS", "OWN", "Catalogue", "FileCatalogue", "is_changed", "own_class"]
+__all__ = ["GUESTS", "OWN", "Catalogue", "FileCatalogue", "find_catalogue", "is_changed", "own_class"]
 
 
 T = TypeVar("T")
@@ -51,6 +51,11 @@ _OWN_CLASSES = {
 }
 _JOINED = 100  # largest number of parts that are joined with +
 _SHARED = 1_000  # limit of the cache, because a web server may receive any number of different choices
+
+
+def find_catalogue(noun: str) -> Mapping[str, Any]:
+    """Return the catalogue of a kind of entries, such as "model"; no entries if it is not imported."""
+    return next((catalogue for catalogue in _CATALOGUES if catalogue.noun == noun), {})
 
 
 def own_class(level: Any) -> Any:
@@ -223,8 +228,7 @@ class Catalogue(Mapping[str, T], Generic[T]):
             chosen = chosen.convert_to(self.noun)
         if (place := getattr(type(chosen), "stands_for", self.noun)) != self.noun:
             raise InputError(
-                f"{chosen} is a class of agents, which can be a {place} but no {self.noun}; {self._instead}; "
-                f"this class works only as {place} of the model {chosen.runs_in}"
+                f"{chosen} is a class of agents, which can be a {place} but no {self.noun}; {self._instead}"
             )
         return chosen
 
@@ -248,6 +252,7 @@ class Catalogue(Mapping[str, T], Generic[T]):
             return kind(**named) if issubclass(kind, Parameters) else self._choose(kind).but(**named)
         for kind in choice.values() if isinstance(choice, Mapping) else (choice,):
             if isinstance(kind, type) and hasattr(kind, "as_part"):
+                self._require_classes(choice)
                 return kind.as_part(choice)
             if isinstance(kind, type) and hasattr(kind, "create_agents"):
                 raise InputError(f"{kind.__name__} is a plain agent of Mesa; {self._instead}")
@@ -274,6 +279,21 @@ class Catalogue(Mapping[str, T], Generic[T]):
             f"{quoted(choice)} is not a valid {self.noun}: give its name, name(key=value, ...), "
             f"a mapping with 'name', or the {self.noun} itself"
         )
+
+    def _require_classes(self, choice: Any) -> None:
+        """Raise InputError if a mapping from parties to classes of agents also has an entry of the catalogue."""
+        if not isinstance(choice, Mapping):
+            return
+        classes = [value for value in choice.values() if hasattr(value, "as_part")]
+        parameters = {name for kind in classes for name in type(kind.as_part(kind)).model_fields}
+        for party, value in choice.items():
+            if isinstance(value, type) or party in parameters:
+                continue
+            if party == "*" or str(value).partition("(")[0] in self:
+                raise InputError(
+                    f"{quoted(party)} has {quoted(value)}, but a built-in {self.noun} cannot be mixed with classes "
+                    f"of agents; give each party a class, or give one {self.noun} for all parties"
+                )
 
     def _read(self, text: str) -> Any:
         name, values, named = parse(text)

@@ -9,7 +9,7 @@ array. `quoted` and `shortened` limit a quotation.
 """
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from difflib import get_close_matches
 from importlib.util import find_spec
@@ -97,12 +97,12 @@ class InputError(ValueError):
 
         `owner` is the name of the object that pydantic has checked, and `known` are the names of its fields.
         """
-        known = sorted(known)
+        fields = known if isinstance(known, Mapping) else dict.fromkeys(known)
         reports = _likeliest([dict(each) for each in error.errors()])
         # a value that can have several types has a report for each of them
         places = list({tuple(map(str, each["loc"])): each for each in reports}.values())
         more = [f"and {len(places) - _REPORTED} more errors"] if len(places) > _REPORTED else []
-        return cls("; ".join([_sentence(owner, known, each) for each in places[:_REPORTED]] + more))
+        return cls("; ".join([_sentence(owner, fields, each) for each in places[:_REPORTED]] + more))
 
 
 class SettingWarning(UserWarning):
@@ -243,7 +243,7 @@ def _likeliest(errors: list[dict[str, Any]]) -> list[dict[str, Any]]:
     ]
 
 
-def _sentence(owner: str, known: list[str], report: dict[str, Any]) -> str:
+def _sentence(owner: str, known: Mapping[str, Any], report: dict[str, Any]) -> str:
     field = shortened(".".join(str(part) for part in report["loc"]))  # it can have names from the input
     rule, given = report.get("ctx") or {}, report.get("input")
     if report["type"] == "extra_forbidden":
@@ -258,6 +258,12 @@ def _sentence(owner: str, known: list[str], report: dict[str, Any]) -> str:
     for bound, words in _LENGTHS.items():
         if bound in rule:
             return f"{owner}: {field} has {rule.get('actual_length')} entries and must have {words} {rule[bound]}"
+    if isinstance(given, str) and given.startswith("attribute("):
+        meaning = getattr(known.get(field), "description", None) or "see its description"
+        return (
+            f"{owner}: {field}={quoted(given)}: this parameter cannot read an attribute of the parties; give its "
+            f"value directly ({meaning})"
+        )
     message = report["msg"]
     return f"{owner}: {field}={quoted(given)}: {message[:1].lower()}{message[1:]}"
 

@@ -107,11 +107,16 @@ class Parameters(BaseModel):
         if not _users_wrote and not is_of_accord(cls):
             _users_wrote.append(cls)
 
+    @classmethod
+    def _list_positional(cls) -> tuple[str, ...]:
+        """Return the fields that positional values fill, in their order."""
+        return tuple(cls.__pydantic_fields__)
+
     if not TYPE_CHECKING:  # type checkers see the signature that pydantic derives from the fields
 
         def __init__(self, /, *values: Any, **parameters: Any) -> None:
             kind = type(self)
-            fields = tuple(kind.__pydantic_fields__)
+            fields = kind._list_positional() if values else ()
             if extra := len(values[len(fields) :]):
                 raise InputError(
                     f"{owner_of(kind)} takes at most {len(fields)} parameter{'s' * (len(fields) != 1)} "
@@ -125,7 +130,7 @@ class Parameters(BaseModel):
             try:
                 super().__init__(**parameters)
             except ValidationError as error:
-                raise InputError.from_validation(error, owner_of(kind), fields) from None
+                raise InputError.from_validation(error, owner_of(kind), kind.__pydantic_fields__) from None
             check_again(self)
 
         def __setattr__(self, name: str, value: Any) -> None:
@@ -176,7 +181,11 @@ class Parameters(BaseModel):
         unknown = next((field for field in changes if field not in fields), None)
         if unknown is not None:
             raise UnknownNameError(f"{owner_of(type(self))} parameter", unknown, fields)
-        return type(self)(**{**self.as_given(), **changes})
+        return type(self)(**{**self.as_given_for(changes), **changes})
+
+    def as_given_for(self, changes: Collection[str]) -> dict[str, Any]:
+        """Return the given parameters that a copy keeps if some parameters change; by default, all of them."""
+        return self.as_given()
 
     def as_given(self) -> dict[str, Any]:
         """Return the parameters that were given, without those that have their defaults."""

@@ -1,6 +1,6 @@
 """Scenario: the frozen, validated, documented parameters of a model."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from functools import lru_cache
 from logging import getLogger
 from math import ceil
@@ -11,14 +11,17 @@ from pydantic import BeforeValidator, Field, model_validator
 from pydantic.fields import FieldInfo
 
 from ..core.advice import COUNTS, advice
+from ..core.agent_classes import advise_on_classes
 from ..core.by_party import PerParty, parts_of
 from ..core.errors import InputError, NoEffectWarning, SettingWarning, UnknownNameError, quoted
 from ..core.fields import entries
-from ..core.parameters import Parameters, changed, incomplete, owner_of
+from ..core.parameters import Parameters, changed, incomplete, is_of_accord, owner_of
 from ..core.permissions import has_file
+from ..core.signatures import read_annotations
 from ..core.text_form import parse, read
 from .limits import Sizes
 from .seeds import numbers_for
+from .shares import RIVALS, SHARE, count_traitors, declare_share, has_share
 
 __all__ = ["Grain", "Scenario", "Traitors"]
 
@@ -103,6 +106,22 @@ class Scenario(Parameters):
     idle_in_baselines: ClassVar[tuple[str, ...]] = ()
     """The first words of sentences in `idle_settings` that a sweep shows only if they apply to all its points."""
 
+    def __init_subclass__(cls, **keywords: Any) -> None:
+        super().__init_subclass__(**keywords)
+        if is_of_accord(cls):
+            declare_share(cls)
+
+    @classmethod
+    def _list_positional(cls) -> tuple[str, ...]:
+        """Return the fields in the order of their declarations. accord's `traitor_share` can only be given by name."""
+        declared = (
+            name
+            for base in reversed(cls.__mro__)
+            for name in read_annotations(base)
+            if name != SHARE or not is_of_accord(base)
+        )
+        return tuple(name for name in dict.fromkeys(declared) if name in cls.model_fields)
+
     if not TYPE_CHECKING:
 
         def __init__(self, /, *values: Any, **parameters: Any) -> None:
@@ -111,8 +130,10 @@ class Scenario(Parameters):
                 # a check of the scenario can call code of the user, which can draw global random numbers
                 with numbers_for((*values, merged)):
                     super().__init__(*values, **merged)
-            except InputError:
-                if better := advice(type(self), parameters):
+            except InputError as error:
+                refusal = advice(type(self), parameters) or str(error)
+                better = advise_on_classes(type(self), parameters, refusal)
+                if better != str(error):
                     raise InputError(better) from None
                 raise
 
@@ -121,7 +142,41 @@ class Scenario(Parameters):
         """Pydantic calls this method before the checks of subclasses, which can then use the values of all parties."""
         self._require_sizes()
         self._with_parties()
+        if self.__dict__.get(SHARE) is not None and has_share(type(self)):
+            self._apply_share()
+            self._require_sizes()
         return self
+
+    def _apply_share(self) -> None:
+        """Set `traitors` to the number that `traitor_share` stands for."""
+        has_count = "traitors" in self.model_fields_set
+        if has_count and SHARE not in self.model_fields_set:  # the share is only the default of a society
+            self.__dict__[SHARE] = None
+            return
+
+        share, parties = self.__dict__[SHARE], self._count_candidates()
+        count = count_traitors(share, parties)
+        if has_count and self.__dict__["traitors"] != count:
+            raise InputError(
+                f"traitors={self.__dict__['traitors']}, but {SHARE}={share:g} means {count} of the {parties} "
+                "parties; give only one of the two"
+            )
+        self.__dict__["traitors"] = count
+
+    def _count_candidates(self) -> int:
+        """Return the exact number of parties among which the traitors are chosen."""
+        return self.count_parties()
+
+    def list_reserved_names(self) -> set[str]:
+        """Return the parameters whose names no reporter can have. An unused `traitor_share` leaves its name free."""
+        names = {*type(self).model_fields}
+        is_free = has_share(type(self)) and SHARE not in self.model_fields_set
+        return names - {SHARE} if is_free else names
+
+    def as_given_for(self, changes: Collection[str]) -> dict[str, Any]:
+        """Return the parameters that a changed copy keeps. A number and a share of traitors replace each other."""
+        replaced = {RIVALS.get(name) for name in changes} if has_share(type(self)) else set()
+        return {name: value for name, value in self.as_given().items() if name not in replaced}
 
     def limited_sizes(self) -> Sizes:
         """Return the sizes to which the memory of a run is proportional, such as ``{PARTIES: self.robots}``.
@@ -147,9 +202,8 @@ class Scenario(Parameters):
                 found[name] = part
             elif "agent_class" in vars(type(part)) and name.partition(".")[0] not in self.acting:
                 raise InputError(
-                    f"{name}={part}: this model would not call the step or other methods of such agents, which work "
-                    "only in averaging, generals, market, negotiation and price-ledger; here, derive a class from "
-                    "accord.agents.Rule, Protocol, Conduct, Tactic or Trader"
+                    f"{name}={part}: this model would not call the step or other methods of such agents; here, "
+                    "derive a class from accord.agents.Rule, Protocol, Conduct, Tactic or Trader"
                 )
         for name, part in found.items():
             if name not in self.per_party:
@@ -209,7 +263,10 @@ class Scenario(Parameters):
 
     def setting_warnings(self) -> list[SettingWarning]:
         """Return the warnings for a single run: those of `idle_settings` and those of `cautions`."""
-        return [*map(NoEffectWarning, self.idle_settings()), *map(SettingWarning, self.cautions())]
+        idle = [*self.idle_settings()]
+        if has_share(type(self)) and self.__dict__[SHARE] and not self.__dict__["traitors"]:
+            idle.append(f"{SHARE} has no effect, because it is rounded to 0 traitors; use a larger share")
+        return [*map(NoEffectWarning, idle), *map(SettingWarning, self.cautions())]
 
     def numbers_of_traitors(self) -> dict[str, int]:
         """Return the number of each kind of traitors, by the parameter that sets it; empty for a model without any."""

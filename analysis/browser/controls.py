@@ -94,7 +94,7 @@ def changed(scenario: Scenario, edits: Mapping[str, str]) -> Any:
     unknown = next((path for path in edits if path.partition(".")[0] not in fields), None)
     if unknown is not None:
         raise UnknownNameError(f"{owner_of(type(scenario))} parameter", unknown, fields)
-    given = scenario.as_given()
+    given = scenario.as_given_for(edits)
     for path, text in edits.items():
         part, _, parameter = path.partition(".")
         value = given.get(part, getattr(scenario, part))

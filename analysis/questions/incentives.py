@@ -222,7 +222,7 @@ def _settings(model: Any, factors: Mapping[str, Any]) -> tuple[dict[str, Any], d
     lies = {name: given for name, given in factors.items() if name.partition(".")[0] == "conduct"}
     settings = {name: levels(given, name) for name, given in factors.items() if name not in lies}
     for name, own in settings.items():
-        if name.partition(".")[0] in ("traitors", "placement"):
+        if name.partition(".")[0] in ("traitors", "traitor_share", "placement"):
             raise InputError(
                 f"{name} has no effect, because the parties choose from the menu; remove this setting"
             )

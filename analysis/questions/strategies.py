@@ -22,6 +22,7 @@ from ...models.networks.network import Network
 from ...models.networks.topologies import topologies
 from ...models.placements import placements
 from ...models.placements.given import Given
+from ...models.shares import SHARE, has_share
 from ..reports.catalogue_entries import models_with
 from .conduct_space import ConductSpace, is_continuous
 from .market_lies import takes_accusations
@@ -82,6 +83,8 @@ class Strategies:
                 f"{owner_of(model.Scenario)} has no traitors that follow a conduct; use one of "
                 f"{', '.join(models_with('conduct', 'silent'))}"
             )
+        if SHARE in factors and has_share(model.Scenario):
+            raise InputError(f"{SHARE}: this search chooses single parties; give their number as traitors")
         ranges = {
             name: each
             for name, each in factors.items()
@@ -198,6 +201,8 @@ def _candidates(
     """Return a valid scenario, and the conducts that the model accepts with these settings and that are not honest."""
     # a language model costs time and money, so the search uses one only if the user names it
     usual = [name for name in model.Scenario.choices("conduct") if not conducts[name].needs_briefing]
+    if "channel" not in model.Scenario.model_fields:  # without messages, `silent` stands for all crashes
+        usual = [name for name in usual if name != "crash"]
     accusing = [name for name in usual if conducts[name].defines("accuses")]
     names = [name for name in usual if name not in accusing] if given is None else [*given]
     errors, valid, scenario = [], {}, None

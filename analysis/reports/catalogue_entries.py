@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from ...models.agreement import AgreementModel
 
 __all__ = [
+    "CORE_MODELS",
     "KINDS",
     "PARTIAL",
     "catalogue",
@@ -28,6 +29,7 @@ __all__ = [
     "find",
     "is_kind",
     "kind_of",
+    "list_names",
     "models_with",
 ]
 
@@ -77,6 +79,9 @@ _KIND_NAMES = {
     word.removesuffix("s"): kind for kind, place in KINDS.items() for word in (kind, place.partition(":")[2])
 }
 
+CORE_MODELS = "price-ledger", "negotiation", "market", "averaging", "generals", "servers"
+"""The models with which a new user should start."""
+
 PARTIAL = "conduct", "protocol"
 """The kinds whose entries fit only some models."""
 
@@ -88,6 +93,12 @@ def catalogue(kind: str) -> "Catalogue[Any]":
     module, _, name = KINDS[kind].partition(":")
     found: Catalogue[Any] = getattr(import_module(module), name)
     return found
+
+
+def list_names(kind: str) -> list[str]:
+    """Return the names of the entries of a kind. The core models come before the others."""
+    first = CORE_MODELS if kind == "model" else ()
+    return [*dict.fromkeys([*first, *catalogue(kind)])]
 
 
 def is_kind(text: str) -> bool:

@@ -18,6 +18,7 @@ from ...models.networks.built import build_undirected
 from ...models.networks.topologies import Topology
 from ...models.scenario import Traitors
 from ...models.seeds import Purpose, Seed
+from ...models.shares import SHARE
 from ..labels import plural
 from ..runs.frames import finished, group_numbers
 from ..runs.scenarios import UNKNOWN, recorded_model, scenario_of, settings, some_scenarios, values
@@ -50,7 +51,9 @@ def conduct_lines(runs: pd.DataFrame) -> list[str]:
     if kind is None:
         return []
     factors = {factor: str(factor).partition(".")[0] for factor in settings(kind, runs.columns)}
-    deciding = [factor for factor, field in factors.items() if field in kind.Scenario.of_traitors]
+    deciding = [factor for factor, field in factors.items() if field in (*kind.Scenario.of_traitors, SHARE)]
+    if SHARE in deciding:  # any factor can change the size, and thus the number of traitors
+        deciding = [*factors]
     some = runs[~group_numbers(runs, deciding).duplicated().to_numpy()]
     points = [found for scenario in some_scenarios(kind, some) if (found := scenario.traitors_by_kind())]
     if not points:

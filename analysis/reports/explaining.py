@@ -20,6 +20,7 @@ from ...core.errors import InputError, quoted
 from ...core.printing import printable
 from ...core.shell import command
 from .catalogue_entries import (
+    CORE_MODELS,
     KINDS,
     PARTIAL,
     closest,
@@ -28,6 +29,7 @@ from .catalogue_entries import (
     find,
     is_kind,
     kind_of,
+    list_names,
     models_with,
 )
 from .catalogue_entries import catalogue as entries_of
@@ -89,7 +91,13 @@ def _overview() -> Iterator[str]:
     """Yield the models, the kinds and the way to see more. The lines fit on a screen of 80 columns."""
     # an underscore keeps a kind and its number in one line
     kinds = [f"{kind}_({len(entries_of(kind))})" for kind in KINDS]
-    for title, names in (("Models", [*entries_of("model")]), ("Kinds of entries, with their numbers", kinds)):
+    others = [name for name in entries_of("model") if name not in CORE_MODELS]
+    sections = {
+        "Core models": [*CORE_MODELS],
+        "Other models": others,
+        "Kinds of entries, with their numbers": kinds,
+    }
+    for title, names in sections.items():
         yield title
         lines = wrap(", ".join(names), 77, break_on_hyphens=False)
         yield from (f"  {line.replace('_', ' ')}" for line in lines)
@@ -108,14 +116,14 @@ def _listed(kind: str | None) -> Iterator[str]:
         return
     if kind == "all":
         for each in KINDS:
-            yield f"{each:<{max(map(len, KINDS))}}  {', '.join(entries_of(each))}"
+            yield f"{each:<{max(map(len, KINDS))}}  {', '.join(list_names(each))}"
         return
     if not is_kind(kind) and any(kind in entries_of(each) for each in KINDS):
         raise InputError(f"{kind} is an entry, and no kind; use {command('accord', 'show', kind)}")
     kind = kind_of(kind)
     entries = entries_of(kind)
     width = max(map(len, entries), default=0)
-    for name in entries:
+    for name in list_names(kind):
         yield f"{name:<{width}}  {summary(entries.modules, name)}"
         if kind in PARTIAL:
             yield f"{'':<{width}}  models: {', '.join(models_with(kind, name))}"

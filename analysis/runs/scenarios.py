@@ -28,6 +28,7 @@ from ...experiments.user_code.loading import known_model
 from ...experiments.user_code.stored_files import NO_FILES, StoredFiles
 from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
+from ...models.shares import SHARE, has_share
 from .frames import finished, group_numbers, require
 from .stored_levels import from_cells, levels_in
 
@@ -154,7 +155,8 @@ def described(frame: pd.DataFrame) -> pd.DataFrame:
     scenarios = [_scenario_or_none(kind, row) for row in rows]
     outcomes, complete = {}, {}
     for field, info in kind.Scenario.model_fields.items():
-        if field in frame.columns and field not in factors:  # an outcome, such as `f` in `Servers`
+        is_counted = field == "traitors" and SHARE in factors and None not in scenarios
+        if field in frame.columns and field not in factors and not is_counted:  # an outcome, such as `f`
             # failed runs lack it, so it is taken from another run with the same settings
             found = frame[field]
             outcomes[field] = found.where(found.notna(), found.groupby(points).transform("first"))
@@ -188,7 +190,9 @@ def finished_runs(result: Result, needs: Iterable[str] = (), asker: str = "a fig
 def _has(frame: pd.DataFrame, rows: list[dict[Any, Any]], field: str, levels: list[Any]) -> bool:
     """Return whether a column already has some levels at its design points, in the dtype that pandas gives them."""
     kind = _PLAIN.get(str(frame[field].dtype))
-    return all(type(level) is kind and level == row[field] for row, level in zip(rows, levels, strict=True))
+    return all(
+        type(level) is kind and level == row.get(field) for row, level in zip(rows, levels, strict=True)
+    )
 
 
 def design_points(
@@ -429,6 +433,11 @@ def settings(kind: type[AgreementModel] | None, columns: Iterable[Any], but: Ite
     columns, fields = list(columns), set(kind.Scenario.model_fields) - set(but)
     after = columns[columns.index("replicate") :] if "replicate" in columns else []
     outcomes = {each for each in after if each in kind.outcomes}
+    if SHARE in columns and has_share(kind.Scenario):
+        if SHARE in after:  # a reporter of the user can have this name
+            outcomes.add(SHARE)
+        elif "traitors" in after:
+            outcomes.add("traitors")
     return [each for each in columns if str(each).partition(".")[0] in fields and each not in outcomes]
 
 

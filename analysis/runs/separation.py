@@ -12,6 +12,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
+from ...models.shares import SHARE
 from ..labels import number
 from .frames import group_numbers
 from .scenarios import recorded_model, settings
@@ -45,7 +46,7 @@ def unmixed(
     """
     thinned, kept = [], np.arange(len(runs))
     for column in _settings(runs):
-        if column in places.columns or column in mixed:
+        if column in places.columns or column in mixed or (column == SHARE and "traitors" in mixed):
             continue
         # missing levels, such as no deadline, also have a rank
         rank = pd.factorize(cast("NDArray[Any]", runs[column].values)[kept], use_na_sentinel=False)[0]

@@ -8,11 +8,14 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...core.errors import InputError, UnknownNameError, quoted
+from ...core.parameters import is_of_accord
 from ...experiments.result import Result
-from ..runs.frames import group_numbers, require
+from ...models.shares import restate_baseline
+from ..runs.frames import as_floats, group_numbers, require
 from ..runs.headlines import headlines
 from ..runs.outcomes import describe_dependence, one_replicate
 from ..runs.reporters import with_reporter_advice, with_reporters
+from ..runs.scenarios import recorded_model
 from .endings import Outcome, outcome_of
 from .summary import summarise
 
@@ -102,10 +105,13 @@ def summary_of(
         raise with_reporter_advice(error, result, *names) from None
     if against is None:
         table = summarise(runs, varied(result) or ["model"], outcomes=outcomes)
+        _add_coverage(table, runs, varied(result) or ["model"])
     else:
         pairs = pairs_against(result, against)
+        against = restate_baseline(against, result.factors)
         changes = {name: pairs.difference(outcome) for name, outcome in outcomes.items()}
         table = summarise(runs.iloc[pairs.treated], varied(result), outcomes=changes)
+        _add_coverage(table, runs.iloc[pairs.treated], varied(result))
         further = {
             factor: runs[factor][pairs.is_baseline].tolist()[0] for factor in pairs.factors[len(against) :]
         }
@@ -118,12 +124,28 @@ def summary_of(
     return table
 
 
+def _add_coverage(table: pd.DataFrame, runs: pd.DataFrame, by: Sequence[str]) -> None:
+    """Add the share of each row's runs that are within a protocol's proven bounds, unless all runs are."""
+    if "covered" not in runs.columns or "covered" in table.columns:
+        return
+    kind = recorded_model(runs)
+    if kind is None or not any(
+        is_of_accord(base) and "covered" in getattr(base, "outcomes", ()) for base in kind.__mro__
+    ):
+        return  # a user's column with this name can mean something else
+
+    shares = as_floats(runs["covered"]).groupby(group_numbers(runs, by)).mean()
+    if (shares < 1).any():
+        table.insert(list(table.columns).index("failed") + 1, "covered", shares.to_numpy())
+
+
 def pairs_against(result: Result, against: Mapping[str, Any]) -> Pairs:
     """Return the pairs for the baseline that a user has named. Raise InputError if there are none."""
     if not isinstance(against, Mapping) or not against:
         raise InputError(
             f"against={quoted(against)} must name the level of a factor, such as {{'traitors': 0}}"
         )
+    against = restate_baseline(against, result.factors)
     for factor, level in against.items():
         if factor not in varied(result):
             raise UnknownNameError("factor with several levels", factor, varied(result))

@@ -8,6 +8,7 @@ from accord.analysis.runs.quantities import quantities
 from accord.core.fields import explained
 from accord.core.name_search import summary
 
+from .comparison_page import write_comparison
 from .docstrings import inline, markdown, table
 
 __all__ = ["catalogue_pages", "parameter_table"]
@@ -26,7 +27,7 @@ each name, as `accord show NAME` does. `make generate` writes them. The studies 
 
 
 def catalogue_pages() -> dict[str, str]:
-    """Return the index and the page of each kind as Markdown, by file name."""
+    """Return the index, the comparison of the models and the page of each kind as Markdown, by file name."""
     index, pages = [_INTRODUCTION], {}
     for kind, plural in _PLURALS.items():
         entries, file = catalogue(kind), f"catalogue/{plural}.md"
@@ -36,7 +37,7 @@ def catalogue_pages() -> dict[str, str]:
         pages[file] = (
             "\n\n".join([f"# Catalogue of {plural}{_USES.get(kind, '')}", "\n".join(links), *blocks]) + "\n"
         )
-    return {"catalogue.md": "\n".join(index) + "\n", **pages}
+    return {"catalogue.md": "\n".join(index) + "\n", "models-compared.md": write_comparison(), **pages}
 
 
 def _entry(kind: str, name: str) -> Iterator[str]:

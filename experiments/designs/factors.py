@@ -12,6 +12,7 @@ from pydantic import PydanticUserError, TypeAdapter
 from pydantic.fields import FieldInfo
 
 from ...core.advice import advice
+from ...core.agent_classes import advise_on_classes
 from ...core.errors import InputError, UnknownNameError, quoted
 from ...core.parameters import Parameters, changed, incomplete, name_of
 from ...core.text_form import parse
@@ -41,8 +42,10 @@ def check_names(model: type[AgreementModel], levels: Mapping[str, Sequence[Any]]
         if factor.partition(".")[0] not in fields:
             first = {name: each[0] for name, each in levels.items()}
             several = [name for name, each in levels.items() if len(each) > 1]
-            better = advice(model.Scenario, first, several, noun)
-            raise InputError(better) if better else UnknownNameError(noun, factor, fields)
+            error = UnknownNameError(noun, factor, fields)
+            refusal = advice(model.Scenario, first, several, noun) or str(error)
+            better = advise_on_classes(model.Scenario, first, refusal)
+            raise error if better == str(error) else InputError(better)
 
 
 def finished(model: type[AgreementModel], design: Design) -> dict[str, tuple[Any, ...]]:

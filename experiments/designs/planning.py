@@ -24,6 +24,7 @@ from pydantic.fields import FieldInfo
 from ...core.errors import InputError, UnknownNameError, quoted
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import accepting
+from ...models.shares import has_share, restate_baseline
 from ..user_code.loading import load_model
 from .design import Design, paired
 from .draws import check_draws
@@ -72,6 +73,9 @@ def planned(
     for name, given in (("control", control), ("nested", nested)):
         if given is not None and not isinstance(given, Mapping):
             raise InputError(f"{name}={quoted(given)} must be a dict, such as {_EXAMPLES[name]}")
+    if control and isinstance(factors, Mapping) and has_share(load_model(model).Scenario):
+        control = restate_baseline(control, factors)
+
     is_named = isinstance(design, str) and design in DESIGNS
     table = design if not is_named and is_table(design) else None
     if table is None and not is_named:

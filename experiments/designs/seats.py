@@ -11,6 +11,7 @@ from typing import Any
 import numpy as np
 
 from ...agents.conducts._several import Several
+from ...models.shares import SHARE
 from .design import Design, paired
 from .levels import same_level
 
@@ -24,7 +25,7 @@ def with_seats(design: Design, scenario_at: Callable[[int], Any]) -> Design:
 
     Conducts that choose different traitors get different control points.
     """
-    missing = [name for name in SEATS if name not in {factor.partition(".")[0] for factor in design.levels}]
+    missing = [name for name in SEATS if name not in _list_stated(design)]
     if not (missing and _controls_conducts(design) and _seating(design)):
         return design
     numbers = np.arange(len(design))
@@ -47,7 +48,7 @@ def with_seats(design: Design, scenario_at: Callable[[int], Any]) -> Design:
 def seating_notes(design: Design) -> list[str]:
     """Return a note if honest runs are no control for a conduct that chooses its traitors."""
     seating = _seating(design)
-    is_stated = {*SEATS} <= design.levels.keys()
+    is_stated = {*SEATS} <= _list_stated(design)
     has_baseline = any(not getattr(level, "lies", True) for level in design.levels.get("conduct", ()))
     if not seating or is_stated or not (has_baseline or "conduct" in design.control):
         return []
@@ -57,6 +58,11 @@ def seating_notes(design: Design) -> list[str]:
     ]
 
 
+def _list_stated(design: Design) -> set[str]:
+    """Return the parameters that the factors determine."""
+    return {"traitors" if factor == SHARE else factor.partition(".")[0] for factor in design.levels}
+
+
 def _seating(design: Design) -> list[Several]:
     """Return the conducts that choose their traitors."""
     return [level for level in design.levels.get("conduct", ()) if isinstance(level, Several)]
@@ -64,6 +70,6 @@ def _seating(design: Design) -> list[Several]:
 
 def _controls_conducts(design: Design) -> bool:
     """Return whether the control replaces the conduct, and leaves the choice of the traitors to the other runs."""
-    if "conduct" not in design.control or {*SEATS} & {*design.control}:
+    if "conduct" not in design.control or {*SEATS, SHARE} & {*design.control}:
         return False
     return not isinstance(design.point(int(design.controls([0])[0]))["conduct"], Several)

@@ -9,6 +9,7 @@ from ...models.networks.topologies import Topology, innermost
 from ...models.parties.hooks import ignored_hooks
 from ...models.parties.scenario import PartyScenario
 from ...models.scenario import Scenario
+from ...models.shares import SHARE
 from .design import Design, with_listed_names
 from .factors import part_of
 
@@ -108,12 +109,15 @@ class SettingWarnings:
         """
         named = {factor.partition(".")[0] for factor in levels}
         varied = {factor.partition(".")[0] for factor, each in levels.items() if len(each) > 1}
+        fixes = {count: f"add {count}=1" for count in _COUNTS.values()}
+        if SHARE in named:
+            fixes["traitors"] = f"use a larger {SHARE}"
         silent = (self._used - varied) | self._needed
         return [
             *ignored_hooks(self._calls),
             *(each for each in self._sentences.values() if _subject(each) not in silent),
             *(
-                f"{name} has no effect, because all runs have {count}=0; add {count}=1"
+                f"{name} has no effect, because all runs have {count}=0; {fixes[count]}"
                 for name, count in _COUNTS.items()
                 if name in named and self._most.get(count) == 0
             ),

@@ -3,7 +3,7 @@
 import traceback
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import closing, contextmanager, nullcontext
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from itertools import islice
 from time import perf_counter
@@ -22,6 +22,7 @@ from ...models.mesa_model import accepting, adapted
 from ...models.records import Record
 from ...models.scenario import Scenario
 from ...models.seeds import Seed
+from ...models.shares import SHARE, has_share
 from ..frames.unanswered import status_by_ending
 from ..user_code.own_modules import FINDER
 from .packet import Outcome, Packet, RunStatus
@@ -149,6 +150,8 @@ def _compute_packet(job: Job, block: Block) -> Packet:
     if len(block.runs) > 1 and isinstance(values, Scenario) and not job.model.uses_own_code(values):
         columns = job.model.run_columns(values, block.seeds, job.record)
         if columns is not None:
+            counts = {name: [count] * len(block.runs) for name, count in _report_count(values).items()}
+            columns = replace(columns, runs={**counts, **columns.runs})
             return Packet.of_columns(block.runs, (perf_counter() - start) / len(block.runs), columns)
     return Packet.of(_outcomes(job, block))
 
@@ -164,10 +167,24 @@ def _outcomes(job: Job, block: Block) -> list[Outcome]:
         spoken = (_spoken(job, scenario, *each) for each in zip(block.runs, block.seeds, strict=True))
         return [each for each in spoken if each is not None]
     records = job.model.run_many(scenario, block.seeds, job.record)
+    records = [_add_count(record, scenario) for record in records]
     seconds = (perf_counter() - start) / len(block.runs)
     return [
         Outcome(run, RunStatus.OK, seconds, record) for run, record in zip(block.runs, records, strict=True)
     ]
+
+
+def _report_count(scenario: Scenario) -> dict[str, int]:
+    """Return the column `traitors` if the sweep gives only their share."""
+    given = scenario.model_fields_set
+    if SHARE in given and "traitors" not in given and has_share(type(scenario)):
+        return {"traitors": vars(scenario)["traitors"]}
+    return {}
+
+
+def _add_count(record: Record, scenario: Scenario) -> Record:
+    count = _report_count(scenario)
+    return replace(record, run={**count, **record.run}) if count else record
 
 
 def _spoken(job: Job, scenario: Scenario, run: int, seed: Seed) -> Outcome | None:
@@ -188,6 +205,7 @@ def _spoken(job: Job, scenario: Scenario, run: int, seed: Seed) -> Outcome | Non
                 job.meter.stop(str(error))
                 return None
             return _failed(run, error, start)
+    record = _add_count(record, scenario)
     status = RunStatus(status_by_ending(record.run) or RunStatus.OK)
     reasons = (one_line(each) for each in usage.stops if status_of(each) is status)
     return Outcome(run, status, perf_counter() - start, record, next(reasons, None))

@@ -11,6 +11,7 @@ from typing import Any, TypeVar
 from ...core.parameters import Parameters
 from ...models.agreement import USAGE, AgreementModel
 from ...models.records import Column, free_names
+from ...models.shares import SHARE, has_share
 from ..designs.levels import label
 
 __all__ = ["MODEL", "RESULTS_FOLDER", "factor_dtype", "listed", "schema", "without_own_names"]
@@ -77,6 +78,7 @@ _AFTER = {
 _STEP_OF = Column(
     "Int64", "steps", "step at which the property began to hold or was violated; missing if neither happened"
 )
+_TRAITORS = Column("int64", "parties", "number of traitors that `traitor_share` stands for")
 _STEP = Column("int64", "steps", "number of the step; 0 is the state before the first step")
 _NULLABLE = {"int64": "Int64", "bool": "boolean", "string": "str", "object": "str"}
 _OWN = frozenset(("run", *_BEFORE, *_AFTER))  # the columns of the runs that no model computes
@@ -103,6 +105,8 @@ def schema(
     """
     levels = dict(factors) if isinstance(factors, Mapping) else dict.fromkeys(factors, ())
     outcomes = without_own_names(model.outcomes, "runs")
+    if SHARE in levels and has_share(model.Scenario):
+        outcomes = {"traitors": _TRAITORS, **outcomes}
     runs = {
         "run": _RUN,
         "model": MODEL,

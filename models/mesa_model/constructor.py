@@ -22,7 +22,7 @@ from ..mesa_bridge.versions import MesaScenario
 from .seeding import Seeding
 from .simulator import new_simulator
 
-__all__ = ["ClassAddress", "Constructor", "constructor", "nodes"]
+__all__ = ["ClassAddress", "Constructor", "constructor", "nodes", "passes_on"]
 
 _SEEDS = "rng", "seed"
 _OWN = {*_SEEDS, "simulator", "scenario"}
@@ -142,6 +142,17 @@ def constructor(kind: Any) -> Constructor:
             break
         given = use.given
     return Constructor(kind, found, scenario, is_open)
+
+
+def passes_on(kind: Any, name: str) -> bool:
+    """Return whether a parameter leaves the user's constructors by name, in a call of a parent's constructor."""
+    for owner in reversed(kind.__mro__):
+        start = vars(owner).get("__init__")
+        if inspect.isfunction(start) and name in read_signature(start).parameters:
+            calls = (node for node in nodes(start) if isinstance(node, ast.Call))
+            of_parents = (call for call in calls if _last(call.func) == "__init__")
+            return any(keyword.arg == name for call in of_parents for keyword in call.keywords)
+    return False
 
 
 def _parameter(name: str, default: Any, annotation: Any = inspect.Parameter.empty) -> inspect.Parameter:

@@ -21,6 +21,7 @@ from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
 from ..parties.tables import Parties, parties_field
 from ..scenario import Scenario
+from ..shares import SHARE, has_share
 from .constructor import constructor
 
 __all__ = ["SETTINGS", "SocietyScenario", "creating", "receive", "roles_in"]
@@ -89,7 +90,14 @@ class SocietyScenario(DealingScenario):
     def _arguments(self) -> dict[str, Any]:
         """Return the settings that the constructor of the user receives."""
         names = (name for name in SETTINGS if name in self.model_fields_set or name in self._own_defaults)
-        return {name: getattr(self, name) for name in names}
+        arguments = {name: getattr(self, name) for name in names}
+        if has_share(type(self)):
+            share = getattr(self, SHARE)
+            if share is not None:
+                arguments["traitors"] = self.traitors
+            if SHARE in constructor(self._society).settings:
+                arguments[SHARE] = share
+        return arguments
 
     def _fault_in(self, arrived: Mapping[str, Any]) -> str:
         """Return how the arguments that have reached `Society` differ from these settings; empty if they do not."""

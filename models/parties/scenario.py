@@ -156,6 +156,21 @@ class PartyScenario(Scenario):
         nodes = self._needed_nodes() or int(size_of(self.__dict__.get("network"))[0])
         return nodes or super().count_parties()
 
+    def _count_candidates(self) -> int:
+        network = self.__dict__.get("network")
+        if network is None:
+            return self.count_parties()
+
+        source = innermost(network)
+        is_component = str(getattr(source, "connected", "")).startswith("giant")
+        nodes = int(size_of(network)[0])
+        if source.is_random and (is_component or not nodes):
+            raise InputError(
+                f"traitor_share needs a fixed number of parties, but the size of network={network} can differ "
+                "between runs; give the network a seed, or give a number as traitors"
+            )
+        return self._nodes().n if is_component or self.table is not None else nodes
+
     def _joined(self) -> Join:
         """Return the network of a run with the table, which must be given."""
         joined: Join = self.topology.join(np.random.default_rng(0))

@@ -104,8 +104,8 @@ def test_show_has_parameters_bounds_defaults_and_references(
         in shown
     )
     assert (
-        " one of colluding, drift, equivocating, extreme, honest, language-model, plausible, random, silent, stubborn "
-        in " ".join(shown.split())
+        " one of colluding, crash, drift, equivocating, extreme, honest, language-model, plausible, random, silent, "
+        "stubborn " in " ".join(shown.split())
     )
     assert "\n  validity (safety): no honest opinion" in shown
     called("show", "model:market")

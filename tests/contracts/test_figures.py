@@ -527,4 +527,5 @@ def marks(page: Page, name: str) -> Counter[float]:
 def test_every_figure_and_every_factor_is_tested() -> None:
     assert set(SHOWN) == set(figures)
     for model, levels in FACTORS.items():
-        assert set(levels) == set(models[model].Scenario.model_fields) - {"parties"}  # see `varied`
+        # `varied` adds the parties, and a share cannot vary beside the number of traitors
+        assert set(levels) == set(models[model].Scenario.model_fields) - {"parties", "traitor_share"}

@@ -425,7 +425,7 @@ def test_separates_every_setting(name: str, tmp_path: Path) -> None:
     two = runs[runs["replicate"] < 2]
     frames, levels = {}, {}
     for place, (field, info) in enumerate(models[model].Scenario.model_fields.items(), 1):
-        if field not in _POOLED.get(name, ()):
+        if field not in (*_POOLED.get(name, ()), "traitor_share"):  # a share only sets `traitors`
             level = _people(result, tmp_path) if field == "parties" else (_OTHER | _OTHER_OF[model])[field]
             levels[field] = info.default if (runs[field] == level).all() else level
             some = two.assign(run=two["run"] + 100 * place, **{field: [levels[field]] * len(two)})

@@ -104,10 +104,10 @@ def test_first_attempts(model: str, given: dict[str, Any], meant: dict[str, str]
     assert {name: str(getattr(scenario, name)) for name in meant} == meant
 
 
-def test_a_share_leads_to_a_number_even_if_the_model_refuses_it() -> None:
-    assert made("generals", traitors=0.1).scenario.traitors == 1
+def test_a_share_leads_to_its_parameter_even_if_the_model_refuses_it() -> None:
+    assert made("generals", traitors=0.2).scenario.traitor_share == 0.2
     with pytest.raises(InputError, match="needs n >= 7"):
-        made("generals", traitors="50%")
+        made("generals", traitors="50%", allow_below_bound=False)
 
 
 @pytest.mark.parametrize("model", ["market", "settlement"])
@@ -130,7 +130,7 @@ def test_sweeps_keep_all_levels() -> None:
     assert swept("averaging", n=6, network=["ring", "star"])["edges"].tolist() == [6, 5]
     assert swept("averaging", n=[5, 8], topology=["ring", "star"])["edges"].tolist() == [5, 8, 4, 7]
     assert swept("market", buyers=[2, 6], sellers=3)["nodes"].tolist() == [5, 9]
-    assert swept("market", sellers=3)["nodes"].tolist() == [13]
+    assert swept("market", sellers=3)["nodes"].tolist() == [14]
 
 
 def test_the_advice_works_in_a_shell_and_in_a_study_file(

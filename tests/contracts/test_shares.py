@@ -1,0 +1,74 @@
+"""`traitor_share` means the same in every model with traitors, and in a society."""
+
+import accord
+import pytest
+from accord.models import Averaging, models
+
+RINGS = {"network": "ring", "network.n": [9, 10], "max_steps": 3}
+
+
+class Village(accord.Society):
+    def __init__(self, traitors=1, **settings):
+        super().__init__(traitors=traitors, **settings)
+
+
+class DefaultShare(accord.Society):
+    def __init__(self, traitor_share=0.4, **settings):
+        super().__init__(traitor_share=traitor_share, **settings)
+
+
+class OwnShare(accord.Society):
+    def __init__(self, traitor_share=7, **settings):
+        super().__init__(**settings)
+        for agent in self.at:
+            agent.gain = traitor_share
+
+
+@pytest.mark.parametrize(
+    "name", [name for name in models if "traitors" in models[name].Scenario.model_fields]
+)
+@pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")
+def test_a_share_gives_the_runs_of_its_count(name):
+    options = {"max_steps": 3, "replicates": 2, "workers": 1}
+    shared = accord.sweep(name, {"traitor_share": 0.26}, **options).runs
+    count = round(0.26 * models[name].Scenario().count_parties())
+    counted = accord.sweep(name, {"traitors": count}, **options).runs.drop(columns="seconds")
+    assert shared["status"].eq("ok").all()
+    assert shared[counted.columns].to_csv() == counted.to_csv()
+
+
+@pytest.mark.parametrize("model", ["averaging", Village, DefaultShare])
+def test_the_count_follows_the_size(model):
+    runs = accord.sweep(model, RINGS | {"traitor_share": 0.25, "conduct": "honest"}, workers=1).runs
+    assert runs["traitors"].tolist() == [2, 3]
+    assert runs["traitor_nodes"].str.split().str.len().tolist() == [2, 3]
+
+
+def test_a_society_keeps_its_own_share():
+    runs = accord.sweep(OwnShare, {"traitor_share": 3, "max_steps": 1}, workers=1).runs
+    assert runs["honest_gain"].tolist() == [3]
+    assert "traitors" not in runs
+
+
+@pytest.mark.parametrize("baseline", [{"traitors": 0}, {"traitor_share": 0}])
+def test_runs_without_traitors_are_a_baseline(baseline, tmp_path):
+    accord.sweep("averaging", RINGS | {"traitor_share": 0.25}, control=baseline, out=tmp_path / "runs")
+    result = accord.Result.open(tmp_path / "runs")
+    assert result.summary("traitors", against=baseline)["traitors"].tolist() == [2, 3]
+
+
+def test_a_count_and_a_share_replace_each_other_in_a_copy():
+    scenario = Averaging.Scenario(network="ring(n=10)", traitor_share=0.25)
+    assert scenario.but(network="ring(n=20)").traitors == 5
+    assert scenario.but(traitors=1).but(traitor_share=0.4).traitors == 4
+    with pytest.raises(accord.InputError, match="give only one"):
+        scenario.but(traitors=1, traitor_share=0.4)
+
+
+def test_a_share_takes_no_position():
+    assert str(models["market"].Scenario(50, 2, "breach").conduct) == "breach"
+
+
+def test_a_share_needs_a_fixed_size():
+    with pytest.raises(accord.InputError, match="can differ between runs"):
+        Averaging(network="erdos-renyi(n=30, p=0.05, connected=giant)", traitor_share=0.2)
