@@ -6,7 +6,8 @@ the party restarts `recover` rounds after the crash. It never receives the messa
 If timers expired in this time, the party handles them at the restart. With ``loses=memory`` the party keeps only the
 data that it persisted, and ignores its old timers. With ``loses=disk`` it keeps no data. With `stagger`, the traitors
 crash one after the other, in the order of their ids. With `every`, each traitor crashes repeatedly, once in `every`
-rounds.
+rounds. In a model without messages, the party quotes honestly for `at` steps and is then `silent`, and the other
+parameters are refused. In `settlement`, `at` counts the rounds of the price search.
 **Effect.** If `reach` is above 0, some parties receive the last messages and others do not. For this reason,
 synchronous consensus needs f + 1 rounds if f parties can crash [1]_. A protocol that waits for all parties waits for
 ever. If parties keep all essential data, only the number of parties that are down at the same time matters. All parties
@@ -22,16 +23,19 @@ References
        2nd ed., Springer 2011, doi:10.1007/978-3-642-15260-3, chapter 2 (crashes, omissions, crashes with recoveries).
 """
 
-from math import inf
+from math import ceil, inf
 from typing import Any
 
+import numpy as np
+from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
 from ...core.errors import InputError
+from ...core.parameters import changed
 from ..messages.faulty_machine import Puppet, Role
 from ..messages.machine import Step, Timer
 from ..messages.outage import Falling, Life, Outage
-from . import Conduct
+from . import Conduct, View
 
 __all__ = ["Crash"]
 
@@ -87,6 +91,31 @@ class Crash(Outage, Conduct):
     def puppet(self, role: Role) -> Puppet:
         """Return a machine that crashes."""
         return _Crash(role, self)
+
+    def is_down(self, step: int) -> bool:
+        """Return whether the party has crashed before a step of a model without messages. Steps count from 1."""
+        return max(step, 1) > ceil(round(self.at, _DIGITS))
+
+    def quote(self, view: View) -> NDArray[np.float64]:
+        """Return the honest quotes before the crash, and NaN after it."""
+        return np.full_like(view.own, np.nan) if self.is_down(view.step) else view.own
+
+    def check(self, *, opinions: bool, n: int | None = None) -> None:
+        """Raise InputError if a model of opinions cannot use a parameter."""
+        if opinions:
+            self._refuse_message_options()
+
+    def check_dealing(self) -> None:
+        """Raise InputError if a model with deals cannot use a parameter."""
+        self._refuse_message_options()
+
+    def _refuse_message_options(self) -> None:
+        options = sorted(changed(self) & {"recover", "reach", "stagger"})
+        if options and type(self).quote is Crash.quote:
+            raise InputError(
+                f"conduct={self}: {options[0]} needs a model with messages, such as generals; "
+                f"use crash(at={self.at:g})"
+            )
 
 
 class _Crash(Falling):

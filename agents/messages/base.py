@@ -162,6 +162,10 @@ class Protocol(Parameters, ABC):
         """Return the number of votes that a broadcast value needs; None if the protocol has no votes."""
         return None
 
+    def count_quorum(self, n: int, f: int) -> int:
+        """Return the number of servers that a write to a store needs; 1 if this number is unknown."""
+        return 1
+
     def reign(self, state: State) -> int:
         """Return the number of the term or view that a server has reached; 0 if the protocol has no leaders."""
         return 0

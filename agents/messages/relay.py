@@ -10,7 +10,7 @@ the recipient. Each party on a route passes a packet on only if it came from the
 recipient accepts a message once more than half of the routes have delivered it. If parties may fail but do not lie, one
 delivered packet is enough. One is also enough if the protocol signs its messages. The recipient then handles the packet
 of each route, and ignores those with wrong signatures. Servers and their clients authenticate every message, so they
-accept the first packet that no party on the route has changed.
+accept the first packet that no party on the route has changed. So do the parties of `ratification`.
 **Guarantee.** The routes share no party except their ends, so f traitors affect at most f routes. With 2f + 1 routes
 every message between honest parties arrives, and no false message in the name of an honest party is accepted. With
 signatures, or if no party lies, f + 1 routes are enough. There are k such routes between any two parties without a link

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Callable
-from dataclasses import replace
 from html import escape
 from threading import Event, Thread
 
@@ -11,7 +10,7 @@ from solara.alias import rv
 
 from ...models.agreement import AgreementModel
 from ...models.catalogue.exchange import Exchange
-from ...models.verdict import Kind, Status, Verdict
+from ...models.verdict import Kind, Status
 from ..run_plots.diagrams.accusations import Accusations, has_accusations
 from ..runs.deal_results import honest_settings, in_words, tiles, without_lies
 from .playback import Playback
@@ -26,14 +25,15 @@ _CHANCE = "This is one seed, so a difference can be due to chance. “Compare ma
 
 def happened(model: AgreementModel, shown: list[tuple[str, ...]] | None = None) -> str:
     """Return the results of the deals so far, which are `shown` as tiles, and the most important event, if any."""
-    shown, event = shown or tiles(model), _event(model, _dated(model))
+    shown, event = shown or tiles(model), _event(model)
     return f"{in_words(model, shown)} {event}".strip() if shown else event
 
 
-def _event(model: AgreementModel, verdict: Verdict) -> str:
+def _event(model: AgreementModel) -> str:
     """Return a ban in a market, or else a violation, a goal that was missed at the end, or one that was reached."""
     if has_accusations(model) and (ban := Accusations.of(model).story):
         return ban
+    verdict = model.verdict
     judged = [*zip(verdict.properties, verdict.judgements, strict=True)]
     if model.running or any(known.status is Status.VIOLATED and known.step for _, known in judged):
         return verdict.event
@@ -44,20 +44,6 @@ def _event(model: AgreementModel, verdict: Verdict) -> str:
         elif goal.kind is Kind.LIVENESS and known.status is not Status.HELD and goal.violation:
             return f"At step {model.clock}, {goal.violation}."
     return verdict.event or ("" if verdict.deal_counts else f"The run ended at step {model.clock}.")
-
-
-def _dated(model: AgreementModel) -> Verdict:
-    """Return the verdict with the steps of its events.
-
-    Some judgements have the latest step. Their models have the method `event_steps`, with the steps by property.
-    """
-    verdict = model.verdict
-    steps: dict[str, int] = getattr(model, "event_steps", dict)()
-    dated = (
-        replace(known, step=steps.get(name, known.step)) if known.step else known
-        for name, known in verdict.items()
-    )
-    return replace(verdict, judgements=tuple(dated))
 
 
 @solara.component
@@ -79,7 +65,7 @@ def Happened(playback: Playback, frame: int, is_playing: bool) -> None:
 
         solara.use_effect(compare, [model, is_playing, is_playing or step])
         shown = tiles(model, compared if moment == (model, step) and not is_playing else None)
-        story = _event(model, _dated(model))
+        story = _event(model)
         spoken = "" if is_playing else f"Step {playback.step}. "
         if shown:  # the tiles show these numbers, so their sentence is only for screen readers
             spoken += in_words(model, shown)

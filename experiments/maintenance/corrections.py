@@ -19,6 +19,7 @@ from ...agents.party.parts import Agents
 from ...agents.stores.protocols.raft import Raft
 from ...core.by_party import parts_of
 from ...core.parameters import has_own_code, is_of_accord, name_of
+from ...models import models
 from ...models.bargaining.domains.trade import Trade
 from ...models.bargaining.procedures.alternating_offers import AlternatingOffers
 from ...models.bargaining.procedures.sealed_offers import SealedOffers
@@ -43,6 +44,7 @@ ANY = "any model of accord"
 NESTED = "any model that was observed twice"
 OWN_CODE = "any model with code of the user"
 _CONTROLLED = "any sweep with control runs"
+_TRIAL_STEPS = 3
 _DRAWS = 5  # of a random domain, to find ties
 
 
@@ -184,6 +186,14 @@ def _may_be_cut(scenario: Any) -> bool:
     return worst_cut(network, liars).proven < (votes.quorum if is_vote else network.n - liars)
 
 
+def _may_break_ledger(scenario: Any) -> bool:
+    """Return whether the liars may violate a property of a ledger."""
+    if scenario.ledger not in ("pbft", "hotstuff"):
+        return bool(scenario.liars)
+    nodes = int(size_of(scenario.network)[0])
+    return _may_be_cut(scenario) or 3 * scenario.liars_among(nodes) >= nodes
+
+
 def _joined_components(scenario: Any) -> bool:
     """Return whether blocks without a delay may have reached miners in another component."""
     topology = scenario.network
@@ -204,6 +214,25 @@ def _split_votes(scenario: Any) -> bool:
         return False
     network = build(scenario.topology, np.random.default_rng(0))
     return network.n > 3 * scenario.protocol.patience and not is_complete(network)
+
+
+def _relays_ratification(scenario: Any) -> bool:
+    """Return whether the signed votes of a ratification travel through other parties."""
+    if not (scenario.relay and name_of(type(scenario.protocol)) == "ratification"):
+        return False
+    return scenario.network.is_random or not is_complete(build(scenario.topology, np.random.default_rng(0)))
+
+
+def _may_withstand(model: str, scenario: Any) -> bool:
+    """Return whether the honest parties of a trial start in agreement, or stand still, although traitors lie."""
+    if not (scenario.traitors and scenario.conduct.lies):
+        return False
+    if has_own_code(scenario) or scenario.conduct.needs_briefing:  # a trial would run code, or cost money
+        return False
+    trial: Any = models[model](scenario.but(max_steps=_TRIAL_STEPS), rng=0)
+    agrees = trial.verdict.agreement == "held"
+    first = np.delete(trial.opinions, trial.traitors, axis=0)
+    return agrees or np.array_equal(first, np.delete(trial.run().opinions, trial.traitors, axis=0))
 
 
 CORRECTIONS: Mapping[str, Correction] = {
@@ -447,6 +476,48 @@ CORRECTIONS: Mapping[str, Correction] = {
         "servers",
         "with a relay, many servers of Raft spread their timeouts after failed elections",
         _split_votes,
+    ),
+    "worst-optimisation": Correction(
+        "optimisation",
+        "the placement worst compares its candidates",
+        lambda scenario: scenario.traitors > 0 and scenario.placement.tried > 1,
+    ),
+    "worst-biases": Correction(
+        "biased-averaging",
+        "the placement worst compares its candidates",
+        lambda scenario: scenario.biased > 0 and scenario.placement.tried > 1,
+    ),
+    "treaty-relay": Correction("treaty", "ratification uses the authenticated relay", _relays_ratification),
+    "ratification-relay": Correction(
+        "generals", "ratification uses the authenticated relay", _relays_ratification
+    ),
+    "chain-dates": Correction(
+        "chain",
+        "a violation has the step at which it began",
+        lambda scenario: scenario.attack != "none" or scenario.delay > 0,
+    ),
+    "ledgers-dates": Correction("ledgers", "a violation has the step at which it began", _may_break_ledger),
+    "sampling-dates": Correction(
+        "sampling", "a violation has the step at which it began", lambda scenario: True
+    ),
+    "locks-dates": Correction(
+        "locks", "termination_step is the step by which all threads had entered", lambda scenario: True
+    ),
+    "shards-dates": Correction(
+        "shards", "termination_step is the first step with transactions", lambda scenario: True
+    ),
+    "swarm-dates": Correction(
+        "swarm", "agreement_step is the step since which the robots agree", lambda scenario: True
+    ),
+    "withstood-lies": Correction(
+        "averaging",
+        "a lie that moves nobody counts as a test",
+        lambda scenario: _may_withstand("averaging", scenario),
+    ),
+    "withstood-vectors": Correction(
+        "vectors",
+        "a lie that moves nobody counts as a test",
+        lambda scenario: _may_withstand("vectors", scenario),
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

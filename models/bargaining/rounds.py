@@ -10,7 +10,7 @@ from typing import Any, cast
 
 import numpy as np
 
-from ...agents.conducts.silent import Silent
+from ...agents.conducts._crashes import is_always_silent
 from ...agents.party.dealing import KnownDeal, call
 from ...core.errors import InputError
 from ..deals.base import DealingModel
@@ -201,7 +201,7 @@ class Rounds:
     def _was_silent(self, table: Table, seat: int) -> bool:
         """Return whether a traitor left without any offer, or never voted on the texts of a mediator."""
         if isinstance(self._procedure, SingleText):
-            return any(isinstance(part, Silent) for part in self._model.conducts[table.nodes[seat]].singles)
+            return is_always_silent(self._model.conducts[table.nodes[seat]])
         return not table.mine[seat] and any(
             move.party == seat and move.kind == "leave" for move in table.transcript
         )

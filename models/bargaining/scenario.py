@@ -11,6 +11,7 @@ from ...agents.bargaining.profile import Profile
 from ...agents.bargaining.tactics import Tactic, tactics
 from ...agents.bargaining.tactics.stubborn import Stubborn
 from ...agents.conducts import Conduct
+from ...agents.conducts.crash import Crash
 from ...agents.conducts.inventing import Inventing
 from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.silent import Silent
@@ -334,7 +335,7 @@ class NegotiationScenario(DealingScenario):
                     return "it multiplies the traitor's value or cost, which is 0; use conduct=bluff"
             elif not any(profile.reservation for profile in lying):
                 return "it multiplies the traitor's reservation value, which is 0 in this domain; use conduct=bluff"
-        if type(self.procedure) is SingleText and conduct.quotes and not isinstance(conduct, Silent):
+        if type(self.procedure) is SingleText and conduct.quotes and not isinstance(conduct, Silent | Crash):
             return (
                 f"it changes offers, and parties only vote with procedure={self.procedure}; use conduct=bluff"
             )

@@ -53,7 +53,7 @@ from ..opinions.stepped import SteppedRun, started
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, parties_field
 from ..placements import Placement, placements
-from ..placements.given import Given as GivenPlaces
+from ..placements._search import find_worst
 from ..records import Detail, Record
 from ..seeds import Seed
 from ..verdict import Judgement, Status, Verdict
@@ -290,8 +290,10 @@ class Averaging(AgreementModel[AveragingScenario]):
         scenario = self.scenario
         candidates = initial_settings(scenario, self.seed)
         acts = bool(acting_parts(scenario, scenario.rule))
-        if len(candidates) > 1 and acts:
-            candidates = [max(candidates, key=self._tried)]
+        if len(candidates) > 1 and acts:  # agents cannot share a batch
+            places = [candidate.traitors for candidate in candidates]
+            worst = find_worst(self, candidates[0].network, places, lambda run: _harm(run._batch, 0))
+            candidates = [candidates[worst]]
         elif len(candidates) > 1:
             trial = _batch(scenario, candidates, frozenset())
             trial.run()
@@ -317,12 +319,6 @@ class Averaging(AgreementModel[AveragingScenario]):
         """Let `network` and `matrix` show the present links of the simulation."""
         present = self._simulation.opinions.present
         self.__dict__.update(network=present.network, matrix=present.matrix)
-
-    def _tried(self, setting: Setting) -> tuple[int, float]:
-        """Run one candidate placement alone, because agents cannot share a batch. Return the harm of its traitors."""
-        placement = GivenPlaces.at(setting.traitors.tolist(), setting.network)
-        trial = type(self)(self.scenario.but(placement=placement), rng=self.seed, record=())
-        return _harm(trial.run()._batch, 0)
 
     @cached_property
     def matrix(self) -> csr_array:

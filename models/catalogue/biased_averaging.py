@@ -36,6 +36,7 @@ from ..opinions.reductions import disagreement
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, parties_field
 from ..placements import Placement, placements
+from ..placements._search import choose_nodes
 from ..records import Column
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status
@@ -227,10 +228,7 @@ class BiasedAveraging(AgreementModel):
         self.network = scenario.build(self.seed.stream(Purpose.NETWORK))
         self.laplacian: csr_array = laplacian(self.network)
         self.controller = scenario.tuned(self.network)
-        candidates = scenario.placement.candidates(
-            self.network, scenario.biased, self.seed.stream(Purpose.PLACEMENT)
-        )
-        self._nodes = np.sort(candidates[0])
+        self._nodes = choose_nodes(self, scenario.placement, scenario.biased, BiasedAveraging._measure_harm)
         sizes = np.zeros(self.network.n)
         sizes[self._nodes] = scenario.bias
         self.bias: Values = sizes
@@ -241,6 +239,10 @@ class BiasedAveraging(AgreementModel):
         self._steps = [self._measured()]
         self._still = 0  # number of the last steps in which the deviations did not change
         self._end = "running"
+
+    def _measure_harm(self) -> tuple[int, float]:
+        """Return the number of violated properties and the final range."""
+        return len(self.verdict.violated), float(np.ptp(self.opinions))
 
     def advance(self) -> None:
         """Let the controller change the opinions, and add the bias."""

@@ -281,7 +281,6 @@ class Chain(AgreementModel):
         )
         self.blocks = Blocks.genesis(size)
         self._progress = Progress.start(scenario.adjustment)
-        self._lost: int | None = None
         self._settled: tuple[int, NDArray[np.int64], int] | None = None  # by the number of blocks
 
     def advance(self) -> None:
@@ -333,8 +332,8 @@ class Chain(AgreementModel):
         """The number of blocks that each miner has in the longest published chain, (n,)."""
         return self._longest()[0].astype(float)
 
-    def event_steps(self) -> dict[str, int]:
-        """Return the first step with a stale branch that had a final payment, if there is one."""
+    def _date_lost_payment(self) -> int:
+        """Return the first step with a stale branch that had a final payment. There must be such a branch now."""
         last, blocks = int(self._progress.last[0]), self.blocks
 
         def is_lost(step: int) -> bool:
@@ -347,9 +346,22 @@ class Chain(AgreementModel):
             )
             return bool(self._loops(step).settle(step, then, *arrays) >= self.scenario.confirmations)
 
-        if self._lost is None and self._longest()[1] >= self.scenario.confirmations:
-            self._lost = bisect_left(range(last), True, key=is_lost)
-        return {} if self._lost is None else {"agreement": self._lost}
+        return bisect_left(range(last), True, key=is_lost)
+
+    def _date_majority(self) -> int:
+        """Return the step since which the attacker has had most blocks of the longest published chain."""
+        last, blocks = int(self._progress.last[0]), self.blocks
+        leads = [0]  # the attacker's blocks minus the others, in the chain that ends with each block
+        for block in range(1, last + 1):
+            leads.append(leads[blocks.parents[block]] + (1 if blocks.finders[block] == 0 else -1))
+
+        tip, since = 0, 0.0
+        for block in np.argsort(blocks.published[: last + 1], kind="stable").tolist():
+            if blocks.published[block] < np.inf and blocks.heights[block] > blocks.heights[tip]:
+                if leads[tip] <= 0:
+                    since = blocks.published[block]
+                tip = block
+        return int(np.searchsorted(blocks.found[:last], since))
 
     def judge(self) -> list[Judgement]:
         kept, branch = self._longest()
@@ -359,10 +371,10 @@ class Chain(AgreementModel):
         reason = f"a branch with {branch} blocks became stale"
         most = attacker and 2 * own > height
         return [
-            Judgement(Status.VIOLATED, self.clock, attacker, reason)
+            Judgement(Status.VIOLATED, self._date_lost_payment(), attacker, reason)
             if branch >= self.scenario.confirmations
             else Judgement(Status.HELD, vacuous=not final),
-            Judgement(Status.VIOLATED, self.clock, attacker, f"it found {own} of {height} blocks")
+            Judgement(Status.VIOLATED, self._date_majority(), attacker, f"it found {own} of {height} blocks")
             if most
             else Judgement(Status.HELD, vacuous=not height),
             Judgement(Status.HELD, self.clock)

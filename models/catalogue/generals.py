@@ -51,7 +51,7 @@ class GeneralsScenario(MessageScenario):
     acting: ClassVar[tuple[str, ...]] = ("protocol", "conduct")
 
     initial: Annotated[Opening, *openings.choice] = openings.option("bits", "inputs of the parties")
-    relay: bool = relay_field()
+    relay: bool | None = relay_field()
 
     def reading_notes(self, others: Sequence[AnyScenario] = ()) -> list[str]:
         """Add a note for a protocol of agents that does not say whether it has a deadline."""

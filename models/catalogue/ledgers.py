@@ -381,11 +381,13 @@ class Ledgers(AgreementModel):
 
     def judge(self) -> list[Judgement]:
         calm = not len(self.traitors)
-        agreement = Judgement(Status.HELD if self.safe else Status.VIOLATED, self.clock, vacuous=calm)
+        held = Judgement(Status.HELD, self.clock, vacuous=calm)
+        violated = Judgement(Status.VIOLATED, min(self.clock, 1))  # the liars can attack the first block
+        agreement = held if self.safe else violated
         if self.safe and not calm and self.scenario.ledger == "proof-of-work":
             reason = f"one attack failed, but an attack succeeds with probability {self.attack_success:.2g}"
             agreement = Judgement(Status.INCONCLUSIVE, reason=reason)
-        termination = Judgement(Status.HELD if self.live else Status.VIOLATED, self.clock, vacuous=calm)
+        termination = held if self.live else violated
         if self.live and not self._is_proven_live:
             reason = "the search found no placement of liars that stops the ledger, but it was not exhaustive"
             termination = Judgement(Status.INCONCLUSIVE, reason=reason)

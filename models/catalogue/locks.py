@@ -226,10 +226,10 @@ class Locks(AgreementModel):
         for thread in range(len(self.states)):
             Party(self, thread)
 
-    def event_steps(self) -> dict[str, int]:
+    def _date_termination(self) -> int:
         """Return the step in which the last of the threads so far entered the critical section for the first time."""
         place = max(map(self.entries.index, set(self.entries)), default=-1)
-        return {"termination": next(step for step, each in enumerate(self._steps) if each[1] > place)}
+        return next(step for step, row in enumerate(self._steps) if row[1] > place)
 
     def judge(self) -> list[Judgement]:
         entered = set(self.entries)
@@ -244,7 +244,7 @@ class Locks(AgreementModel):
         if waiting:
             reason = "some threads have not entered the critical section yet"
             return [safe, kept, Judgement(Status.INCONCLUSIVE, None, waiting, reason, vacuous=not entered)]
-        return [safe, kept, Judgement(Status.HELD, self.clock)]
+        return [safe, kept, Judgement(Status.HELD, self._date_termination())]
 
     # Columns ------------------------------------------------------------------------------------
 

@@ -41,6 +41,7 @@ from ..optimisation.private_losses import Optimum, PrivateLosses
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, parties_field
 from ..placements import Placement, placements
+from ..placements._search import choose_nodes
 from ..records import TRAITOR_NODES, Column, by_step
 from ..seeds import Purpose
 from ..verdict import Judgement, Property
@@ -300,10 +301,7 @@ class Optimisation(AgreementModel):
         self.network, self.matrix = scenario.build(self.seed.stream(Purpose.NETWORK))
         self.losses: PrivateLosses = scenario.private_losses(self.network, self.seed.stream(Purpose.DATA))
         self.step_size = scenario.step_size(self.matrix, self.losses)
-        candidates = scenario.placement.candidates(
-            self.network, scenario.traitors, self.seed.stream(Purpose.PLACEMENT)
-        )
-        self.traitors = np.sort(candidates[0])
+        self.traitors = choose_nodes(self, scenario.placement, scenario.traitors, Optimisation._measure_harm)
         self._is_honest = ~np.isin(np.arange(self.network.n), self.traitors)
         self._honest_losses = self.losses.of(self._is_honest)
         self.best: Optimum = self._honest_losses.optimum()
@@ -324,6 +322,11 @@ class Optimisation(AgreementModel):
         self._still = 0  # number of the last steps in which the estimates did not change
         self._end = "running"
         self._steps = [self._distances()]
+
+    def _measure_harm(self) -> tuple[float]:
+        """Return the final distance from the optimum, which is infinite after an overflow."""
+        distance = self._steps[-1][1]
+        return (np.inf if np.isnan(distance) else distance,)
 
     def advance(self) -> None:
         """Make one step of the algorithm, and end the run if the honest estimates are at rest or diverge."""

@@ -198,6 +198,9 @@ class Sampling(AgreementModel):
             self.seed.stream(Purpose.CONDUCT),
         )
         self._messages, self._at = 0, 0
+        self._first_decisions: dict[
+            bool, int
+        ] = {}  # the step in which an honest voter first decided each opinion
         self._steps = [self._measured()]
 
     def advance(self) -> None:
@@ -225,6 +228,9 @@ class Sampling(AgreementModel):
         self._learn(for_one, for_zero, active)
         if self.decided[liars:].any() and active.any():
             self._at = self.clock
+            chosen = self._ones[liars:][self.decided[liars:]]
+            for opinion in (chosen.min(), chosen.max()):
+                self._first_decisions.setdefault(bool(opinion), self.clock)
         self._steps.append(self._measured())
         self.running = not self.decided[liars:].all()
 
@@ -299,10 +305,10 @@ class Sampling(AgreementModel):
         wrong = np.flatnonzero(decided & (ones != first[0])) + self.scenario.traitors
         left = int((~decided).sum())
         return [
-            Judgement(Status.VIOLATED, self.clock, self._examples())
+            Judgement(Status.VIOLATED, max(self._first_decisions.values()), self._examples())
             if apart
             else Judgement(Status.HELD, vacuous=len(chosen) < 2),
-            Judgement(Status.VIOLATED, self.clock, tuple(wrong[:1].tolist()))
+            Judgement(Status.VIOLATED, self._first_decisions[not first[0]], tuple(wrong[:1].tolist()))
             if same and len(wrong)
             else Judgement(Status.HELD, vacuous=not same or not len(chosen)),
             Judgement(Status.HELD, self._at)

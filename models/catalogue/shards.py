@@ -191,21 +191,16 @@ class Shards(AgreementModel):
         for node in range(self.scenario.nodes):
             (Traitor if node < self.scenario.traitors else Negotiator)(self, node)
 
-    def event_steps(self) -> dict[str, int]:
-        """Return the first step in which a shard processed transactions, if there is one."""
-        first = next((step for step, (_, throughput) in enumerate(self._steps) if throughput > 0), None)
-        return {} if first is None else {"termination": first}
-
     def judge(self) -> list[Judgement]:
         safe = Judgement(Status.HELD, vacuous=not self.scenario.traitors)
-        works = any(throughput > 0 for _, throughput in self._steps)
+        first = next((step for step, (_, throughput) in enumerate(self._steps) if throughput > 0), None)
         return [
             *(
                 safe if found is None else Judgement(Status.VIOLATED, *found)
                 for found in (self._broken, self._forged)
             ),
-            Judgement(Status.HELD, self.clock)
-            if works
+            Judgement(Status.HELD, first)
+            if first is not None
             else Judgement(Status.INCONCLUSIVE, reason="no safe shard has processed a transaction"),
         ]
 

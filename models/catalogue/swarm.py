@@ -310,10 +310,6 @@ class Swarm(AgreementModel):
         honest = pairs[(pairs >= 0).all(axis=1)]
         return self.plane.groups(self.positions[self._honest], honest)
 
-    def event_steps(self) -> dict[str, int]:
-        """Return the step since which the robots have been at their common goal, if they are."""
-        return {"agreement": self._apart + 1} if self._apart < self.clock else {}
-
     def judge(self) -> list[Judgement]:
         nearest, step, pair = self._nearest
         return judge(
@@ -330,6 +326,7 @@ class Swarm(AgreementModel):
                 nearest=nearest,
                 nearest_step=step,
                 nearest_pair=pair,
+                together_since=min(self._apart + 1, self.clock),
             )
         )
 

@@ -33,6 +33,7 @@ from ..limits import UTILITIES, Sizes
 from ..messages.base import CONNECTIVITY, MessageModel, MessageScenario, relay_field
 from ..messages.simulation import Decision
 from ..networks.built import build
+from ..parties.fitted import FittedScenario
 from ..records import Column, by_step
 from ..treaties.judge import PROPERTIES, Account, judge
 from ..treaties.setup import Drafting, TreatySetup
@@ -43,7 +44,7 @@ __all__ = ["Treaty"]
 _SHARED = ("nodes", "edges", "traitor_nodes", "honest_gain", "honest_due", "traitor_gain", "traitor_due")
 
 
-class TreatyScenario(MessageScenario):
+class TreatyScenario(MessageScenario, FittedScenario):
     """Parameters of `Treaty`."""
 
     problems: ClassVar[frozenset[Problem]] = frozenset({Problem.BROADCAST})
@@ -62,8 +63,9 @@ class TreatyScenario(MessageScenario):
         description="deal that country 0 drafts: its best deal among those that a quorum would accept (passable), its "
         "best deal of all (selfish), or the deal with the greatest sum of utilities (utilitarian)",
     )
-    relay: bool = relay_field()
+    relay: bool | None = relay_field()
 
+    fitted: ClassVar[str] = "domain"
     sorts_nodes: ClassVar[bool] = True
     setup_class: ClassVar[type[TreatySetup]] = TreatySetup
 
@@ -75,6 +77,10 @@ class TreatyScenario(MessageScenario):
 
     def limited_sizes(self) -> Sizes:
         return {**super().limited_sizes(), UTILITIES: self.domain.number_of_utilities}
+
+    def _fit_default(self, nodes: int) -> Domain:
+        domain: Domain = self.domain.but(parties=nodes)
+        return domain
 
     def _needed_nodes(self) -> int:
         return len(build(self.domain, np.random.default_rng(0)).profiles)

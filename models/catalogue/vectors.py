@@ -29,7 +29,7 @@ from ..opinions.batch import Batch
 from ..opinions.judge import PROPERTIES, judge
 from ..opinions.setup import Setting, initial_settings
 from ..opinions.sizes import opinion_sizes
-from ..placements.given import Given
+from ..placements._search import find_worst
 from ..records import TRAITOR_NODES, Column
 from ..seeds import Purpose
 from ..verdict import Judgement, Property, Status
@@ -151,7 +151,8 @@ class Vectors(AgreementModel):
         """Build the network, place the traitors and draw the initial opinions."""
         scenario: VectorsScenario = self.scenario
         candidates = initial_settings(scenario, self.seed)
-        setting = candidates[0] if len(candidates) == 1 else max(candidates, key=self._harm)
+        places = [candidate.traitors for candidate in candidates]
+        setting = candidates[find_worst(self, candidates[0].network, places, Vectors._measure_harm)]
         self.network: Network = setting.network
         self.traitors = np.sort(setting.traitors)
         self._batch = Batch(
@@ -183,11 +184,9 @@ class Vectors(AgreementModel):
             for number, luck in enumerate(lies.spawn(scenario.dimensions))
         ]
 
-    def _harm(self, setting: Setting) -> tuple[int, float]:
-        """Return the number of violated properties and the final range, if the traitors have the setting's nodes."""
-        placement = Given.at(setting.traitors.tolist(), setting.network)
-        model = type(self)(self.scenario.but(placement=placement), rng=self.seed).run()
-        return len(model.verdict.violated), model.outcome()["final_range"]
+    def _measure_harm(self) -> tuple[int, float]:
+        """Return the number of violated properties and the final range."""
+        return len(self.verdict.violated), self.outcome()["final_range"]
 
     def advance(self) -> None:
         """Make one synchronous step."""

@@ -30,10 +30,9 @@ from ..networks.built import check_traitors
 from ..networks.network import Network
 from ..parties.scenario import PartyScenario
 from ..placements import Placement, placements
-from ..placements.given import Given
+from ..placements._search import choose_nodes
 from ..placements.named import Named as NamedPlacement
 from ..records import TRAITOR_NODES, Column
-from ..seeds import Purpose
 from .deal import Catch, Deal, Ending
 
 __all__ = ["DealingModel", "DealingScenario", "party_gains", "run_gains"]
@@ -260,16 +259,11 @@ class DealingModel(AgreementModel[_Scenario]):
         placement = self.scenario.seats()["placement"]
         if isinstance(placement, NamedPlacement):
             return placement.among(self.network.node_labels, self.node_roles)[: self.scenario.traitors]
-        luck = self.seed.stream(Purpose.PLACEMENT)
-        candidates = placement.candidates(self.network, self.scenario.traitors, luck)
-        chosen = candidates[0] if len(candidates) == 1 else min(candidates, key=self._left_to_honest)
-        return np.sort(chosen)
+        return choose_nodes(self, placement, self.scenario.traitors, DealingModel._measure_harm)
 
-    def _left_to_honest(self, nodes: NDArray[np.intp]) -> float:
-        """Return the total gain of the honest parties if the traitors are placed on these nodes."""
-        given = self.scenario.but(placement=Given.at(nodes.tolist(), self.network))
-        model = type(self)(given, rng=self.seed).run()
-        return float(model.gains()[model.honest].sum())
+    def _measure_harm(self) -> tuple[float]:
+        """Return the total gain of the honest parties, with a minus sign."""
+        return (-float(self.gains()[self.honest].sum()),)
 
     @property
     def liars(self) -> NDArray[np.intp]:

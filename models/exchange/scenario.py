@@ -7,6 +7,7 @@ import numpy as np
 from pydantic import Field, model_validator
 
 from ...agents.conducts import Conduct
+from ...agents.conducts.crash import Crash
 from ...agents.conducts.silent import Silent
 from ...agents.exchange.exchanges import ExchangeRule, exchanges
 from ...core.errors import InputError
@@ -110,7 +111,11 @@ class ExchangeScenario(DealingScenario):
 
     def hinders(self, conduct: Conduct) -> str:
         """Return why a single conduct cannot act, with a fix; empty if it can act."""
-        if not self.exchange.priced and not isinstance(conduct, Silent) and not conduct.defines("honours"):
+        if (
+            not self.exchange.priced
+            and not isinstance(conduct, Silent | Crash)
+            and not conduct.defines("honours")
+        ):
             return (
                 f"parties claim and quote nothing with exchange={self.exchange}; use conduct=breach, or "
                 "conduct=silent"

@@ -20,10 +20,11 @@ from ...core.errors import InputError, shortened
 from ...core.parameters import changed, is_of_accord
 from ..deals.base import DealingScenario
 from ..limits import PARTIES, UNITS, Sizes
-from ..networks.attributes import name_in
+from ..networks.attributes import entries_of, name_in
 from ..networks.built import build, build_undirected
 from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
+from ..parties.fitted import FittedScenario
 from ..parties.hooks import Calls, agent_calls, calls, conduct_calls
 from ..parties.joining import Join, WithParties
 from ..parties.tables import Parties, parties_field
@@ -43,6 +44,7 @@ from .supply_demand import Schedules
 from .ticks import permitted
 from .valuations import Valuation, valuations
 from .valuations.shocks import Shocks
+from .valuations.smith import Smith
 
 __all__ = ["MarketScenario"]
 
@@ -50,7 +52,7 @@ _DRAWS = 20
 _MOST_TICKS = 2.0**52  # limit for prices, because larger numbers of ticks would be rounded
 
 
-class MarketScenario(DealingScenario):
+class MarketScenario(DealingScenario, FittedScenario):
     """Parameters of `Market`."""
 
     valuation: Annotated[Valuation, *valuations.choice] = valuations.option(
@@ -134,6 +136,7 @@ class MarketScenario(DealingScenario):
 
     _has_implied_network: bool = PrivateAttr(False)
 
+    fitted: ClassVar[str] = "valuation"
     sorts_nodes: ClassVar[bool] = True
     per_party: ClassVar[tuple[str, ...]] = ("conduct", "trader")
     acting: ClassVar[tuple[str, ...]] = ("trader", "sellers", "traders", "mix", "conduct")
@@ -238,6 +241,14 @@ class MarketScenario(DealingScenario):
             read, needed = self._columns()
             return WithParties(of=super()._usual_network(), table=self.parties, read=read, needed=needed)
         return super().topology
+
+    def _fit_default(self, nodes: int) -> Valuation:
+        sellers = nodes // 2
+        if self.roles is not None:
+            roles = [str(role).strip().lower() for role in entries_of(self._nodes(), self.roles)]
+            if 0 < roles.count("seller") < nodes:
+                sellers = roles.count("seller")
+        return Smith(buyers=nodes - sellers, sellers=sellers)
 
     def _needed_nodes(self) -> int:
         return self.valuation.count_traders()

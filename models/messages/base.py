@@ -25,15 +25,15 @@ from ...agents.traitor import Traitor
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature, Theory
 from ..limits import CONNECTIONS, MESSAGES, RELAYED, Sizes
-from ..networks.built import size_of
+from ..networks.built import build, size_of
 from ..networks.network import Network
-from ..networks.routes import connectivity
+from ..networks.routes import connectivity, is_complete
 from ..networks.topologies import Topology, topologies
 from ..parties.hooks import Calls, conduct_calls
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, parties_field
 from ..placements import Placement, placements
-from ..placements.given import Given
+from ..placements._search import find_worst
 from ..records import Column
 from ..seeds import UNUSED, Purpose, Seed
 from ..verdict import Kind
@@ -59,15 +59,16 @@ CONNECTIVITY = Column(
     "Int64",
     "nodes",
     "vertex connectivity of the network, which is the smallest number of nodes whose removal disconnects it or "
-    "leaves one node; missing unless `relay` is set",
+    "leaves one node; missing without a relay",
 )
 
 
 def relay_field() -> Any:
     """Return the field `relay`, for the scenario of a model that also runs on incomplete networks."""
     return Field(
-        False,
-        description="whether parties relay messages between parties without a link, over disjoint routes",
+        None,
+        description="whether parties relay messages between parties without a link, over disjoint routes; none: "
+        "they do so if the network is not complete, unless the protocol is a class of agents",
     )
 
 
@@ -111,7 +112,7 @@ class MessageScenario(PartyScenario):
         json_schema_extra={"unit": "rounds"},
     )
     allow_below_bound: bool = Field(
-        False,
+        True,
         description="whether to allow a run with too few parties or too many traitors for the protocol's guarantees",
     )
     max_events: int | None = Field(
@@ -145,6 +146,34 @@ class MessageScenario(PartyScenario):
         messages = min(pairs, (self.max_events or _USUAL_EVENTS) * nodes) if self.protocol.all_to_all else 0
         relayed = max(pairs - 2 * edges, 0)
         return {**super().limited_sizes(), CONNECTIONS: pairs, RELAYED: relayed, MESSAGES: messages}
+
+    def _size_network(self) -> None:
+        """Give the network its size, and then choose whether it needs a relay."""
+        super()._size_network()
+        if "relay" not in self.__dict__:
+            return
+        if self.__dict__["relay"] is None:
+            self.model_fields_set.discard("relay")  # a changed copy chooses again
+        self._set_default("relay", not isinstance(self.protocol, Agents) and self._may_lack_links())
+        self._require_sizes()
+
+    def _may_lack_links(self) -> bool:
+        return self.network.is_random or not is_complete(build(self.topology, UNUSED))
+
+    @property
+    def has_implied_relay(self) -> bool:
+        """Whether accord, and not the user, chose to relay messages."""
+        return bool(self.__dict__.get("relay")) and "relay" not in self.model_fields_set
+
+    def reading_notes(self, others: Sequence[AnyScenario] = ()) -> list[str]:
+        """Return the notes on the parameters, including a relay that accord chose."""
+        notes = super().reading_notes(others)
+        if self.has_implied_relay:
+            notes.append(
+                "the protocol assumes a complete network, so parties relay messages where links are missing "
+                "(relay=True)"
+            )
+        return notes
 
     @model_validator(mode="after")
     def _fits(self) -> "MessageScenario":
@@ -248,24 +277,14 @@ class MessageModel(AgreementModel):
         """Place the parties. If there are several candidate placements of the traitors, use the most harmful one."""
         setup = self.draw_setup()
         if len(setup.placements) > 1:
-            setup = replace(setup, placements=(self._worst(setup),))
+            worst = find_worst(self, setup.network, setup.placements, type(self).harm)
+            setup = replace(setup, placements=(setup.placements[worst],))
         self.party_setup = setup
         self.network = setup.network
         self._traitors = setup.traitors
         self.over = False
         self._account: Account | None = None  # of a finished run
         self._steps: list[tuple[float, int, int]] = [(0.0, 0, 0)]  # `noted` adds a row after each step
-
-    def _worst(self, setup: MessageSetup) -> tuple[int, ...]:
-        """Run each candidate placement, and return the placement that does most harm."""
-
-        def harm(nodes: tuple[int, ...]) -> tuple[int, ...]:
-            given = self.scenario.but(placement=Given.at(nodes, setup.network))
-            model = type(self)(given, rng=self.seed)
-            model.run()
-            return model.harm()
-
-        return max(setup.placements, key=harm)  # the first of the most harmful placements
 
     @cached_property
     def script(self) -> Script | None:
@@ -394,6 +413,8 @@ class MessageModel(AgreementModel):
     @property
     def connectivity(self) -> int | None:
         """The vertex connectivity of the network, if parties relay messages."""
+        if self.scenario.has_implied_relay and is_complete(self.network):  # a random network can be complete
+            return None
         return connectivity(self.network) if self.scenario.relay else None
 
     @cached_property

@@ -2,7 +2,7 @@
 
 The theorem of a protocol has conditions: the numbers of parties and traitors, the kind of faults, and the timing of the
 network. This file compares these conditions with a scenario. `check` rejects a scenario with too few parties or too
-many traitors, unless `allow_below_bound` is set. `uncovered` and `unguaranteed` say whether safety and termination are
+many traitors if `allow_below_bound` is false. `uncovered` and `unguaranteed` say whether safety and termination are
 guaranteed.
 """
 
@@ -171,7 +171,9 @@ def check(scenario: Any, network: Network, inputs: Sequence[Value]) -> None:
         )
     if protocol not in acting:  # this raises an error if the protocol needs too much memory
         protocol.machine(Seat(0, parties, f, inputs[0], servers=n))
-    if scenario.allow_below_bound:
+    # a quorum of more than all parties is a mistake, unless the user insists on it
+    is_mistake = (protocol.needed(n, 0) or 0) > n
+    if scenario.allow_below_bound and (not is_mistake or "allow_below_bound" in scenario.model_fields_set):
         return
     on_purpose = "(or allow_below_bound=True to watch it fail)"
     if unsuited:

@@ -18,7 +18,7 @@ PROPERTIES = (
         "agreement",
         Kind.SAFETY,
         "at the end of the run, the range of the honest opinions is within the tolerance",
-        "the initial range was greater than the tolerance",
+        "the initial range was greater than the tolerance, or a traitor lied or stayed silent",
         violation="the run ended, and the opinions of honest parties still differed",
         success="all honest parties agreed",
     ),
@@ -26,14 +26,14 @@ PROPERTIES = (
         "validity",
         Kind.SAFETY,
         "no honest opinion leaves the range of the initial honest opinions, except for rounding errors",
-        "an honest opinion changed, and if there are traitors, one of them lied or stayed silent",
+        "a traitor lied or stayed silent, or, without traitors, an opinion changed",
         violation="the first honest party left the range of the initial opinions",
     ),
     Property(
         "average",
         Kind.SAFETY,
         "the mean of the honest opinions keeps its initial value",
-        "an honest opinion changed, and if there are traitors, one of them lied or stayed silent",
+        "a traitor lied or stayed silent, or, without traitors, an opinion changed",
         violation="the mean of the honest opinions left its initial value",
     ),
     Property(
@@ -101,7 +101,7 @@ class Account:
     @property
     def idle(self) -> bool:
         """True if nothing happened that could have violated the properties `validity` and `average`."""
-        return not self.moved or (len(self.traitors) > 0 and not self.lied)
+        return not (self.lied if len(self.traitors) else self.moved)
 
     @property
     def unfinished(self) -> str:
@@ -127,7 +127,8 @@ def judge(account: Account) -> list[Judgement]:
 def _agreement(account: Account) -> Judgement:
     step = account.rested or account.steps
     if account.last_range <= account.tolerance:
-        return Judgement(Status.HELD, step, vacuous=account.first_range <= account.tolerance)
+        is_tested = account.lied or account.first_range > account.tolerance
+        return Judgement(Status.HELD, step, vacuous=not is_tested)
     text = f"the range is {account.last_range:.3g}"
     if account.unfinished:
         return Judgement(Status.INCONCLUSIVE, reason=f"{account.unfinished}; {text}")

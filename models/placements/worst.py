@@ -6,6 +6,7 @@ with messages, the most harmful run violates the most properties. If several run
 widest final range of the honest opinions decides in averaging, and the greatest number of missing decisions or answers
 in models with messages. In `price-ledger`, it leaves the fewest true entries, and random candidates are followed by
 one more, the placement `witnesses`.
+In `biased-averaging`, harm is measured as in averaging, and in `optimisation` by the final `distance`.
 In all other models, the most harmful run is the one in which the honest parties gain least.
 **Names.** Adversarial placement by random search; a lower bound on the worst case.
 **Cost.** One further run for each candidate.

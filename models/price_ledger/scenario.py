@@ -15,7 +15,7 @@ from ...agents.party.parts import Agents
 from ...core.errors import InputError, UnknownNameError
 from ...core.parameters import changed, has_own_code
 from ..dissemination.arrays.choice import fits_arrays
-from ..dissemination.lies import USUAL_LIE, can_lie
+from ..dissemination.lies import USUAL_LIE, can_lie, list_distortions
 from ..dissemination.task import is_perfect
 from ..limits import LEDGER_MESSAGES, Sizes
 from ..mesa_model.calls import check_tactic
@@ -253,9 +253,8 @@ class PriceLedgerScenario(PartyScenario):
             sentences.append(
                 f"conduct={self.conduct} has no effect, because it tells the true price; use {USUAL_LIE}"
             )
-        uses_guesses = (
-            self.mechanism.converges or has_own_code(self) or (self.traitors and self.conduct.quotes)
-        )
+        quotes = any(single.quotes for single in list_distortions(self.conduct))
+        uses_guesses = self.mechanism.converges or has_own_code(self) or (self.traitors and quotes)
         if "guess_error" in changed(self) and not uses_guesses:
             sentences.append(
                 f"guess_error has no effect, because servers do not guess with mechanism={self.mechanism}; remove it, "

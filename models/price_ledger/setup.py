@@ -10,7 +10,7 @@ from numpy.typing import NDArray
 from ...agents.conducts import Conduct
 from ...agents.conducts._several import Several, conducts_of
 from ..dissemination.task import Task
-from ..placements.given import Given
+from ..placements._search import choose_nodes
 from ..seeds import Purpose
 
 __all__ = ["assign_conducts", "build_task", "place_traitors"]
@@ -22,15 +22,14 @@ def place_traitors(model: Any) -> NDArray[np.intp]:
     if not scenario.traitors:
         return np.empty(0, dtype=np.intp)
 
-    def rate_ledgers(nodes: NDArray[np.intp]) -> tuple[float, float]:
-        given = scenario.but(placement=Given.at(nodes.tolist(), model.network))
-        outcome = type(model)(given, rng=model.seed).run().outcome()
-        true, false = outcome["true_share"], outcome["false_share"]
-        return (inf, 0) if isnan(true) else (true, -false)
-
     placement = scenario.placement.with_witnesses(model.witness_nodes)
-    candidates = placement.candidates(model.network, scenario.traitors, model.seed.stream(Purpose.PLACEMENT))
-    return np.sort(candidates[0] if len(candidates) == 1 else min(candidates, key=rate_ledgers))
+    return choose_nodes(model, placement, scenario.traitors, _measure_harm)
+
+
+def _measure_harm(model: Any) -> tuple[float, float]:
+    outcome = model.outcome()
+    true, false = outcome["true_share"], outcome["false_share"]
+    return (-inf, 0) if isnan(true) else (-true, false)
 
 
 def assign_conducts(model: Any) -> dict[int, Conduct]:

@@ -20,6 +20,7 @@ from ..limits import PARTIES, PLACED, SETTLED, TRADER_PAIRS, Sizes
 from ..market.price_range import LEAST_SHARE, spreads
 from ..market.supply_demand import Schedules
 from ..market.valuations import Valuation, valuations
+from ..market.valuations.smith import Smith
 from ..messages.idle_conducts import misread
 from ..networks.built import build, build_undirected, size_of
 from ..networks.everybody import Everybody
@@ -27,6 +28,7 @@ from ..networks.names import with_names
 from ..networks.network import Network
 from ..networks.schemes import Scheme, schemes
 from ..networks.topologies import Topology, topologies
+from ..parties.fitted import FittedScenario
 from ..parties.hooks import Calls, conduct_calls
 from ..parties.tables import Parties, parties_field
 from ..placements import Placement, placements
@@ -38,7 +40,7 @@ __all__ = ["SettlementScenario"]
 _FEW_TICKS = 5  # `docs/settlement.md` has the measurements behind this limit
 
 
-class SettlementScenario(DealingScenario):
+class SettlementScenario(DealingScenario, FittedScenario):
     """Parameters of `Settlement`."""
 
     valuation: Annotated[Valuation, *valuations.choice] = valuations.option(
@@ -103,6 +105,7 @@ class SettlementScenario(DealingScenario):
     )
     parties: Parties = parties_field()
 
+    fitted: ClassVar[str] = "valuation"
     sorts_nodes: ClassVar[bool] = True
     of_traitors: ClassVar[tuple[str, ...]] = (
         *DealingScenario.of_traitors,
@@ -125,6 +128,9 @@ class SettlementScenario(DealingScenario):
         if parameter == "server_conduct":
             return conducts[entry].works_on("messages")
         return super().accepts(parameter, entry)
+
+    def _fit_default(self, nodes: int) -> Valuation:
+        return Smith(buyers=nodes - nodes // 2, sellers=nodes // 2)
 
     def _needed_nodes(self) -> int:
         return self.valuation.count_traders()
@@ -325,7 +331,6 @@ class SettlementScenario(DealingScenario):
             commands=self.periods,
             reads=0.0,
             pause=1.0,  # the next block exists only after the answer to the previous one
-            allow_below_bound=True,
             max_steps=10_000_000,
             # a vote needs a few times servers^2 messages, and more if faulty servers delay it
             max_events=min(1_000 * self.servers**2 * self.periods, 1_000_000_000),

@@ -32,6 +32,7 @@ from ..networks.built import size_of
 from ..networks.topologies import Topology, topologies
 from ..parties.hooks import Calls, conduct_calls
 from ..records import Column
+from .blockage import explain_blockage
 from .histories import Access, Operation
 from .judge import Account
 from .setup import StoreSetup
@@ -108,7 +109,7 @@ class StoreScenario(MessageScenario):
         description="time that a server needs for each message from others, in rounds; it handles one at a time",
         json_schema_extra={"unit": "rounds"},
     )
-    relay: bool = relay_field()
+    relay: bool | None = relay_field()
 
     @classmethod
     def accepts(cls, parameter: str, entry: str) -> bool:
@@ -482,7 +483,10 @@ class StoreModel(MessageModel):
             if client not in liars and any(command not in returned for command in work)
         )
         reason = self.unguaranteed
-        if reason and self.party_setup.routes and not self.over and self._is_last_step:
+        is_doubtful = bool(reason and self.party_setup.routes)
+        if is_doubtful and (blockage := explain_blockage(self, waiting)):
+            reason += f"; {blockage}"
+        elif is_doubtful and not self.over and self._is_last_step:
             reason += "; relayed messages are slow, so a greater max_steps may still bring the answers"
         return Account(returned, waiting, self.over, reason)
 

@@ -80,6 +80,8 @@ class Account:
     nearest: float
     nearest_step: int
     nearest_pair: tuple[int, ...]
+    together_since: int | None = None
+    """The step since which the robots have been at their common goal; None if it is unknown."""
 
 
 def judge(account: Account) -> list[Judgement]:
@@ -92,7 +94,8 @@ def judge(account: Account) -> list[Judgement]:
 def _agreement(account: Account, spread: float) -> Judgement:
     if spread <= account.tolerance:
         vacuous = bool((np.ptp(account.first, axis=0) <= account.tolerance).all())
-        return Judgement(Status.HELD, account.steps, vacuous=vacuous)
+        step = account.steps if account.together_since is None else account.together_since
+        return Judgement(Status.HELD, step, vacuous=vacuous)
     reason = f"the robots differ by {spread:.3g}"
     if account.groups > 1:
         reason += f", in {account.groups} groups that do not see each other"

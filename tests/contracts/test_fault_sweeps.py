@@ -1,34 +1,118 @@
-"""Every model with a network and traitors runs on five topologies of one size, with several numbers of traitors."""
+"""Every model with a network and traitors accepts the same networks, shares, crashes and placements."""
 
 import accord
+import numpy as np
 import pytest
 from accord.models import models
+from accord.models.seeds import Purpose
 
 TOPOLOGIES = ["complete", "ring", "grid", "small-world", "scale-free"]
 SIZE = 6
-SIX_TRADERS = {"valuation": "uniform(buyers=3, sellers=3)", "periods": 1}
 UNITS = [[0.01 * place, 8, 100, 10, 200] for place in range(1, 7)]
-NEEDS = {
-    "dispatch": {"case": f"given(units={UNITS}, demand=600)"},
-    "market": SIX_TRADERS,
-    "negotiation": {"conduct": "bluff"},
-    "settlement": SIX_TRADERS,
-    "treaty": {"domain": "random(parties=6)"},
-}
 MODELS = [name for name in models if {"network", "traitors"} <= models[name].Scenario.model_fields.keys()]
+QUOTING = [name for name in MODELS if "channel" not in models[name].Scenario.model_fields]
+HARMS = {
+    "averaging": lambda run: (len(run.verdict.violated), np.ptp(np.delete(run.opinions, run.traitors))),
+    "vectors": lambda run: (len(run.verdict.violated), run.outcome()["final_range"]),
+    "optimisation": lambda run: run.outcome()["distance"],
+    "price-ledger": lambda run: -run.outcome()["true_share"],
+}
+
+
+def shorten(name):
+    """Return settings for short runs. Only `dispatch` needs one to fit the network."""
+    settings = {"max_steps": 30, "commands": 1, "periods": 2, "case": f"given(units={UNITS}, demand=600)"}
+    return {key: value for key, value in settings.items() if key in models[name].Scenario.model_fields}
+
+
+def build_model(name, **settings):
+    scenario = models[name].Scenario(
+        **{"network": "wheel(n=6)", "traitors": 1, "conduct": "random", **shorten(name), **settings}
+    )
+    return models[name](scenario, rng=3)
+
+
+def measure_harm(name, run):
+    if name in HARMS:
+        return HARMS[name](run)
+    return run.harm() if hasattr(run, "harm") else -run.gains()[run.honest].sum()
 
 
 @pytest.mark.parametrize("name", MODELS)
-def test_numbers_of_traitors_can_be_swept_over_topologies_of_one_size(name):
-    fields = models[name].Scenario.model_fields
-    factors = {"network": TOPOLOGIES, "network.n": SIZE, "traitors": [0, 1, 2], "max_steps": 60}
-    factors |= {flag: True for flag in ("relay", "allow_below_bound") if flag in fields}
-    factors |= {"commands": 1} if "commands" in fields else {}
-    runs = accord.sweep(name, factors | NEEDS.get(name, {}), seed=1, workers=1, record=()).runs
+def test_shares_of_traitors_can_be_swept_over_topologies_of_one_size(name):
+    factors = {
+        "network": TOPOLOGIES,
+        "network.n": SIZE,
+        "traitor_share": [0, 1 / 3],
+        "conduct": ["crash", "random"],
+    }
+    result = accord.sweep(name, factors | shorten(name), seed=1, workers=1, record=())
+    runs, summary = result.runs, result.summary()
     assert runs["status"].eq("ok").all()
-    assert runs["nodes"].tolist() == [SIZE] * 15
+    assert runs["nodes"].tolist() == [SIZE] * 20
+    assert set(runs["traitors"]) == {0, 2}
     if "edges" in runs:
         assert runs.groupby("network", observed=True, sort=False)["edges"].first().tolist()[:3] == [15, 6, 7]
     assert runs["traitor_nodes"].fillna("").str.split().str.len().eq(runs["traitors"]).all()
-    if "covered" in runs:
-        assert runs.loc[runs["covered"], "witnesses"].fillna("").eq("").all()
+    if "uncovered" in runs:
+        properties = [judged.name for judged in models[name].properties]
+        assert runs.loc[runs["covered"], properties].ne("violated").all(axis=None)
+    if "covered" in runs and not runs["covered"].all():
+        assert summary["covered"].tolist() == runs["covered"].tolist()
+
+
+@pytest.mark.parametrize("name", MODELS)
+def test_each_placement_does_what_its_name_says(name):
+    for placement, node in {"first(after=2)": 2, "last": 5, "given(nodes=[3])": 3}.items():
+        assert build_model(name, placement=placement).traitors.tolist() == [node]
+    hub = build_model(name, placement="highest-degree")
+    assert hub.network.degrees[hub.traitors].tolist() == [5]
+
+    worst = build_model(name, placement="worst(draws=4)", conduct="random").run()
+    drawn = worst.scenario.placement.candidates(worst.network, 1, worst.seed.stream(Purpose.PLACEMENT))
+    assert build_model(name, placement="random").traitors.tolist() == drawn[0].tolist()
+    for node in np.unique(drawn):
+        other = build_model(name, placement=f"given(nodes=[{node}])", conduct="random").run()
+        assert measure_harm(name, worst) >= measure_harm(name, other)
+
+
+@pytest.mark.parametrize("name", QUOTING)
+def test_a_crash_lies_between_silence_and_honesty(name):
+    def run(conduct):
+        return build_model(name, conduct=conduct).run()
+
+    np.testing.assert_equal(run("crash(at=0)").outcome(), run("silent").outcome())
+    np.testing.assert_allclose(run("crash(at=9999)").opinions, run("honest").opinions)
+    with pytest.raises(accord.InputError, match=r"recover needs a model with messages.*crash\(at=2\)"):
+        run("crash(at=2, recover=3)")
+
+
+def test_a_party_quotes_until_its_crash():
+    model = build_model("averaging", conduct="crash(at=2)", placement="last")
+    for is_silent in (False, False, True, True):
+        model.step()
+        assert np.isnan(model.mean_quotes[5]) == is_silent
+
+
+@pytest.mark.parametrize(
+    ("name", "choice"),
+    [
+        ("market", "valuation=smith(buyers=4, sellers=3)"),
+        ("settlement", "valuation=smith(buyers=4, sellers=3)"),
+        ("treaty", "parties=7"),
+        ("servers", "relay=True"),
+    ],
+)
+def test_a_note_says_what_accord_chose(name, choice):
+    scenario = models[name].Scenario(network="ring(n=7)")
+    assert choice in " ".join(scenario.reading_notes())
+    assert choice not in " ".join(scenario.but(network="complete").reading_notes())
+
+
+@pytest.mark.parametrize("conduct", ["silent", "crash(at=2)"])
+@pytest.mark.parametrize(("nodes", "is_blocked"), [([2, 6], True), ([4, 5], False)])
+def test_a_verdict_says_if_no_quorum_is_connected(conduct, nodes, is_blocked):
+    settings = {"network": "ring(n=8)", "traitors": 2, "placement": f"given(nodes={nodes})"}
+    reason = build_model("servers", conduct=conduct, **settings).run().verdict["termination"].reason
+    assert ("no connected quorum" in reason) == is_blocked
+    assert ("max_steps" in reason) != is_blocked

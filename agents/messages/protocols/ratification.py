@@ -97,6 +97,11 @@ class Ratification(Protocol):
         "unanimity; by default ceil((n + f + 1) / 2)",
     )
 
+    @property
+    def authenticates(self) -> bool:
+        """True, because parties that sign their votes can sign every message."""
+        return True
+
     def proven(self, n: int, f: int) -> Mapping[str, range]:
         return {"quorum": at_least((n + f) // 2 + 1)}
 

@@ -111,6 +111,9 @@ class HotStuff(Protocol):
         """Return the number of the current leader's turn, counted from 1. A turn has `tenure` views."""
         return state.view // self.tenure + 1
 
+    def count_quorum(self, n: int, f: int) -> int:
+        return self.quorum or n - f
+
     def machine(self, seat: Seat) -> Machine:
         servers = seat.servers
         if seat.node >= servers:
@@ -118,7 +121,7 @@ class HotStuff(Protocol):
         return Validator(
             seat,
             servers,
-            self.quorum or servers - seat.f,
+            self.count_quorum(servers, seat.f),
             self.chain,
             self.locking,
             self.tenure,

@@ -103,6 +103,9 @@ class MerkleDisk(Protocol):
     def least(self, f: int) -> int:
         return f + 1
 
+    def count_quorum(self, n: int, f: int) -> int:
+        return n - f
+
     def machine(self, seat: Seat) -> Machine:
         """Return the machine of an honest server or owner."""
         servers = seat.servers

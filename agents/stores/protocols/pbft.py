@@ -152,6 +152,9 @@ class PBFT(Protocol):
         """Return the number of the server's view, counted from 1."""
         return int(state.view) + 1
 
+    def count_quorum(self, n: int, f: int) -> int:
+        return self.commit or (n + f) // 2 + 1
+
     def machine(self, seat: Seat) -> Machine:
         servers = seat.servers
         if seat.node >= servers:
@@ -166,7 +169,7 @@ class PBFT(Protocol):
             seat,
             servers,
             self.prepare or quorum,
-            self.commit or quorum,
+            self.count_quorum(servers, seat.f),
             self.change or quorum,
             2 * self.checkpoint,
             self.batch,

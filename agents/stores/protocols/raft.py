@@ -211,11 +211,14 @@ class Raft(Protocol):
         """Return 2f + 1, or `quorum` + f if this is more."""
         return max(2 * f + 1, (self.quorum or 0) + f)
 
+    def count_quorum(self, n: int, f: int) -> int:
+        return self.quorum or n // 2 + 1
+
     def machine(self, seat: Seat) -> Machine:
         servers = seat.servers
         if seat.node >= servers:
             return Client(seat, patience=2.0 * self.patience)
-        quorum = self.quorum or servers // 2 + 1
+        quorum = self.count_quorum(servers, seat.f)
         return _Server(seat, servers, quorum, self.patience, self.heartbeat, self.pre_vote)
 
     def alphabet(self, seat: Seat, values: tuple[Value, ...]) -> tuple[Message, ...]:

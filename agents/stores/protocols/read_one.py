@@ -62,6 +62,9 @@ class ReadOne(RegisterProtocol):
         """The guarantee for reads: regular registers, or atomic registers with `repair`."""
         return Consistency.ATOMIC if self.repair else Consistency.REGULAR
 
+    def count_quorum(self, n: int, f: int) -> int:
+        return self.quorum or n
+
     def least(self, f: int) -> int:
         return f + 1
 

@@ -179,6 +179,11 @@ class QuorumProtocol(RegisterProtocol):
         vouchers = self.believed(seat.f)
         return RegisterClient(seat, reads, writes, self.patience, self.repair, vouchers, self.signed)
 
+    def count_quorum(self, n: int, f: int) -> int:
+        if self.quorums is not None:
+            return min(map(len, self.quorums))
+        return max(system.size for system in self.systems(n, f) if isinstance(system, Threshold))
+
     def believed(self, f: int) -> int:
         """Return the number of servers that must report the same version before a client accepts it."""
         return 1

@@ -14,6 +14,8 @@ from typing import Any, ClassVar, Literal
 
 from pydantic import Field
 
+from ....agents.conducts._crashes import is_always_silent
+from ....agents.conducts.crash import Crash
 from ....agents.conducts.inventing import Inventing
 from ....agents.conducts.silent import Silent
 from ....core.errors import InputError
@@ -50,7 +52,7 @@ class DeferredAcceptance(Stepwise):
                 "and a later one; remove the links within each side, and list one side first in the domain"
             )
         for lie in scenario.conduct.singles if scenario.traitors else ():
-            if isinstance(lie, Inventing) or (lie.lies and lie.quotes and type(lie) is not Silent):
+            if isinstance(lie, Inventing) or (lie.lies and lie.quotes and type(lie) not in (Silent, Crash)):
                 raise InputError(f"conduct={lie} changes offers, but procedure={self} makes them; use bluff")
 
     def idle_settings(self, scenario: Any, seating: Any) -> list[str]:
@@ -58,6 +60,8 @@ class DeferredAcceptance(Stepwise):
         idle = [name for name in _IDLE if name in changed(scenario)]
         if any(profile.discount < 1 for profile in seating.whole.profiles):
             idle.append("discount")
+        if scenario.traitors and any(isinstance(lie, Crash) and lie.at for lie in scenario.conduct.singles):
+            idle.append("a crash after the start")
         reason = f"procedure={self} makes all offers in one step; omit it, or use alternating-offers"
         return [f"{setting} has no effect, because {reason}" for setting in idle]
 
@@ -77,7 +81,7 @@ class DeferredAcceptance(Stepwise):
         outcomes, gains = map(list, zip(*(efficient(*table.profiles) for table in tables), strict=True))
         for link, table in enumerate(tables):
             for side, tactic in enumerate(table.tactics):
-                if isinstance(tactic, Lying) and Silent in map(type, tactic.conduct.singles):
+                if isinstance(tactic, Lying) and is_always_silent(tactic.conduct):
                     table.answered(side, "leave")
                     gains[link] = gains[link][:, :0]
         deals = stable_deals([table.nodes for table in tables], gains, capacities, lots, seat)

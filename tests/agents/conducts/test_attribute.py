@@ -54,7 +54,7 @@ def test_traitors_that_send_messages_have_their_own_machines() -> None:
         (Averaging, {**given("silent", "", ""), "placement": "last"}, "omit placement"),
         (Averaging, {**given("silent", "", "", ""), "traitors": 2}, "marks 1 of the parties"),
         (Generals, given("adaptive", "", "", ""), "chooses the traitors itself"),
-        (Exchange, given("breach", "crash", ""), "makes no deals"),
+        (Exchange, given("breach", "forging", ""), "makes no deals"),
         (Swarm, {"conduct": "attribute(name=conduct)"}, "cannot differ between parties"),
     ],
 )

@@ -21,6 +21,8 @@ def test_each_conduct_of_the_catalogue_is_a_strategy_with_default_parameters(mod
     )
     names = set(model.Scenario.choices("conduct")) - {"honest", "language-model"}  # the user must name it
     names -= {"slander"}  # it needs a reputation system
+    if "channel" not in model.Scenario.model_fields:
+        names -= {"crash"}  # silence stands for it
     assert {str(each["conduct"]) for each in space.defaults} == set(space.candidates) == names
     for each in space.defaults:
         space.check(each)
@@ -51,7 +53,7 @@ def test_traitors_choose_among_levels_that_the_user_gives(last: Any) -> None:
         ({}, "use traitors=1 or more"),
         ({"traitors": [1, 2]}, "traitors has 2 levels"),
         ({**TRAITOR, "conduct": "honest"}, "add another conduct"),
-        ({**TRAITOR, "conduct": "crash"}, "crash quotes no opinions"),
+        ({**TRAITOR, "conduct": "forging"}, "forging quotes no opinions"),
         ({**TRAITOR, "conduct": "extreme(reach=5..2)"}, "the smaller one first"),
         ({**TRAITOR, "conduct": "extreme(reach=-1..2)"}, "must be at least 0"),
         ({**TRAITOR, "network": "rong"}, "did you mean 'ring'"),

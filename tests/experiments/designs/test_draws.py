@@ -18,7 +18,7 @@ DENSE = "erdos-renyi(n=5, p=0.8)"
         ("exchange", {"network": "gnm(n=60, m=900)", "traitors": [55, 61]}, "use traitors <= 60"),
         ("dispatch", {"network": DENSE}, "has 5 nodes, but case=wood-wollenberg has 3 units"),
         ("generals", {"network": DENSE, "traitors": 1, "placement": "given(nodes=[ann])"}, "of erdos-renyi.*'ann'"),
-        ("servers", {"network": "barabasi-albert(n=5, m=1)"}, "needs a complete network"),
+        ("servers", {"network": "barabasi-albert(n=5, m=1)", "relay": False}, "needs a complete network"),
         ("chain", {"network": f"failing(of={DENSE})"}, "changing links work only in averaging"),
         ("market", {"network": "erdos-renyi(n=60, p=0.5)", "valuation": "uniform(buyers=25, sellers=25)"}, "60"),
         ("negotiation", {"network": ["erdos-renyi(n=4, p=0.9)", "erdos-renyi(n=4, p=0)"]}, "p=0.0"),
@@ -30,13 +30,13 @@ def test_settings_that_fit_no_draw_are_refused(model: str, factors: dict[str, An
 
 
 def test_settings_that_fit_some_draws_run() -> None:
-    runs = sweep("generals", {"network": "erdos-renyi(n=4, p=0.9)"}, replicates=8).runs
+    runs = sweep("generals", {"network": "erdos-renyi(n=4, p=0.9)", "relay": False}, replicates=8).runs
     assert set(runs["status"] == "ok") == {True, False}
 
 
 def test_settings_that_need_a_very_lucky_draw_only_warn() -> None:
     with pytest.warns(SettingWarning, match="all tried draws of the network fail: bracha needs a complete"):
-        planned("generals", {"network": "erdos-renyi(n=8, p=0.5)"}, 2, 0, ())
+        planned("generals", {"network": "erdos-renyi(n=8, p=0.5)", "relay": False}, 2, 0, ())
 
 
 def test_large_networks_are_drawn_once(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -307,7 +307,7 @@ def test_same_seed_same_run() -> None:
 )
 def test_bad_input_is_refused_with_a_way_out(settings: dict[str, Any], message: str) -> None:
     with pytest.raises(InputError, match=message) as refusal:
-        Disks.Scenario(**{"network": "complete(n=3)", **settings})
+        Disks.Scenario(**{"allow_below_bound": False, "relay": False, "network": "complete(n=3)", **settings})
     assert "\n" not in str(refusal.value)
 
 

@@ -112,7 +112,9 @@ def test_opinions_are_inputs_until_there_are_decisions() -> None:
 )
 def test_bad_input_is_refused_with_a_way_out(settings: dict[str, Any], message: str) -> None:
     with pytest.raises(InputError, match=message) as refusal:
-        Generals.Scenario(**{"network": "complete(n=4)", **settings})
+        Generals.Scenario(
+            **{"allow_below_bound": False, "relay": False, "network": "complete(n=4)", **settings}
+        )
     assert "\n" not in str(refusal.value)
 
 
@@ -339,4 +341,4 @@ def test_messages_travel_along_arcs_only() -> None:
     assert (model.outcome()["edges"], model.outcome()["connectivity"]) == (21, 3)
     assert model.verdict.agreement == model.verdict.termination == "held"
     with pytest.raises(InputError, match="has connectivity 0"):  # no message can return to party 0
-        run(network=nx.DiGraph([(0, 1), (1, 2), (2, 3)]), relay=True)
+        run(network=nx.DiGraph([(0, 1), (1, 2), (2, 3)]), allow_below_bound=False)

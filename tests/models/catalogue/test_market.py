@@ -181,10 +181,10 @@ def test_replicates_differ() -> None:
         ({"tick": 0}, "tick=0 must be greater than 0"),
         ({"tick": float("nan")}, "tick"),
         (
-            {"network": "ring(n=20)"},
+            {"network": "ring(n=20)", "valuation": "smith"},
             r"network=ring has 20 nodes for 11 buyers and 11 sellers; choose a network with 22",
         ),
-        ({"network": "ring(n=30)"}, "has 30 nodes"),
+        ({"network": "ring(n=30)", "valuation": "smith"}, "has 30 nodes"),
         ({"traitors": 23}, "only 22 nodes; use traitors <= 22"),
         ({"traitors": 1, "conduct": "forging"}, "makes no deals"),
         ({"trader": "zipp"}, "did you mean 'zip'"),
@@ -202,7 +202,7 @@ def test_bad_input_is_told_in_a_line(parameters: dict[str, Any], words: str) -> 
 
 def test_a_random_network_of_another_size_is_refused() -> None:
     with pytest.raises(InputError, match="has 30 nodes"):
-        Market(network="erdos-renyi(n=30, p=0.5)", rng=1)
+        Market(network="erdos-renyi(n=30, p=0.5)", valuation="smith", rng=1)
 
 
 def test_none_can_be_written() -> None:

@@ -293,7 +293,7 @@ def test_it_is_made_again_and_shrunk() -> None:
 )
 def test_impossible_scenarios_are_refused(wrong: dict[str, Any], told: str) -> None:
     with pytest.raises(InputError, match=told) as error:
-        Treaty(**wrong)
+        Treaty(**{"allow_below_bound": False, "relay": False, **wrong})
     assert "\n" not in str(error.value)
 
 

@@ -21,8 +21,8 @@ def test_all_parties_can_be_traitors() -> None:
 
 
 def test_conducts_for_messages_are_refused_for_deals() -> None:
-    with pytest.raises(InputError, match="conduct=crash: crash makes no deals"):
-        Negotiation(**SOME, traitors=1, conduct="crash", rng=1)
+    with pytest.raises(InputError, match="conduct=forging: forging makes no deals"):
+        Negotiation(**SOME, traitors=1, conduct="forging", rng=1)
 
 
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")

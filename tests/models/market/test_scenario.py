@@ -62,7 +62,7 @@ def test_samples_of_money_are_multiples_of_a_valid_tick() -> None:
         ({"tick": 4.5}, "tick <= 2"),
         ({"tick": 2**-51}, "too small"),  # 4 is 2**53 ticks
         ({"valuation": "uniform(low=2, high=5)", "tick": 3, "ceiling": 5}, "tick <= 1.5"),
-        ({"network": "ring(n=21)"}, "22 nodes"),
+        ({"network": "ring(n=21)", "valuation": "smith"}, "22 nodes"),
         ({"valuation": "uniform(low=-0.5)", "institution": "all-pay"}, "negative"),
         ({"trader": "shaded", "mix": HALVES}, "trader=shaded has no effect"),
         ({"trader": "shaded", "sellers": "zip", "mix": HALVES, "mix_side": "buyers"}, "omit trader"),

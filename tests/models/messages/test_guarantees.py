@@ -224,7 +224,9 @@ def test_restarted_servers_count_if_every_server_needs_every_write() -> None:
 )
 def test_too_many_at_once_are_refused(settings: dict[str, Any], message: str) -> None:
     with pytest.raises(InputError, match=message) as told:
-        Servers.Scenario(**{"network": "complete(n=5)", "traitors": 5, **settings})
+        Servers.Scenario(
+            **{"allow_below_bound": False, "network": "complete(n=5)", "traitors": 5, **settings}
+        )
     assert "\n" not in str(told.value)
 
 

@@ -18,9 +18,9 @@ def test_the_same_share_of_servers_as_of_traders_lies(servers: int, traitors: in
 @pytest.mark.parametrize(
     ("parameters", "reason"),
     [
-        ({"network": "ring(n=5)"}, "has 5 nodes, but valuation=smith has 22 traders"),
+        ({"network": "ring(n=5)", "valuation": "smith"}, "has 5 nodes, but valuation=smith has 22 traders"),
         ({"valuation": "uniform(low=-5)"}, "payments cannot be negative"),
-        ({"network": "ring(n=23)"}, "has 23 nodes"),
+        ({"network": "ring(n=23)", "valuation": "smith"}, "has 23 nodes"),
         ({"valuation": "uniform(low=-0.5)"}, "payments cannot be negative"),
         ({"valuation": "uniform(redraw=true)"}, "draws new values"),
         ({"tick": 10}, "fewer than two prices"),
@@ -29,7 +29,7 @@ def test_the_same_share_of_servers_as_of_traders_lies(servers: int, traitors: in
         ({"rule": "voter"}, "random neighbours"),
         ({"traitors": 23}, "traitors <= 22"),
         ({"protocol": "bracha"}, "not for this model; use one of"),
-        ({"traitors": 1, "conduct": "crash"}, "makes no deals"),
+        ({"traitors": 1, "conduct": "forging"}, "makes no deals"),
     ],
 )
 def test_invalid_input_is_rejected_before_the_run(parameters: Any, reason: str) -> None:
@@ -93,7 +93,7 @@ def test_the_sizes_of_a_run(network: str | None, pairs: int) -> None:
         ("valuation", "smith", "shocks"),
         ("protocol", "raft", "bracha"),
         ("server_conduct", "crash", "breach"),
-        ("conduct", "breach", "crash"),
+        ("conduct", "breach", "forging"),
     ],
 )
 def test_a_parameter_accepts_only_entries_that_work(parameter: str, accepted: str, refused: str) -> None:

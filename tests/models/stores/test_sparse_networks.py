@@ -64,13 +64,13 @@ def test_times_of_clients_stay_in_rounds_of_the_network():
 def test_traitors_that_cut_a_ring_block_the_servers_but_leave_them_safe(protocol):
     given = {"network": "ring(n=7)", "protocol": protocol, "relay": True, "traitors": 2, "max_steps": 300}
     with pytest.raises(InputError, match="needs 3 disjoint routes to tolerate 2 traitors"):
-        Servers(**given)
+        Servers(**given, allow_below_bound=False)
     run = Servers(**given, placement="given(nodes=[2, 5])", allow_below_bound=True, rng=1).run()
     assert (run.outcome()["answered"], run.outcome()["covered"]) == (0, True)
     assert run.unguaranteed.startswith("relays need connectivity 3")
     assert not run.verdict.violated
     assert run.verdict.termination is Status.INCONCLUSIVE
-    assert "a greater max_steps" in run.verdict["termination"].reason
+    assert "no connected quorum" in run.verdict["termination"].reason
 
 
 @pytest.mark.parametrize("conduct", ["crash(at=40)", "equivocating", "forging"])
@@ -88,7 +88,7 @@ def test_the_routes_tolerate_the_traitors_of_the_run_unless_f_is_given():
     outcome = Servers(**given).run().outcome()
     assert (outcome["f"], outcome["ended"]) == (3, "answered")
     with pytest.raises(InputError, match="f=2, relay=True: raft needs 3 disjoint routes"):
-        Servers(**given, f=2)
+        Servers(**given, f=2, allow_below_bound=False)
 
 
 def test_a_liar_can_tell_its_own_lies_over_a_route_but_cannot_change_what_it_forwards():

@@ -303,4 +303,4 @@ def test_how_many_parties_it_needs() -> None:
     assert Paxos(phase1=4, phase2=2).least(1) == 5
     assert Paxos(phase1=4, phase2=2).least(2) == 6
     with pytest.raises(InputError, match=r"traitors=2, n=4: paxos needs n >= 5 to tolerate 2 traitors"):
-        Generals(network="complete(n=4)", protocol="paxos", traitors=2)
+        Generals(network="complete(n=4)", protocol="paxos", traitors=2, allow_below_bound=False)

@@ -806,7 +806,7 @@ def test_how_many_servers_it_needs() -> None:
     with pytest.raises(
         InputError, match=r"f=1, n=2: raft needs n >= 3 to tolerate 1 traitor; use n >= 3 or f <= 0"
     ):
-        Servers(network="complete(n=2)", f=1)
+        Servers(network="complete(n=2)", f=1, allow_below_bound=False)
 
 
 def test_histories_of_mutants_are_not_linearizable_for_a_reason() -> None:

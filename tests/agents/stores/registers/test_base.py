@@ -149,10 +149,10 @@ SCENARIOS: list[tuple[dict[str, Any], str]] = [
 @pytest.mark.parametrize(("given", "message"), SCENARIOS)
 def test_intolerable_faults_are_refused_with_a_suggestion(given: dict[str, Any], message: str | None) -> None:
     if message is None:
-        Registers.Scenario(**{"network": "complete(n=4)", **given})
+        Registers.Scenario(**{"network": "complete(n=4)", "allow_below_bound": False, **given})
         return
     with pytest.raises(InputError, match=message) as refusal:
-        Registers.Scenario(**{"network": "complete(n=4)", **given})
+        Registers.Scenario(**{"network": "complete(n=4)", "allow_below_bound": False, **given})
     assert "\n" not in str(refusal.value)
 
 

@@ -27,7 +27,7 @@ def test_invalid_choices_are_refused() -> None:
 @pytest.mark.parametrize(
     ("choice", "sizes", "traders"),
     [
-        ("smith", (0, 0), 22),
+        ("smith", (22, 22), 22),
         ("uniform(buyers=3, sellers=4, units=5)", (7, 35), 7),
         ("private-values(buyers=5, units=3)", (6, 8), 6),
         ("private-values(buyers=3, units=3)", (4, 6), 4),

@@ -1,0 +1,43 @@
+"""FittedScenario: a default, such as a market's valuation, that adapts to the size of the user's network."""
+
+from abc import abstractmethod
+from collections.abc import Sequence
+from typing import ClassVar
+
+from ...core.parameters import Parameters, is_of_accord
+from ..networks.built import size_of
+from ..scenario import Scenario
+from .scenario import PartyScenario
+
+__all__ = ["FittedScenario"]
+
+
+class FittedScenario(PartyScenario):
+    """Parameters of a model in which both the network and another parameter state the number of parties."""
+
+    fitted: ClassVar[str]
+    """The other parameter. It adapts only if the user omits it, and the network cannot take its usual size."""
+
+    @abstractmethod
+    def _fit_default(self, nodes: int) -> Parameters:
+        """Return the default of the parameter `fitted` for a number of parties."""
+
+    def _size_network(self) -> None:
+        super()._size_network()
+        has_own_default = not is_of_accord(type(self)) and self.fitted in type(self).__annotations__
+        if has_own_default or self.fitted in self.model_fields_set:
+            return
+        nodes = int(size_of(self.network)[0])
+        if nodes >= 2 and nodes != self._needed_nodes():
+            self._set_default(self.fitted, self._fit_default(nodes))
+            self._require_sizes()
+
+    def reading_notes(self, others: Sequence[Scenario] = ()) -> list[str]:
+        """Return the notes on the parameters, including a default that accord adapted."""
+        notes = super().reading_notes(others)
+        if self.fitted in self._defaults:
+            chosen = self._defaults[self.fitted]
+            notes.append(
+                f"the network has {self._needed_nodes()} nodes, so accord chose {self.fitted}={chosen}"
+            )
+        return notes

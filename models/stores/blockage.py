@@ -1,0 +1,50 @@
+"""Blockage: whether servers that are silent for good have cut the waiting clients off from every quorum."""
+
+from collections.abc import Sequence
+from typing import Any
+
+import numpy as np
+
+from ...agents.conducts.crash import Crash
+from ...agents.conducts.silent import Silent
+from ...agents.messages.protocols import Problem
+from ..chains.cuts import groups_without
+
+__all__ = ["explain_blockage"]
+
+
+def explain_blockage(model: Any, waiting: Sequence[int]) -> str:
+    """Return why one of the waiting clients can never reach a quorum; empty if all of them still may."""
+    silent = _find_silent_servers(model)
+    if not silent:
+        return ""
+
+    network, protocol = model.network, model.scenario.protocol
+    groups = groups_without(network, silent)
+    sizes = np.bincount(np.delete(groups, silent), minlength=network.n)
+    quorum = protocol.count_quorum(network.n, model.party_setup.f)
+    for client in waiting:
+        near = sizes[np.unique(groups[list(model.neighbours(client))])]
+        # the servers of a ledger must reach each other, whereas other clients collect the answers themselves
+        reached = near.max() if protocol.problem is Problem.LEDGER else near.sum()
+        if reached < quorum:
+            return (
+                f"silent servers leave no connected quorum for {model.label(client)}, whose writes need {quorum} "
+                f"servers but reach only {reached}"
+            )
+    return ""
+
+
+def _find_silent_servers(model: Any) -> list[int]:
+    """Return the servers that will never send a message again."""
+    scenario = model.scenario
+    faulty = [node for node in model.traitors.tolist() if node < model.network.n]
+    rounds = model.clock / scenario.pace  # timers count the rounds of the protocol
+
+    silent = []
+    for place, node in enumerate(faulty):
+        conduct = scenario.conduct.of(node, None).singles[-1]
+        stays_down = isinstance(conduct, Crash) and conduct.recover is None
+        if isinstance(conduct, Silent) or (stays_down and conduct.at + place * conduct.stagger < rounds):
+            silent.append(node)
+    return silent
