@@ -236,7 +236,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario]):
         judged = self.compose(self.verdict, self.clock, outcome, {}, {}).run
         taken = {
             *judged,
-            *self.Scenario.model_fields,
+            *self.scenario.list_reserved_names(),
             *self.party_outcomes,
             *self.step_outcomes,
             *_TAKEN.split(),

@@ -129,6 +129,7 @@ class Averaging(_Averaging):
         weights: Scheme | str | Mapping[Any, Any] | PathLike[str] | Any | type[Scheme] = 'metropolis',
         initial: Opening | str | Mapping[Any, Any] | Any | type[Opening] = 'uniform',
         traitors: int = 0,
+        traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'stubborn',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         tolerance: float = 1e-06,
@@ -147,6 +148,7 @@ class Averaging(_Averaging):
             weights: weights that parties give to their neighbours; if the network is directed, the default is uniform, and schemes for undirected networks treat each arc as an edge
             initial: initial opinions
             traitors: number of traitors: parties that lie or stay silent
+            traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors: which opinions they quote
             placement: placement of the traitors in the network
             tolerance: largest range of honest opinions that counts as agreement, in units of opinion
@@ -346,13 +348,14 @@ class Disks(_Disks):
         network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = 'complete(n=5)',
         protocol: MessagesProtocol | str | Mapping[Any, Any] | type[Party] | type[MessagesProtocol] = 'merkle-disk',
         traitors: int = 0,
+        traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'silent',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         f: int | Literal['traitors'] | str | None = None,
         channel: Channel | str | Mapping[Any, Any] | type[Channel] = 'constant',
         scheduler: Scheduler | str | Mapping[Any, Any] | type[Scheduler] = 'earliest',
         pace: float = 1.0,
-        allow_below_bound: bool = False,
+        allow_below_bound: bool = True,
         max_events: int | None = None,
         parties: Table | None | str | Any = None,
         clients: int = 1,
@@ -365,7 +368,7 @@ class Disks(_Disks):
         warmup: float = 0.0,
         rate: float | None = None,
         service: float = 0.0,
-        relay: bool = False,
+        relay: bool | None = None,
         rng: Any = None,
         replicate: int = 0,
         record: Iterable[str] = ('steps',),
@@ -380,6 +383,7 @@ class Disks(_Disks):
             network: network of the n servers: who can send to whom; client k is linked with server k mod n and with its neighbours
             protocol: protocol by which servers store disks and clients check the answers
             traitors: number of faulty servers, which lie or fail
+            traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the faulty servers
             placement: placement of the traitors in the network
             f: number of faulty servers that the protocol is configured to tolerate; None: for ledgers and registers, the greatest number that it tolerates among the servers; for disks, the number of faulty servers; traitors: always the number of faulty servers, which was the default in earlier versions
@@ -399,7 +403,7 @@ class Disks(_Disks):
             warmup: time before the clients' first commands, in rounds, for example for the first election; latency and throughput do not include it
             rate: number of commands that all clients together send per round, at random times and without waiting for answers (open loop); None: each client sends its next command after an answer (closed loop)
             service: time that a server needs for each message from others, in rounds; it handles one at a time
-            relay: whether parties relay messages between parties without a link, over disjoint routes
+            relay: whether parties relay messages between parties without a link, over disjoint routes; none: they do so if the network is not complete, unless the protocol is a class of agents
         """
 
 class _ExactlyDispatch(Protocol):
@@ -421,6 +425,7 @@ class Dispatch(_Dispatch):
         *,
         max_steps: int | None = None,
         traitors: int = 0,
+        traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'misreport',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         case: Case | str | Mapping[Any, Any] | PathLike[str] | type[Case] = 'wood-wollenberg',
@@ -444,6 +449,7 @@ class Dispatch(_Dispatch):
         Args:
             max_steps: maximal number of rounds in a run; none: 50,000 after the last event, or up to 500,000 if theory expects agreement
             traitors: number of parties that lie or break deals
+            traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors
             placement: choice of the traitors' nodes
             case: generating units, their costs and the demand
@@ -478,6 +484,7 @@ class Exchange(_Exchange):
         *,
         max_steps: int = 1000,
         traitors: int = 0,
+        traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'misreport',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = 'complete(n=50)',
@@ -497,6 +504,7 @@ class Exchange(_Exchange):
         Args:
             max_steps: maximal number of steps in a run
             traitors: number of parties that lie or break deals
+            traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors
             placement: choice of the traitors' nodes
             network: network in which only neighbours can meet; directions are ignored
@@ -529,17 +537,18 @@ class Generals(_Generals):
         network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = 'complete(n=4)',
         protocol: MessagesProtocol | str | Mapping[Any, Any] | type[Party] | type[MessagesProtocol] = 'bracha',
         traitors: int = 0,
+        traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'silent',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         f: int | None = None,
         channel: Channel | str | Mapping[Any, Any] | type[Channel] = 'constant',
         scheduler: Scheduler | str | Mapping[Any, Any] | type[Scheduler] = 'earliest',
         pace: float = 1.0,
-        allow_below_bound: bool = False,
+        allow_below_bound: bool = True,
         max_events: int | None = None,
         parties: Table | None | str | Any = None,
         initial: Opening | str | Mapping[Any, Any] | Any | type[Opening] = 'bits',
-        relay: bool = False,
+        relay: bool | None = None,
         rng: Any = None,
         replicate: int = 0,
         record: Iterable[str] = ('steps',),
@@ -554,6 +563,7 @@ class Generals(_Generals):
             network: network of the parties: who can send to whom; messages travel along arcs only
             protocol: protocol that honest parties follow
             traitors: number of traitors: parties that lie or fail
+            traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors
             placement: placement of the traitors in the network
             f: number of traitors that the protocol is configured to tolerate; None: the number of traitors, or, if they recover completely, the largest number that is faulty at the same time
@@ -564,7 +574,7 @@ class Generals(_Generals):
             max_events: maximal number of events in a run; none: 1,000,000, times the same factor as for max_steps
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
             initial: inputs of the parties
-            relay: whether parties relay messages between parties without a link, over disjoint routes
+            relay: whether parties relay messages between parties without a link, over disjoint routes; none: they do so if the network is not complete, unless the protocol is a class of agents
         """
 
 class _ExactlyLedgers(Protocol):
@@ -719,6 +729,7 @@ class Market(_Market):
         *,
         max_steps: int = 1000,
         traitors: int = 0,
+        traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'misreport',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         valuation: Valuation | str | Mapping[Any, Any] | PathLike[str] | DataFrame | Any | type[Valuation] = 'smith',
@@ -752,6 +763,7 @@ class Market(_Market):
         Args:
             max_steps: maximal number of steps in a run
             traitors: number of parties that lie or break deals
+            traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors
             placement: choice of the traitors' nodes
             valuation: values of the buyers' units and costs of the sellers' units; `shocks` changes them between periods
@@ -796,6 +808,7 @@ class Matching(_Matching):
         *,
         max_steps: int = 10000,
         traitors: int = 0,
+        traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'misreport',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = 'florentine-families',
@@ -811,6 +824,7 @@ class Matching(_Matching):
         Args:
             max_steps: maximum number of rounds
             traitors: number of parties that lie or break deals
+            traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors
             placement: choice of the traitors' nodes
             network: network in which only neighbours can deal with each other; the value of a deal is the weight of the link, or 1 if links have no weights; directions are ignored
@@ -837,6 +851,7 @@ class Negotiation(_Negotiation):
         *,
         max_steps: int = 1000,
         traitors: int = 0,
+        traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'misreport',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = 'complete(n=2)',
@@ -863,6 +878,7 @@ class Negotiation(_Negotiation):
         Args:
             max_steps: maximal number of steps in a run
             traitors: number of parties that lie or break deals
+            traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors
             placement: choice of the traitors' nodes
             network: network in which neighbours negotiate with each other; all parties share one session if the network is complete and has one node for each party of the domain; directions are ignored
@@ -909,6 +925,7 @@ class Optimisation(_Optimisation):
         rule: Rule | str | Mapping[Any, Any] | type[Party] | type[Rule] = 'linear',
         initial: Opening | str | Mapping[Any, Any] | Any | type[Opening] = 'uniform',
         traitors: int = 0,
+        traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'stubborn',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         tolerance: float = 1e-06,
@@ -933,6 +950,7 @@ class Optimisation(_Optimisation):
             rule: rule by which honest parties combine what they hear; only geometric-median treats the coefficients together
             initial: initial estimates of each coefficient
             traitors: number of traitors: parties that lie or stay silent
+            traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors: which vectors they send
             placement: placement of the traitors in the network
             tolerance: largest distance between estimates that counts as zero, in units of opinion
@@ -960,8 +978,9 @@ class PriceLedger(_PriceLedger):
         max_steps: int = 2000,
         mechanism: Mechanism | str | Mapping[Any, Any] | type[Mechanism] = 'quorum',
         network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = 'torus(rows=6, columns=6)',
-        witnesses: int | Iterable[int | str] | None = None,
+        witnesses: int | Iterable[int | str] | None | str | Any = None,
         traitors: int = 0,
+        traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'misreport(factor=1.5)',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         head_start: bool = True,
@@ -988,6 +1007,7 @@ class PriceLedger(_PriceLedger):
             network: network of the servers; the weights of its links play no role
             witnesses: servers that receive the deals from the negotiators: a number of random servers, or a list of node ids or names; by default, just over a third of the servers
             traitors: number of servers that lie or crash; witnesses can be among them
+            traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors; by default, they all add 50 % to the price
             placement: choice of the traitors' nodes
             head_start: whether the traitors speak one round before the witnesses
@@ -1024,13 +1044,14 @@ class Registers(_Registers):
         network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = 'complete(n=5)',
         protocol: MessagesProtocol | str | Mapping[Any, Any] | type[Party] | type[MessagesProtocol] = 'abd',
         traitors: int = 0,
+        traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'crash',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         f: int | Literal['traitors'] | str | None = None,
         channel: Channel | str | Mapping[Any, Any] | type[Channel] = 'constant',
         scheduler: Scheduler | str | Mapping[Any, Any] | type[Scheduler] = 'earliest',
         pace: float = 1.0,
-        allow_below_bound: bool = False,
+        allow_below_bound: bool = True,
         max_events: int | None = None,
         parties: Table | None | str | Any = None,
         clients: int = 2,
@@ -1043,7 +1064,7 @@ class Registers(_Registers):
         warmup: float = 0.0,
         rate: float | None = None,
         service: float = 0.0,
-        relay: bool = False,
+        relay: bool | None = None,
         rng: Any = None,
         replicate: int = 0,
         record: Iterable[str] = ('steps',),
@@ -1058,6 +1079,7 @@ class Registers(_Registers):
             network: network of the n servers: who can send to whom; client k is linked with server k mod n and with its neighbours
             protocol: protocol by which clients write and read
             traitors: number of faulty servers, which lie or fail
+            traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the faulty servers
             placement: placement of the traitors in the network
             f: number of faulty servers that the protocol is configured to tolerate; None: for ledgers and registers, the greatest number that it tolerates among the servers; for disks, the number of faulty servers; traitors: always the number of faulty servers, which was the default in earlier versions
@@ -1077,7 +1099,7 @@ class Registers(_Registers):
             warmup: time before the clients' first commands, in rounds, for example for the first election; latency and throughput do not include it
             rate: number of commands that all clients together send per round, at random times and without waiting for answers (open loop); None: each client sends its next command after an answer (closed loop)
             service: time that a server needs for each message from others, in rounds; it handles one at a time
-            relay: whether parties relay messages between parties without a link, over disjoint routes
+            relay: whether parties relay messages between parties without a link, over disjoint routes; none: they do so if the network is not complete, unless the protocol is a class of agents
         """
 
 class _ExactlySampling(Protocol):
@@ -1105,6 +1127,7 @@ class Sampling(_Sampling):
         beta: int = 20,
         split: float = 0.5,
         traitors: int = 0,
+        traitor_share: float | None = None,
         lie: Literal['balance', 'minority', 'opposite', 'random', 'silent'] | str = 'balance',
         rng: Any = None,
         replicate: int = 0,
@@ -1122,6 +1145,7 @@ class Sampling(_Sampling):
             beta: number of successes in a row after which a voter decides; for slush, the number of rounds
             split: share of the honest voters whose first opinion is 1
             traitors: number of voters that lie
+            traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             lie: answer of the liars: opinions that balance all answers (balance), the opinion that fewer honest voters have (minority), the opinion that the asking voter does not have (opposite), a random one in each round (random), or none (silent)
         """
 
@@ -1146,13 +1170,14 @@ class Servers(_Servers):
         network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = 'complete(n=5)',
         protocol: MessagesProtocol | str | Mapping[Any, Any] | type[Party] | type[MessagesProtocol] = 'raft',
         traitors: int = 0,
+        traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'silent',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         f: int | Literal['traitors'] | str | None = None,
         channel: Channel | str | Mapping[Any, Any] | type[Channel] = 'constant',
         scheduler: Scheduler | str | Mapping[Any, Any] | type[Scheduler] = 'earliest',
         pace: float = 1.0,
-        allow_below_bound: bool = False,
+        allow_below_bound: bool = True,
         max_events: int | None = None,
         parties: Table | None | str | Any = None,
         clients: int = 2,
@@ -1165,7 +1190,7 @@ class Servers(_Servers):
         warmup: float = 0.0,
         rate: float | None = None,
         service: float = 0.0,
-        relay: bool = False,
+        relay: bool | None = None,
         rng: Any = None,
         replicate: int = 0,
         record: Iterable[str] = ('steps',),
@@ -1180,6 +1205,7 @@ class Servers(_Servers):
             network: network of the n servers: who can send to whom; client k is linked with server k mod n and with its neighbours
             protocol: protocol by which the servers replicate the ledger
             traitors: number of faulty servers, which lie or fail
+            traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the faulty servers
             placement: placement of the traitors in the network
             f: number of faulty servers that the protocol is configured to tolerate; None: for ledgers and registers, the greatest number that it tolerates among the servers; for disks, the number of faulty servers; traitors: always the number of faulty servers, which was the default in earlier versions
@@ -1199,7 +1225,7 @@ class Servers(_Servers):
             warmup: time before the clients' first commands, in rounds, for example for the first election; latency and throughput do not include it
             rate: number of commands that all clients together send per round, at random times and without waiting for answers (open loop); None: each client sends its next command after an answer (closed loop)
             service: time that a server needs for each message from others, in rounds; it handles one at a time
-            relay: whether parties relay messages between parties without a link, over disjoint routes
+            relay: whether parties relay messages between parties without a link, over disjoint routes; none: they do so if the network is not complete, unless the protocol is a class of agents
         """
 
 class _ExactlySettlement(Protocol):
@@ -1221,6 +1247,7 @@ class Settlement(_Settlement):
         *,
         max_steps: int = 1000,
         traitors: int = 0,
+        traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'misreport',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         valuation: Valuation | str | Mapping[Any, Any] | PathLike[str] | DataFrame | Any | type[Valuation] = 'smith',
@@ -1250,6 +1277,7 @@ class Settlement(_Settlement):
         Args:
             max_steps: maximal number of steps in a run
             traitors: number of parties that lie or break deals
+            traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors
             placement: choice of the traitors' nodes
             valuation: values of the buyers' units and costs of the sellers' units
@@ -1292,6 +1320,7 @@ class Shards(_Shards):
         nodes: int = 1000,
         shards: int = 10,
         traitors: int = 0,
+        traitor_share: float | None = None,
         capacity: int = 100,
         rng: Any = None,
         replicate: int = 0,
@@ -1305,6 +1334,7 @@ class Shards(_Shards):
             nodes: number of nodes
             shards: number of shards, whose sizes differ by at most 1
             traitors: number of nodes that lie
+            traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             capacity: number of transactions that a shard can process in an epoch
         """
 
@@ -1334,6 +1364,7 @@ class Swarm(_Swarm):
         noise: float = 0.0,
         clearance: float = 0.0,
         traitors: int = 0,
+        traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'stubborn',
         tolerance: float = 0.001,
         rng: Any = None,
@@ -1353,6 +1384,7 @@ class Swarm(_Swarm):
             noise: in each step, each robot turns by a random angle of at most half of this number
             clearance: smallest distance that robots keep from each other; 0: they do not avoid collisions
             traitors: number of traitors: robots that move differently
+            traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors: it chooses both parts of their velocity
             tolerance: largest difference between robots that counts as agreement on their goal
         """
@@ -1378,18 +1410,19 @@ class Treaty(_Treaty):
         network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = 'complete(n=4)',
         protocol: MessagesProtocol | str | Mapping[Any, Any] | type[Party] | type[MessagesProtocol] = 'ratification',
         traitors: int = 0,
+        traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'silent',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         f: int | None = None,
         channel: Channel | str | Mapping[Any, Any] | type[Channel] = 'constant',
         scheduler: Scheduler | str | Mapping[Any, Any] | type[Scheduler] = 'earliest',
         pace: float = 1.0,
-        allow_below_bound: bool = False,
+        allow_below_bound: bool = True,
         max_events: int | None = None,
         parties: Table | None | str | Any = None,
         domain: Domain | str | Mapping[Any, Any] | PathLike[str] | Any | type[Domain] = 'random(parties=4, reservation=0.4)',
         draft: Literal['passable', 'selfish', 'utilitarian'] | str = 'passable',
-        relay: bool = False,
+        relay: bool | None = None,
         rng: Any = None,
         replicate: int = 0,
         record: Iterable[str] = ('steps',),
@@ -1404,6 +1437,7 @@ class Treaty(_Treaty):
             network: network of the parties: who can send to whom; messages travel along arcs only
             protocol: protocol by which countries vote; its parameters define how many votes a deal needs
             traitors: number of traitors: parties that lie or fail
+            traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors
             placement: placement of the traitors in the network
             f: number of traitors that the protocol is configured to tolerate; None: the number of traitors, or, if they recover completely, the largest number that is faulty at the same time
@@ -1415,7 +1449,7 @@ class Treaty(_Treaty):
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
             domain: issues of the deal and preferences of the countries; the domain needs one party for each node
             draft: deal that country 0 drafts: its best deal among those that a quorum would accept (passable), its best deal of all (selfish), or the deal with the greatest sum of utilities (utilitarian)
-            relay: whether parties relay messages between parties without a link, over disjoint routes
+            relay: whether parties relay messages between parties without a link, over disjoint routes; none: they do so if the network is not complete, unless the protocol is a class of agents
         """
 
 class _ExactlyTwoGenerals(Protocol):
@@ -1480,6 +1514,7 @@ class Vectors(_Vectors):
         weights: Scheme | str | Mapping[Any, Any] | PathLike[str] | Any | type[Scheme] = 'metropolis',
         initial: Opening | str | Mapping[Any, Any] | Any | type[Opening] = 'uniform',
         traitors: int = 0,
+        traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'stubborn',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         tolerance: float = 1e-06,
@@ -1499,6 +1534,7 @@ class Vectors(_Vectors):
             weights: weights that parties give to their neighbours; if the network is directed, the default is uniform, and schemes for undirected networks treat each arc as an edge
             initial: initial opinions
             traitors: number of traitors: parties that lie or stay silent
+            traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors: which opinions they quote
             placement: placement of the traitors in the network
             tolerance: largest range of honest opinions that counts as agreement, in units of opinion

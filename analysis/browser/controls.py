@@ -144,6 +144,8 @@ def _controls(owner: Parameters, prefix: str) -> Iterator[Control]:
         kind, choices = _kind(info)
         if isinstance(owner, Scenario):
             choices = owner.choices(field) or choices
+            if info.annotation == bool | None and value is not None:  # the scenario has chosen a value
+                kind = "switch"
         if isinstance(value, PerParty):  # a list of choices or a field for numbers cannot show it
             kind, choices = "text", ()
         is_open = kind == "part" and isinstance(value, Parameters) and value.joined == (value,) and not prefix

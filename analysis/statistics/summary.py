@@ -254,6 +254,8 @@ def factors(
         ]
     else:
         columns = []
+    if "traitors" in pooled:
+        pooled = [*pooled, "traitor_share"]
     several = [
         each
         for each in columns

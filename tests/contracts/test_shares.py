@@ -1,6 +1,7 @@
 """`traitor_share` means the same in every model with traitors, and in a society."""
 
 import accord
+import mesa
 import pytest
 from accord.models import Averaging, models
 
@@ -72,3 +73,16 @@ def test_a_share_takes_no_position():
 def test_a_share_needs_a_fixed_size():
     with pytest.raises(accord.InputError, match="can differ between runs"):
         Averaging(network="erdos-renyi(n=30, p=0.05, connected=giant)", traitor_share=0.2)
+
+
+class Reporting(accord.Society):
+    def __init__(self, **settings):
+        super().__init__(**settings)
+        self.datacollector = mesa.DataCollector({"traitor_share": lambda model: 0.7})
+
+    def step(self):
+        self.datacollector.collect(self)
+
+
+def test_a_reporter_keeps_the_name():
+    assert accord.sweep(Reporting, {"max_steps": 1}, workers=1).runs["traitor_share"].tolist() == [0.7]
