@@ -3,7 +3,9 @@
 import math
 import re
 from collections import Counter
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from contextlib import contextmanager
+from contextvars import ContextVar
 from inspect import cleandoc
 from numbers import Integral
 from typing import Any
@@ -21,6 +23,7 @@ __all__ = [
     "range_of",
     "share",
     "shortened",
+    "show_names",
     "span",
     "stacked",
 ]
@@ -132,6 +135,19 @@ def caption(doc: str | None) -> str:
     'Shares by rule, and means.'
     """
     return " ".join(re.split(r"\n\n\w+\n---", cleandoc(doc or ""))[0].split())
+
+
+_level_names: ContextVar[Mapping[str, str]] = ContextVar("level_names")
+
+
+@contextmanager
+def show_names(names: Mapping[str, str]) -> Iterator[None]:
+    """Let `level_labels` return the user's names for these levels, while a figure is drawn from a plain frame."""
+    token = _level_names.set(names)
+    try:
+        yield
+    finally:
+        _level_names.reset(token)
 
 
 def level_labels(levels: Iterable[Any]) -> dict[Any, str]:
@@ -265,6 +281,8 @@ def share(value: float, *, short: bool = False) -> str:
 
 
 def _named(level: Any, text: str, *, with_parameters: bool) -> str:
+    if own := _level_names.get({}).get(level):
+        return own
     text = text if isinstance(level, str) else number(level)
     if not with_parameters and (given := _GIVEN.match(text)):
         text = given[1]

@@ -182,6 +182,36 @@ class Summarised(Displayed):
         table: pd.DataFrame = _analysis("reports.short_summary").printable_summary(self, columns, against)
         return table
 
+    def to_pandas(self, table: str = "runs", *, carry: bool = True) -> "pd.DataFrame":
+        """Return a table with its factors as a plain DataFrame, for pandas, seaborn, statsmodels and R.
+
+        The factors come first, then the headline results, then the other columns that have values. Levels that are
+        texts or have names are categories, in your words and your order. Results that are true or false are 1 or 0.
+
+        Parameters
+        ----------
+        table
+            "runs", "steps", "agents", another recorded table such as "deals", or a table of a Mesa model.
+        carry
+            Whether a run that ended normally keeps its last state at later steps, as in ``plot(x="step")``. The
+            column `carried` marks these rows of "steps".
+
+        Raises
+        ------
+        InputError
+            If the table is unknown or was not recorded, or if the steps would not fit in memory.
+
+        Examples
+        --------
+        >>> from accord import sweep
+        >>> sweep("averaging", network=["ring(n=8)", "complete(n=10)"]).to_pandas().iloc[:, :2]
+                  network  tolerated
+        0       ring(n=8)        1.0
+        1  complete(n=10)        1.0
+        """
+        frame: pd.DataFrame = _analysis("plain_frames").build_frame(self, table, carry=carry)
+        return frame
+
     def latex(self, *columns: str | Sequence[str], against: Mapping[str, Any] | None = None) -> str:
         """Return the table of `summary` in LaTeX, with one column for each result. It needs the package booktabs."""
         text: str = _analysis("reports.short_summary").latex_of(self, columns, against)

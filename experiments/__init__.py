@@ -7,6 +7,7 @@ from ..core.lazy import attach
 if TYPE_CHECKING:
     from .answer import Answer as Answer
     from .answer import cell as cell
+    from .designs.named_levels import named as named
     from .environments import environment as environment
     from .executors.dry import dry_run as dry_run
     from .frames.estimates import estimates as estimates

@@ -23,7 +23,7 @@ from ..models.agreement import AgreementModel
 from ..models.declarations import Feature, Theory, members
 from ..models.records import Column, Detail
 from .designs.design import Design
-from .designs.levels import restored
+from .designs.levels import label, restored
 from .designs.plan import Plan
 from .folders.file_names import FRAMES, MANIFEST
 from .folders.identities import another_run
@@ -33,6 +33,7 @@ from .folders.sessions import attributed, begin_alike
 from .folders.shards import read_frame, read_row, read_statuses, undeclared
 from .frames.answers import answers_of
 from .frames.controls import differences
+from .frames.derived import add_derived_columns, list_derived
 from .frames.mesa_tables import unpacked_tables
 from .frames.outcomes import NO_OUTCOMES, with_idle_runs
 from .frames.rivals import with_played_rivals
@@ -70,8 +71,8 @@ class Result(Summarised):
     ----------
     runs : DataFrame
         One row for each run. The columns are the number `run`, the `model`, one column for each factor, `replicate`,
-        `seed`, `status`, the verdict, the number of `steps`, the outcomes of the model, `seconds`, `error` and
-        `traceback`.
+        `seed`, `status`, the verdict, the number of `steps`, the outcomes of the model with its headline results,
+        `NAME_held` for each property, `seconds`, `error` and `traceback`.
     steps : DataFrame
         One row for each run and step. ``result.steps.merge(result.runs, on="run")`` adds the factors.
     parties : DataFrame
@@ -204,8 +205,8 @@ class Result(Summarised):
         Parameters
         ----------
         levels
-            For each factor, one or several levels, in any form that the parameter accepts. Factors with a dot need the
-            form ``select(**{"network.n": 7})``.
+            For each factor, one or several levels, by name or in any form that the parameter accepts. Factors with a
+            dot need the form ``select(**{"network.n": 7})``.
 
         Raises
         ------
@@ -223,6 +224,7 @@ class Result(Summarised):
         """
         files = files_of(self.folder, self.manifest)
         model, runs = known_model(self.model), self.runs
+        levels = {factor: self._resolve_names(factor, given) for factor, given in levels.items()}
         if "rivals" in levels and "rivals" in self.factors:  # its column has the tactics that played
             played = tuple(dict.fromkeys([*self.factors["rivals"], *runs["rivals"]]))
             wanted = points_with(Design({"rivals": played}), {"rivals": levels.pop("rivals")}, model, files)
@@ -232,6 +234,23 @@ class Result(Summarised):
             "run"
         ].to_numpy()
         return self.only(numbers[chosen[numbers // self.replicates]])
+
+    def _resolve_names(self, factor: str, given: Any) -> Any:
+        """Return one or several levels of a factor, with the levels themselves in the place of their names."""
+        names = dict(self.manifest.get("wording", {}).get(factor, {}).get("names", ()))
+        if not names:
+            return given
+        by_name = {names.get(str(label(level))): level for level in self.design.levels[factor]}
+        if isinstance(given, str):
+            return [by_name[given]] if given in by_name else given
+        if isinstance(given, list | tuple) or getattr(given, "ndim", 0) == 1:
+            return [by_name.get(level, level) if isinstance(level, str) else level for level in given]
+        return given
+
+    def _find_words(self, factor: str, kind: str = "names") -> dict[str, str]:
+        """Return the "names" or the "typed" texts of a factor's levels, by their standard texts."""
+        pairs = self.manifest.get("wording", {}).get(factor, {}).get(kind, ())
+        return {self._layout.shown(cell): str(words) for cell, words in pairs}
 
     def without_absolute_paths(self) -> "Result":
         """Return the same result, but its factors and frames have names of your files instead of absolute paths.
@@ -273,7 +292,7 @@ class Result(Summarised):
         return runs[treated].reset_index(drop=True)
 
     def tidy(self) -> "pd.DataFrame":
-        """Return the frame of runs in the form that statsmodels, seaborn and R expect.
+        """Return the frame of runs with categories and simple names. For new code, use `to_pandas`.
 
         Factors with text levels are categories in the order of the design. Verdicts are categories from violated to
         held. Integers and booleans with missing values become floats. Underscores replace dots and dashes in names, so
@@ -295,6 +314,9 @@ class Result(Summarised):
             runs = with_played_rivals(
                 with_idle_runs(runs, has_means=has_means(self.manifest)), self.replicates
             )
+            kind = known_model(self.model)
+            headlines = self.manifest["plan"].get("headlines", ()) if kind is None else kind.headlines
+            runs = add_derived_columns(runs, list_derived(self._layout.columns["runs"], headlines))
             report_foreign(self.folder)
             report_lost(self.folder, self.manifest, len(runs))
         return runs

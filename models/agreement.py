@@ -127,7 +127,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario]):
     step_outcomes: ClassVar[dict[str, Column]] = {}
     party_outcomes: ClassVar[dict[str, Column]] = {}
     witness_column: ClassVar[str] = "witnesses"
-    """The column of `runs` that names the parties behind each violation; rename it if a parameter has its name."""
+    """The column of `runs` that names the parties behind each violation; `affected` if a parameter has this name."""
     uncovered: str = ""
     """The reason why no proof guarantees safety in this run; empty if a proof does, or if the model has no proofs."""
     quantity: tuple[str, str] = ("opinions", "1")
@@ -449,6 +449,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario]):
         if hasattr(cls, "Scenario"):
             show_parameters(cls, AgreementModel)
             cls._protected = frozenset(("scenario", *cls.Scenario.model_fields))
+            if cls.witness_column in cls.Scenario.model_fields:
+                cls.witness_column = "affected"
 
     @classmethod
     def uses_own_code(cls, scenario: AnyScenario) -> bool:

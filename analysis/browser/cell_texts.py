@@ -4,6 +4,7 @@ from collections.abc import Mapping
 
 import pandas as pd
 
+from ...experiments.frames.outcomes import find_quantity
 from ..labels import number
 from ..questions.tally import remark_on
 from ..runs.quantities import quantities
@@ -52,6 +53,8 @@ def is_share(runs: pd.DataFrame, name: str) -> bool:
     """Return whether a result is true or false in each run. A number that happens to be 0 or 1 is not."""
     if name not in runs.columns:
         return quantities[name].is_share
+    if quantity := find_quantity(runs, name):
+        return quantity.is_share
     return runs[name].dtype.kind not in "iuf"
 
 

@@ -1,6 +1,7 @@
 """The class of all figures, and the decorator that turns a function into one."""
 
 from collections.abc import Callable, Collection, Mapping, Sequence
+from contextlib import AbstractContextManager
 from functools import update_wrapper
 from typing import TYPE_CHECKING, Any, NamedTuple, Required, TypedDict, Unpack, cast
 
@@ -193,7 +194,8 @@ class Figure:
                 f"ax is one panel, but figure {self._name} needs {len(panels)}, because {name} varies; leave out "
                 f"ax, or draw {part}"
             )
-        self._panel(chosen, ax, choice, options)
+        with _show_names_of(result):
+            self._panel(chosen, ax, choice, options)
         return ax
 
     def _of_frame(
@@ -344,16 +346,17 @@ class Figure:
 
         check_place(None, width)
         frame, choice = self._chosen(result.without_absolute_paths())
-        return draw_page(
-            panels_of(frame, self.rows, self.columns, width),
-            lambda part, ax: self._painted(part, ax, options),
-            self._key or add_legend,
-            choice=choice,
-            width=width,
-            aspect=self.aspect,
-            wide=self._wide,
-            shared=self._shared,
-        )
+        with _show_names_of(result):
+            return draw_page(
+                panels_of(frame, self.rows, self.columns, width),
+                lambda part, ax: self._painted(part, ax, options),
+                self._key or add_legend,
+                choice=choice,
+                width=width,
+                aspect=self.aspect,
+                wide=self._wide,
+                shared=self._shared,
+            )
 
     @property
     def _name(self) -> str:
@@ -361,6 +364,13 @@ class Figure:
 
     def __repr__(self) -> str:
         return f"<figure {self._name}>"
+
+
+def _show_names_of(result: "Result") -> AbstractContextManager[None]:
+    from ..labels import show_names
+    from ..runs.level_names import list_text_names
+
+    return show_names(list_text_names(result.without_absolute_paths(), *result.factors))
 
 
 def figure(**options: Unpack[FigureOptions]) -> Callable[[Callable[..., None]], Figure]:

@@ -86,10 +86,11 @@ class Measure:
         """The line that says what the table compares: the first sentence of `caption`."""
         return "".join(self.caption.partition(". ")[:2]).strip()
 
-    def of(self, result: "Result", runs: "DataFrame | None" = None) -> "DataFrame":
+    def of(self, result: "Result", runs: "DataFrame | None" = None, *, named: bool = True) -> "DataFrame":
         """Return the measure's table for a result, or for some of its runs.
 
-        Settings that the measure reads need not be factors of the sweep.
+        Settings that the measure reads need not be factors of the sweep. Unless `named` is false, levels that are
+        texts have the names from `accord.named`.
 
         Raises
         ------
@@ -98,12 +99,14 @@ class Measure:
             a column or has no rows to which the measure applies.
         """
         from ..runs.frames import require_model
+        from ..runs.level_names import name_text_columns
         from ..runs.scenarios import with_settings
 
         require_model(result, self.features, self.theory, f"measure {self._name}")
         constant = [each for each in self.needs if each not in result.factors]
         runs = self._used(with_settings(result.runs if runs is None else runs, constant))
-        return self._table(runs, getattr(result.only(runs["run"]), self.beside) if self.beside else None)
+        table = self._table(runs, getattr(result.only(runs["run"]), self.beside) if self.beside else None)
+        return name_text_columns(result, table) if named else table
 
     def __call__(self, runs: "DataFrame", beside: "DataFrame | None" = None) -> "DataFrame":
         """Return the measure's table for the given runs, or for a result or a model.

@@ -18,6 +18,7 @@ from ...core.errors import InputError, UnknownNameError, quoted
 from ...experiments.frames.columns import schema
 from ...experiments.frames.outcomes import (
     NO_OUTCOMES,
+    find_quantity,
     is_ok,
     is_stopped,
     is_unfinished,
@@ -314,6 +315,8 @@ def _is_named(runs: pd.DataFrame, response: str) -> bool:
     if response not in runs.columns:
         quantity = quantities.get(response)
         return quantity is not None and quantity.is_share and set(quantity.needs) <= set(runs.columns)
+    if (derived := find_quantity(runs, response)) and derived.is_share:
+        return True
     values = runs[response]
     has_no_type = values.dtype == object and len(values) > 0 and values.isna().all()  # only None so far
     if f"{response}_step" not in runs.columns and not (is_bool_dtype(values) or has_no_type):

@@ -14,8 +14,9 @@ from ...experiments.result import Result
 from ...experiments.study import Study
 from ...experiments.user_code.stored_files import without_folders
 from ..figures import figures
-from ..labels import heading
+from ..labels import heading, show_names
 from ..measures import measures
+from ..runs.level_names import list_text_names, name_text_columns
 from ..runs.scenarios import described, recorded_model, settings, spelled_out
 from ..statistics import by_factor
 from ..sweep_plots import main_effects
@@ -69,7 +70,7 @@ def _measured(
     title = [f"### {escaped(heading(name))}", ""]
     try:
         measure = measures[name]
-        table = measure.of(result)
+        table = measure.of(result, named=False)
         shown = table if legible is None else legible(table)
         answer = measure.answer(_escaped_texts(shown)) if measure.has_words else ""
         failures = None if measure.check is None else int(measure.check(table).sum())
@@ -83,12 +84,13 @@ def _measured(
             figure = figure_lines(page, f"{heading(name)} by factor", _DOTS, file)
             answer = answer if len(answer) < _LONG else ""
         else:
-            digest = measure.digest(shown)
+            with show_names(list_text_names(result, *result.factors)):
+                digest = name_text_columns(result, measure.digest(shown))
     except OSError:
         raise  # the reason may be a full disk, which is not a bug
     except Exception as error:  # the report still shows the other measures
         return Section([*title, _reason(error), ""])
-    lines = table_lines(digest, caption, folder, name, complete=table)
+    lines = table_lines(digest, caption, folder, name, complete=name_text_columns(result, table))
     return Section([*title, *lines, *figure], table, digest, answer, failures)
 
 

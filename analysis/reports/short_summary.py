@@ -12,6 +12,7 @@ from ...experiments.frames.summary_names import ENDS, summary_names
 from ...experiments.result import Result
 from ..labels import heading, headings, number
 from ..runs.headlines import headlines
+from ..runs.level_names import name_levels
 from ..runs.outcomes import one_replicate
 from ..statistics.by_factor import drawn_factors
 from ..statistics.endings import title_of
@@ -25,6 +26,7 @@ from .tables import cells, latex
 __all__ = ["for_readers", "latex_of", "latex_table", "printable_summary", "short_summary"]
 
 _RESULTS = 4
+_EXPLAINED_LABELS = 3
 _WHOLE = ("display.max_columns", None, "display.max_rows", None, "display.max_colwidth", None)
 
 
@@ -47,6 +49,17 @@ class _Summary(pd.DataFrame):
             html = rows._repr_html_()  # type: ignore[operator]
         return html and html + "".join(f"<p>{escape(line)}</p>" for line in lines)
 
+    def _explain_labels(self) -> list[str]:
+        """Return a line for each column that prints other labels than it contains."""
+        lines = []
+        for column, labels in self.attrs.get("labels", {}).items():
+            present = set(map(str, self.loc[:, self.columns == column].to_numpy().ravel()))
+            changed = [f"{level!r} for {labels[level]}" for level in labels if level in present]
+            if changed:
+                more = ", and so on" if len(changed) > _EXPLAINED_LABELS else ""
+                lines.append(f"The column {column} contains {', '.join(changed[:_EXPLAINED_LABELS])}{more}.")
+        return lines
+
     def _printed(self) -> tuple[pd.DataFrame, list[str]]:
         """Return the rows that are printed, and the lines below them."""
         table = _labelled(pd.DataFrame(self), self.attrs.get("labels", {}))
@@ -59,7 +72,7 @@ class _Summary(pd.DataFrame):
         # the circumstances describe the whole sweep, and not a selection of its rows
         is_whole = len(table) == self.attrs.get("settings")
         described = self.attrs.get("circumstances", ()) if is_whole else ()
-        lines = [left_out(levels, most), *described, self.attrs.get("remark")]
+        lines = [left_out(levels, most), *described, self.attrs.get("remark"), *self._explain_labels()]
         return table.iloc[excerpt(levels, most).index], [*filter(None, lines)]
 
 
@@ -69,6 +82,7 @@ def printable_summary(
     """Return the table that `Result.summary` documents. It keeps the levels of the runs, but prints their labels."""
     table = summary_of(result, columns, against)
     names = column_names(columns) or headlines(result).names
+    table = _name_factors(result, table, names)
     labels = _labels(result, table, names)
     lines = [line.replace("`", "") for line in circumstances(result.without_absolute_paths())]
     summary = _Summary(table)
@@ -105,12 +119,21 @@ def latex_table(result: Result, table: pd.DataFrame, names: Sequence[str]) -> st
     return latex(for_readers(result, table, names), caption, "differences" if levels else "means", equal=True)
 
 
+def _name_factors(result: Result, table: pd.DataFrame, names: Sequence[str]) -> pd.DataFrame:
+    """Return a summary of these results, with the names that the user gave to its levels."""
+    table = table.copy()
+    for factor, column in summary_names(varied(result), names).factors.items():
+        if column in table.columns:
+            table[column] = name_levels(result, factor, table[column])
+    return table
+
+
 def _labels(result: Result, table: pd.DataFrame, names: Sequence[str]) -> dict[str, dict[str, str]]:
     """Return for the columns of a summary the levels that have other labels in figures, with these labels."""
     labels = {
         column: {level: label for level, label in factor_labels(result, factor).items() if label != level}
         for factor, column in summary_names(varied(result), names).factors.items()
-        if not pd.api.types.is_numeric_dtype(table[column])
+        if not pd.api.types.is_numeric_dtype(table[column]) and not result._find_words(factor)
     }
     return {column: changed for column, changed in labels.items() if changed}
 
@@ -137,6 +160,7 @@ def for_readers(result: Result, table: pd.DataFrame, names: Sequence[str]) -> pd
     All columns get different headings. Only the intervals and gaps of results keep endings such as `_low`.
     """
     columns = summary_names(varied(result) or ["model"], names)
+    table = _name_factors(result, table, names)
     table = _labelled(table, _labels(result, table, names))
     needless = [*([] if varied(result) else ["model"]), *([] if table["failed"].any() else ["failed"])]
     table = table.drop(columns=needless)

@@ -3,57 +3,13 @@
 A quantity that is a single column, such as the number of steps, needs no entry.
 """
 
-from collections.abc import Callable
-from typing import Any, NamedTuple
-
 import numpy as np
 from pandas import DataFrame, Series
 
+from ...experiments.frames.quantities import COMBINED, Quantity
 from .delay_bounds import stability
-from .verdicts import JUDGED, is_blocked, is_solved
 
 __all__ = ["Quantity", "quantities"]
-
-
-class Quantity(NamedTuple):
-    """A quantity that has one value for each run.
-
-    Parameters
-    ----------
-    title
-        The name in charts.
-    needs
-        The columns of the frame of runs that `of` reads.
-    of
-        Function that returns the value of each run in a frame.
-    is_share
-        Whether the values are true or false. Summaries then show the share of runs, and otherwise the mean. That
-        is a fraction from 0 to 1, unless the quantity is a duration.
-    properties
-        The properties that hold if the quantity is true, the main one first. Their verdicts say which runs decided it.
-    fails
-        Function that marks further runs in which the quantity is surely false.
-    is_awaited
-        Whether the quantity can still grow after any step. A run that was cut then leaves it open.
-    tested
-        Function that marks the runs in which the quantity could have become true.
-    is_duration
-        Whether the quantity is a time, which is missing if it has not ended.
-
-    See Also
-    --------
-    accord.analysis.statistics.endings.outcome_of : The values without the runs that did not decide the quantity.
-    """
-
-    title: str
-    needs: tuple[str, ...]
-    of: "Callable[[DataFrame], Series[Any]]"
-    is_share: bool = True
-    properties: tuple[str, ...] = ()
-    fails: "Callable[[DataFrame], Series[bool]] | None" = None
-    is_awaited: bool = False
-    tested: "Callable[[DataFrame], Series[bool]] | None" = None
-    is_duration: bool = False
 
 
 def _after(runs: DataFrame) -> "Series[float]":
@@ -62,63 +18,8 @@ def _after(runs: DataFrame) -> "Series[float]":
     return (last - since).where(np.isfinite(since))
 
 
-def _together(title: str, *properties: str) -> Quantity:
-    """Return the quantity that is true if some properties held."""
-    return Quantity(
-        title, properties, lambda runs: (runs[list(properties)] == "held").all(axis=1), properties=properties
-    )
-
-
 quantities: dict[str, Quantity] = {
-    "tolerated": _together("Agreed and stayed valid", "agreement", "validity"),
-    "solved": Quantity("Solved", JUDGED, is_solved, properties=JUDGED, fails=is_blocked),
-    "consistent": _together(
-        "Correct ledger and answers", "agreement", "validity", "integrity", "linearizability", "durability"
-    ),
-    "exclusive": _together("Mutual exclusion", "agreement"),
-    "settled": Quantity(
-        "Deal in every session",
-        ("deals", "tables"),
-        lambda runs: runs["deals"] == runs["tables"],
-        is_awaited=True,
-    ),
-    "deal_share": Quantity(
-        "Share of deals",
-        ("deals", "tables"),
-        lambda runs: runs["deals"] / runs["tables"],
-        is_share=False,
-        is_awaited=True,
-    ),
-    "one_deal": Quantity(
-        "One ratified deal", ("deals", "approvals"), lambda runs: runs["deals"] == 1, is_awaited=True
-    ),
-    "passed": Quantity(
-        "A proposal passed", ("proposals", "ended"), lambda runs: runs["ended"] == "agreed", is_awaited=True
-    ),
-    "attacks_alone": Quantity(
-        "One general attacks alone", ("attackers",), lambda runs: runs["attackers"] == 1, is_awaited=True
-    ),
-    "both_attack": Quantity(
-        "Both generals attack", ("attackers",), lambda runs: runs["attackers"] == 2, is_awaited=True
-    ),
-    "all_answered": Quantity(
-        "All commands answered",
-        ("asked", "answered"),
-        lambda runs: runs["answered"] == runs["asked"],
-        is_awaited=True,
-    ),
-    "any_wrong": Quantity(
-        "Any wrong read",
-        ("wrong_reads", "answered_reads"),
-        lambda runs: runs["wrong_reads"] > 0,
-        tested=lambda runs: runs["answered_reads"] > 0,
-    ),
-    "deceived": Quantity(
-        "Accepted a false block",
-        ("accepted_false", "claims"),
-        lambda runs: runs["accepted_false"] > 0,
-        tested=lambda runs: runs["claims"] > 0,
-    ),
+    **COMBINED,
     "after": Quantity(
         "Last decision after stabilisation",
         ("channel", "termination", "last_decision"),
@@ -127,4 +28,4 @@ quantities: dict[str, Quantity] = {
         is_duration=True,
     ),
 }
-"""The quantities by name. No column of a frame of runs has the name of a quantity."""
+"""The quantities by name. Those that are headline results of a model are also columns of its runs."""

@@ -2,13 +2,12 @@
 
 from pandas import DataFrame, Series
 
+from ...experiments.frames.quantities import JUDGED, is_blocked, is_solved
+
 __all__ = ["ATTACK", "HARM", "JUDGED", "is_blocked", "is_solved", "is_unsafe", "safety_properties"]
 
 _SAFETY = ("agreement", "validity", "integrity")
 _OF_STORES = ("linearizability", "durability")
-
-JUDGED = (*_SAFETY, "termination")
-"""The properties of an agreement problem. A run solved its problem if all of them held."""
 
 ATTACK = ("conduct", "placement")
 """The factors that traitors control."""
@@ -22,11 +21,6 @@ def safety_properties(runs: DataFrame) -> list[str]:
     return [*_SAFETY, *(each for each in _OF_STORES if each in runs.columns)]
 
 
-def is_blocked(runs: DataFrame) -> "Series[bool]":
-    """Mark the runs in which honest parties wait forever. The verdict leaves them open if nothing was guaranteed."""
-    return (runs["termination"] != "held") & (runs.get("ended") == "blocked")
-
-
 def is_unsafe(runs: DataFrame) -> "Series[bool]":
     """Mark the runs that violated a safety property.
 
@@ -38,11 +32,3 @@ def is_unsafe(runs: DataFrame) -> "Series[bool]":
     ([True, False], [False, True])
     """
     return (runs[safety_properties(runs)] == "violated").any(axis=1)
-
-
-def is_solved(runs: DataFrame) -> "Series[bool]":
-    """Mark the runs in which all properties in `JUDGED` held.
-
-    The marked runs include runs in which a traitor broadcasts and no party delivers a value.
-    """
-    return (runs[list(JUDGED)] == "held").all(axis=1)

@@ -27,7 +27,9 @@ from ...core.errors import InputError, UnknownNameError
 from ...core.parameters import is_of_accord
 from ...experiments.frames.outcomes import (
     NO_OUTCOMES,
+    decide_quantity,
     decided,
+    find_quantity,
     has_lists,
     has_verdicts,
     is_count,
@@ -37,7 +39,6 @@ from ...experiments.frames.outcomes import (
     is_stopped,
     is_unfinished,
     issues,
-    marks,
     with_failed_negotiations,
 )
 from ...experiments.frames.summary_names import GAPS
@@ -127,8 +128,10 @@ def outcome_of(runs: pd.DataFrame, name: str, *, as_stored: bool = False) -> Out
     >>> outcome_of(runs, "steps").gaps["unfinished"].tolist()
     [False, True]
     """
-    if not as_stored and (name == "agreement" or name in quantities):
+    if not as_stored and (name in ("agreement", "agreement_held") or name in quantities):
         runs = with_failed_negotiations(runs)
+    if derived := find_quantity(runs, name):  # its column does not say why a value is missing
+        return _of_quantity(runs, name, derived)
     if name not in runs.columns:
         if name in quantities:
             return _of_quantity(runs, name, quantities[name])
@@ -165,7 +168,7 @@ def has_converged(runs: pd.DataFrame, outcome: Outcome) -> bool:
 
 
 def title_of(name: str, columns: Sequence[str] = ()) -> str:
-    """Return the name of a result for readers. A name in `columns` is a column, also if a quantity has this name.
+    """Return the name of a result for readers. `columns` tell a quantity from a user's column of the same name.
 
     >>> title_of("tolerated"), title_of("honest_gain")
     ('Agreed and stayed valid', 'Honest gain')
@@ -176,7 +179,9 @@ def title_of(name: str, columns: Sequence[str] = ()) -> str:
         return "Rounds before the deal"
     if name in issues(columns).values():
         return heading(name.removeprefix("issue_"))
-    return quantities[name].title if name in quantities and name not in columns else heading(name)
+    if name in quantities and (name not in columns or {*quantities[name].needs} <= {*columns}):
+        return quantities[name].title
+    return heading(name)
 
 
 def at_steps(steps: pd.DataFrame, runs: pd.DataFrame, column: str, wanted: ArrayLike) -> pd.DataFrame:
@@ -256,15 +261,10 @@ def _of_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome:
     if quantity.properties:
         return held(runs, *quantity.properties, fails=quantity.fails(runs) if quantity.fails else None)
     ok = is_ok(runs)
-    given = quantity.of(runs[ok]).reindex(runs.index) if ok.any() else pd.Series(np.nan, index=runs.index)
-    values = as_floats(given)
+    values, undecided = decide_quantity(runs, quantity)
     if quantity.is_duration:
         return Outcome(values, False, {"unfinished": (values.isna() & ok) | is_cut(runs)}, (0, None))
-    gaps = {"missing": values.isna() & ok}
-    if quantity.is_awaited:
-        gaps["inconclusive"] = is_cut(runs) & (values < 1)
-    if quantity.tested:
-        gaps["untested"] = ok & ~marks(quantity.tested(runs)) & (values == 0)
+    gaps = {"missing": values.isna() & ok, **undecided}
     is_share = quantity.is_share or not ((values > 0) & (values < 1)).any()
     known = values.mask(np.any([*gaps.values()], axis=0))
     return Outcome(known, is_share, gaps, (0, 1), None if is_share else (values, 1))
@@ -293,6 +293,7 @@ def _results(runs: pd.DataFrame) -> list[str]:
             if is_property(runs, each)
             or (
                 each not in ("seconds", *NO_OUTCOMES)
+                and find_quantity(runs, each) is None
                 and pd.api.types.is_numeric_dtype(runs[each])
                 and not (str(each).endswith("_step") and is_property(runs, str(each).removesuffix("_step")))
             )

@@ -21,7 +21,8 @@ def factor_labels(result: Result, factor: str) -> dict[Any, str]:
     """Return a label for each level of a factor. The keys are the levels as the frame of runs has them.
 
     The text of a level omits parameters that have their default. Its label has each parameter that the text of any
-    level has. Different levels have different labels. An unknown factor raises InputError.
+    level has. Different levels have different labels, and a named level has its name. An unknown factor raises
+    InputError.
 
     >>> from accord import sweep
     >>> result = sweep("averaging", {"network": ["complete(n=10)", "ring(n=10)", "petersen"]})
@@ -40,6 +41,8 @@ def factor_labels(result: Result, factor: str) -> dict[Any, str]:
     short |= {level: _visible(short[level]) for level in levels if isinstance(level, str)}
     is_distinct = len({*short.values()}) == len(short)
     labels = short if is_distinct else {level: _visible(str(level)) for level in levels}
+    names = result._find_words(factor)
+    labels = {level: names.get(str(level), label) for level, label in labels.items()}
     # the frame has only texts if the levels have different types
     return {str(level): label for level, label in labels.items()} if factor_dtype(levels) == "str" else labels
 
@@ -49,7 +52,10 @@ def run_labels(result: Result, factors: Sequence[str], places: Sequence[int]) ->
     labels = pd.DataFrame(index=list(places))
     for factor in factors:
         known, levels = factor_labels(result, factor), result.runs[factor].iloc[list(places)]
-        labels[factor] = ["none" if pd.isna(level) else known.get(level) or number(level) for level in levels]
+        labels[factor] = [
+            known.get(None, "none") if pd.isna(level) else known.get(level) or number(level)
+            for level in levels
+        ]
     return labels
 
 

@@ -46,13 +46,16 @@ class Factor(NamedTuple):
         """Return the levels that the runs have, or those in `order`. Numbers are sorted."""
         column = result.runs[name]
         levels = column.drop_duplicates()
-        has_numbers = column.dtype.kind in "iuf"
+        has_numbers = column.dtype.kind in "iuf" and not result._find_words(name)
         levels = levels.sort_values() if has_numbers else levels
         is_numeric = has_numbers and bool(np.isfinite(levels.to_numpy(dtype=float, na_value=np.nan)).all())
         known = factor_labels(result, name) if name in result.factors else {}
         by_label = {label: level for level, label in known.items()}
         shown = levels.tolist() if order is None else [by_label.get(each, each) for each in order]
-        labels = ["none" if pd.isna(each) else known.get(each) or number(each) for each in shown]
+        labels = [
+            known.get(None, "none") if pd.isna(level) else known.get(level) or number(level)
+            for level in shown
+        ]
         return cls(name, shown, labels, is_numeric and order is None)
 
     def places(self, frame: pd.DataFrame) -> Any:

@@ -23,6 +23,7 @@ from ...core.errors import InputError, quoted
 from ...models.networks.topologies import topologies
 from ...models.seeds import derived_seeds
 from .levels import PLAIN, are_same, check_distinct, label, labels, levels, read_levels, same_level
+from .named_levels import NamedLevels
 
 __all__ = [
     "Design",
@@ -71,6 +72,8 @@ class Design:
         For a sample whose points were rounded: the design before, and sentences that tell the user of the rounding.
     sources
         The notes on a table of points, and on the sizes of networks, for the report.
+    named
+        The levels to which the user gave names, by factor.
     """
 
     levels: Mapping[str, tuple[Any, ...]]
@@ -83,6 +86,7 @@ class Design:
     notes: tuple[str, ...] = field(default=(), repr=False, compare=False)
     sources: tuple[str, ...] = field(default=(), repr=False, compare=False)
     block: int = field(default=1, repr=False)
+    named: Mapping[str, NamedLevels] = field(default_factory=dict, repr=False, compare=False)
 
     def __len__(self) -> int:
         return self._size if self._kept is None else len(self._kept)
@@ -292,7 +296,11 @@ def grid(
     for factor, level in _control_levels(read, control or {}).items():
         others = (each for each in read[factor] if not are_same(each, level))
         read[factor] = (*others, level)
-    return Design(read, where=where, control=tuple(control or ()))
+    return Design(read, where=where, control=tuple(control or ()), named=_select_named(factors))
+
+
+def _select_named(factors: Mapping[str, Any]) -> dict[str, NamedLevels]:
+    return {factor: given for factor, given in factors.items() if isinstance(given, NamedLevels)}
 
 
 def _check_where(where: Any) -> None:
@@ -350,7 +358,9 @@ def paired(
         )
     if control:
         read = _with_control_points(read, _control_levels(read, control))
-    return Design(read, side_by_side=True, where=where, control=tuple(control or ()))
+    return Design(
+        read, side_by_side=True, where=where, control=tuple(control or ()), named=_select_named(factors)
+    )
 
 
 def _with_control_points(

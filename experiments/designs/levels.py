@@ -18,6 +18,7 @@ from ...core.parameters import Parameters, name_of
 from ...core.recorded_paths import with_recorded_paths
 from ...core.shell import command
 from ...core.text_form import LONGEST_ADVICE, names_files, parse, read, split
+from ...models.networks.topologies._function import FromFunction
 from ..user_code.level_contents import checksum
 from ..user_code.value_checksums import value_checksum
 
@@ -277,6 +278,8 @@ def labels(read: Sequence[Any], written: Callable[[Any], Any] = label) -> list[A
 
 def exactly(level: Any, checksum_of: Callable[[Any], str] = checksum) -> Any:
     """Return the whole content of a level as plain JSON values. Objects of the user have a checksum of it."""
+    if isinstance(level, FromFunction):  # two functions can agree in one draw
+        return {**level.canonical(), "function": value_checksum(level.function)}
     if isinstance(level, Parameters):
         try:
             return level.canonical()

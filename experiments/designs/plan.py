@@ -107,6 +107,8 @@ class Plan:
         Takes `record`, and builds the same plan with `network.n` inside the levels, as older folders have it.
     unseated : Design or None
         The design before the traitors' seats became factors, as older folders have it; None if nothing was added.
+    wording : dict
+        The user's words for the levels, from `find_wording`.
     """
 
     model: type[AgreementModel]
@@ -126,6 +128,7 @@ class Plan:
     reach: Reach = field(default_factory=Reach, repr=False, compare=False)
     former: "Callable[[Iterable[str]], Plan] | None" = field(default=None, repr=False, compare=False)
     unseated: Design | None = field(default=None, repr=False, compare=False)
+    wording: Mapping[str, Any] = field(default_factory=dict, repr=False, compare=False)
 
     @classmethod
     def of(
@@ -194,7 +197,7 @@ class Plan:
     @property
     def layout(self) -> Layout:
         """The layout of the result frames."""
-        written = {factor: tuple(labels(each, _written)) for factor, each in self.design.levels.items()}
+        written = {factor: self.write_levels(factor) for factor in self.design.levels}
         columns = schema(
             self.model, self.design.levels, controlled=bool(self.design.control), speaking=bool(self.speaking)
         )
@@ -207,6 +210,10 @@ class Plan:
             self.part,
             result_name(address(self.model)),
         )
+
+    def write_levels(self, factor: str) -> tuple[Any, ...]:
+        """Return the levels of a factor as the manifest stores them."""
+        return tuple(labels(self.design.levels[factor], _written))
 
     def blocks(self, done: NDArray[np.bool_], workers: int) -> Iterator[Block]:
         """Yield blocks with the missing runs, in the order of the run numbers.
@@ -337,10 +344,11 @@ class Plan:
     def notes(self) -> list[str]:
         """Return the notes of the scenarios, such as unused columns. Each parameter and table has at most one."""
         points = range(min(len(self.design), _MOST_SCENARIOS))
-        # numbers do not change the notes, so one point is enough for each combination of the other levels
+        # notes depend only on whether a number is zero, so one point stands for all that differ in other numbers
         kinds = {
             tuple(
-                None if type(each) in PLAIN else id(each) for each in self.design.point(point).values()
+                (level is None, level == 0) if type(level) in PLAIN else id(level)
+                for level in self.design.point(point).values()
             ): point
             for point in reversed(points)
         }

@@ -12,7 +12,7 @@ a table              the points that a DataFrame or a file lists
 The points of all designs except the grid become paired levels. Results have therefore the same form for all designs.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
@@ -37,6 +37,7 @@ from .reach import SIZE, Reach
 from .rounding import rounded
 from .sampling import METHODS, read_range, sampled
 from .tables import is_table, tabulated
+from .wording import find_wording, prepare_factors, resolve_control
 
 __all__ = ["DESIGNS", "planned"]
 
@@ -76,6 +77,18 @@ def planned(
     if control and isinstance(factors, Mapping) and has_share(load_model(model).Scenario):
         control = restate_baseline(control, factors)
 
+    sources: list[Mapping[str, Any]] = []
+    if isinstance(factors, Mapping):
+        factors = prepare_factors(model, factors)
+        control = control and resolve_control(control, factors)
+        nested = nested and {
+            condition: prepare_factors(model, below) if isinstance(below, Mapping) else below
+            for condition, below in nested.items()
+        }
+        sources = [factors, *(nested or {}).values(), control or {}]
+    elif isinstance(factors, Design):
+        sources = [{**factors.levels, **factors.named}]
+
     is_named = isinstance(design, str) and design in DESIGNS
     table = design if not is_named and is_table(design) else None
     if table is None and not is_named:
@@ -95,11 +108,6 @@ def planned(
         and isinstance(factors, Mapping)
         and any("." in str(each) for each in factors)
     ):
-        # an iterator can be read only once
-        factors = {
-            name: levels(each, name, distinct=False) if isinstance(each, Iterator) else each
-            for name, each in factors.items()
-        }
         if ".py:" in repr((factors, nested, control)):  # a class shows which parameters it has
             from ..user_code.own_parts import import_parts  # this module needs designs itself
 
@@ -129,6 +137,7 @@ def planned(
         elif table is not None:
             listed = tabulated(table, kind.Scenario.model_fields)
             given, notes = _beside_table(listed, given), listed.notes
+            sources.insert(0, listed)
         if table is None and design in METHODS:
             whole = _sample(kind, given, where, control or {}, points, design, seed)
         else:
@@ -140,8 +149,10 @@ def planned(
         raise _with_brackets(error, model, factors) from None
     plan = replace(plan, reach=reach, former=former)
     check_draws(plan)
+    unsized = plan.design
     if plan.resized:
         plan = replace(plan, design=with_sizes(plan.design, plan.resized))
+    plan = replace(plan, wording=find_wording(plan, unsized, sources))
     if most is not None:
         check_integer("most", most, 1)
         if until is None:

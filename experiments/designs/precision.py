@@ -16,7 +16,7 @@ References
        Biometrika 26 (1934) 404-413, doi:10.1093/biomet/26.4.404.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Final, Self
 
@@ -26,6 +26,7 @@ from scipy.special import betaincinv, stdtrit
 
 from ...core.errors import InputError, UnknownNameError, quoted
 from ...models.records import Column
+from ..frames.derived import list_derived
 from ..frames.outcomes import gaps_of, is_cut, outcome_ends
 
 if TYPE_CHECKING:
@@ -78,12 +79,16 @@ class Precision:
             raise InputError(f"most={most} must be at least replicates={first}, the size of the first round")
         return cls({str(name): float(width) for name, width in widths.items()}, int(first), int(most))
 
-    def check(self, columns: Mapping[str, Column]) -> None:
+    def check(self, columns: Mapping[str, Column], headlines: Iterable[str] = ()) -> None:
         """Raise InputError if an outcome is not a column of the runs, or has no mean."""
+        known = [*columns, *list_derived(columns, headlines)]
         for outcome in self.widths:
-            if outcome not in columns:
-                raise UnknownNameError("outcome", outcome, columns)
-            if columns[outcome].dtype == "str" and f"{outcome}_step" not in columns:
+            is_issue = (
+                outcome.startswith("issue_") and "outcome_count" in columns
+            )  # only a run shows the issues
+            if outcome not in known and not is_issue:
+                raise UnknownNameError("outcome", outcome, known)
+            if outcome in columns and columns[outcome].dtype == "str" and f"{outcome}_step" not in columns:
                 raise InputError(f"until: {outcome} is a string, so it has no mean; use another outcome")
 
     @property

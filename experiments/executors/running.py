@@ -81,7 +81,7 @@ def run_plan(
     if cluster is not None and workers != 1:
         raise InputError(f"workers={workers} has no effect with a cluster; remove it, or remove the cluster")
     if plan.until is not None and not issubclass(plan.model, MesaModel):  # whose outcomes are not declared
-        plan.until.check(plan.layout.columns["runs"])
+        plan.until.check(plan.layout.columns["runs"], plan.model.headlines)
     Meter(budget)  # checks the budget
     if plan.speaking:
         check_workers(plan, workers, cluster, time_limit)

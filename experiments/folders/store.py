@@ -117,6 +117,8 @@ class Store:
                 # earlier versions refuse a study with further keys
                 self._manifest["study"] = {name: study[name] for name in study if name not in _BESIDE_STUDY}
                 self._manifest |= {f"study_{name}": study.get(name) for name in _BESIDE_STUDY}
+            if plan.wording:
+                self._manifest["wording"] = dict(plan.wording)
             if isinstance(plan.part, Part):
                 self._manifest["part"] = str(plan.part)
             self._manifest.pop("needed", None)

@@ -40,6 +40,8 @@ python -m accord.experiments.frames.column_page docs
   record it, use `record=["deals"]`. `Negotiation` also has `result.offers`, with one row for each offer and answer, and
   its text. To record it, use `record=["offers"]`. `Market` has its bids and asks in the same frame, and
   `result.accusations` with `record=["accusations"]`.
+- `runs` also has the headline results that combine several columns, such as `deal_share`, and a column `NAME_held` for
+  each property. [Analyse a sweep with pandas](pandas.md) explains them.
 - The factors of a sweep are columns of `runs`, next to `replicate`. `accord show MODEL` explains them.
 - Numbers without a unit, and texts, have the unit 1. Opinions have the unit of the initial opinions. Money and value
   have the unit of the model's prices and preferences. A round is the time that a message takes by default.

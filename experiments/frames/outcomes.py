@@ -13,6 +13,7 @@ from ...core.errors import InputError, SettingWarning, UnknownNameError
 from ...models.records import price_column
 from ...models.scenario import Scenario
 from ..user_code.loading import known_model
+from .quantities import COMBINED, Quantity, combine_properties
 from .truth_values import convert_truth_values
 
 if TYPE_CHECKING:
@@ -22,7 +23,9 @@ if TYPE_CHECKING:
 
 __all__ = [
     "NO_OUTCOMES",
+    "decide_quantity",
     "decided",
+    "find_quantity",
     "gaps_of",
     "has_lists",
     "has_status",
@@ -142,6 +145,13 @@ def outcome_values(runs: "pd.DataFrame", outcome: str) -> "pd.Series[Any]":
 
 def outcome_ends(runs: "pd.DataFrame", outcome: str) -> "tuple[pd.Series[Any], pd.Series[Any]]":
     """Return an outcome twice: with its inconclusive runs as failures, and with them as successes."""
+    if quantity := find_quantity(runs, outcome):
+        reached, gaps = decide_quantity(runs, quantity)
+        lower = reached.mask(gaps["untested"]) if "untested" in gaps else reached
+        upper = lower.mask(gaps["inconclusive"], 1) if "inconclusive" in gaps else lower
+        is_share = quantity.is_share or lower.dropna().isin([0, 1]).all()
+        return (lower.astype("boolean"), upper.astype("boolean")) if is_share else (lower, upper)
+
     values = outcome_values(with_failed_negotiations(runs), outcome)
     is_open = gaps_of(runs, outcome).get("inconclusive")
     return (values, values) if is_open is None else (values.mask(is_open, False), values.mask(is_open, True))
@@ -151,6 +161,8 @@ def gaps_of(runs: "pd.DataFrame", outcome: str) -> "dict[str, Marks]":
     """Mark the runs in which a property was "untested" or "inconclusive", or in which a duration was "unfinished"."""
     if outcome not in runs:
         return {}
+    if quantity := find_quantity(runs, outcome):
+        return decide_quantity(runs, quantity)[1]
     if is_property(runs, outcome):
         return decided(with_failed_negotiations(runs), [outcome])[1]
     unfinished = is_unfinished(runs, outcome)
@@ -244,6 +256,40 @@ def decided(
     untested = _names(runs, properties[0]) & is_judged & ~failed & ~is_open
     values = (~failed).astype(float).where(is_judged & ~is_open & ~untested)
     return values, {"untested": untested, "inconclusive": is_open}
+
+
+def decide_quantity(runs: "pd.DataFrame", quantity: Quantity) -> "tuple[pd.Series[float], dict[str, Marks]]":
+    """Return the value that a quantity has reached in each run, and mark the untested and the inconclusive runs."""
+    if quantity.properties:
+        runs = with_failed_negotiations(runs)
+        values, gaps = decided(runs, quantity.properties, quantity.fails(runs) if quantity.fails else None)
+        return values.mask(gaps["inconclusive"], 0), gaps
+
+    ok = is_ok(runs)
+    given = quantity.of(runs[ok]) if ok.any() else ok[ok]
+    values = given.astype("float64").reindex(runs.index)
+    gaps = {}
+    if quantity.is_awaited:
+        gaps["inconclusive"] = is_cut(runs) & (values < 1)
+    if quantity.tested:
+        gaps["untested"] = ok & ~marks(quantity.tested(runs)) & (values == 0)
+    return values, gaps
+
+
+def find_quantity(runs: "pd.DataFrame", name: str) -> Quantity | None:
+    """Return the quantity from which accord has derived a column, such as `deal_share`; None for other columns."""
+    if name not in runs.columns or runs[name].dtype != "float64":
+        return None
+    judged = name.removesuffix("_held")
+    quantity = combine_properties(name, judged) if is_property(runs, judged) else COMBINED.get(name)
+    if quantity is None or not {*quantity.needs} <= {*runs.columns}:
+        return None
+    if "model" in runs.columns and not any(":" in str(model) for model in runs["model"].unique()):
+        return quantity
+
+    # a user's model can have a column with this name and another meaning
+    known = runs[runs[name].notna()]
+    return quantity if (quantity.of(known) == known[name]).all() else None
 
 
 def with_failed_negotiations(runs: "pd.DataFrame", verdict: str = "violated") -> "pd.DataFrame":

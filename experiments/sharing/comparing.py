@@ -173,7 +173,9 @@ def compare(first: Result | Path | str, second: Result | Path | str) -> "pd.Data
 
 def _shared_runs(results: Sequence[Result]) -> list["pd.DataFrame"]:
     """Return the runs without the outcomes and properties that only one version of accord has."""
-    runs, kind = [each.runs for each in results], known_model(results[0].model)
+    # derived columns would only repeat the differences of the stored ones
+    runs = [result.runs.loc[:, result.runs.columns.isin([*result.columns["runs"]])] for result in results]
+    kind = known_model(results[0].model)
     if kind is None:
         return runs
     own = {*kind.outcomes, *(each.name + end for each in kind.properties for end in ("", "_step"))}

@@ -50,6 +50,8 @@ def _details(part: Any) -> tuple[Any, ...]:
         if type(value) in (str, bool):
             # `Given` has only the resulting links in its canonical form, but an option such as `undirected` adds a note
             details.append(value)
+        elif field == "function":  # the key keeps the part alive, so no other function gets this id
+            details.append(id(value))
         elif isinstance(value, Network):
             details.append(value.fingerprint)
         elif hasattr(type(value), "digest"):  # a bargain or a matrix, whose digest leaves these out

@@ -11,6 +11,7 @@ from ...core.errors import InputError
 from .network import Network
 from .standstill import note_built
 from .topologies import Topology, topologies
+from .topologies._function import is_function
 
 __all__ = ["network"]
 
@@ -50,7 +51,7 @@ def network(choice: Any, *, rng: "int | np.random.Generator | None" = None, **pa
     """
     if isinstance(choice, str) and choice in topologies:
         topology = topologies[choice](**parameters)
-    elif not isinstance(choice, str | PathLike | Mapping | Topology):
+    elif not isinstance(choice, str | PathLike | Mapping | Topology) and not is_function(choice):
         given: Any = topologies["given"]
         topology = given(choice, **parameters)  # `directed` says how to read a matrix
     else:

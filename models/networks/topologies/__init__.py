@@ -1,8 +1,10 @@
 """Topologies: descriptions of networks, with the parameters that the literature uses. Each file defines one topology.
 
 The method `build` returns the network that a topology describes. The catalogue also accepts the path of a user's own
-file, and a graph, matrix or list of edges made in Python.
+file, a graph, matrix or list of edges made in Python, and a function of `seed` that returns a networkx graph.
 """
+
+from typing import Any
 
 from ....core.catalogue import Catalogue, FileCatalogue
 from ..files import SUFFIXES
@@ -19,6 +21,7 @@ from ._base import (
     innermost,
     rectangles,
 )
+from ._function import FromFunction, is_function
 
 __all__ = [
     "Connected",
@@ -36,7 +39,13 @@ __all__ = [
 ]
 
 
-topologies: Catalogue[type[Topology]] = FileCatalogue(
+class _Topologies(FileCatalogue[type[Topology]]):
+    def choose(self, choice: Any) -> Any:
+        """Return the topology that a choice stands for, which can also be a function of `seed`."""
+        return FromFunction(function=choice) if is_function(choice) else super().choose(choice)
+
+
+topologies: Catalogue[type[Topology]] = _Topologies(
     __name__,
     "network",
     SUFFIXES,

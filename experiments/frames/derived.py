@@ -1,0 +1,41 @@
+"""Derived columns: the headline results and the verdicts as numbers. They are computed when the runs are read."""
+
+from collections.abc import Iterable, Mapping
+from typing import TYPE_CHECKING
+
+from ...models.records import Column
+from .outcomes import decide_quantity, is_property
+from .quantities import COMBINED, Quantity, combine_properties
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+__all__ = ["add_derived_columns", "list_derived"]
+
+
+def list_derived(stored: Mapping[str, Column], headlines: Iterable[str]) -> dict[str, Quantity]:
+    """Return the quantities that runs with these stored columns get, by name."""
+    derived = {name: COMBINED[name] for name in headlines if name in COMBINED}
+    for name, column in stored.items():
+        if column.dtype == "str" and f"{name}_step" in stored:
+            derived[f"{name}_held"] = combine_properties(name, name)
+    return {name: quantity for name, quantity in derived.items() if {*quantity.needs} <= stored.keys()}
+
+
+def add_derived_columns(runs: "pd.DataFrame", derived: Mapping[str, Quantity]) -> "pd.DataFrame":
+    """Return the runs with a column for each quantity, which is missing where a run did not decide it."""
+    import pandas as pd
+
+    columns = {}
+    for name, quantity in derived.items():
+        if name in runs.columns or not all(is_property(runs, judged) for judged in quantity.properties):
+            continue
+        values, gaps = decide_quantity(runs, quantity)
+        for is_undecided in gaps.values():
+            values = values.mask(is_undecided)
+        columns[name] = values
+    if not columns:
+        return runs
+
+    place = list(runs.columns).index("seconds")
+    return pd.concat([runs.iloc[:, :place], pd.DataFrame(columns), runs.iloc[:, place:]], axis=1)

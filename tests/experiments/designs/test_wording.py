@@ -1,0 +1,69 @@
+"""Levels keep the words and the names that the user gave to them."""
+
+from pathlib import Path
+from typing import Any
+
+import accord
+import mesa
+import networkx as nx
+import pytest
+
+
+def list_categories(result: accord.Result, factor: str = "network") -> list[str]:
+    return result.to_pandas()[factor].cat.categories.tolist()
+
+
+def test_typed_levels_survive_growing_and_resuming(tmp_path: Path) -> None:
+    typed = ["ring( n=6 )", "complete(n=10)", "star(5)"]
+    accord.sweep("averaging", network=typed[:2], max_steps=2, out=tmp_path)
+    accord.sweep("averaging", network=typed, max_steps=2, out=tmp_path)
+    result = accord.resume(tmp_path)
+    assert list_categories(result) == result.to_pandas()["network"].tolist() == typed
+    assert "contains 'complete' for complete(n=10)" in repr(result.summary())
+
+    del result.manifest["wording"]  # as in a folder of an earlier version
+    assert list_categories(result) == ["ring(n=6)", "complete(n=10)", "star(n=5)"]
+
+
+def test_names_stand_for_their_levels(tmp_path: Path) -> None:
+    networks = {"Line, short": nx.path_graph(5), "Circle": "ring(n=7)"}
+    traitors = accord.named({"Nobody": 0, "Two": 2})
+    control = {"traitors": "Nobody"}
+    accord.sweep("averaging", network=networks, traitors=traitors, control=control, max_steps=2, out=tmp_path)
+    result = accord.Result.open(tmp_path)
+    assert list_categories(result, "traitors") == ["Nobody", "Two"]
+    chosen = result.select(network="Line, short", traitors="Two").runs
+    assert chosen[["nodes", "traitors"]].to_numpy().tolist() == [[5, 2]]
+    row = result.summary("nodes", against={"network": "Circle"}).iloc[0]
+    assert row[["network", "traitors", "nodes"]].tolist() == ["Line, short", "Two", -2]
+    assert "Circle" in result.latex()
+
+
+def test_names_show_the_sizes_that_another_factor_sets() -> None:
+    factors = {"network": {"Club": "karate", "Circle": "ring"}, "network.n": [5, 7], "max_steps": 1}
+    assert list_categories(accord.sweep("averaging", factors)) == ["Club", "Circle (n=5)", "Circle (n=7)"]
+
+
+class Village(accord.Society):
+    def __init__(self, **settings: Any) -> None:
+        super().__init__(mesa.Agent, **settings)
+
+
+@pytest.mark.parametrize("model", ["averaging", Village])
+def test_a_function_draws_a_network_for_each_replicate(model: Any) -> None:
+    networks = {
+        "Seeded": lambda seed: nx.gnp_random_graph(12, 0.5, seed=seed),
+        "Careless": lambda seed: nx.gnp_random_graph(15, 0.5),
+    }
+    first, second = (accord.sweep(model, network=networks, max_steps=1, replicates=3) for _ in range(2))
+    assert first.runs["edges"].tolist() == second.runs["edges"].tolist()
+    assert first.select(network="Careless").runs["nodes"].tolist() == [15] * 3
+    assert first.select(network="Seeded").runs["edges"].nunique() > 1
+    assert first.summary()["network"].tolist() == [*networks]
+
+
+def test_wrong_names_and_functions_are_refused() -> None:
+    with pytest.raises(accord.InputError, match="is not a name"):
+        accord.named({"": 1})
+    with pytest.raises(accord.InputError, match="no networkx graph"):
+        accord.sweep("averaging", network=lambda seed: 3)
