@@ -83,8 +83,6 @@ class Strategies:
                 f"{owner_of(model.Scenario)} has no traitors that follow a conduct; use one of "
                 f"{', '.join(models_with('conduct', 'silent'))}"
             )
-        if SHARE in factors and has_share(model.Scenario):
-            raise InputError(f"{SHARE}: this search chooses single parties; give their number as traitors")
         ranges = {
             name: each
             for name, each in factors.items()
@@ -96,8 +94,9 @@ class Strategies:
             if factor not in ranges
         }
         ranges = {name.removeprefix("conduct."): each for name, each in ranges.items()}
-        if (count := len(given.get("traitors", ()))) > 1:
-            problem = f"traitors has {count} levels, but the number of traitors is not part of a strategy"
+        amount = SHARE if SHARE in given and has_share(model.Scenario) else "traitors"
+        if (count := len(given.get(amount, ()))) > 1:
+            problem = f"{amount} has {count} levels, but the number of traitors is not part of a strategy"
             raise InputError(f"{problem}; give one level")
         # a factor such as "conduct.share" is part of the conducts, because the search replaces the whole conduct
         own = {factor: given.pop(factor) for factor in [*given] if factor.partition(".")[0] == "conduct"}
@@ -115,6 +114,8 @@ class Strategies:
         }
         first = {factor: next(iter(each.values())) for factor, each in chosen.items()}
         scenario, candidates = _candidates(model, {**settings, **first}, lies, ranges)
+        if amount == SHARE:  # with both, the model refuses a strategy that would change the number
+            settings["traitors"] = scenario.traitors
         nodes, network = np.empty(0, dtype=np.intp), None
         if "placement" in fields and "placement" not in given:
             # a table of parties can change the network

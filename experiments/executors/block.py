@@ -2,7 +2,7 @@
 
 import traceback
 from collections.abc import Iterable, Iterator, Mapping
-from contextlib import closing, contextmanager, nullcontext
+from contextlib import closing, contextmanager, nullcontext, suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from itertools import islice
@@ -109,6 +109,18 @@ class Block:
         """Return one block for each run."""
         return [Block(self.values, (run,), (seed,)) for run, seed in zip(self.runs, self.seeds, strict=True)]
 
+    def record_count(self, model: Any = None) -> Record | None:
+        """Return the record of a failed run, which has only the number of traitors that a share stands for.
+
+        Parameters that are not yet a scenario need the `model`, whose checks can call code of the user.
+        """
+        values = self.values
+        if model is not None and isinstance(values, Mapping) and SHARE in values:
+            with suppress(Exception, SystemExit):  # the run has failed with the same error
+                values = model.Scenario(**values)
+        count = _report_count(values) if isinstance(values, Scenario) else {}
+        return Record(count) if count else None
+
 
 class _ByRun(dict[Any, Any]):
     """The values of a block whose runs have different levels, by the number of the run."""
@@ -135,7 +147,7 @@ def perform(job: Job, block: Block) -> Packet | None:
     except (Exception, SystemExit) as error:  # a model that calls sys.exit() must not end the sweep
         if len(block.runs) > 1:
             return None
-        return Packet.of([_failed(block.runs[0], error, start)])
+        return Packet.of([_failed(block.runs[0], error, start, block.record_count(job.model))])
 
 
 @contextmanager
@@ -198,23 +210,29 @@ def _spoken(job: Job, scenario: Scenario, run: int, seed: Seed) -> Outcome | Non
             record = job.model(scenario, rng=seed, record=job.record).run().recorded()
         except InvalidAnswers as error:
             return Outcome(
-                run, status_of(error), perf_counter() - start, Record(usage.counts), one_line(error)
+                run,
+                status_of(error),
+                perf_counter() - start,
+                _add_count(Record(usage.counts), scenario),
+                one_line(error),
             )
         except (Exception, SystemExit) as error:
             if isinstance(error, HaltError) and job.meter is not None:
                 job.meter.stop(str(error))
                 return None
-            return _failed(run, error, start)
+            return _failed(run, error, start, Block(scenario, (run,), (seed,)).record_count())
     record = _add_count(record, scenario)
     status = RunStatus(status_by_ending(record.run) or RunStatus.OK)
     reasons = (one_line(each) for each in usage.stops if status_of(each) is status)
     return Outcome(run, status, perf_counter() - start, record, next(reasons, None))
 
 
-def _failed(run: int, error: BaseException, start: float) -> Outcome:
+def _failed(run: int, error: BaseException, start: float, record: Record | None) -> Outcome:
     text = "".join(traceback.format_exception(error))
     text = text if len(text) <= _LONGEST else f"{text[:1000]}\n...\n{text[-_LONGEST:]}"
-    return Outcome(run, RunStatus.FAILED, perf_counter() - start, error=one_line(error), traceback=text)
+    return Outcome(
+        run, RunStatus.FAILED, perf_counter() - start, record, error=one_line(error), traceback=text
+    )
 
 
 def status_of(error: BaseException) -> RunStatus:

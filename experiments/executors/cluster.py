@@ -257,7 +257,8 @@ class _Tasks:
                 self._alone.extend(single for block in blocks for single in block.split())
             elif blocks:
                 text = f"each Dask worker that computed it died, the last one at {error.last_worker.address}"
-                yield Packet.of([Outcome(blocks[0].runs[0], RunStatus.CRASHED, 0.0, error=text)])
+                record = blocks[0].record_count()
+                yield Packet.of([Outcome(blocks[0].runs[0], RunStatus.CRASHED, 0.0, record, error=text)])
             return
         except ImportError as error:
             raise InputError(

@@ -3,6 +3,7 @@
 import accord
 import mesa
 import pytest
+from accord.analysis.questions.strategies import Strategies
 from accord.models import Averaging, models
 
 RINGS = {"network": "ring", "network.n": [9, 10], "max_steps": 3}
@@ -86,3 +87,21 @@ class Reporting(accord.Society):
 
 def test_a_reporter_keeps_the_name():
     assert accord.sweep(Reporting, {"max_steps": 1}, workers=1).runs["traitor_share"].tolist() == [0.7]
+
+
+class Failing(accord.Society):
+    def step(self):
+        if len(self.at) == 10:
+            raise ValueError("too many")
+
+
+def test_a_failed_run_has_its_count():
+    runs = accord.sweep(Failing, RINGS | {"traitor_share": 0.25, "conduct": "honest"}, workers=1).runs
+    assert runs["status"].tolist() == ["ok", "failed"]
+    assert runs["traitors"].tolist() == [2, 3]
+
+
+def test_an_attack_takes_one_share():
+    assert Strategies.of(Averaging, {"network": "ring(n=10)", "traitor_share": 0.25}).traitors == 3
+    with pytest.raises(accord.InputError, match="traitor_share has 2 levels"):
+        Strategies.of(Averaging, {"traitor_share": [0.1, 0.25]})
