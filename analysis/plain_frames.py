@@ -18,12 +18,12 @@ from .sweep_plots.factor_labels import factor_labels
 __all__ = ["build_frame"]
 
 _RENAMED = {
-    ("dispatch", "runs"): {"events": "grid_events"},
-    ("legislature", "runs"): {"proposer": "proposer_node"},
-    ("optimisation", "runs"): {"loss": "loss_function"},
-    ("treaty", "runs"): {"deal": "deal_number"},
+    "dispatch": {"events": "grid_events"},
+    "legislature": {"proposer": "proposer_node"},
+    "optimisation": {"loss": "loss_function"},
+    "treaty": {"deal": "deal_number"},
 }
-"""New names for the columns whose name has another type in other models, by model and table."""
+"""New names for the columns whose name has another type in other models, by model."""
 _BYTES_PER_CELL = 24  # a number, and two copies of it while the frame is built
 _USUAL_MEMORY = 16 * 2**30  # bytes, for systems that do not report their memory
 
@@ -32,11 +32,12 @@ def build_frame(result: Result, table: str, *, carry: bool) -> pd.DataFrame:
     """Return a table of a sweep with its factors, in plain types."""
     runs = result.runs
     factors = pd.DataFrame({name: _label_factor(result, name) for name in result.factors}, index=runs.index)
-    factors = factors.rename(columns=_RENAMED.get((result.model, "runs"), {}))
+    renamed = _RENAMED.get(result.model, {})
+    factors = factors.rename(columns=renamed)
     first = [f"{name}_held" if f"{name}_held" in runs else name for name in headlines(result).names]
 
     if table == "runs":
-        rows = _rename_witnesses(runs.drop(columns=[*result.factors]))
+        rows = _rename_witnesses(runs.drop(columns=[*result.factors])).rename(columns=renamed)
     else:
         rows = _carry_steps(result, carry=carry) if table == "steps" else _read_table(result, table)
         places = pd.Index(runs["run"]).get_indexer(pd.Index(rows["run"]))
@@ -45,7 +46,8 @@ def build_frame(result: Result, table: str, *, carry: bool) -> pd.DataFrame:
 
     order = dict.fromkeys(name for name in (*first, *rows.columns) if name in rows.columns)
     rows = pd.DataFrame({name: _simplify_type(rows[name]) for name in order}, copy=False)
-    rows = rows.rename(columns=_RENAMED.get((result.model, "parties" if table == "agents" else table), {}))
+    if table == "deals" and "outcome" in rows and not pd.api.types.is_numeric_dtype(rows["outcome"]):
+        rows = rows.rename(columns={"outcome": "outcome_text"})  # in markets, the outcome is a price
     rows = rows.rename(columns=free_names([*rows.columns], [*factors.columns], "_recorded"))
     frame = pd.concat([factors, rows], axis=1)
     return frame.dropna(axis=1, how="all") if len(frame) else frame
@@ -121,8 +123,15 @@ def _carry_steps(result: Result, *, carry: bool) -> pd.DataFrame:
 
     # the rule of the plots, applied to the numbers of the rows, says which row stands for each run and step
     sources = at_steps(recorded.assign(row=np.arange(len(recorded))), runs, "row", every).to_numpy()
-    is_known = ~np.isnan(sources)
-    rows = steps.iloc[sources[is_known].astype(np.intp)].reset_index(drop=True)
+
+    # after the limit of a setting, only its fastest runs would have rows, so its curve ends there
+    last = runs["run"].map(recorded.groupby("run")["step"].max())
+    settings = runs["run"] // result.replicates
+    has_limit = is_stopped(runs).groupby(settings).transform("any")
+    ends = last.groupby(settings).transform("max").where(has_limit, np.inf).to_numpy()
+
+    is_known = ~np.isnan(sources) & (every <= ends[:, np.newaxis])
+    rows: pd.DataFrame = steps.iloc[sources[is_known].astype(np.intp)].reset_index(drop=True)
     times = every[is_known.nonzero()[1]]
     return rows.assign(step=times, carried=rows["step"] != times)
 

@@ -55,7 +55,10 @@ def headlines(result: Result) -> Headlines:
         # the steps of a model that never ends by itself only repeat its limit
         is_limit = len(own) > 1 and runs["steps"].nunique() <= 1
         names = [*own[:-1], *properties(result), *(() if is_limit else own[-1:])]
-    filled = [name for name in names if name not in runs.columns or runs[name].notna().any()]
+    # a derived column is empty if all runs are inconclusive, but its share still has a range
+    filled = [
+        name for name in names if name not in stored or name not in runs.columns or runs[name].notna().any()
+    ]
     remark = (
         f"These runs lack the result {', '.join(f'`{each}`' for each in lacking)}, so the next one is shown."
         if lacking

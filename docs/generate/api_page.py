@@ -75,7 +75,8 @@ _TASKS = {
     "Extend other models, or write one": "core agents models",
 }
 _MEMBERS = {
-    "accord.Result": "open runs steps parties deals offers failed select only changes tidy summary plot latex report "
+    "accord.Result": "open runs steps parties deals offers failed select only changes to_pandas summary plot latex "
+    "report "
     "replay shrink",
     "accord.Society": "links meetings rewire hear imitate",
     "accord.Study": "run",

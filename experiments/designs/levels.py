@@ -278,7 +278,7 @@ def labels(read: Sequence[Any], written: Callable[[Any], Any] = label) -> list[A
 
 def exactly(level: Any, checksum_of: Callable[[Any], str] = checksum) -> Any:
     """Return the whole content of a level as plain JSON values. Objects of the user have a checksum of it."""
-    if isinstance(level, FromFunction):  # two functions can agree in one draw
+    if isinstance(level, FromFunction):  # two functions can agree in a few draws
         return {**level.canonical(), "function": value_checksum(level.function)}
     if isinstance(level, Parameters):
         try:

@@ -35,7 +35,7 @@ def test_pandas_gives_the_means_of_the_summary_and_of_the_plot(name: str) -> Non
     means = result.to_pandas("steps").groupby("step").mean(numeric_only=True)
     for column in means.columns.intersection([*models[name].step_outcomes])[:2]:
         drawn = over_time(result, column, ["max_steps"]).numbers
-        assert means[column].tolist() == pytest.approx(drawn.iloc[:, 0].tolist(), nan_ok=True)
+        assert means[column].tolist() == pytest.approx(drawn["mean"].tolist(), nan_ok=True)
 
 
 @pytest.mark.parametrize("table", ["runs", "steps", "parties", "deals"])
@@ -51,6 +51,7 @@ def test_ended_runs_keep_their_state_and_cut_runs_do_not(monkeypatch: pytest.Mon
     recorded = steps[~steps["carried"]].reset_index(drop=True)
     pd.testing.assert_frame_equal(recorded, result.to_pandas("steps", carry=False))
     assert result.runs["tolerated"].isna().tolist() == [False, False, True, True]
+    assert result.select(network="ring(n=30)").summary()["tolerated_upper"].tolist() == [1, 1]
 
     with pytest.raises(accord.InputError, match=r"record=..parties"):
         result.to_pandas("agents")

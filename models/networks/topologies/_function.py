@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from functools import cached_property
 from inspect import Parameter
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 from pydantic import Field
@@ -15,6 +15,14 @@ from ..network import Network
 from ._base import Connected, RandomTopology, Seed
 
 __all__ = ["FromFunction", "is_function"]
+
+_EXAMPLES = 4  # number of graphs that are drawn to identify a function and to learn its size
+
+
+class _Example(NamedTuple):
+    nodes: int
+    links: int
+    digest: str
 
 
 def is_function(choice: Any) -> bool:
@@ -29,8 +37,32 @@ class FromFunction(RandomTopology):
     connected: Connected = "redraw"
     seed: Seed = None
 
+    @property
+    def size(self) -> tuple[float, float] | None:
+        """Numbers of nodes and links of one example; None if the examples differ in their nodes."""
+        first = self._examples[0]
+        return (
+            (first.nodes, first.links)
+            if all(example.nodes == first.nodes for example in self._examples)
+            else None
+        )
+
+    @property
+    def room(self) -> None:
+        """Unknown, because the function builds the graph."""
+        return None
+
     def draw(self, rng: np.random.Generator) -> Network:
-        seed = int(rng.integers(2**32))
+        network = self._call_function(int(rng.integers(2**32)))
+        # settings such as `traitor_share` rely on the size, except in the largest component
+        if self.size and network.n != self.size[0] and not self.connected.startswith("giant"):
+            raise InputError(
+                f"network={self} usually has {self.size[0]} nodes, but one graph has {network.n}; to allow "
+                "different sizes, set network.connected=giant"
+            )
+        return network
+
+    def _call_function(self, seed: int) -> Network:
         parameter = read_signature(self.function).parameters.get("seed")
         has_keyword = parameter is not None and parameter.kind != Parameter.POSITIONAL_ONLY
         advice = "give a function of seed, such as lambda seed: nx.gnp_random_graph(20, 0.3, seed=seed)"
@@ -50,13 +82,14 @@ class FromFunction(RandomTopology):
         return str(getattr(function, "__name__", type(function).__name__)).strip("<>")
 
     @cached_property
-    def _example(self) -> str:
-        """The digest of one draw."""
-        return self.draw(np.random.default_rng(0)).digest
+    def _examples(self) -> list[_Example]:
+        networks = map(self._call_function, range(_EXAMPLES))
+        return [_Example(network.n, network.m, network.digest) for network in networks]
 
     def canonical(self) -> dict[str, Any]:
-        """Return the digest of one draw in the place of the function."""
-        return {"name": "function", "example": self._example, "connected": self.connected, "seed": self.seed}
+        """Return the digests of some graphs in the place of the function."""
+        digests = [example.digest for example in self._examples]
+        return {"name": "function", "examples": digests, "connected": self.connected, "seed": self.seed}
 
     def __str__(self) -> str:
         return f"function({self._function_name})"

@@ -254,3 +254,11 @@ def test_the_first_wrong_point_of_a_long_range_is_found_without_the_points_befor
 def test_a_single_wrong_point_among_many_is_found(ruled: Any) -> None:
     with pytest.raises(InputError, match="at the point high=-1"):
         plan(ruled, {"high": [*range(1234), -1, *range(1234, 1300)]})
+
+
+def test_a_level_of_zero_does_not_hide_the_notes_of_other_numbers(monkeypatch: pytest.MonkeyPatch) -> None:
+    plan = Plan.of("averaging", {"traitors": [0, 3]}, 1, 0, ())
+    monkeypatch.setattr(
+        plan.model.Scenario, "reading_notes", lambda scenario, _: [f"{scenario.traitors} lie"]
+    )
+    assert plan.notes() == ["0 lie", "3 lie"]

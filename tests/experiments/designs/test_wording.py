@@ -14,7 +14,7 @@ def list_categories(result: accord.Result, factor: str = "network") -> list[str]
 
 
 def test_typed_levels_survive_growing_and_resuming(tmp_path: Path) -> None:
-    typed = ["ring( n=6 )", "complete(n=10)", "star(5)"]
+    typed = ["ring( n=10 )", "complete(n=10)", "star(10)"]
     accord.sweep("averaging", network=typed[:2], max_steps=2, out=tmp_path)
     accord.sweep("averaging", network=typed, max_steps=2, out=tmp_path)
     result = accord.resume(tmp_path)
@@ -22,7 +22,7 @@ def test_typed_levels_survive_growing_and_resuming(tmp_path: Path) -> None:
     assert "contains 'complete' for complete(n=10)" in repr(result.summary())
 
     del result.manifest["wording"]  # as in a folder of an earlier version
-    assert list_categories(result) == ["ring(n=6)", "complete(n=10)", "star(n=5)"]
+    assert list_categories(result) == ["ring(n=10)", "complete(n=10)", "star(n=10)"]
 
 
 def test_names_stand_for_their_levels(tmp_path: Path) -> None:
@@ -41,7 +41,9 @@ def test_names_stand_for_their_levels(tmp_path: Path) -> None:
 
 def test_names_show_the_sizes_that_another_factor_sets() -> None:
     factors = {"network": {"Club": "karate", "Circle": "ring"}, "network.n": [5, 7], "max_steps": 1}
-    assert list_categories(accord.sweep("averaging", factors)) == ["Club", "Circle (n=5)", "Circle (n=7)"]
+    with pytest.warns(UserWarning, match="does not apply to karate"):
+        result = accord.sweep("averaging", factors)
+    assert list_categories(result) == ["Club", "Circle (n=5)", "Circle (n=7)"]
 
 
 class Village(accord.Society):
@@ -55,7 +57,9 @@ def test_a_function_draws_a_network_for_each_replicate(model: Any) -> None:
         "Seeded": lambda seed: nx.gnp_random_graph(12, 0.5, seed=seed),
         "Careless": lambda seed: nx.gnp_random_graph(15, 0.5),
     }
-    first, second = (accord.sweep(model, network=networks, max_steps=1, replicates=3) for _ in range(2))
+    first, second = (
+        accord.sweep(model, network=networks, traitor_share=0, max_steps=1, replicates=3) for _ in range(2)
+    )
     assert first.runs["edges"].tolist() == second.runs["edges"].tolist()
     assert first.select(network="Careless").runs["nodes"].tolist() == [15] * 3
     assert first.select(network="Seeded").runs["edges"].nunique() > 1
