@@ -230,6 +230,10 @@ class Scenario(Parameters):
         """
         return []
 
+    def _find_step_limit(self) -> int:
+        """Return the limit with which the `planned_steps` are compared."""
+        return int(self.max_steps or Scenario.model_fields["max_steps"].default)
+
     def cautions(self) -> list[str]:
         """Return one sentence for each setting that decides the results although users may not notice it, with a fix.
 
@@ -238,7 +242,7 @@ class Scenario(Parameters):
         """
         if self.max_steps != type(self).model_fields["max_steps"].default:
             return []  # another limit than the default is a cut that the user has chosen
-        limit = self.max_steps or Scenario.model_fields["max_steps"].default
+        limit = self._find_step_limit()
         return [
             f"{name}={getattr(self, name)} plans a longer run than max_steps={limit} allows; use "
             f"max_steps={ceil(min(steps, _MOST_STEPS))} or more"

@@ -14,12 +14,12 @@ from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.random import Random
 from ...agents.conducts.replaying import Replaying
 from ...agents.conducts.stale import Stale
+from ...agents.messages.protocols import Faults, Problem
 from ...agents.opinions.rules import Contact
 from ...agents.party.parts import Agents
 from ...agents.stores.protocols.raft import Raft
 from ...core.by_party import parts_of
 from ...core.parameters import has_own_code, is_of_accord, name_of
-from ...models import models
 from ...models.bargaining.domains.trade import Trade
 from ...models.bargaining.procedures.alternating_offers import AlternatingOffers
 from ...models.bargaining.procedures.sealed_offers import SealedOffers
@@ -44,7 +44,6 @@ ANY = "any model of accord"
 NESTED = "any model that was observed twice"
 OWN_CODE = "any model with code of the user"
 _CONTROLLED = "any sweep with control runs"
-_TRIAL_STEPS = 3
 _DRAWS = 5  # of a random domain, to find ties
 
 
@@ -53,12 +52,14 @@ class Correction(NamedTuple):
 
     `model` is its name. `meaning` says what has changed, as the end of a sentence. `concerns` says whether the results
     of a scenario can have changed. `frame` is the only frame that has changed, or empty for any frames.
+    If a `symptom` is given, a folder is affected only if this function also finds it in the stored frame `runs`.
     """
 
     model: str
     meaning: str
     concerns: Callable[[Any], bool]
     frame: str = ""
+    symptom: Callable[[Any], bool] | None = None
 
 
 def lost_the_seats(manifest: Mapping[str, Any]) -> bool:
@@ -223,16 +224,32 @@ def _relays_ratification(scenario: Any) -> bool:
     return scenario.network.is_random or not is_complete(build(scenario.topology, np.random.default_rng(0)))
 
 
-def _may_withstand(model: str, scenario: Any) -> bool:
-    """Return whether the honest parties of a trial start in agreement, or stand still, although traitors lie."""
-    if not (scenario.traitors and scenario.conduct.lies):
-        return False
-    if has_own_code(scenario) or scenario.conduct.needs_briefing:  # a trial would run code, or cost money
-        return False
-    trial: Any = models[model](scenario.but(max_steps=_TRIAL_STEPS), rng=0)
-    agrees = trial.verdict.agreement == "held"
-    first = np.delete(trial.opinions, trial.traitors, axis=0)
-    return agrees or np.array_equal(first, np.delete(trial.run().opinions, trial.traitors, axis=0))
+def _has_liars(scenario: Any) -> bool:
+    return bool(scenario.traitors and scenario.conduct.lies)
+
+
+def _may_have_lying_sender(scenario: Any) -> bool:
+    is_broadcast = scenario.protocol.problem is Problem.BROADCAST
+    return is_broadcast and _has_liars(scenario) and scenario.conduct.faults is Faults.BYZANTINE
+
+
+def _has_untested_attack(runs: Any, properties: str = "agreement|validity|optimality") -> bool:
+    """Return whether a run with traitors did not test one of the properties, which are a regular expression."""
+    has_traitors = runs["traitor_nodes"].fillna("") != ""
+    return bool(runs.loc[has_traitors, "vacuous"].str.contains(properties, na=False).any())
+
+
+def _has_untested_broadcast(runs: Any) -> bool:
+    return _has_untested_attack(runs[runs["covered"].eq(True)], "termination")
+
+
+def _has_late_violation(runs: Any, *properties: str) -> bool:
+    """Return whether a violation of one of the properties has the last step of its run."""
+    return any(
+        (runs[name].eq("violated") & runs[f"{name}_step"].eq(runs["steps"])).any()
+        for name in properties
+        if name in runs
+    )
 
 
 CORRECTIONS: Mapping[str, Correction] = {
@@ -495,10 +512,14 @@ CORRECTIONS: Mapping[str, Correction] = {
         "chain",
         "a violation has the step at which it began",
         lambda scenario: scenario.attack != "none" or scenario.delay > 0,
+        symptom=lambda runs: _has_late_violation(runs, "agreement", "validity"),
     ),
     "ledgers-dates": Correction("ledgers", "a violation has the step at which it began", _may_break_ledger),
     "sampling-dates": Correction(
-        "sampling", "a violation has the step at which it began", lambda scenario: True
+        "sampling",
+        "a violation has the step at which it began",
+        lambda scenario: True,
+        symptom=lambda runs: _has_late_violation(runs, "agreement", "validity"),
     ),
     "locks-dates": Correction(
         "locks", "termination_step is the step by which all threads had entered", lambda scenario: True
@@ -512,12 +533,44 @@ CORRECTIONS: Mapping[str, Correction] = {
     "withstood-lies": Correction(
         "averaging",
         "a lie that moves nobody counts as a test",
-        lambda scenario: _may_withstand("averaging", scenario),
+        _has_liars,
+        symptom=_has_untested_attack,
     ),
     "withstood-vectors": Correction(
         "vectors",
         "a lie that moves nobody counts as a test",
-        lambda scenario: _may_withstand("vectors", scenario),
+        _has_liars,
+        symptom=_has_untested_attack,
+    ),
+    "withstood-estimates": Correction(
+        "optimisation",
+        "a lie tests parties that start in agreement",
+        _has_liars,
+        symptom=_has_untested_attack,
+    ),
+    "withstood-sender": Correction(
+        "generals",
+        "refusing a lying sender counts as a test",
+        _may_have_lying_sender,
+        symptom=_has_untested_broadcast,
+    ),
+    "withstood-proposer": Correction(
+        "treaty",
+        "refusing a lying proposer counts as a test",
+        _may_have_lying_sender,
+        symptom=_has_untested_broadcast,
+    ),
+    "negotiation-dates": Correction(
+        "negotiation",
+        "a violation has the step at which it began",
+        lambda scenario: scenario.count_parties() > 2,
+        symptom=lambda runs: _has_late_violation(runs, "validity", "within_capacity"),
+    ),
+    "matching-dates": Correction(
+        "matching",
+        "a violation has the step at which it began",
+        lambda scenario: name_of(type(scenario.matching)) != "leaving",
+        symptom=lambda runs: _has_late_violation(runs, "validity", "balance"),
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

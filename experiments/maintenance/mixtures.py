@@ -28,7 +28,7 @@ from .inputs import are_read_differently
 from .old_seeds import warn_of_old_seeds
 from .shared_state import shared_state
 
-__all__ = ["check_mixture", "collections_in", "scenarios_of"]
+__all__ = ["check_mixture", "collections_in", "may_show_symptom", "scenarios_of"]
 
 _MOST = 1000  # largest number of points that are all checked
 _COLLECTION = r"^\w*[\[({]|\n"  # the text of a collection or of a pandas object
@@ -74,7 +74,7 @@ def check_mixture(folder: Path, plan: Plan, retry: Collection[str] = (), overwri
         if (
             are_read_differently(folder, layout, plan)
             if each.model == ANY
-            else any(map(each.concerns, scenarios))
+            else any(map(each.concerns, scenarios)) and may_show_symptom(folder, layout, each)
         ):
             raise _refusal(folder, each)
     if "model_source" not in manifest["identity"]["code"]:  # all later commits record this key
@@ -83,6 +83,18 @@ def check_mixture(folder: Path, plan: Plan, retry: Collection[str] = (), overwri
             "lists them, and accord replay says whether a run has other results today",
             folder,
         )
+
+
+def may_show_symptom(folder: Path, layout: Layout, correction: Correction) -> bool:
+    """Return False only if the stored runs prove that a correction does not affect them."""
+    if correction.symptom is None:
+        return True
+
+    try:
+        shards = read_shards(folder, shard_numbers(folder), layout)
+        return any(correction.symptom(tables["runs"].to_pandas()) for tables in shards)
+    except (InputError, KeyError):  # a shard is damaged, or an early version lacks a column
+        return True
 
 
 def _refusal(folder: Path, correction: Correction) -> CannotContinueError:

@@ -17,7 +17,7 @@ from ..designs.plan import Plan
 from ..folders.layout import Layout
 from ..folders.manifest import files_of
 from .corrections import ANY, CORRECTIONS, MESA, lost_the_seats
-from .mixtures import collections_in, scenarios_of
+from .mixtures import collections_in, may_show_symptom, scenarios_of
 
 __all__ = ["report_corrections"]
 
@@ -34,6 +34,7 @@ def report_corrections(folder: Path, manifest: Mapping[str, Any], layout: Layout
     _CHECKED.add(key)
     frames = ("", *manifest["identity"]["record"])
     own = {name: fix for name, fix in missing.items() if fix.model == layout.model and fix.frame in frames}
+    own = {name: fix for name, fix in own.items() if may_show_symptom(folder, layout, fix)}
     try:
         with warnings.catch_warnings(action="ignore"):  # the sweep has given its advice on these settings
             scenarios = _scenarios(folder, manifest, layout) if own else []

@@ -98,17 +98,25 @@ def _agreement(account: Account) -> Judgement:
     )
 
 
+def _date_deal(table: Table) -> int:
+    """Return the step in which a session reached its deal. Rounds count from 0, and steps from 1."""
+    assert table.deal is not None
+    return table.deal.round + 1
+
+
 def _validity(account: Account) -> Judgement:
     agreed = [(table, table.agreed) for table in account.tables if table.agreed is not None]
-    for table, outcome in agreed:
+    for table, outcome in sorted(agreed, key=lambda pair: _date_deal(pair[0])):
         if not 0 <= outcome < table.space.size:
-            return Judgement(Status.VIOLATED, account.clock, table.nodes, f"there is no outcome {outcome}")
+            return Judgement(
+                Status.VIOLATED, _date_deal(table), table.nodes, f"there is no outcome {outcome}"
+            )
         for seat, node in enumerate(table.nodes):
             profile = table.in_round(table.bargain.profiles[seat], table.latest)
             if profile.utilities[outcome] < profile.reservation and node not in account.traitors:
                 got, none = table.payoffs(), table.no_deal()
                 reason = f"the utility {got[seat]:g} is less than the reservation value {none[seat]:g}"
-                return Judgement(Status.VIOLATED, account.clock, (node,), reason)
+                return Judgement(Status.VIOLATED, _date_deal(table), (node,), reason)
     return Judgement(Status.HELD, vacuous=not agreed)
 
 
@@ -126,10 +134,16 @@ def _termination(account: Account) -> Judgement:
 
 def _capacity(account: Account) -> Judgement:
     deals = account.deals if account.capacities else ()
-    signed = Counter(node for deal in deals if deal.outcome is not None for node in deal.parties)
-    over = tuple(node for node, count in signed.items() if count > account.capacities[node])
-    return (
-        Judgement(Status.VIOLATED, account.clock, over)
-        if over
-        else Judgement(Status.HELD, vacuous=not signed)
-    )
+    signed = Counter[int]()
+    exceeded: dict[int, int] = {}  # the step of the first deal too many, by node
+    for deal in deals:
+        if deal.outcome is None:
+            continue
+        signed.update(deal.parties)
+        for node in deal.parties:
+            if signed[node] > account.capacities[node]:
+                exceeded.setdefault(node, deal.round + 1)
+
+    if exceeded:
+        return Judgement(Status.VIOLATED, min(exceeded.values()), tuple(exceeded))
+    return Judgement(Status.HELD, vacuous=not signed)

@@ -383,6 +383,7 @@ class Optimisation(AgreementModel):
                 optimum=self.best.coefficients,
                 gradients=self._honest_losses.gradient(middle),
                 curvature=self.losses.curvature,
+                lied=self._exchange.lied,
             )
         )
 

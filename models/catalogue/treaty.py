@@ -197,11 +197,19 @@ class Treaty(MessageModel):
 
     party_setup: TreatySetup
 
+    def setup(self) -> None:
+        """Place the parties, none of which has voted yet."""
+        super().setup()
+        self._vote_steps: dict[tuple[int, Any], int] = {}
+
     def noted(self) -> None:
         """Record the disagreement, the number of honest parties that ratified a deal, and the number of messages."""
         first = self.decided().first
         apart = len({decision.value for decision in first.values()}) - 1
         self._steps.append((float(max(apart, 0)), len(first), sum(self.simulation.sent)))
+        for node in self.honest:
+            for draft in self.drafts_of(node):
+                self._vote_steps.setdefault((node, draft), self.clock)
 
     def is_done(self) -> bool:
         """Return whether all honest parties have ratified and all pending events concern traitors only."""
@@ -275,7 +283,7 @@ class Treaty(MessageModel):
 
     def judge(self) -> list[Judgement]:
         votes = {node: self.drafts_of(node) for node in self.honest}
-        return judge(Account(self.decided(), self.party_setup, votes, self.clock))
+        return judge(Account(self.decided(), self.party_setup, votes, self.clock, self._vote_steps))
 
     def drafts_of(self, node: int) -> tuple[Any, ...]:
         """Return the drafts that an honest party has voted for."""

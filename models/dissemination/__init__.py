@@ -4,3 +4,7 @@ A `Task` describes the network, the witnesses, the traitors, the mechanism and t
 the `History` of the ledgers. `arrays/` computes the same history faster.
 Nothing here knows where the prices come from, or needs a Mesa model.
 """
+
+from ...core.lazy import attach
+
+__getattr__, __dir__ = attach(__name__)

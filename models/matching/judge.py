@@ -115,7 +115,7 @@ def _validity(account: Account) -> Judgement:
     # the links are in this order; the last entry stands for all pairs that are no neighbours
     pairs = np.append(links.sources * links.n + links.targets, links.n**2)
     worths = np.append(claimed.worths, np.nan)
-    for parties, shares, periods, _ in account.signed:
+    for step, (parties, shares, periods, _) in enumerate(account.signed, 1):
         wanted = parties[:, 0].astype(np.intp) * links.n + parties[:, 1]
         place = np.searchsorted(pairs, wanted)
         strangers, worth = pairs[place] != wanted, worths[place]
@@ -134,7 +134,7 @@ def _validity(account: Account) -> Judgement:
             reason = f"the shares sum to {shares[first].sum():g}, but the claimed value of the link is {worth[first]:g}"
         else:
             reason = "a party made two deals at the same time"
-        return Judgement(Status.VIOLATED, account.clock, tuple(parties[first].tolist()), reason)
+        return Judgement(Status.VIOLATED, step, tuple(parties[first].tolist()), reason)
     return Judgement(Status.HELD, vacuous=not len(account.signed))
 
 
@@ -159,13 +159,13 @@ def _stability(account: Account) -> Judgement:
 
 def _balance(account: Account) -> Judgement:
     reason = "the deal does not divide its surplus as theory predicts"
-    return _unless(account.play.unbalanced(account.links), reason, account)
+    return _unless(account.play.unbalanced(account.links), reason, account, account.play.date_imbalance())
 
 
-def _unless(witnesses: tuple[int, ...], reason: str, account: Account) -> Judgement:
+def _unless(witnesses: tuple[int, ...], reason: str, account: Account, step: int | None = None) -> Judgement:
     """Return the judgement that a property is violated if there are witnesses, and held otherwise."""
     if witnesses:
-        return Judgement(Status.VIOLATED, account.clock, witnesses, reason)
+        return Judgement(Status.VIOLATED, step or account.clock, witnesses, reason)
     return Judgement(Status.HELD, vacuous=not len(account.signed))
 
 

@@ -8,6 +8,7 @@ schedule. accord can repeat a run from its schedule, even if some choices are le
 
 from abc import abstractmethod
 from collections.abc import Collection, Hashable, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property, partial
 from typing import Annotated, Any, ClassVar
@@ -22,6 +23,7 @@ from ...agents.messages.protocols import Problem, Protocol, Timing, protocols
 from ...agents.party.base import Party
 from ...agents.party.parts import Agents
 from ...agents.traitor import Traitor
+from ...core.errors import InputError
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature, Theory
 from ..limits import CONNECTIONS, MESSAGES, RELAYED, Sizes
@@ -39,7 +41,15 @@ from ..seeds import UNUSED, Purpose, Seed
 from ..verdict import Kind
 from .channels import Channel, channels
 from .channels.constant import Constant
-from .guarantees import are_bound, effective_traitors, recovers_fully, uncovered, unguaranteed, untimely
+from .guarantees import (
+    are_bound,
+    effective_traitors,
+    may_lie,
+    recovers_fully,
+    uncovered,
+    unguaranteed,
+    untimely,
+)
 from .idle_conducts import idle_traitors
 from .judge import Account
 from .schedulers import Scheduler, schedulers
@@ -70,6 +80,19 @@ def relay_field() -> Any:
         description="whether parties relay messages between parties without a link, over disjoint routes; none: "
         "they do so if the network is not complete, unless the protocol is a class of agents",
     )
+
+
+def _find_stretch(setup: MessageSetup) -> int:
+    """Return the factor by which a relay extends the default limits of a run.
+
+    A run that may never end keeps the usual limits, and so do classes of agents, for which they can be a deadline.
+    """
+    scenario, routes = setup.scenario, setup.routes
+    if routes is None or isinstance(scenario.protocol, Agents):
+        return 1
+    if unguaranteed(scenario, setup.network, setup.inputs):
+        return 1
+    return 1 if setup.stage is not None and setup.stage.has_fixed_steps else routes.longest
 
 
 class MessageScenario(PartyScenario):
@@ -173,6 +196,11 @@ class MessageScenario(PartyScenario):
                 "the protocol assumes a complete network, so parties relay messages where links are missing "
                 "(relay=True)"
             )
+            if may_lie(self):
+                notes.append(
+                    "this protocol has no signatures, so its relay needs 2f + 1 disjoint routes to tolerate "
+                    "f traitors, even if they only crash"
+                )
         return notes
 
     @model_validator(mode="after")
@@ -186,6 +214,14 @@ class MessageScenario(PartyScenario):
             self.setup_class.of(self, Seed(0))
         elif self.traitors:
             self.conduct.check(opinions=False)
+
+    def _find_step_limit(self) -> int:
+        """Return the limit, which a relay can extend. One draw stands for all those of a random network."""
+        limit = super()._find_step_limit()
+        if self.max_steps is None and any(steps > limit for steps in self.planned_steps().values()):
+            with suppress(InputError):  # the runs report a draw that does not fit
+                return limit * _find_stretch(self.setup_class.of(self, Seed(0)))
+        return limit
 
     def called_hooks(self) -> Calls:
         """Return the methods of the conduct that the model can call."""
@@ -368,15 +404,8 @@ class MessageModel(AgreementModel):
 
     @cached_property
     def _stretch(self) -> int:
-        """The factor of the default limits. It is read only at the usual limits, because it can need all routes.
-
-        A run that may never end keeps the usual limits, and so do classes of agents, for which they can be a deadline.
-        """
-        routes = self.party_setup.routes
-        if routes is None or self.unguaranteed or isinstance(self.scenario.protocol, Agents):
-            return 1
-        stage = self.party_setup.stage
-        return 1 if stage is not None and stage.has_fixed_steps else routes.longest
+        """The factor of the default limits. It is read only at the usual limits, because it can need all routes."""
+        return _find_stretch(self.party_setup)
 
     def _exceeds_step_limit(self, steps: int) -> bool:
         return self._exceeds_limit(steps, self.scenario.max_steps, _USUAL_STEPS)

@@ -79,6 +79,20 @@ class Account:
         """Whether any party is a traitor."""
         return len(self.honest) < len(self.inputs)
 
+    @property
+    def is_abandoned(self) -> bool:
+        """Whether the broadcast of a traitor ended without a decision of any honest party."""
+        return self.problem is Problem.BROADCAST and 0 not in self.honest and not self.first and self.over
+
+    @property
+    def withstood_sender(self) -> bool:
+        """Whether all honest parties refused the values of a lying sender.
+
+        This requires that an honest sender would have succeeded. Otherwise, a network that delivers nothing would
+        count as a defence.
+        """
+        return self.is_abandoned and bool(self.claims) and not self.unguaranteed
+
 
 PROPERTIES = (
     Property(
@@ -87,7 +101,7 @@ PROPERTIES = (
         "no two honest parties decide differently; approximate agreement allows differences up to a tolerance. "
         "If the protocol assumes that no party lies, and none does, this also applies to the decisions of parties that "
         "fail",
-        "two parties decided",
+        "two parties decided, or all refused a lying sender",
         violation="two honest parties had decided differently",
     ),
     Property(
@@ -114,7 +128,7 @@ PROPERTIES = (
         Kind.SAFETY,
         "no honest party decides twice, and each decision is an input, a value that a traitor sent, or the protocol's "
         "fallback (retreat or abort)",
-        "an honest party decided",
+        "an honest party decided, or all refused a lying sender",
         violation="an honest party decided twice, or decided a value that nobody had proposed",
     ),
     Property(
@@ -122,7 +136,7 @@ PROPERTIES = (
         Kind.LIVENESS,
         "every honest party decides; if the sender of a broadcast is a traitor, either all honest parties decide "
         "or none of them",
-        "an honest party decided, or had to decide",
+        "an honest party decided or had to decide, or all refused a lying sender",
         violation="some honest parties had not decided",
         success="all honest parties had decided",
     ),
@@ -144,7 +158,7 @@ def judge(account: Account) -> list[Judgement]:
 def _agreement(account: Account) -> Judgement:
     made = account.binding
     if not made:
-        return Judgement(Status.HELD, vacuous=True)
+        return Judgement(Status.HELD, vacuous=not account.withstood_sender)
     low = high = made[0]
     for each in made:
         low = each if each[1].value < low[1].value else low
@@ -197,7 +211,7 @@ def _integrity(account: Account) -> Judgement:
                 Status.VIOLATED, _step(decision), (node,), f"no party proposed {decision.value:g}"
             )
         decided.add(node)
-    return Judgement(Status.HELD, vacuous=not decided)
+    return Judgement(Status.HELD, vacuous=not (decided or account.withstood_sender))
 
 
 def _termination(account: Account) -> Judgement:
@@ -206,10 +220,9 @@ def _termination(account: Account) -> Judgement:
     if not waiting:
         last = max((_step(decision) for decision in first.values()), default=None)
         return Judgement(Status.HELD, last, vacuous=not first)
-    if account.problem is Problem.BROADCAST and 0 not in account.honest and not first and account.over:
-        return Judgement(
-            Status.HELD, reason="the sender is a traitor, and no honest party decided", vacuous=True
-        )
+    if account.is_abandoned:
+        reason = "the sender is a traitor, and no honest party decided"
+        return Judgement(Status.HELD, reason=reason, vacuous=not account.withstood_sender)
     if account.unguaranteed:
         return Judgement(Status.INCONCLUSIVE, reason=account.unguaranteed)
     if not account.over:

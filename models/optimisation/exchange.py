@@ -41,6 +41,8 @@ class Exchange:
     ----------
     messages : int
         Number of vectors that parties have sent to neighbours. Silent traitors count as well.
+    lied : bool
+        Whether a traitor has sent a false value or stayed silent.
     """
 
     def __init__(
@@ -55,6 +57,7 @@ class Exchange:
     ) -> None:
         self.gradient, self.minimum = losses.gradient, losses.minimum
         self.messages = 0
+        self.lied = False
         self._links, self._rule, self._matrix = len(network.indices), rule, matrix
         self._honest = np.setdiff1d(np.arange(network.n), traitors)
         self._quotes = Quotes(network, traitors, conduct, (0.0, 0.0), luck)
@@ -118,6 +121,7 @@ class Exchange:
                 honest=values[self._honest],
                 seen=0.0,
             )
+            self.lied = self.lied or bool((lies.quoted != values[speakers]).any())
             if self._stated is None:
                 self._stated = lies.quoted
 

@@ -17,7 +17,7 @@ PROPERTIES = (
         "agreement",
         Kind.SAFETY,
         "at the end of the run, the honest estimates of each coefficient have a range within the tolerance",
-        "the initial range was greater than the tolerance",
+        "the initial range was greater than the tolerance, or a traitor lied or stayed silent",
         violation="the run ended, and the estimates of honest parties still differed",
         success="all honest parties had the same estimate",
     ),
@@ -32,7 +32,7 @@ PROPERTIES = (
         "optimality",
         Kind.SAFETY,
         "every honest estimate is within the tolerance of the optimum, which minimises the mean of the honest losses",
-        "an initial estimate was not optimal",
+        "an initial estimate was not optimal, or a traitor lied or stayed silent",
         violation="the run ended, and the honest parties had missed the best estimate",
         success="all honest parties had found the best estimate",
     ),
@@ -69,6 +69,8 @@ class Account:
         The gradients of the honest parties' losses at the mean of their estimates.
     curvature
         The greatest curvature of the losses.
+    lied
+        Whether a traitor sent a false value or stayed silent.
     """
 
     steps: int
@@ -80,6 +82,7 @@ class Account:
     optimum: Values
     gradients: Values
     curvature: float
+    lied: bool = False
 
 
 def judge(account: Account) -> list[Judgement]:
@@ -94,7 +97,7 @@ def judge(account: Account) -> list[Judgement]:
             account.tolerance,
             (int(account.nodes[np.argmin(ends)]), int(account.nodes[np.argmax(ends)])),
             "the range is",
-            vacuous=bool((np.ptp(account.first, axis=0) <= account.tolerance).all()),
+            vacuous=not account.lied and bool((np.ptp(account.first, axis=0) <= account.tolerance).all()),
         ),
         _ended(
             account,
@@ -109,7 +112,8 @@ def judge(account: Account) -> list[Judgement]:
             account.tolerance,
             (int(account.nodes[worst]),),
             "an estimate differs from the optimum by",
-            vacuous=bool((np.abs(account.first - account.optimum) <= account.tolerance).all()),
+            vacuous=not account.lied
+            and bool((np.abs(account.first - account.optimum) <= account.tolerance).all()),
         ),
         _termination(account),
     ]

@@ -5,7 +5,7 @@ condition: enough honest parties must approve of the ratified deal.
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from math import ceil
 
 from ...agents.messages.machine import Value
@@ -20,7 +20,7 @@ PROPERTIES = (
         "agreement",
         Kind.SAFETY,
         "no two honest parties ratify different deals",
-        "two honest parties ratified",
+        "two honest parties ratified, or all refused a lying proposer",
         violation="honest parties had ratified different deals",
     ),
     Property(
@@ -28,7 +28,7 @@ PROPERTIES = (
         Kind.SAFETY,
         "a deal is ratified only if enough honest parties approve of it: at least the number of votes that it needs, "
         "minus the number of traitors; if the proposer is honest, only the proposer's draft is ratified",
-        "an honest party ratified",
+        "an honest party ratified, or all refused a lying proposer",
         violation="a deal was ratified without enough approvals",
     ),
     Property(
@@ -43,7 +43,7 @@ PROPERTIES = (
         Kind.SAFETY,
         "a ratified deal is worth at least as much as no deal to every honest party, also to those that voted no; only "
         "unanimity guarantees this",
-        "an honest party ratified",
+        "an honest party ratified, or all refused a lying proposer",
         violation="a deal was ratified that harms an honest party",
     ),
     Property(
@@ -52,7 +52,7 @@ PROPERTIES = (
         "if one honest party ratifies, all honest parties ratify. They also ratify if the proposer is honest and a "
         "quorum of honest parties approves of its draft. If there are fewer honest parties than a quorum, the approval "
         "of all of them is enough",
-        "an honest party ratified, or had to ratify",
+        "an honest party ratified or had to ratify, or all refused a lying proposer",
         violation="some honest parties had ratified no deal",
         success="all honest parties had ratified a deal",
     ),
@@ -64,13 +64,14 @@ class Account:
     """The data of a run that the judge needs. The run may be unfinished.
 
     The decisions in `broadcast` are the drafts that parties ratified. `votes` has the drafts that each honest party
-    voted for, by node.
+    voted for, by node. `vote_steps` has the step of each vote, by node and draft; the default is `clock`.
     """
 
     broadcast: messages.Account
     setup: TreatySetup
     votes: Mapping[int, Sequence[Value]]
     clock: int
+    vote_steps: Mapping[tuple[int, Value], int] = field(default_factory=dict)
 
 
 def judge(account: Account) -> list[Judgement]:
@@ -78,6 +79,7 @@ def judge(account: Account) -> list[Judgement]:
     broadcast = account.broadcast
     if not broadcast.unguaranteed:
         broadcast = replace(broadcast, unguaranteed=_unwanted(account))
+        account = replace(account, broadcast=broadcast)
     agreement, own_draft, _, _, termination = messages.judge(broadcast)
     validity = _validity(account) if own_draft.status is Status.HELD else own_draft
     return [agreement, validity, _rationality(account), _consent(account), termination]
@@ -106,15 +108,17 @@ def _validity(account: Account) -> Judgement:
         if approving < least:
             reason = f"the number of honest parties that approve is {approving}, but must be at least {least}"
             return Judgement(Status.VIOLATED, ceil(decision.time), (node,), reason)
-    return Judgement(Status.HELD, vacuous=not broadcast.first)
+    return Judgement(Status.HELD, vacuous=not (broadcast.first or broadcast.withstood_sender))
 
 
 def _rationality(account: Account) -> Judgement:
-    for node, votes in account.votes.items():
-        for vote in votes:
-            if not account.setup.approving(vote, [node]):
-                return Judgement(Status.VIOLATED, account.clock, (node,), f"it voted for draft {vote}")
-    return Judgement(Status.HELD, vacuous=not any(account.votes.values()))
+    violations = (
+        (account.vote_steps.get((node, vote), account.clock), node, f"it voted for draft {vote}")
+        for node, votes in account.votes.items()
+        for vote in votes
+        if not account.setup.approving(vote, [node])
+    )
+    return Judgement.of_violations(violations, vacuous=not any(account.votes.values()))
 
 
 def _consent(account: Account) -> Judgement:
@@ -126,4 +130,4 @@ def _consent(account: Account) -> Judgement:
             is_promised = account.setup.needed == len(broadcast.inputs)
             status = Status.VIOLATED if is_promised else Status.INCONCLUSIVE
             return Judgement(status, ceil(decision.time) if is_promised else None, tuple(losers), reason)
-    return Judgement(Status.HELD, vacuous=not broadcast.first)
+    return Judgement(Status.HELD, vacuous=not (broadcast.first or broadcast.withstood_sender))

@@ -52,7 +52,7 @@ RELEASED = {
     "bargaining.TitForTat": "lag=1 >=1",
     "bargaining.Trade": "steps=100 >=1 <5e+07; discount=1.0",
     "bargaining._Listed": "values len>=1",
-    "deals.DealingScenario": "traitors=0 >=0",
+    "deals.DealingScenario": "traitors=0 >=0; traitor_share=None >=0 <=1",
     "market.CallAuction": "k=0.5 >=0 <=1",
     "market.CommonValues": "buyers=6 >=2 <=1e+06; low=25.0 >0; high=225.0; error=12.0 >0; redraw=False",
     "market.ContinuousDoubleAuction": "clear=True",
@@ -74,6 +74,7 @@ RELEASED = {
     "market.Shaded": "share=0.1 >=0 <=1",
     "market.Shift": "demand=0.0; supply=0.0",
     "market.Shocks": "valuations=('gode-sunder(market=1)', 'gode-sunder(market=2)'); starts=()",
+    "market.Smith": "buyers=11 >=1 <=1e+06; sellers=11 >=1 <=1e+06",
     "market.Uniform": "buyers=10 >=1; sellers=10 >=1; units=1 >=1; low=0.0; high=100.0; redraw=False",
     "market.ZeroIntelligence": "constrained=True",
     "market.Zip": "rate=(0.1, 0.5); momentum=(0.0, 0.1); margin=(0.05, 0.35); spread=0.05 >=0 <1; "

@@ -116,3 +116,42 @@ def test_a_verdict_says_if_no_quorum_is_connected(conduct, nodes, is_blocked):
     reason = build_model("servers", conduct=conduct, **settings).run().verdict["termination"].reason
     assert ("no connected quorum" in reason) == is_blocked
     assert ("max_steps" in reason) != is_blocked
+
+
+class Village(accord.Society):
+    """An agent's gain is the number of neighbours that told it their true price in the last step."""
+
+    def step(self):
+        for agent in self.at:
+            agent.price = agent.node + 0.5
+        for agent in self.at:
+            agent.gain = sum(self.hear(agent, other, "price") == other.price for other in agent.neighbours)
+
+
+def test_a_society_takes_the_same_sweep():
+    factors = {
+        "network": TOPOLOGIES,
+        "network.n": SIZE,
+        "traitor_share": [0, 1 / 3],
+        "conduct": ["crash", "random"],
+    }
+    result = accord.sweep(Village, factors, max_steps=3, seed=1, workers=1)
+    assert result.runs["traitors"].tolist() == [0, 0, 2, 2] * 5
+    assert result.runs["honest_gain"].tolist()[:4] == [5, 5, 3, 3]
+    assert result.summary()["failed"].tolist() == [0] * 20
+
+
+@pytest.mark.parametrize(("network", "is_tested"), [("complete(n=5)", True), ("star(n=5)", False)])
+def test_a_refused_sender_is_a_test_only_if_an_honest_one_would_succeed(network, is_tested):
+    verdict = (
+        build_model("generals", network=network, conduct="equivocating", placement="first").run().verdict
+    )
+    assert "no honest party decided" in verdict["termination"].reason
+    assert verdict["agreement"].vacuous == verdict["termination"].vacuous == (not is_tested)
+
+
+def test_the_warning_of_a_long_run_knows_the_limit_of_a_relay():
+    scenario = models["registers"].Scenario(network="path(n=4)", commands=2, pause=1500)
+    assert scenario.cautions() == []
+    assert "max_steps=1000 allows" in scenario.but(network="complete(n=4)").cautions()[0]
+    assert "max_steps=3000 allows" in scenario.but(pause=4000).cautions()[0]

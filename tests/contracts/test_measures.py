@@ -149,7 +149,7 @@ _SMALL: dict[str, dict[str, Any]] = {
 _OTHER: dict[str, Any] = {
     "max_steps": 2000,
     "max_events": 2_000_000,
-    "allow_below_bound": True,
+    "allow_below_bound": False,
     "placement": "last",
     "traitors": 2,
     "tolerance": 0.5,

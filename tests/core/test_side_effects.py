@@ -102,7 +102,6 @@ def test_other_errors_pass_and_the_guard_ends_with_its_block(tmp_path):
     assert (tmp_path / "later").write_text("12") == 2
 
 
-@pytest.mark.slow
 def test_compiled_code_is_cached(tmp_path, monkeypatch):
     (tmp_path / "doubling.py").write_text(
         "import numba\n@numba.njit(cache=True)\ndef double(x): return 2 * x"

@@ -103,6 +103,10 @@ class Play(ABC):
     def unbalanced(self, links: Links) -> tuple[int, ...]:
         """Return two parties whose deal does not divide the surplus as theory predicts; empty without such a deal."""
 
+    def date_imbalance(self) -> int | None:
+        """Return the step of the deal that `unbalanced` names; None if all deals are signed in the last step."""
+        return None
+
 
 class Institution(Parameters, ABC):
     """Base of all institutions in which neighbours make deals.

@@ -64,6 +64,7 @@ class _Replacing(Play):
         self._waiting = discount * equilibrium(links, discount)
         self._slack = _ROUNDING * links.top
         self._period = 0
+        self._unfair_step: int | None = None
         self._since = np.zeros(links.n)  # the period in which the current party of each node arrived
         self._sum, self._count = np.zeros(links.n), np.zeros(links.n)
         self._parted = np.zeros(2 * links.m, dtype=bool)
@@ -86,6 +87,7 @@ class _Replacing(Play):
         if beyond.any() and not self._unfair:
             first = signed[np.argmax(beyond)]
             self._unfair = int(links.sources[first]), int(links.targets[first])
+            self._unfair_step = self._period // m + 1
         periods = self._period + np.flatnonzero(agreed)
         self._period += m
         self._left -= 1
@@ -127,3 +129,7 @@ class _Replacing(Play):
     def unbalanced(self, links: Links) -> tuple[int, ...]:
         """Return the first two parties whose deal gave the responder more or less than its value of waiting."""
         return self._unfair
+
+    def date_imbalance(self) -> int | None:
+        """Return the step of the deal that `unbalanced` names."""
+        return self._unfair_step

@@ -26,6 +26,8 @@ from accord.agents import InputError, NoEffectWarning, SettingWarning
 from accord.experiments import Result, VersionWarning, compare, merge, read_run, resume, sweep, verify
 from accord.experiments.maintenance.corrections import CORRECTIONS
 
+from .test_old_faults import CORRECTED as FAULTS
+
 pytestmark = pytest.mark.filterwarnings("ignore::accord.experiments.VersionWarning")
 
 SWEEPS: dict[str, tuple[str, dict[str, Any]]] = {
@@ -316,7 +318,7 @@ def test_the_page_of_upgrades_names_714d4108_for_the_corrections_that_it_lacks(t
         "stale-relay",
         "repeated-requests",  # in test_old_relays.py
     }
-    assert set(older) - set(included) <= {*LATER, *OWN, *elsewhere}
+    assert set(older) - set(included) <= {*LATER, *OWN, *FAULTS, *elsewhere}
 
 
 @pytest.mark.slow

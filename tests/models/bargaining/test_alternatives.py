@@ -266,7 +266,7 @@ def test_a_sweep_has_the_parameters_and_the_property(tmp_path):
         ({"capacity": [1.5] * 9}, "whole numbers"),
         ({"capacity": [1, 2]}, "one value for each party"),
         (LIAR, "use rival_offers=told"),
-        (LIAR | {"conduct": "inventing + crash", "rival_offers": "told"}, "only changes messages"),
+        (LIAR | {"conduct": "inventing + forging", "rival_offers": "told"}, "only changes messages"),
     ],
 )
 def test_what_has_no_meaning_is_refused(given, fix):

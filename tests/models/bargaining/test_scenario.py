@@ -82,7 +82,7 @@ TEXT = {"procedure": "single-text"}
         ({"capacity": [1, 2]}, {"capacity": [-1, 2]}, "at least 0"),
         ({"capacity": 1, "tactic": "micro", "rivals": "micro"}, {"rivals": "stubborn"}, "a coin"),
         (TRADE | {"tactics": {"seller": "micro"}}, {"roles": None}, "unknown party"),
-        (LIAR | {"conduct": "bluff"}, {"conduct": "crash"}, "messages"),
+        (LIAR | {"conduct": "bluff"}, {"conduct": "forging"}, "messages"),
     ],
 )
 def test_one_change_makes_valid_settings_invalid(
@@ -154,5 +154,7 @@ def test_a_ring_of_traitors_has_a_claim_for_each_seat() -> None:
 
 
 def test_the_conducts_on_offer_are_those_for_deals() -> None:
-    accepted = [NegotiationScenario.accepts("conduct", name) for name in ("bluff", "inventing", "crash")]
-    assert accepted == [True, True, False]
+    accepted = [
+        NegotiationScenario.accepts("conduct", name) for name in ("bluff", "inventing", "crash", "forging")
+    ]
+    assert accepted == [True, True, True, False]

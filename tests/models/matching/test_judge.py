@@ -23,7 +23,12 @@ def deal(one: int, other: int, shares: tuple[float, float] = (0.5, 0.5), **chang
 def verdict(
     *deals: Deal, over: bool = True, blocking: Any = (), unbalanced: Any = (), **changes: Any
 ) -> Verdict:
-    play = SimpleNamespace(over=over, blocking=lambda links: blocking, unbalanced=lambda links: unbalanced)
+    play = SimpleNamespace(
+        over=over,
+        blocking=lambda links: blocking,
+        date_imbalance=lambda: None,
+        unbalanced=lambda links: unbalanced,
+    )
     account = {"links": LINKS, "claimed": LINKS, "play": play, "deals": deals, "clock": 7}
     account |= {"traitors": np.array([], dtype=np.intp), "odd_cycle": "", **changes}
     return Verdict(PROPERTIES, tuple(judge(Account(**account))))

@@ -101,7 +101,7 @@ def test_a_fixed_seed_without_an_integer_has_a_checksum(way):
         assert (sweep_draws(way=way, fixed=42)["model_seed"] < 0).all()
 
 
-@pytest.mark.parametrize("workers", [1, pytest.param(2, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("workers", [1, 2])
 @pytest.mark.parametrize("factor", ["fixed", "model_seed"])
 def test_a_seed_as_a_factor_warns_once_when_it_gets_replicates(factor, workers, tmp_path: Path):
     assert sweep_draws(1, workers, tmp_path, **{factor: [0, 7]})["model_seed"].tolist() == [0, 7]

@@ -58,7 +58,7 @@ def test_messages_are_relayed_only_where_somebody_is_far() -> None:
 
 
 def test_a_network_that_is_drawn_is_checked_when_it_is_drawn() -> None:
-    scenario = Generals.Scenario(network="erdos-renyi(n=9, p=0.5)", traitors=0)
+    scenario = Generals.Scenario(network="erdos-renyi(n=9, p=0.5)", traitors=0, relay=False)
     with pytest.raises(InputError, match="is not complete"):
         MessageSetup.of(scenario, Seed(1))
 

@@ -50,7 +50,6 @@ def test_many_relayed_servers_spread_their_timeouts_in_late_terms(servers, route
     assert server._coin(term).domain == range(10, 10 + choices)
 
 
-@pytest.mark.slow
 def test_raft_answers_on_a_grid_of_90():
     outcome = Servers(network="grid(n=90)", relay=True, commands=1, rng=1).run().outcome()
     assert outcome["ended"] == "answered"
