@@ -10,6 +10,7 @@ from unittest.mock import patch
 
 import accord
 import mesa
+from accord.experiments.user_code.repeats import Repeat
 
 from ._timing import fastest
 
@@ -33,7 +34,7 @@ def measure() -> Iterator[str]:
             )
 
             def unchecked(checked: Any = checked) -> None:
-                with patch("accord.experiments.folders.store.check_code", return_value=set()):
+                with patch("accord.experiments.folders.store.check_code", return_value=Repeat()):
                     checked()
 
             runs = checked().runs

@@ -122,6 +122,7 @@ class Summarised(Displayed):
         **options
             Options of `seaborn.relplot` or `seaborn.catplot`, such as `aspect`, `palette`, `order` or `col_wrap`. With
             options that change the marks, such as ``kind="box"``, seaborn draws the values of the replicates.
+            `hue` means the same as `by`, and `col` and `row` name the factors of the panels.
 
         Returns
         -------
@@ -140,7 +141,10 @@ class Summarised(Displayed):
         )
 
     def summary(
-        self, *columns: str | Sequence[str], against: Mapping[str, Any] | None = None
+        self,
+        *columns: str | Sequence[str],
+        against: Mapping[str, Any] | None = None,
+        versus: Mapping[str, Any] | None = None,
     ) -> "pd.DataFrame":
         """Return the means of some results with their 95 % intervals, in one row for each setting.
 
@@ -153,6 +157,9 @@ class Summarised(Displayed):
             The level of a factor, such as ``{"traitors": 0}``. The table then has the paired differences to this level:
             each run minus the run with this level, the same other settings and the same random numbers. With
             levels of several factors, all runs are compared with this one combination.
+        versus
+            The level of another factor, such as ``{"network": "ring"}``. The table then has paired differences of
+            differences: each change from `against`, minus the same change at this level.
 
         Returns
         -------
@@ -179,7 +186,9 @@ class Summarised(Displayed):
         0         8    20       0       -0.55           -0.63            -0.48
         Conduct of the traitors: breach.
         """
-        table: pd.DataFrame = _analysis("reports.short_summary").printable_summary(self, columns, against)
+        table: pd.DataFrame = _analysis("reports.short_summary").printable_summary(
+            self, columns, against, versus
+        )
         return table
 
     def to_pandas(self, table: str = "runs", *, carry: bool = True) -> "pd.DataFrame":
@@ -212,9 +221,14 @@ class Summarised(Displayed):
         frame: pd.DataFrame = _analysis("plain_frames").build_frame(self, table, carry=carry)
         return frame
 
-    def latex(self, *columns: str | Sequence[str], against: Mapping[str, Any] | None = None) -> str:
+    def latex(
+        self,
+        *columns: str | Sequence[str],
+        against: Mapping[str, Any] | None = None,
+        versus: Mapping[str, Any] | None = None,
+    ) -> str:
         """Return the table of `summary` in LaTeX, with one column for each result. It needs the package booktabs."""
-        text: str = _analysis("reports.short_summary").latex_of(self, columns, against)
+        text: str = _analysis("reports.short_summary").latex_of(self, columns, against, versus)
         return text
 
     def report(

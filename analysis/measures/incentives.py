@@ -11,7 +11,7 @@ from . import measure
 __all__ = ["incentives"]
 
 _MEASURED = "one more liar"
-_POOLED = "pools the roles; use accord.incentives"
+_BY_ROLE = "depends on the role; use accord.incentives"
 _EQUILIBRIA = ["share", "share_low", "share_high", "welfare", "welfare_low", "welfare_high", "certainty"]
 
 
@@ -39,10 +39,12 @@ def incentives(runs: DataFrame, parties: DataFrame) -> DataFrame:
     `temptation` is a party's gain if it lies, minus its gain if it is honest, while `others` lie in both runs. Liars
     that form a gang favour each other, so this can be the gain from joining the gang. Equilibria need placement=random
     and all numbers of traitors, from none to all. They assume that each party chooses between honesty and this one lie,
-    before it knows its role and place; `accord.incentives` finds the shares by role. The share of liars moves towards a
-    stable share, and away from a tipping point. `welfare` is the gain of all parties there, as a share of their gain
-    without liars; it is empty if parties are replaced after a deal. `certainty` is the share of resamples with the same
-    pattern of equilibria; below 95 %, it is uncertain.
+    before it knows its place. If parties have roles, only `accord.incentives` finds the shares. The share of liars
+    moves towards a stable share, and away from a tipping point.
+
+    `welfare` is the gain of all parties there, as a share of their gain without liars; it is empty if parties are
+    replaced after a deal. `certainty` is the share of resamples with the same pattern of equilibria; below 95 %, it is
+    uncertain.
 
     Returns
     -------
@@ -52,23 +54,26 @@ def incentives(runs: DataFrame, parties: DataFrame) -> DataFrame:
         `failed` count pairs of runs. `temptation` is a mean with an interval, and columns such as
         "temptation_of_buyer" have it for each role. Equal values have no interval, and a column "temptation_note" says
         where too few replicates differ for a reliable one. An equilibrium has the `share` of liars and the `welfare`
-        with intervals, the `certainty`, and the expected number of `others`. If parties have roles, a column
-        "share_note" says that the share pools them.
+        with intervals, the `certainty`, and the expected number of `others`. If parties have roles, there are no
+        equilibria, and a column "share_note" says so.
     """
     pairs = pairs_of(runs, parties)
     by, rows = settings_of(pairs), []
     for _, game in pairs.groupby(group_numbers(pairs, by)):
         settings, roles = {name: game[name].iloc[0] for name in by}, by_role(game)
+        note = _BY_ROLE if has_roles(game) else None
         for traitors in sorted({*game["traitors"]}):
             own = game[game["traitors"] == traitors]
             row = {**settings, "kind": _MEASURED, "others": traitors - 1, **_counts(own), **estimate(own)}
             row["temptation_note"] = too_few(own) or None
+            row["share_note"] = note if traitors == game["nodes"].max() else None
             for role, part in roles.items():
                 row |= estimate(part[part["traitors"] == traitors], f"temptation_of_{role}")
             rows.append(row)
-        points = [{"others": point["share"] * (traitors - 1), **point} for point in equilibria(game)]
-        note = _POOLED if has_roles(game) else None
-        rows += [{**settings, **_counts(game), **point, "share_note": note} for point in points]
+        if note is None:
+            points = [{"others": point["share"] * (traitors - 1), **point} for point in equilibria(game)]
+            rows += [{**settings, **_counts(game), **point} for point in points]
+
     table = DataFrame(rows)
     optional = ("cut", "temptation_missing", "temptation_note", "share_note")
     table = table.drop(columns=[name for name in optional if name in table and not table[name].any()])

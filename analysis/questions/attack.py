@@ -24,13 +24,13 @@ from numpy.typing import NDArray
 
 from ...agents.conducts.honest import Honest
 from ...core.errors import InputError
-from ...core.printing import printable
 from ...experiments.designs.levels import label
 from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model
 from ...models.catalogue.market import Market
 from ..statistics.intervals import mean_interval
 from ..subjects.guarantees import guaranteed
+from .attack_answer import Attack
 from .repeated_sweeps import claim, notes_once, overwritable
 from .response import Response
 from .stages import FINALISTS, Stages, check_sizes, warn_of_settings
@@ -38,59 +38,6 @@ from .strategies import Strategies, Strategy
 from .tally import marks_of, tally_of, undecided
 
 __all__ = ["Attack", "attack"]
-
-
-@printable
-@dataclass(frozen=True)
-class Attack:
-    """The answer to the question how much damage the traitors can do.
-
-    Attributes
-    ----------
-    response : Response
-    smallest : bool
-        Whether the traitors want the smallest value of the response, and not the greatest.
-    strategies : DataFrame
-        One row for each strategy that was tried: its number `strategy`; `origin`, which is "catalogue" for a conduct
-        with its default parameters, and otherwise "search"; one column for each factor that the traitors choose;
-        `runs`, the number of runs that have a value; and `value`, the mean of these values. The columns
-        `value_untested`, `value_inconclusive` and `value_unfinished` count such runs, unless they are all 0.
-    check : Result
-        The runs with new random numbers. The first third has the most harmful strategy, the second third the most
-        harmful conduct of the catalogue with its default parameters, and the last third has honest traitors.
-    table : DataFrame
-        The mean of the response in each third, with its interval. A fourth row has the mean difference between the
-        first two thirds, in pairs of runs with equal random numbers.
-    run : int
-        Number of the most harmful run in `check`.
-    beyond : tuple of str
-        Conducts with a wider range that may do even more damage, because a parameter of the most harmful strategy is
-        close to the end of the searched range.
-    proven : tuple of str
-        The properties that no strategy can violate, according to a proof.
-    unproven : str
-        The reason why no proof covers some of the strategies; empty if the model gives no reasons.
-    broken : tuple of str
-        For each guaranteed property that was violated nevertheless, the first such run.
-    tallies : tuple of mappings
-        The numbers of runs that did not end normally in each third of `check`, as in
-        `accord.analysis.questions.tally`. A mean with unfinished durations is a lower bound.
-    searched : tuple of mappings
-        The same numbers for each row of `strategies`.
-    """
-
-    response: Response
-    smallest: bool
-    strategies: pd.DataFrame
-    check: Result
-    table: pd.DataFrame
-    run: int
-    beyond: tuple[str, ...]
-    proven: tuple[str, ...]
-    unproven: str
-    broken: tuple[str, ...]
-    tallies: tuple[Mapping[str, int], ...] = ({}, {}, {})
-    searched: tuple[Mapping[str, int], ...] = ()
 
 
 @overwritable

@@ -1,6 +1,5 @@
 """Report of a search for the worst strategy: the answer, a table, a figure of the progress, and the worst run."""
 
-from collections import Counter
 from dataclasses import replace
 from importlib.metadata import version
 from pathlib import Path
@@ -12,10 +11,9 @@ from matplotlib.ticker import PercentFormatter
 
 from ...core.shell import command
 from ...core.side_effects import SideEffectError, forbid_side_effects
-from ...core.text_form import written
 from ...experiments.sharing.run_file import write_run
 from ...models.declarations import Feature
-from ..labels import axis_label, heading, number, share
+from ..labels import axis_label, heading
 from ..reports.document import Report, write_document
 from ..reports.first_screen import FirstScreen
 from ..reports.plain_text import code, code_block, escaped
@@ -23,9 +21,8 @@ from ..reports.tables import without_absolute_paths, write_csv
 from ..statistics.endings import GAPS
 from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.style import BLACK, BLUE, GREY, VERMILION, axes, style
-from .attack import Attack
+from .attack_answer import Attack, answer, describe_event, theory
 from .report_parts import figure_lines, reproduction_lines
-from .tally import remark_on, undecided
 
 __all__ = ["answer", "progress", "theory", "write_attack"]
 
@@ -58,7 +55,7 @@ def write_attack(found: Attack, folder: Path) -> tuple[Report, str]:
     name, (text, *caveats) = code(found.response.name), answer(found)
     gaps = {f"mean_{gap}": [*(tally.get(gap, 0) for tally in found.tallies), 0] for gap in GAPS}
     question = f"Which strategy of the traitors is the worst for {name} in {model_name}?"
-    what = f"Share that {_event(found)}" if found.response.is_share else f"Mean of {name}"
+    what = f"Share that {describe_event(found)}" if found.response.is_share else f"Mean of {name}"
     title = f"{what} in {found.check.replicates:,} new runs, with 95 % intervals. "
     title += "The paired difference compares the first two rows."
     first = FirstScreen(question, [text], figure, table.assign(**gaps), title, caveats)
@@ -80,59 +77,6 @@ def _repeat_with_schedule(found: Attack) -> Any:
             return type(model)(model.scenario, rng=model.seed, traced=True).run()
     except SideEffectError:
         return None
-
-
-def answer(found: Attack) -> list[str]:
-    """Return the answer, and then its caveats."""
-    checked, searched = (sum(map(Counter, part), Counter[str]()) for part in (found.tallies, found.searched))
-    counts = {"Final check": remark_on(checked, advice=False), "Search": remark_on(searched, advice=False)}
-    is_proven = found.response.name in found.proven and not found.smallest
-    caveats = [theory(found) if found.broken or is_proven else "A better attack can exist."]
-    if found.response.name == "traitor_gain" and not found.smallest:
-        caveats.append("These traitors may gain as much without lies; see `accord incentives`.")
-    wider = [code(f"conduct={written(conduct)}") for conduct in found.beyond]
-    caveats += [f"A wider range may do more damage: {setting}." for setting in wider]
-    caveats += [f"{stage}: {text}" for stage, text in counts.items() if text]
-    if checked["too_short"] or searched["too_short"]:
-        caveats.append("Use a greater max_steps, so that more runs end.")
-    return [_conclusion(found, is_decided=not undecided(checked + searched)), *caveats]
-
-
-def _conclusion(found: Attack, *, is_decided: bool) -> str:
-    worst, usual, _, change = found.table.to_dict("records")
-    name, tried = code(found.response.name), f"{len(found.strategies):,} strategies"
-    if found.strategies["value"].isna().all() and np.isnan(worst["mean"]):
-        return f"The worst of {tried} is unknown, because no run decided {name}."
-    if found.response.is_share and not found.strategies["value"].any() and not worst["mean"] > 0:
-        doubt = "" if is_decided else ", but some runs did not decide it"
-        return f"The search tried {tried}, and no run {_event(found)}{doubt}."
-    settings = [column for column in found.table.columns if not column.startswith(("traitors", "mean"))]
-    strategy, default = (
-        code(" ".join(f"{key}={written(row[key])}" for key in settings)) for row in (worst, usual)
-    )
-    harm, known, honest = (_value(found, place) for place in range(3))
-    is_share = found.response.is_share and not np.isnan(worst["mean"])
-    harm = f"{harm} of the runs {_event(found)}" if is_share else f"{name} is {harm}"
-    text = f"The worst of {tried} is {strategy}: {harm}. Honest traitors in the same places give {honest}. "
-    text += f"The worst conduct with default parameters, {default}, gives {known}."
-    least = -change["mean_high"] if found.smallest else change["mean_low"]
-    if np.isnan(least):  # all pairs of runs have the same difference
-        least = -change["mean"] if found.smallest else change["mean"]
-    return f"{text} The search found nothing clearly worse than this conduct." if least <= 0 else text
-
-
-def theory(found: Attack) -> str:
-    """Return what is proven about the runs, and whether they agree with it."""
-    if found.broken:
-        return (
-            f"A run violated a property that is proven: {'; '.join(found.broken)}. This is a bug in accord, or the run "
-            "is outside the assumptions of the proof."
-        )
-    if found.proven:
-        return f"A proof says that these traitors cannot violate {' or '.join(map(code, found.proven))}. No run did."
-    if found.unproven:
-        return f"No proof covers all of these strategies: {found.unproven}."
-    return "accord knows no proof that limits the damage."
 
 
 def progress(found: Attack, *, ax: Axes | None = None) -> Axes:
@@ -166,17 +110,3 @@ def progress(found: Attack, *, ax: Axes | None = None) -> Axes:
     ax.legend(loc="upper center", bbox_to_anchor=(0.45, -0.18), ncols=2)  # inside, it would hide strategies
     keep_as_text(ax, but=formulas)
     return ax
-
-
-def _event(found: Attack) -> str:
-    """Return what happens in a run if the response is 1."""
-    name = code(found.response.name)
-    return f"violated {name}" if found.response.is_property else f"had {name}"
-
-
-def _value(found: Attack, place: int) -> str:
-    """Return the mean in a row of the table. A lower bound is marked."""
-    text = (share if found.response.is_share else number)(found.table["mean"][place])
-    return (
-        f"at least {text}" if text and found.tallies[place].get("unfinished") else text or "an unknown value"
-    )

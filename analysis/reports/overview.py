@@ -23,13 +23,14 @@ from ..runs.reporters import reporters, with_reporters
 from ..statistics import by_factor
 from ..statistics.directions import baseline_of
 from ..statistics.effects import effects
-from ..statistics.endings import outcome_of, title_of
+from ..statistics.endings import describe_violation_steps, outcome_of, title_of
 from ..statistics.excerpts import left_out
 from ..statistics.of_result import summary_of, varied
 from ..sweep_plots.picture import draw, without_pooling
 from .answer import Comparison
 from .document import figure_lines, table_lines
 from .first_screen import FirstScreen, caveats_of
+from .interactions import write_interaction
 from .methods import number_of_replicates
 from .plain_text import code, escaped
 from .short_summary import for_readers, latex_table
@@ -40,9 +41,9 @@ __all__ = ["headline_figure", "overview"]
 _MOST = 8  # largest number of results with a line, a table and figures
 _CLEAR = (
     "A change compares runs with the same random numbers. It is significant if it passes a test at 5 %, with Holm's "
-    "correction for the settings of its result, or if it is the same in every replicate. In a random model, a few "
-    "equal replicates can miss a rare event that reverses the change. A change that is not significant can still be "
-    "real. Square brackets count the runs of a mean that leaves some out."
+    "correction for the settings of its result. A change that is the same in every replicate needs at least six "
+    "replicates. A change that is not significant can still be real. Square brackets count the runs of a mean that "
+    "leaves some out."
 )
 _EXPLAINED = (
     "`explains` is the share of the differences between runs that a factor explains alone, corrected for chance. "
@@ -85,6 +86,8 @@ def overview(
         lines = [*(["## Changes", ""] if others else []), _CLEAR, ""]  # the first screen has the main table
         for table, title in (comparison.table() for comparison in others):
             lines += [escaped(title), "", *markdown(table), ""]
+        if not is_sample:
+            lines += write_interaction(result, names, pairs, folder)
     if is_sample:
         first, sampled = _of_sample(result, first, compared, folder, has_pairs=pairs is not None)
         lines += sampled
@@ -101,6 +104,7 @@ def headline_figure(result: Result, folder: Path) -> list[str]:
 def _caveats(result: Result, shown: Headlines) -> Iterator[str]:
     """Yield what a reader must know about the runs. Some texts are empty."""
     yield from (*caveats_of(result.runs), shown.remark, one_replicate(result), equal_replicates(result))
+    yield from (describe_violation_steps(result.runs, name) for name in shown.names)
     if len(shown.names) > _MOST:
         yield f"The report shows {_MOST} of the {len(shown.names)} results."
 

@@ -16,6 +16,7 @@ from typing import Any
 
 from ...core.errors import InputError
 from ...experiments.folders.links import check_destination
+from ...experiments.folders.sessions import describe_differing_repeat
 from ...experiments.result import Result
 from ...experiments.study import Study
 from ...experiments.user_code.provenance import accord_code
@@ -105,6 +106,8 @@ def write_report(
         for name, part in named.items()
         if part.failures
     ]
+    if doubt := describe_differing_repeat(result.manifest):
+        caveats.append(doubt)
     remarks, own = [] if study.measures or study.figures else [*_available(some)], []
     if study.answer is not None and not (columns or against):
         try:

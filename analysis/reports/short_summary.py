@@ -15,9 +15,9 @@ from ..runs.headlines import headlines
 from ..runs.level_names import name_levels
 from ..runs.outcomes import one_replicate
 from ..statistics.by_factor import drawn_factors
-from ..statistics.endings import title_of
+from ..statistics.endings import describe_violation_steps, title_of
 from ..statistics.excerpts import excerpt, left_out
-from ..statistics.of_result import column_names, summary_of, varied
+from ..statistics.of_result import column_names, describe_versus, summary_of, varied
 from ..sweep_plots.factor_labels import factor_labels
 from .circumstances import circumstances
 from .first_screen import FirstScreen
@@ -77,10 +77,13 @@ class _Summary(pd.DataFrame):
 
 
 def printable_summary(
-    result: Result, columns: Sequence[str | Sequence[str]], against: Mapping[str, Any] | None
+    result: Result,
+    columns: Sequence[str | Sequence[str]],
+    against: Mapping[str, Any] | None,
+    versus: Mapping[str, Any] | None = None,
 ) -> pd.DataFrame:
     """Return the table that `Result.summary` documents. It keeps the levels of the runs, but prints their labels."""
-    table = summary_of(result, columns, against)
+    table = summary_of(result, columns, against, versus)
     names = column_names(columns) or headlines(result).names
     table = _name_factors(result, table, names)
     labels = _labels(result, table, names)
@@ -93,11 +96,14 @@ def printable_summary(
 
 
 def latex_of(
-    result: Result, columns: Sequence[str | Sequence[str]], against: Mapping[str, Any] | None
+    result: Result,
+    columns: Sequence[str | Sequence[str]],
+    against: Mapping[str, Any] | None,
+    versus: Mapping[str, Any] | None = None,
 ) -> str:
     """Return the table that `Result.latex` documents."""
     result, names = result.without_absolute_paths(), column_names(columns)
-    return latex_table(result, summary_of(result, names, against), names or headlines(result).names)
+    return latex_table(result, summary_of(result, names, against, versus), names or headlines(result).names)
 
 
 def latex_table(result: Result, table: pd.DataFrame, names: Sequence[str]) -> str:
@@ -109,13 +115,16 @@ def latex_table(result: Result, table: pd.DataFrame, names: Sequence[str]) -> st
         "Each setting has only one run." if one_replicate(result) else "Means over the runs of each setting."
     )
     caption = f"Paired differences to the runs with {levels}." if levels else means
+    if "versus" in table.attrs:
+        caption = describe_versus(table)
     if any(f"{name}_unfinished" in table.columns for name in names):
         caption += (
             " Differences of unfinished durations are uncertain in both directions."
             if levels
             else " Means with unfinished durations are lower bounds."
         )
-    caption = " ".join([caption, *circumstances(result)])
+    violations = (describe_violation_steps(result.runs, name) for name in names)
+    caption = " ".join([caption, *filter(None, violations), *circumstances(result)])
     return latex(for_readers(result, table, names), caption, "differences" if levels else "means", equal=True)
 
 

@@ -14,10 +14,22 @@ from collections.abc import Callable
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 from pandas import DataFrame, Series
+from scipy.special import bdtr
 
-__all__ = ["contradicts", "significant"]
+__all__ = ["compute_sign_test", "contradicts", "significant"]
 
 _ROUNDING = 1e-9
+
+
+def compute_sign_test(moves: ArrayLike, reversals: ArrayLike = 0) -> NDArray[np.float64]:
+    """Return the two-sided p-value of `moves` differences other than 0, of which `reversals` oppose their mean.
+
+    Equal differences need this test, because they can be equal by chance, and a t test would take them for certain.
+
+    >>> compute_sign_test([3, 6]).tolist()
+    [0.25, 0.03125]
+    """
+    return np.asarray(np.minimum(2 * bdtr(np.asarray(reversals), np.asarray(moves), 0.5), 1))
 
 
 def significant(

@@ -9,11 +9,12 @@ from typing import Any
 
 import numpy as np
 import pandas as pd
-from scipy.special import bdtr, stdtr
+from scipy.special import stdtr
 
 from ...experiments.result import Result
 from ..runs.frames import group_numbers
 from ..runs.outcomes import describe_dependence
+from .comparisons import compute_sign_test
 from .endings import Outcome
 from .of_result import Pairs, pairs_against, pairs_of, varied
 from .summary import summarise
@@ -48,7 +49,7 @@ def directions(result: Result, outcome: Outcome, pairs: Pairs | None) -> pd.Data
         `mean_unfinished` are as in a summary, and the `change` has the same columns. `counted` is the number of runs in
         the mean, or 0 if it has all. `least` and `most` bound the change; they are infinite if durations are
         unfinished. `way` is "higher", "lower", "same" or "open", or missing if no pair has values. `is_clear` marks
-        the changes that are significant at 5 %, or certain. Replicates that share a seed show neither.
+        the changes that are significant at 5 %. If replicates share a seed, none is.
     """
     runs = result.runs
     settings = group_numbers(runs, varied(result) or ["model"])
@@ -105,22 +106,12 @@ def _tested(outcome: Outcome, change: Outcome, pairs: Pairs, settings: "pd.Serie
 
 
 def _chances(rises: "pd.Series[float]", settings: "pd.Series[int]", is_share: bool) -> "pd.Series[float]":
-    """Return the two-sided p-value of the mean rise at each setting: a sign test for shares, and else a t test.
-
-    A rise that is the same in all replicates is certain, unless the other settings show that the result has few values
-    and depends on chance, as a die does. Its t test then uses the mean variance of all settings.
-    """
+    """Return the two-sided p-value of each setting's rise: a sign test for shares and equal rises, else a t test."""
     groups = rises.groupby(settings)
     count, mean, deviation = groups.count(), groups.mean(), groups.std()
     falls, moves = (marks.groupby(settings).sum() for marks in (rises < 0, rises.abs() > 0))
-    signs = bdtr(falls, moves, 0.5)
     is_equal = deviation <= _ROUNDING * mean.abs()
-    varying = rises[settings.map(~is_equal & (count > 1))].dropna()
-    is_die = len(varying) and ((varying % 1 == 0).all() or varying.duplicated().any())
-    deviation = deviation.mask(is_equal, np.sqrt((deviation**2).mean()))
-    means = stdtr(count - 1, -mean / deviation * np.sqrt(count))
-    chances = pd.Series(
-        2 * (signs if is_share else np.where(is_equal, np.fmin(signs, means), means)), count.index
-    )
-    # two tosses of a coin are too often equal, so a share needs three
-    return chances.fillna(1).mask(is_equal & (count >= (3 if is_share else 2)) & (not is_die), 0)
+
+    by_sizes = 2 * stdtr(count - 1, -mean / deviation * np.sqrt(count))
+    chances = np.where(is_equal | is_share, compute_sign_test(moves, falls), by_sizes)
+    return pd.Series(chances, count.index).fillna(1)

@@ -55,6 +55,7 @@ __all__ = [
     "Outcome",
     "at_steps",
     "counts_in_words",
+    "describe_violation_steps",
     "has_converged",
     "held",
     "is_cut",
@@ -158,6 +159,22 @@ def outcome_of(runs: pd.DataFrame, name: str, *, as_stored: bool = False) -> Out
     is_bounded = is_share or (_is_fraction(runs, name) and not ((values < 0) | (values > 1)).any())
     least = 0 if is_count(runs, name) else None
     return Outcome(values, is_share, {"missing": missing}, (0, 1) if is_bounded else (least, None))
+
+
+def describe_violation_steps(runs: pd.DataFrame, name: str) -> str:
+    """Return a remark if a result such as `agreement_step` has steps of violations, and otherwise an empty text."""
+    judged = name.removesuffix("_step")
+    if judged == name or not is_property(runs, judged):
+        return ""
+
+    verdicts = runs.loc[runs[name].notna(), judged]
+    violated = int(verdicts.eq("violated").sum())
+    if not violated:
+        return ""
+    return (
+        f"In {violated:,} of {plural(len(verdicts), 'run')} with a value, {name} is the step at which {judged} was "
+        "violated, and the means include these steps."
+    )
 
 
 def has_converged(runs: pd.DataFrame, outcome: Outcome) -> bool:

@@ -9,17 +9,28 @@ from numpy.typing import NDArray
 
 from ...core.errors import InputError, UnknownNameError, quoted
 from ...core.parameters import is_of_accord
+from ...experiments.folders.sessions import describe_differing_repeat
 from ...experiments.result import Result
 from ...models.shares import restate_baseline
+from ..labels import number
 from ..runs.frames import as_floats, group_numbers, require
 from ..runs.headlines import headlines
 from ..runs.outcomes import describe_dependence, one_replicate
 from ..runs.reporters import with_reporter_advice, with_reporters
 from ..runs.scenarios import recorded_model
-from .endings import Outcome, outcome_of
+from .endings import Outcome, describe_violation_steps, outcome_of
 from .summary import summarise
 
-__all__ = ["Pairs", "column_names", "pairs_against", "pairs_of", "summary_of", "varied"]
+__all__ = [
+    "Pairs",
+    "column_names",
+    "describe_versus",
+    "pairs_against",
+    "pairs_of",
+    "summarise_changes",
+    "summary_of",
+    "varied",
+]
 
 
 class Pairs(NamedTuple):
@@ -40,6 +51,15 @@ class Pairs(NamedTuple):
         """Return the pairs without the runs that have no partner."""
         has_partner = self.partners >= 0
         return self._replace(treated=self.treated[has_partner], partners=self.partners[has_partner])
+
+    def restrict_to(self, places: NDArray[np.intp]) -> "Pairs":
+        """Return the pairs among the runs at some places. Their positions then refer to these runs."""
+        treated = pd.Index(places).get_indexer(pd.Index(self.treated))
+        partners = pd.Index(places).get_indexer(pd.Index(self.partners))
+        is_kept = treated >= 0
+        return self._replace(
+            is_baseline=self.is_baseline[places], treated=treated[is_kept], partners=partners[is_kept]
+        )
 
     def difference(self, outcome: Outcome) -> Outcome:
         """Return the value of each run minus that of its partner. A pair has the gaps of both runs."""
@@ -87,10 +107,18 @@ def column_names(columns: Iterable[Any]) -> list[str]:
 
 
 def summary_of(
-    result: Result, columns: Sequence[str | Sequence[str]] = (), against: Mapping[str, Any] | None = None
+    result: Result,
+    columns: Sequence[str | Sequence[str]] = (),
+    against: Mapping[str, Any] | None = None,
+    versus: Mapping[str, Any] | None = None,
 ) -> pd.DataFrame:
     """Return the table that `Result.summary` documents."""
     require(result.runs, (), "a summary")
+    if versus is not None and against is None:
+        raise InputError(
+            "versus compares the changes from a baseline; name one, as in against={'traitors': 0}"
+        )
+
     given = column_names(columns)
     runs = with_reporters(result, given).runs
     names, remark = (given, "") if given else headlines(result)
@@ -108,20 +136,63 @@ def summary_of(
         _add_coverage(table, runs, varied(result) or ["model"])
     else:
         pairs = pairs_against(result, against)
-        against = restate_baseline(against, result.factors)
-        changes = {name: pairs.difference(outcome) for name, outcome in outcomes.items()}
-        table = summarise(runs.iloc[pairs.treated], varied(result), outcomes=changes)
-        _add_coverage(table, runs.iloc[pairs.treated], varied(result))
-        further = {
-            factor: runs[factor][pairs.is_baseline].tolist()[0] for factor in pairs.factors[len(against) :]
-        }
-        table.attrs["against"] = {**against, **further}
+        second = None if versus is None else pairs_against(result, versus, "versus")
+        table = summarise_changes(result, outcomes, pairs, second)
+        table.attrs["against"] = _list_baseline_levels(result, pairs, against)
+        further = pairs.factors[len(against) :]
+        if versus is not None and second is not None:
+            table.attrs["versus"] = _list_baseline_levels(result, second, versus)
+            further += second.factors[len(versus) :]
+            remark = f"{remark} {describe_versus(table)}".lstrip()
         if further:
             remark = f"{remark} The baseline has only one level of {' and '.join(further)}, so pairs can differ in it."
             remark = remark.lstrip()
-    if remark := " ".join(filter(None, [remark, one_replicate(result), describe_dependence(result)])):
+
+    violations = [describe_violation_steps(runs, name) for name in names]
+    doubts = [one_replicate(result), describe_dependence(result), describe_differing_repeat(result.manifest)]
+    if remark := " ".join(filter(None, [remark, *violations, *doubts])):
         table.attrs["remark"] = remark
     return table
+
+
+def summarise_changes(
+    result: Result, outcomes: Mapping[str, Outcome], pairs: Pairs, second: Pairs | None = None
+) -> pd.DataFrame:
+    """Return the summary of the differences in some pairs, or of the differences between these in `second` pairs.
+
+    A difference of differences combines four runs of one replicate. Raises InputError if there are no such runs.
+    """
+    stages = [pairs]
+    if second is not None:
+        stages.append(second.restrict_to(pairs.treated))
+        if {*pairs.factors} & {*second.factors} or (stages[-1].partners < 0).all():
+            raise InputError(
+                "against and versus need different factors, and runs with all combinations of their levels; for "
+                "example, sweep traitors and network, and name one of them in each"
+            )
+
+    runs = result.runs
+    for stage in stages:
+        outcomes = {name: stage.difference(outcome) for name, outcome in outcomes.items()}
+        runs = runs.iloc[stage.treated]
+    table = summarise(runs, varied(result), outcomes=outcomes)
+    _add_coverage(table, runs, varied(result))
+    return table
+
+
+def describe_versus(table: pd.DataFrame) -> str:
+    """Return the sentence that explains a summary with differences of differences."""
+    against, versus = (
+        ", ".join(f"{factor} = {number(level)}" for factor, level in table.attrs[option].items())
+        for option in ("against", "versus")
+    )
+    return f"Each value is the change from {against}, minus the same change with {versus}."
+
+
+def _list_baseline_levels(result: Result, pairs: Pairs, named: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the levels that the user has named, and the baseline's level of other factors in which pairs differ."""
+    stored = {factor: result.runs[factor][pairs.is_baseline].tolist()[0] for factor in pairs.factors}
+    return {**stored, **restate_baseline(named, result.factors)}
 
 
 def _add_coverage(table: pd.DataFrame, runs: pd.DataFrame, by: Sequence[str]) -> None:
@@ -139,25 +210,25 @@ def _add_coverage(table: pd.DataFrame, runs: pd.DataFrame, by: Sequence[str]) ->
         table.insert(list(table.columns).index("failed") + 1, "covered", shares.to_numpy())
 
 
-def pairs_against(result: Result, against: Mapping[str, Any]) -> Pairs:
-    """Return the pairs for the baseline that a user has named. Raise InputError if there are none."""
+def pairs_against(result: Result, against: Mapping[str, Any], option: str = "against") -> Pairs:
+    """Return the pairs for the baseline that a user has named in an option. Raise InputError if there are none."""
     if not isinstance(against, Mapping) or not against:
         raise InputError(
-            f"against={quoted(against)} must name the level of a factor, such as {{'traitors': 0}}"
+            f"{option}={quoted(against)} must name the level of a factor, such as {{'traitors': 0}}"
         )
     against = restate_baseline(against, result.factors)
     for factor, level in against.items():
         if factor not in varied(result):
             raise UnknownNameError("factor with several levels", factor, varied(result))
         if isinstance(level, list | tuple | range) and len(level) > 1:
-            raise InputError(f"against has several levels of {factor}; name one, such as {quoted(level[0])}")
+            raise InputError(f"{option} has several levels of {factor}; name one, such as {quoted(level[0])}")
     is_baseline = result.runs["run"].isin(result.select(**against).runs["run"]).to_numpy()
     if is_baseline.all() or not is_baseline.any():
-        raise InputError(f"against={quoted(against)} leaves no two runs to compare; name another level")
+        raise InputError(f"{option}={quoted(against)} leaves no two runs to compare; name another level")
     pairs = pairs_of(result, list(against), is_baseline)
     if (pairs.partners < 0).all():
         raise InputError(
-            f"against={quoted(against)}: no run has a partner with this level, the same other settings and the same "
+            f"{option}={quoted(against)}: no run has a partner with this level, the same other settings and the same "
             f"random numbers; repeat the sweep with control={quoted(dict(against))}"
         )
     return pairs

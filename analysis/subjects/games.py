@@ -150,7 +150,9 @@ class Game:
     def _chances(self, mixtures: Floats, counts: NDArray[Any]) -> Floats:
         """Return the multinomial probability of each row of counts under each mixture."""
         ways = (gammaln(counts @ self._same + 1) / self._same.sum(axis=0) - gammaln(counts + 1)).sum(axis=1)
-        return np.asarray(np.exp(np.log(mixtures.clip(1e-300)) @ counts.T + ways))
+        # a share of 0 gets a finite logarithm, because counts can be 0, but one whose exponential is exactly 0
+        logarithms = np.where(mixtures <= 0, -1e9, np.log(mixtures.clip(1e-300)))
+        return np.asarray(np.exp(logarithms @ counts.T + ways))
 
     def _excess(self, mixtures: Floats, payoffs: Floats) -> Floats:
         """Return what each strategy earns above the mean of its role."""

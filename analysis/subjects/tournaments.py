@@ -22,6 +22,7 @@ from scipy.special import stdtrit
 from ...core.errors import InputError
 from ..runs.frames import finished
 from ..runs.scenarios import described
+from ..statistics.comparisons import compute_sign_test
 from ..statistics.endings import is_cut, outcome_of
 from ..statistics.summary import factors
 
@@ -226,7 +227,9 @@ def payoffs(met: DataFrame) -> Payoffs:
 def have_two_roles(met: DataFrame) -> bool:
     """Return whether tactics have other payoffs if they speak first than if they are the rival.
 
-    The payoffs of both roles are compared within each sample. Random differences do not count.
+    The payoffs of both roles are compared within each sample. Random differences do not count, and a few equal
+    differences can be random too. If no payoff varies between the samples, there is only one game, whose roles are
+    compared without a test.
     """
     roles = [payoffs(met[met["side"] == side]) for side in (0, 1)]
     if sorted(roles[0].entries) != sorted(roles[1].entries) or len(roles[0].samples) != len(roles[1].samples):
@@ -240,7 +243,12 @@ def have_two_roles(met: DataFrame) -> bool:
     mean = np.abs(apart.mean(axis=0))
     noise = apart.std(axis=0, ddof=1) / np.sqrt(count) if count > 1 else np.zeros(pairs)
     least = stdtrit(max(count - 1, 1), 1 - _ERROR / 2 / pairs) * noise
-    return bool((mean > np.maximum(least, _EQUAL)).any())
+    differs = mean > np.maximum(least, _EQUAL)
+
+    is_random = any((np.abs(role.samples - role.mean) > _EQUAL).any() for role in roles)
+    if is_random and compute_sign_test(count) >= _ERROR / pairs:
+        differs &= noise > _EQUAL
+    return bool(differs.any())
 
 
 def _greatest(values: Floats) -> NDArray[np.bool_]:

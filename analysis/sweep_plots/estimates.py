@@ -17,6 +17,7 @@ from ..statistics.endings import (
     Outcome,
     at_steps,
     counts_in_words,
+    describe_violation_steps,
     has_converged,
     is_cut,
     outcome_of,
@@ -57,8 +58,8 @@ class Estimates(NamedTuple):
         Whether the means are shares of runs.
     span
         Values that the vertical axis must include, so that small differences do not look large.
-    least
-        The smallest possible mean, at which intervals end; None if there is none.
+    bounds
+        The smallest and the greatest possible mean, at which intervals end; None if there is none.
     """
 
     levels: pd.DataFrame
@@ -68,7 +69,7 @@ class Estimates(NamedTuple):
     note: str
     is_share: bool = False
     span: tuple[float, ...] = ()
-    least: float | None = None
+    bounds: tuple[float | None, float | None] = (None, None)
 
 
 def by_setting(
@@ -97,7 +98,7 @@ def by_setting(
     if outcome.is_share:
         label = _label_share(label)
     levels = runs.loc[~groups.duplicated(), list(factors)].reset_index(drop=True)
-    note = counts_in_words(table, _NAME)
+    note = f"{counts_in_words(table, _NAME)} {describe_violation_steps(runs, name)}".strip()
     span: tuple[float, ...] = ()
     if has_converged(runs, outcome):
         span, note = (
@@ -107,7 +108,7 @@ def by_setting(
     elif outcome.bounds == (0, 1):
         span = (0,) if (outcome.values > 0).any() and not outcome.is_share else (0, 1)
     return Estimates(
-        levels, numbers, outcome.ends()[0].to_frame(), label, note, outcome.is_share, span, outcome.bounds[0]
+        levels, numbers, outcome.ends()[0].to_frame(), label, note, outcome.is_share, span, outcome.bounds
     )
 
 
@@ -133,7 +134,11 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     groups = group_numbers(runs, factors)
     is_share = pairs is None and _reports_truth_values(result, steps, name)
     least = 0 if pairs is None and is_count(steps, name) else None
-    bounds = (0, 1) if is_share else (least, None)
+    # reporters declare no unit, so only the values of all steps can show that they are shares
+    is_fraction = steps[name].dtype.kind in "bf" and steps[name].dropna().astype(float).between(0, 1).all()
+    bounds: tuple[float | None, float | None] = (least, None)
+    if is_share or is_fraction:
+        bounds = (0, 1) if pairs is None else (-1, 1)
     outcomes = {
         str(place): Outcome(values.iloc[:, place], is_share, bounds=bounds) for place in range(len(wanted))
     }
@@ -162,8 +167,8 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     note = " ".join(filter(None, sentences))
     if is_share:
         label = _label_share(heading(name))
-        return Estimates(levels, numbers, values, label, note, is_share=True, span=(0, 1), least=0)
-    return Estimates(levels, numbers, values, heading(name), note, least=least)
+        return Estimates(levels, numbers, values, label, note, is_share=True, span=(0, 1), bounds=bounds)
+    return Estimates(levels, numbers, values, heading(name), note, bounds=bounds)
 
 
 def _reports_truth_values(result: Result, steps: pd.DataFrame, name: str) -> bool:

@@ -113,7 +113,7 @@ class Panels(sns.FacetGrid):
 
     The first factor has the columns, and the second one the rows. More factors have one sequence of panels. `options`
     has some of `GRID_OPTIONS`. The `width` is in inches, and by default depends on the number of panels. A panel needs
-    `needed` inches for the names on its horizontal axis.
+    `needed` inches for the names on its horizontal axis. With `rows_first`, the first factor has the rows.
     """
 
     def __init__(
@@ -123,18 +123,23 @@ class Panels(sns.FacetGrid):
         width: float | None,
         options: Mapping[str, Any],
         needed: float = 0,
+        *,
+        rows_first: bool = False,
     ) -> None:
         self._factors = list(factors)
+        self._rows_first = rows_first
         counts = [len(each.levels) for each in factors]
         own = {name: options[name] for name in ("col_wrap", "sharex", "sharey") if name in options}
         own |= options.get("facet_kws") or {}
         if factors and factors[-1].name == RESULT:
             own["sharey"] = False
-        roles = dict(zip(("col", "row"), factors, strict=False))
+        roles = dict(zip(("row", "col") if rows_first else ("col", "row"), factors, strict=False))
         orders: dict[str, Any] = {f"{role}_order": each.levels for role, each in roles.items()}
         names: dict[str, Any] = {role: each.name for role, each in roles.items()}
-        is_narrow = bool(counts) and (
-            counts[0] > 6 if width is None else width / counts[0] < max(NARROWEST, needed)
+        is_narrow = (
+            bool(counts)
+            and not rows_first
+            and (counts[0] > 6 if width is None else width / counts[0] < max(NARROWEST, needed))
         )
         if len(counts) > 2:
             is_narrow = True
@@ -147,7 +152,7 @@ class Panels(sns.FacetGrid):
         if is_narrow:
             own.setdefault("col_wrap", panels_across(int(np.prod(counts)), width or PAGE, needed))
         super().__init__(data, **names, **orders, **{"despine": False, **own})
-        across = own.get("col_wrap") or (counts[0] if counts else 1)
+        across = own.get("col_wrap") or self.axes.shape[-1]
         self._aspect = 1 / options.get("aspect", 1.3)
         if width is None and "height" in options:
             width = across * options["height"] / self._aspect
@@ -194,5 +199,6 @@ class Panels(sns.FacetGrid):
 
     def _levels(self) -> Iterator[tuple[Axes, tuple[int, ...]]]:
         shape = [len(each.levels) for each in reversed(self._factors)]
-        for ax, place in zip(self.axes.flat, np.ndindex(*shape), strict=True):
+        axes = self.axes.T if self._rows_first else self.axes
+        for ax, place in zip(axes.flat, np.ndindex(*shape), strict=True):
             yield ax, place[::-1]

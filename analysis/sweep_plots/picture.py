@@ -52,6 +52,7 @@ class _Roles(NamedTuple):
     panels: list[str]
     combined: list[str]
     is_sample: bool
+    rows_first: bool
 
 
 def draw(
@@ -85,33 +86,29 @@ def draw(
                 f"figure {figure} chooses its own columns; give either figure or the other arguments"
             )
         return figures[figure](result, ax=ax, width=width)
-    for name in sorted({"hue", "col", "row"} & {*options}):
-        raise InputError(
-            f'{name} cannot be given; by="FACTOR" chooses the colours, and further factors have panels'
-        )
+    by, col, row = _take_factors(by, options)
     pairs = None if against is None else pairs_against(result, against).complete()
     result = with_reporters(result.without_absolute_paths(), filter(None, (y, *more)))
     baseline = "" if pairs is None else _name(result, pairs.factors, int(pairs.partners[0]))
     if STEP in varied(result):  # this name belongs to the steps of the runs
         name = free_names([STEP], {*result.runs.columns}, "_level")[STEP]
-        result, by = _renamed(result, STEP, name), name if by == STEP else by
-    if by and by in (x, STEP):
-        raise InputError(f"{by} belongs on the horizontal axis; choose another factor for by")
-    for factor in filter(None, (x, by)):
-        if factor not in (*varied(result), STEP):
-            raise UnknownNameError("factor with several levels", factor, [*varied(result), STEP])
+        result = _renamed(result, STEP, name)
+        by, col, row = (name if factor == STEP else factor for factor in (by, col, row))
+    _check_factors(result, x, {"by": by, "col": col, "row": row})
     require(finished(result.runs), (), "plot")
     runs = result.runs if pairs is None else result.runs.iloc[pairs.treated]
     # a selection of runs can have fewer levels than its sweep
-    factors = [name for name in varied(result) if name in (x, by) or runs[name].nunique(dropna=False) > 1]
-    if pairs is not None and not {*factors} - {by}:  # the only other level is on the axis
-        factors += [name for name in varied(result) if name not in (by, *pairs.shared)][:1]
+    factors = [
+        name for name in varied(result) if name in (x, by, col, row) or runs[name].nunique(dropna=False) > 1
+    ]
+    if pairs is not None and not {*factors} - {by, col, row}:  # the only other level is on the axis
+        factors += [name for name in varied(result) if name not in (by, col, row, *pairs.shared)][:1]
     y, remark = (y, "") if y else _default(result, x)
     for name in (y, *more) * 2:  # if one result needs the steps, all others need them too
         x = STEP if _is_over_time(result, name, x, by, factors) else x
     shown = copy(result)
     vars(shown).update(runs=runs)
-    roles = _roles(shown, x, by, factors, has_one_panel=ax is not None)
+    roles = _roles(shown, x, by, factors, has_one_panel=ax is not None, col=col, row=row)
     if ax is not None and roles.panels:
         name = roles.panels[0]
         level = runs[name].tolist()[0]
@@ -120,7 +117,7 @@ def draw(
             f"ax is one panel, but each level of {name} needs its own; leave out ax, or choose one level first, as in "
             f"result.select({chosen})"
         )
-    places = [each for each in (roles.x, roles.by, *roles.panels) if each not in ("", STEP)]
+    places = [name for name in dict.fromkeys([roles.x, roles.by, *roles.panels]) if name not in ("", STEP)]
     places = factors if roles.is_sample else places or ["model"]
     estimates = {name: _estimates(result, name, places, pairs, is_over_time=x == STEP) for name in (y, *more)}
     remark = f"{remark} Paired differences to {baseline}.".strip() if baseline else remark
@@ -128,6 +125,39 @@ def draw(
         return _drawn(
             shown, roles, estimates, remark, ax=ax, width=width, options=options, has_zero=bool(baseline)
         )
+
+
+def _take_factors(by: str, options: dict[str, Any]) -> tuple[str, str, str]:
+    """Remove seaborn's `hue`, `col` and `row` from the options. Return the factors of colours, columns and rows."""
+    chosen = {option: options.pop(option, None) for option in ("hue", "col", "row")}
+    for option, factor in chosen.items():
+        if not isinstance(factor, str | None):
+            raise InputError(f'{option}={quoted(factor)} must be the name of one factor, such as "traitors"')
+
+    hue, col, row = (factor or "" for factor in chosen.values())
+    if by and hue and by != hue:
+        raise InputError(f"by={quoted(by)} and hue={quoted(hue)} both choose the colours; give only one")
+    if row and options.get("col_wrap"):
+        raise InputError("col_wrap fills several rows, so it cannot be combined with row; give only one")
+    return by or hue, col, row
+
+
+def _check_factors(result: Result, x: str, chosen: Mapping[str, str]) -> None:
+    """Raise InputError unless the factors that the user has chosen for some options can be drawn together."""
+    for option, factor in chosen.items():
+        if factor and factor in (x, STEP):
+            raise InputError(f"{factor} belongs on the horizontal axis; choose another factor for {option}")
+    for factor in filter(None, (x, *chosen.values())):
+        if factor not in (*varied(result), STEP):
+            raise UnknownNameError("factor with several levels", factor, [*varied(result), STEP])
+
+    if chosen["col"] and chosen["col"] == chosen["row"]:
+        raise InputError(f"col and row are both {chosen['col']}; give only one")
+    for factor in filter(None, (chosen["col"], chosen["row"])):
+        if result.runs[factor].nunique() > _LEVELS:
+            raise InputError(
+                f"{factor} has more than {_LEVELS} levels, too many for panels; use it as x or hue"
+            )
 
 
 def without_pooling(result: Result, x: str = "") -> tuple[Result, str]:
@@ -204,9 +234,14 @@ def _is_over_time(result: Result, y: str, x: str, by: str, factors: Sequence[str
         known = [*properties(result), *numbers(result), *combined, *recorded, *reporters(result)]
         raise with_reporter_advice(UnknownNameError("column of this result", y, known), result, y)
     if x == STEP and y not in recorded:
+        column = result.columns["runs"].get(y)
+        is_reporter = y in reporters(result) or (column is not None and column.meaning == y)
+        advice = ""
+        if is_reporter and "trajectories" not in result.manifest["plan"]["record"]:
+            advice = '; to draw a reporter of agents over time, repeat the sweep with record=["trajectories"]'
         raise InputError(
             f"{y} is one number for each run; draw it against a factor, or a column over time "
-            f"({', '.join(recorded) or 'none'})"
+            f"({', '.join(recorded) or 'none'}){advice}"
         )
     if not is_final and x not in ("", STEP):
         raise InputError(f'{y} is recorded only over time; use x="step" and by="{x}"')
@@ -222,15 +257,24 @@ def _recorded(result: Result) -> list[str]:
     return [name for name in (*result.columns.get("steps", ()), *reported) if name not in ("run", STEP)]
 
 
-def _roles(result: Result, x: str, by: str, factors: Sequence[str], *, has_one_panel: bool) -> _Roles:
+def _roles(
+    result: Result,
+    x: str,
+    by: str,
+    factors: Sequence[str],
+    *,
+    has_one_panel: bool,
+    col: str = "",
+    row: str = "",
+) -> _Roles:
     runs, design = result.runs, result.design
     counts = {each: runs[each].nunique(dropna=False) for each in factors}
     numeric = [each for each in factors if runs[each].dtype.kind in "iuf"]
     has_points = bool(factors) and is_sample(result)
     if has_points:
         numeric.sort(key=lambda each: counts[each] <= _COLOURS)
-    x = x or next((each for each in (*numeric, *factors) if each != by), "model")
-    others = [each for each in factors if each not in (x, by)]
+    x = x or next((each for each in (*numeric, *factors) if each not in (by, col, row)), "model")
+    others = [each for each in factors if each not in (x, by, col, row)]
     # in a sample, a level of a group must be shared by several points
     free = [
         each
@@ -241,10 +285,13 @@ def _roles(result: Result, x: str, by: str, factors: Sequence[str], *, has_one_p
         few = [each for each in free if counts[each] <= _COLOURS]
         shades = [] if has_points else [each for each in others if each in numeric]
         by = next(iter([*few, *shades, *(free if has_one_panel else ())]), "")
-    panels = [each for each in free if each != by][:2]
-    return _Roles(
-        x, by, panels, [each for each in others if each not in (by, *panels)], has_points and x != STEP
-    )
+
+    unplaced = (factor for factor in free if factor != by)
+    col = col or next(unplaced, "")
+    row = row or next(unplaced, "")
+    panels = [factor for factor in (col, row) if factor]
+    combined = [factor for factor in others if factor not in (by, *panels)]
+    return _Roles(x, by, panels, combined, has_points and x != STEP, rows_first=bool(row) and not col)
 
 
 def _drawn(
@@ -276,13 +323,16 @@ def _drawn(
     }
     grid, formulas = None, set() if ax is None else formulas_in(ax)
     if ax is None:
-        orders = (options.get("col_order"), options.get("row_order"))
+        sides = ("row",) if roles.rows_first else ("col", "row")
+        orders = [options.get(f"{side}_order") for side in sides]
         panels = [Factor.of(result, *each) for each in zip(roles.panels, orders, strict=False)]
         if len(results) > 1:
             panels.append(Factor(RESULT, [*results], [estimates.label for estimates in results.values()]))
             frames = {y: frame.assign(**{RESULT: y}) for y, frame in frames.items()}
         data = pd.concat(frames.values(), ignore_index=True)
-        grid = Panels(data, panels, width, options, 0 if along is None else along.needed)
+        grid = Panels(
+            data, panels, width, options, 0 if along is None else along.needed, rows_first=roles.rows_first
+        )
     key: dict[str, Any] = {}
     notes = [remark]
     for y, estimates in results.items():
@@ -353,7 +403,12 @@ def _explained(roles: _Roles, estimates: Estimates, by_seaborn: bool) -> list[st
 
 def _shows_runs(x: str, estimates: Estimates) -> bool:
     """Return whether the picture has only one mean, and room for the runs behind it."""
-    return x == "model" and not estimates.is_share and estimates.values.iloc[:, 0].count() > 1
+    return (
+        x == "model"
+        and len(estimates.levels) == 1
+        and not estimates.is_share
+        and estimates.values.iloc[:, 0].count() > 1
+    )
 
 
 def _by_accord(

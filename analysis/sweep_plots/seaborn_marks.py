@@ -45,7 +45,7 @@ def seaborn_marks(
         low, high = (
             share_interval(np.sum(values), len(values)) if estimates.is_share else mean_interval(values)
         )
-        low = low if estimates.least is None else np.maximum(low, estimates.least)
+        low, high = np.clip([low, high], *estimates.bounds)
         return (float(low), float(high)) if np.isfinite(low) else (float(np.mean(values)),) * 2
 
     given = dict(options)

@@ -72,10 +72,10 @@ def check_code(
     *,
     overwrite: bool = False,
     is_quiet: bool = False,
-) -> set[str]:
+) -> Repeat:
     """Refuse a folder whose runs come from other code of the user, and warn if this remains unclear.
 
-    Finished runs with a status in `retry` do not count. Return the names of the user's values that runs change.
+    Finished runs with a status in `retry` do not count. Return the outcome of the repeated runs.
     With `overwrite`, an unexplained difference also refuses the folder, so that the caller starts afresh.
 
     If the sweep has a `time_limit`, a worker computes the repeats, so that a crash does not end this process. The limit
@@ -83,7 +83,7 @@ def check_code(
     """
     found = _compare_code(folder, plan, retry, time_limit)
     if found is None:
-        return set()
+        return Repeat()
 
     _refuse_changes(found)
     if overwrite and found.repeat.difference and not _explain_difference(found):
@@ -94,7 +94,7 @@ def check_code(
         for doubt in _list_doubts(found):
             warn(doubt, SettingWarning, stacklevel=2)
         _log_unchecked(found)
-    return found.repeat.changed
+    return found.repeat
 
 
 def _compare_code(

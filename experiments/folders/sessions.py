@@ -12,7 +12,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-__all__ = ["attributed", "begin_alike", "count_finished", "now", "renumbered"]
+__all__ = ["attributed", "begin_alike", "count_finished", "describe_differing_repeat", "now", "renumbered"]
 
 
 def attributed(manifest: Mapping[str, Any], runs: NDArray[np.int64]) -> list[dict[str, Any]]:
@@ -52,6 +52,19 @@ def count_finished(manifest: Mapping[str, Any]) -> int:
     ranges = (each for session in manifest["sessions"] for each in session.get("runs", ()))
     listed = sum(int(last) - int(first) + 1 for first, last in ranges)
     return max(listed, sum(map(int, manifest.get("counts", {}).values())))
+
+
+def describe_differing_repeat(manifest: Mapping[str, Any]) -> str:
+    """Return a caveat if a folder gained runs although a repeated run differed, and otherwise an empty text."""
+    # a session that was killed has not listed its runs
+    if not any(
+        session.get("repeat_differed") and session.get("runs") != [] for session in manifest["sessions"]
+    ):
+        return ""
+    return (
+        "Runs were added although a repeat of an earlier run gave different results, as it can after a change of a "
+        "data file. Earlier and later runs may not be comparable, so repeat the sweep in another folder."
+    )
 
 
 def now(precision: str = "seconds") -> str:

@@ -88,6 +88,7 @@ class Store:
         self.folder = folder
         self._layout = plan.layout
         self._changed: set[str] = set()  # the names of the user's values that runs change
+        has_differed = False
         with self._writing():
             folder.mkdir(parents=True, exist_ok=True)
             self._lock = Lock(folder)
@@ -100,7 +101,9 @@ class Store:
                 self._values = plan.read_values()  # before the repeats
                 if (folder / MANIFEST).exists():
                     check_mixture(folder, plan, retry, overwrite)
-                    self._changed = check_code(folder, plan, retry, time_limit, overwrite=overwrite)
+                    repeat = check_code(folder, plan, retry, time_limit, overwrite=overwrite)
+                    self._changed = repeat.changed
+                    has_differed = bool(repeat.difference)
                 is_mended = (folder / MANIFEST).exists() and grow(folder, plan)
             self._manifest = claimed(folder, plan)
             for file in sorted(self._values.edited) if str(folder) not in plan.opened else ():
@@ -110,6 +113,10 @@ class Store:
                     "those that import from it, or restart Python",
                     SettingWarning,
                     stacklevel=2,
+                )
+            if str(folder) in plan.opened:  # a sweep with several rounds repeats runs only in the first
+                has_differed = any(
+                    session.get("repeat_differed") for session in self._manifest["sessions"][-1:]
                 )
             plan.opened.add(str(folder))
             self.plan = replace(plan, constants=first_defaults(self._manifest))
@@ -146,6 +153,7 @@ class Store:
                 "started": now("microseconds"),
                 "finished": None,
                 "found": int(self.done.sum()),
+                **({"repeat_differed": True} if has_differed else {}),
                 **command(),
                 "git": git(),
                 "versions": versions(),

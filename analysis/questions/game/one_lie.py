@@ -27,7 +27,7 @@ def one_lie(
 ) -> tuple[pd.DataFrame, pd.DataFrame]:
     """Return the equilibria between honesty and a lie, and the best replies to them among the lies of the stages.
 
-    `pooled` has the equilibria of the measure `incentives`, which are right if parties have no roles. `sizes` has the
+    `pooled` has the equilibria of the measure `incentives`, which gives none if parties have roles. `sizes` has the
     budget, the replicates and the checks. If a step is impossible, the results of the earlier ones remain.
     """
     has_roles, space = "share_note" in pooled, stages.space

@@ -35,6 +35,7 @@ class _Seat(NamedTuple):
     role: str
     node: int
     label: str
+    role_in_model: str
 
 
 class Players:
@@ -125,6 +126,18 @@ class Players:
             given = read(given) if isinstance(given, str) else getattr(given, "by_name", given)
             point[name] = {str(label): part for label, part in given.items()}
             point[name] |= {label: choice.parts[name] for label, choice in players if name in choice.parts}
+
+        chosen = {label for label, choice in players if "tactics" in choice.parts}
+        for seat in seats:
+            if seat.role_in_model in chosen and seat.label not in point["tactics"]:
+                raise InputError(
+                    f"{seat.role_in_model} is the name of a party and of a role, so its tactic would also apply to "
+                    f"{seat.label}; rename the party"
+                )
+
+        # the conduct of a party that is named like a role would also apply to the other parties of this role
+        namesakes = {seat.label: Honest() for seat in seats if seat.role_in_model in point["conduct"]}
+        point["conduct"] = dict(sorted((namesakes | point["conduct"]).items()))
         return point | {"conduct": Named.given(point["conduct"] or {players[0][0]: Honest()})}
 
     def _seated(self, stage: Stage, replicate: int) -> list[_Seat]:
@@ -135,7 +148,12 @@ class Players:
             model = kind(kind.Scenario(**settings), rng=Seed(seed, 0), record=("parties",))
             labels, roles = model.network.node_labels, _roles_in(model)
             order = np.random.default_rng(seed).permutation(len(labels)).tolist()
-            seats = [_Seat(self._role(labels[node], roles[node]), node, labels[node]) for node in order]
+            singles = self._named - {*roles, PARTY, "*"}  # a key that names a role and a party means the role
+            played = [
+                label if label in singles else self._role(role)
+                for label, role in zip(labels, roles, strict=True)
+            ]
+            seats = [_Seat(played[node], node, labels[node], roles[node]) for node in order]
             seats.sort(key=lambda seat: seat.role)
             if self._seats and self.roles != [seat.role for seat in seats]:
                 raise InputError(
@@ -145,11 +163,11 @@ class Players:
             self._seats[seed] = seats
         return self._seats[seed]
 
-    def _role(self, label: str, role: str) -> str:
+    def _role(self, role: str) -> str:
         """Return a party's role in the game. The order of moves is a role only if the menu names it."""
         if role in ORDER_OF_MOVES and self._named.isdisjoint(ORDER_OF_MOVES):
             role = ""
-        return next((name for name in (label, role, PARTY) if name in self._named), role or PARTY)
+        return next((name for name in (role, PARTY) if name in self._named), role or PARTY)
 
 
 def _roles_in(model: Any) -> list[str]:

@@ -1,0 +1,67 @@
+"""The section of a report with differences of differences, such as the cost of traitors on two networks."""
+
+from collections.abc import Sequence
+from pathlib import Path
+
+from ...core.errors import InputError
+from ...experiments.result import Result
+from ...models.shares import SHARE
+from ..runs.frames import group_numbers
+from ..runs.level_names import name_text_columns
+from ..statistics.endings import outcome_of
+from ..statistics.excerpts import left_out
+from ..statistics.of_result import Pairs, describe_versus, pairs_of, summarise_changes, varied
+from ..sweep_plots.factor_labels import run_labels
+from .plain_text import code, escaped
+from .short_summary import for_readers
+from .tables import markdown, write_csv
+
+__all__ = ["write_interaction"]
+
+_FILE = "tables/differences-of-differences.csv"
+_BRACKETS = "Brackets contain paired 95 % intervals, without a correction for the number of rows."
+
+
+def write_interaction(result: Result, names: Sequence[str], baseline: Pairs, folder: Path) -> list[str]:
+    """Return the lines that compare the changes of some results between the levels of a factor. Write their table."""
+    if not baseline.shared:
+        return []
+    first, second = _choose_pairs(result, baseline)
+    outcomes = {name: outcome_of(result.runs, name) for name in names}
+    try:
+        table = summarise_changes(result, outcomes, first, second)
+    except InputError:  # the design does not cross the two factors
+        return []
+    write_csv(name_text_columns(result, table), folder / _FILE)
+
+    for option, pairs in (("against", first), ("versus", second)):
+        labels = run_labels(result, pairs.factors, [int(pairs.is_baseline.argmax())])
+        table.attrs[option] = labels.iloc[0].to_dict()
+    shown = for_readers(result, table, names)
+    question = f"Does the effect of {code(first.factors[0])} depend on {code(second.factors[0])}?"
+    sentences = [
+        question,
+        describe_versus(table),
+        _BRACKETS if result.replicates > 1 else "",
+        left_out(shown),
+    ]
+    text = f"{escaped(' '.join(filter(None, sentences)))} [{_FILE}]({_FILE}) has all rows."
+    return ["## Differences of differences", "", text, "", *markdown(shown, equal=True), ""]
+
+
+def _choose_pairs(result: Result, baseline: Pairs) -> tuple[Pairs, Pairs]:
+    """Return the pairs of the traitors and of the networks if both vary, or else of the baseline and a next factor."""
+    factors = [factor for factor in varied(result) if factor in (*baseline.factors, *baseline.shared)]
+    traitors = [factor for factor in factors if factor in ("traitors", SHARE)]
+    networks = [factor for factor in factors if factor.partition(".")[0] == "network"]
+    if traitors and networks and not result.design.control:
+        return _pair_levels(result, traitors[0], baseline), _pair_levels(result, networks[0], baseline)
+
+    other = next(factor for factor in (*networks, *baseline.shared) if factor in baseline.shared)
+    return baseline, _pair_levels(result, other, baseline)
+
+
+def _pair_levels(result: Result, factor: str, baseline: Pairs) -> Pairs:
+    """Return the pairs for the level that a factor has in the first run of the report's baseline."""
+    levels = group_numbers(result.runs, [factor]).to_numpy()
+    return pairs_of(result, [factor], levels == levels[baseline.is_baseline.argmax()]).complete()
