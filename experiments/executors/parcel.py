@@ -11,6 +11,7 @@ from ...core.pickling import Pickler
 from ...models.seeds import Seed
 
 if TYPE_CHECKING:  # a Dask worker also uses this module, and starts faster without all models
+    from ...models.records import Record
     from .block import Block
 
 __all__ = ["Parcel", "parcels"]
@@ -23,10 +24,15 @@ class Parcel:
     values: bytes | None
     runs: tuple[int, ...]
     seeds: tuple[Seed, ...]
+    record: "Record | None" = None
+    """What is known of a run whose process dies."""
 
     def split(self) -> list["Parcel"]:
         """Return one parcel for each run."""
-        return [Parcel(self.values, (run,), (seed,)) for run, seed in zip(self.runs, self.seeds, strict=True)]
+        return [
+            Parcel(self.values, (run,), (seed,), self.record)
+            for run, seed in zip(self.runs, self.seeds, strict=True)
+        ]
 
 
 def parcels(blocks: "Iterable[Block]", named: Collection[int] = ()) -> Iterator[Parcel]:
@@ -38,4 +44,4 @@ def parcels(blocks: "Iterable[Block]", named: Collection[int] = ()) -> Iterator[
     for block in blocks:
         if block.values is not last:
             last, values = block.values, Pickler(named).dumps(block.values)
-        yield Parcel(values, block.runs, block.seeds)
+        yield Parcel(values, block.runs, block.seeds, block.record_count())

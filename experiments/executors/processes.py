@@ -228,7 +228,7 @@ class Pool:
         else:
             twice = " twice" if block.runs[0] in self._repeated else ""
             status, error = RunStatus.CRASHED, f"its process died{twice} ({_cause(code)})"
-        return Packet.of([Outcome(block.runs[0], status, seconds, block.record_count(), error=error)])
+        return Packet.of([Outcome(block.runs[0], status, seconds, block.record, error=error)])
 
 
 _WAY_OUT = "see its output above; try workers=1, or move the model to a separate file"

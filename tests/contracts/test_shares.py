@@ -1,5 +1,7 @@
 """`traitor_share` means the same in every model with traitors, and in a society."""
 
+import os
+
 import accord
 import mesa
 import pytest
@@ -99,6 +101,17 @@ def test_a_failed_run_has_its_count():
     runs = accord.sweep(Failing, RINGS | {"traitor_share": 0.25, "conduct": "honest"}, workers=1).runs
     assert runs["status"].tolist() == ["ok", "failed"]
     assert runs["traitors"].tolist() == [2, 3]
+
+
+class Dying(accord.Society):
+    def step(self):
+        os._exit(3)
+
+
+def test_a_run_whose_process_dies_has_its_count():
+    factors = {"traitor_share": 0.25, "conduct": "honest", "max_steps": 1}
+    runs = accord.sweep(f"{__file__}:Dying", factors, workers=1, time_limit=600).runs
+    assert runs[["status", "traitors"]].to_numpy().tolist() == [["crashed", 3]]
 
 
 def test_an_attack_takes_one_share():

@@ -2,6 +2,7 @@
 
 import pandas as pd
 import pytest
+from accord import sweep
 from accord.analysis.measures.connectivity import connectivity
 from accord.core.errors import InputError
 
@@ -83,7 +84,12 @@ def test_runs_without_relayed_messages_are_refused() -> None:
     with pytest.raises(InputError, match="sweep relay=True"):
         connectivity(FRAME.assign(relay=False))
     with pytest.raises(InputError, match="sweep relay=True"):
-        connectivity(FRAME.drop(columns="relay"))
+        connectivity(sweep("generals", {"traitors": 1}, workers=1).runs)
+
+
+def test_a_relay_that_accord_chose_counts() -> None:
+    result = sweep("generals", {"network": ["ring(n=5)", "complete(n=5)"]}, workers=1)
+    assert connectivity(result.runs)["connectivity"].tolist() == [2]
 
 
 def test_an_inconclusive_run_proves_no_connectivity() -> None:
