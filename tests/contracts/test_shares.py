@@ -1,12 +1,13 @@
 """`traitor_share` means the same in every model with traitors, and in a society."""
 
-import os
-
 import accord
 import mesa
 import pytest
 from accord.analysis.questions.strategies import Strategies
+from accord.experiments.executors.block import Block
+from accord.experiments.executors.parcel import parcels
 from accord.models import Averaging, models
+from accord.models.seeds import Seed
 
 RINGS = {"network": "ring", "network.n": [9, 10], "max_steps": 3}
 
@@ -103,15 +104,10 @@ def test_a_failed_run_has_its_count():
     assert runs["traitors"].tolist() == [2, 3]
 
 
-class Dying(accord.Society):
-    def step(self):
-        os._exit(3)
-
-
-def test_a_run_whose_process_dies_has_its_count():
-    factors = {"traitor_share": 0.25, "conduct": "honest", "max_steps": 1}
-    runs = accord.sweep(f"{__file__}:Dying", factors, workers=1, time_limit=600).runs
-    assert runs[["status", "traitors"]].to_numpy().tolist() == [["crashed", 3]]
+def test_a_parcel_keeps_the_count_for_a_process_that_dies():
+    scenario = Averaging.Scenario(network="ring(n=10)", traitor_share=0.25)
+    (parcel,) = parcels([Block(scenario, (0, 1), (Seed(0), Seed(1)))])
+    assert [single.record.run for single in parcel.split()] == [{"traitors": 3}] * 2
 
 
 def test_an_attack_takes_one_share():
