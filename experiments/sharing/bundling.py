@@ -316,9 +316,22 @@ class _Content:
         }
         if self.answers:
             new["answers"] = len(self.answers)
+        if "wording" in old:
+            new["wording"] = {
+                factor: self._move_wording(own, names) for factor, own in old["wording"].items()
+            }
         if "parts" in old:
             new["parts"] = self._new_parts(old["parts"], self._folder, "")
         return new
+
+    def _move_wording(self, wording: Mapping[str, Any], names: Mapping[str, str]) -> dict[str, Any]:
+        """Return the user's words for the levels of a factor, with the new paths and without the user's folders."""
+        moved = {}
+        for kind, pairs in wording.items():
+            words = {self._new_level(cell, names): self._text(text) for cell, text in pairs}
+            is_distinct = len({*words.values()}) == len(words)  # files in two folders can have the same name
+            moved[kind] = [*map(list, words.items())] if is_distinct else []
+        return moved
 
     def _new_level(self, level: Any, names: Mapping[str, str]) -> Any:
         """Return a level with the new paths. The path in the text of an object has quotes if it needs them."""

@@ -80,6 +80,7 @@ def test_another_user_can_continue_without_the_files_of_the_author(
     assert verify(folder) == []
     assert read_run(folder / "shrunk" / "1.json").verdict == model.verdict
     result = Result.open(folder)
+    assert result.to_pandas()["network"].cat.categories.tolist() == ["ring.csv", "petersen"]
     assert result.runs["value"].equals(frame["value"])
     with pytest.raises(InputError, match=r"not run in this place before; .*: accord show ") as told:
         result.replay(0)
