@@ -2,6 +2,7 @@
 
 import shlex
 import shutil
+from copy import copy
 from dataclasses import replace
 from pathlib import Path
 from unittest.mock import patch
@@ -108,3 +109,12 @@ def test_the_commands_work_for_a_folder_with_quotes(found: Attack, tmp_path: Pat
     assert shlex.split(run) == [str(folder / "check"), str(found.run)]
     (line,) = (each for each in report.read_text().splitlines() if each.startswith("accord replay"))
     assert shlex.split(line)[2:] == [f"{folder.name}/check", str(found.run)]
+
+
+@pytest.mark.parametrize("checks", [3, 6])
+def test_the_printed_answer_needs_six_equal_differences(found: Attack, checks: int) -> None:
+    check = copy(found.check)
+    vars(check)["runs"] = found.check.runs.iloc[[0] * 3 * checks].reset_index(drop=True)
+    text = str(replace(found, check=check, table=found.table.assign(mean_low=np.nan, mean_high=np.nan)))
+    assert text.startswith("The worst of ")
+    assert ("nothing clearly worse" in text) == (checks == 3)

@@ -81,7 +81,9 @@ def test_only_the_seller_lies_in_a_second_price_auction(tmp_path):
     assert "honesty and `bluff(share=0.6)`" in str(found)
     assert "0 % in the role `buyer` and 100 % in the role `seller`" in str(found)
     assert "no other lie that surely beats" in str(found)
-    assert "pools the roles" in measures["incentives"].of(found.sweep)["share_note"].dropna().iloc[0]
+    measured = measures["incentives"].of(found.sweep)
+    assert measured["share"].isna().all()
+    assert "depends on the role" in measured["share_note"].dropna().iloc[0]
     write_incentives(found, tmp_path)
     assert "## Equilibria" in (tmp_path / "report.md").read_text()
     assert "The figure pools the roles" in (tmp_path / "report.md").read_text()

@@ -42,7 +42,7 @@ def cells_of(result: accord.Result, name: str = "y") -> Any:
 
 
 def test_opposite_directions_do_not_cancel() -> None:
-    result = accord.sweep(Known, {"shape": "match", "a": [0, 1], "b": [0, 1]}, replicates=2)
+    result = accord.sweep(Known, {"shape": "match", "a": [0, 1], "b": [0, 1]}, replicates=7)
     assert "higher in 1 setting (+2; significant), lower in 1 (-2; significant)" in compared(result).line()
     table, _ = compared(result, b=1).table()
     assert [*table.columns] == ["a", "B = 1", "B = 0"]
@@ -78,10 +78,11 @@ def test_holm_corrects_for_the_number_of_settings() -> None:
     assert cells_of(result)["is_clear"].tolist()[3:] == [True, False, False]
 
 
-@pytest.mark.parametrize("replicates", [2, 3])
-def test_a_share_that_always_changes_is_clear_with_three_replicates(replicates: int) -> None:
-    result = accord.sweep(Known, {"shape": "step", "a": [0, 1]}, replicates=replicates)
-    assert cells_of(result)["is_clear"].tolist() == [False, replicates == 3]
+@pytest.mark.parametrize("shape", ["step", "line"])
+@pytest.mark.parametrize("replicates", [3, 5, 6])
+def test_equal_changes_need_six_replicates(shape: str, replicates: int) -> None:
+    result = accord.sweep(Known, {"shape": shape, "a": [0, 1]}, replicates=replicates)
+    assert cells_of(result)["is_clear"].tolist() == [False, replicates == 6]  # p = 2 / 2**replicates
 
 
 def test_a_long_table_keeps_the_baseline_the_extreme_changes_and_all_levels() -> None:
@@ -101,7 +102,7 @@ def test_undecided_runs_give_ranges_and_bounds() -> None:
     factors = {"network": ["ring(n=12)", "complete(n=12)"], "max_steps": [5, 6]}
     result = accord.sweep("averaging", factors, replicates=3, record=())
     assert compared(result, "tolerated").table()[0].iloc[0].tolist() == ["5", "0–100 %", "100 %"]
-    assert compared(result, "steps").table()[0].iloc[0].tolist() == ["5", "≥ 5", "2 (-3 or lower)*"]
+    assert compared(result, "steps").table()[0].iloc[0].tolist() == ["5", "≥ 5", "2 (-3 or lower)"]
     assert cells_of(result, "tolerated")["way"].dropna().tolist() == ["open"] * 2
     changes = result.summary("tolerated", against={"network": "ring(n=12)"})
     assert changes[["tolerated", "tolerated_upper"]].to_numpy().tolist() == [[0, 1]] * 2
@@ -112,7 +113,7 @@ def test_undecided_runs_give_ranges_and_bounds() -> None:
 def test_failed_runs_leave_the_mean_visibly() -> None:
     result = accord.sweep(Known, {"a": [0, 1]}, replicates=3)
     result.runs.loc[5, "status"] = "failed"
-    assert compared(result).table()[0]["y"].tolist() == ["10", "8 [2 runs] (-2)*"]
+    assert compared(result).table()[0]["y"].tolist() == ["10", "8 [2 runs] (-2)"]
 
 
 def test_errors_of_convergence_are_no_change() -> None:
@@ -153,8 +154,8 @@ def test_equal_throws_of_a_die_are_rarely_clear(sides: int, replicates: int) -> 
 
 
 def test_a_certain_change_stays_clear_next_to_noisy_ones() -> None:
-    result = accord.sweep(Known, {"a": [0, 0.001], "noise": [0.0, 9.0]}, replicates=2)
-    result.runs["y"] += result.runs["a"] * result.runs["noise"] * result.runs["replicate"] * 123.4
+    result = accord.sweep(Known, {"a": [0, 0.001], "noise": [0.0, 9.0]}, replicates=7)
+    result.runs["y"] += result.runs["a"] * result.runs["noise"] * (result.runs["replicate"] - 2) * 123.4
     assert cells_of(result).dropna(subset="way")["is_clear"].tolist() == [True, False]
 
 

@@ -121,3 +121,9 @@ def test_random_differences_between_the_roles_do_not_count() -> None:
     assert not have_two_roles(encounters(pd.DataFrame(noisy)))
     better_first = [{**each, "utility": each["utility"] + 1} for each in noisy]
     assert have_two_roles(encounters(pd.DataFrame(better_first)))
+
+
+@pytest.mark.parametrize(("replicates", "expected"), [(3, False), (8, True)])
+def test_a_few_equal_differences_in_a_random_game_show_no_roles(replicates: int, expected: bool) -> None:
+    runs = [run("micro", "micro", draw + 1, draw, draw) for draw in range(replicates)]
+    assert have_two_roles(encounters(pd.DataFrame(runs))) == expected

@@ -86,7 +86,9 @@ def test_a_wrong_name_gets_a_suggestion(result: Result, columns: list, options: 
         (["steps"], {"figure": "tolerance-map"}, "chooses its own columns"),
         (["steps", "validity"], {}, "one column, or one list"),
         ([], {"x": "rule", "by": "rule"}, "another factor for by"),
-        ([], {"hue": "rule"}, "chooses the colours"),
+        ([], {"hue": "rule", "by": "traitors"}, "both choose the colours"),
+        ([], {"col": "rule", "row": "rule"}, "give only one"),
+        ([], {"col": ["rule"]}, "name of one factor"),
         (["validity"], {"x": "step"}, "one number for each run"),
     ],
 )

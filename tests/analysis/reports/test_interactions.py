@@ -1,0 +1,86 @@
+"""Differences of differences, and the remarks that summaries and reports share."""
+
+from pathlib import Path
+
+import accord
+import mesa
+import pandas as pd
+import pytest
+from accord.core.errors import SettingWarning
+
+BASELINES = {"against": {"traitors": 0}, "versus": {"network": "ring"}}
+
+
+class Town(mesa.Model):
+    def __init__(self, size=1, network="ring", traitors=0, seed=None):
+        super().__init__(seed=seed)
+        self.datacollector = mesa.DataCollector({"y": "y"})
+        self.y = 0.5
+
+    def step(self):
+        self.datacollector.collect(self)
+        self.running = False
+
+
+class Reader(Town):
+    def step(self):
+        self.y = float(next(Path("data").iterdir()).read_text())
+        super().step()
+
+
+@pytest.fixture
+def towns():
+    result = accord.sweep(Town, size=[1, 10], network=["ring", "star"], traitors=[0, 2], replicates=3)
+    runs = result.runs
+    cost = 7 * runs["replicate"] + (runs["network"] == "star") * runs["size"] * (1 + runs["replicate"])
+    runs["y"] = 100.0 * runs["replicate"] + 5 * (runs["network"] == "star") - runs["traitors"] * cost
+    return result
+
+
+def test_a_difference_of_differences_has_a_paired_interval(towns, tmp_path, blank_figures, no_suggestions):
+    report = towns.report(tmp_path).read_text()
+    assert "Does the effect of `traitors` depend on `network`?" in report
+    assert "minus the same change" in towns.latex("y", **BASELINES)
+
+    stored = pd.read_csv(tmp_path / "tables" / "differences-of-differences.csv")
+    for table in (towns.summary("y", **BASELINES), stored):
+        assert table["y"].tolist() == [-4, -40]
+        assert table["y_high"].tolist() == pytest.approx(
+            [0.9683, 9.683], abs=1e-3
+        )  # -4 + 4.3027 * 2 / sqrt(3)
+
+
+@pytest.mark.parametrize("run", [0, 3, 6, 9])
+def test_a_replicate_needs_all_four_values(towns, run):
+    towns.runs.loc[run, "y"] = None
+    assert towns.summary("y", **BASELINES).loc[0, ["y", "y_missing"]].tolist() == [-5, 1]
+
+
+@pytest.mark.parametrize("against", [None, {"network": "star"}])
+def test_versus_needs_the_baseline_of_another_factor(towns, against):
+    with pytest.raises(accord.InputError, match="versus"):
+        towns.summary("y", against=against, versus={"network": "ring"})
+
+
+def test_a_mean_of_steps_names_its_violations():
+    result = accord.sweep("averaging", network="complete(n=4)", replicates=3)
+    assert "violated" not in str(result.summary("agreement_step"))
+    result.runs.loc[0, "agreement"] = "violated"
+    assert "In 1 of 3 runs with a value, agreement_step is" in str(result.summary("agreement_step"))
+
+
+def test_runs_added_after_a_differing_repeat_have_a_caveat(
+    tmp_path, monkeypatch, blank_figures, no_suggestions
+):
+    monkeypatch.chdir(tmp_path)
+    Path("data").mkdir()
+    Path("data/price").write_text("1")
+    accord.sweep(Reader, {}, replicates=2, out="out")
+
+    Path("data/price").write_text("3")
+    for replicates in (2, 3):
+        with pytest.warns(SettingWarning):
+            accord.sweep(Reader, {}, replicates=replicates, out="out")
+        result = accord.Result.open("out")
+        assert ("Runs were added although" in str(result.summary())) == (replicates == 3)
+    assert "Runs were added although" in result.report().read_text()
