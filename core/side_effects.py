@@ -257,7 +257,13 @@ def _is_housekeeping(guard: _Guard) -> bool:
 
     An interrupted import could leave the library unusable for the real runs.
     """
-    if any(frame.f_globals.get("__name__") in _CACHING_MODULES for frame in _list_callers()):
+    modules = {frame.f_globals.get("__name__") for frame in _list_callers()}
+    if modules & _CACHING_MODULES:
+        return True
+    if {
+        "weakref",
+        "shutil",
+    } <= modules:  # the garbage collector removes a temporary folder, such as a result's
         return True
     top_level = _find_top_level()
     if top_level is None or top_level is guard.top_level:

@@ -1,10 +1,12 @@
 """The guard stops an operation before it changes anything, and lets harmless ones pass."""
 
+import gc
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
+from accord import sweep
 from accord.core.side_effects import SideEffectError, forbid_side_effects
 
 IMPORTS = """
@@ -94,6 +96,15 @@ def test_only_threads_that_the_block_starts_are_guarded(tmp_path):
     with pytest.raises(SideEffectError), forbid_side_effects(), ThreadPoolExecutor(1) as pool:
         pool.submit((tmp_path / "stopped").touch)
     assert [path.name for path in tmp_path.iterdir()] == ["allowed"]
+
+
+def test_the_garbage_collector_may_remove_a_temporary_result():
+    result = sweep("averaging", max_steps=1)
+    folder = result.folder
+    with forbid_side_effects():
+        del result
+        gc.collect()
+    assert not folder.exists()
 
 
 def test_other_errors_pass_and_the_guard_ends_with_its_block(tmp_path):
