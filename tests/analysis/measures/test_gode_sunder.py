@@ -1,6 +1,6 @@
 """Gode and Sunder's markets, compared with the tables of their paper."""
 
-from typing import Any
+from contextlib import nullcontext
 
 import pandas as pd
 import pytest
@@ -55,10 +55,7 @@ def test_the_slope_uses_root_mean_squares_by_number_of_the_deal(
             kept, broken = (Deal((0, 1), price, 0, Ending.AGREED) for price in prices[::2]), prices[1]
             return [next(kept), Deal((0, 1), broken, 0, Ending.BREACHED), next(kept)]
 
-    def rebuild(row: Any) -> Played:
-        return Played()
-
-    monkeypatch.setattr("accord.analysis.measures.gode_sunder.rebuild", rebuild)
+    monkeypatch.setattr("accord.analysis.measures.gode_sunder.repeat_run", lambda row: nullcontext(Played()))
     table = gode_sunder(result.runs)
     # distances from the equilibrium price: 6 and 8 for the first deals, 4 and 2 for the second deals
     random = table[table["trader"] == "zero-intelligence"]
