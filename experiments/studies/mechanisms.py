@@ -43,7 +43,7 @@ mechanisms = Study(
     small=Small(factors={"network": _SCALE_FREE, "traitors": [1, 6]}, replicates=2),
     answer=Answer(
         "Merkle proofs, given a trusted root: they recorded no false price, although traitors can cut servers off. "
-        "With 6 random traitors on the scale-free network, the share of true entries (with its 95 % interval) is "
+        "With 6 random traitors on the scale-free network, the share of true entries (with its interval) is "
         "{merkle!i:.0%} with proofs, {signed!i:.0%} with a signed quorum, {quorum!i:.0%} with a quorum of neighbours, "
         "{trimmed!i:.0%} with trimmed averaging and {plain!i:.0%} with averaging.",
         forged=cell("false_share", mechanism="merkle", of_rows="greatest"),
