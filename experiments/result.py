@@ -317,6 +317,10 @@ class Result(Summarised):
             kind = known_model(self.model)
             headlines = self.manifest["plan"].get("headlines", ()) if kind is None else kind.headlines
             runs = add_derived_columns(runs, list_derived(self._layout.columns["runs"], headlines))
+            if "affected" in self._layout.columns["runs"] and "affected" in runs and "witnesses" not in runs:
+                runs["witnesses"] = runs[
+                    "affected"
+                ]  # the released name, unless a factor or a result needs it
             report_foreign(self.folder)
             report_lost(self.folder, self.manifest, len(runs))
         return runs

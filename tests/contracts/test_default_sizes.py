@@ -45,8 +45,12 @@ def test_models_choose_the_size_unless_the_user_does(
     model: str, settings: dict[str, Any], nodes: int
 ) -> None:
     assert models[model](network="complete", rng=1, **settings).network.n == nodes
-    with pytest.raises(InputError):
-        models[model](network="complete(n=10)", rng=1, **settings)  # this is the default size
+    given = "complete(n=10)"  # this is the default size
+    if model in ("market", "settlement") and not settings:  # the default valuation adapts
+        assert models[model](network=given, rng=1).network.n == 10
+    else:
+        with pytest.raises(InputError):
+            models[model](network=given, rng=1, **settings)
 
 
 @pytest.mark.parametrize(

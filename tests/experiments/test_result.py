@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, ClassVar
 
+import mesa
 import numpy as np
 import pytest
 from accord.agents.messages.machine import Decide, Machine, Message, Seat, Step, Value
@@ -351,3 +352,12 @@ def test_some_columns_of_the_steps_are_those_of_the_whole_frame(tmp_path: Path, 
     expected = whole[["run", "step", "mean"]]
     assert result.steps_with(["mean", "absent"]).equals(expected)
     assert result.only([1]).steps_with(["mean"]).equals(expected.query("run == 1").reset_index(drop=True))
+
+
+def test_a_parameter_called_witnesses_takes_the_column_only_as_a_factor() -> None:
+    class Court(mesa.Model):
+        def __init__(self, witnesses=3, rng=None):
+            super().__init__(rng=rng)
+
+    assert sweep(Court, {"max_steps": 1}).runs["witnesses"].tolist() == [""]
+    assert sweep(Court, {"max_steps": 1, "witnesses": 5}).runs["witnesses"].tolist() == [5]
