@@ -9,6 +9,7 @@ import numpy as np
 from pydantic import BeforeValidator, Field, PrivateAttr, model_validator
 
 from ...agents.conducts import Conduct, conducts
+from ...agents.conducts.crash import Crash
 from ...agents.market.traders import Trader
 from ...agents.market.traders import traders as strategies
 from ...agents.reputation.rules import Reputation, reputations
@@ -380,6 +381,10 @@ class MarketScenario(DealingScenario, FittedScenario):
 
     def hinders(self, conduct: Conduct) -> str:
         """Return why a single conduct cannot act, with a fix; empty if it can act."""
+        if type(conduct) is Crash and not conduct.is_down(self.periods):
+            return (
+                f"the market closes after period {self.periods}, before the crash; use conduct='crash(at=0)'"
+            )
         return hinders(self, conduct) or super().hinders(conduct)
 
     def largest_ring(self) -> float:
