@@ -77,6 +77,7 @@ def test_each_placement_does_what_its_name_says(name):
 
 
 @pytest.mark.parametrize("name", QUOTING)
+@pytest.mark.filterwarnings("ignore:conduct=crash.at=9999.* the market closes")
 def test_a_crash_lies_between_silence_and_honesty(name):
     def run(conduct):
         return build_model(name, conduct=conduct).run()

@@ -318,7 +318,7 @@ def test_of_money_there_is_nothing_to_claim_and_no_price_to_quote(
     truth_about_money: Exchange, conduct: str
 ) -> None:
     lied = run(**WITH_MONEY, traitors=4, conduct=conduct)
-    matters = conduct in ("breach", "shill", "silent")
+    matters = conduct in ("breach", "shill", "silent", "crash")
     assert (lied.units != truth_about_money.units).any() == matters
 
 
