@@ -97,8 +97,9 @@ def test_a_sweep_warns_once(workers):
     assert len(warned) == 1
 
 
-def test_a_model_without_these_settings_does_not_warn():
-    assert not PriceLedger(tactic="time-dependent(beta=0.001)", rng=1).run().prices
+def test_a_model_without_these_settings_gives_only_its_own_warning():
+    with pytest.warns(SettingWarning, match="closed no deal"):
+        assert not PriceLedger(tactic="time-dependent(beta=0.001)", rng=1).run().prices
 
 
 @pytest.mark.parametrize("prices", [None, (0, 0.7), (0.4, 1)])
