@@ -976,7 +976,7 @@ class PriceLedger(_PriceLedger):
         scenario: AnyScenario | None = None,
         *,
         max_steps: int = 2000,
-        mechanism: Mechanism | str | Mapping[Any, Any] | type[Mechanism] = 'quorum',
+        mechanism: Mechanism | str | Mapping[Any, Any] | type[Party] | type[Mechanism] = 'quorum',
         network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = 'torus(rows=6, columns=6)',
         witnesses: int | Iterable[int | str] | None | str | Any = None,
         traitors: int = 0,

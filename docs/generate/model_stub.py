@@ -68,7 +68,7 @@ class {name}(_{name}):
         """
 '''
 # a class of agents can stand for an entry of these catalogues
-_OF_AGENTS = ("rule", "protocol", "conduct", "trader", "tactic")
+_OF_AGENTS = ("rule", "protocol", "mechanism", "conduct", "trader", "tactic")
 
 
 class _Types:
