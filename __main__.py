@@ -15,7 +15,6 @@ from typing import Annotated, Any
 import typer
 from accord import __version__
 from accord.commands.attack import attack, incentives
-from accord.commands.error_places import place_in
 from accord.commands.exploring import check, explore
 from accord.commands.fit import fit
 from accord.commands.folders import bundle, compare, merge, verify
@@ -28,6 +27,7 @@ from accord.commands.sensitivity import sensitivity
 from accord.commands.sweeps import resume, run, sweep
 from accord.commands.threshold import threshold
 from accord.commands.watching import watch
+from accord.core.error_places import place_in
 from accord.core.errors import InputError, SettingWarning
 from accord.core.printing import escape_unknown_letters
 from typer.core import TyperGroup

@@ -6,6 +6,7 @@ from io import BytesIO
 from typing import Any
 
 from ..core.parameters import get_public_name
+from ..experiments.frames.failures import describe_first_error
 from ..experiments.result import Result
 from ..models.agreement import AgreementModel
 from ..models.verdict import Status, Verdict
@@ -72,12 +73,11 @@ def of_result(result: Result) -> str:
 
 def _failure(result: Result) -> str:
     """Return the error of the first unsuccessful run, with its traceback."""
-    first = result.failed.iloc[0]
-    error, trace = (text if isinstance(text, str) else "" for text in first[["error", "traceback"]])
+    trace = result.failed["traceback"].fillna("").iloc[0]
     start = "" if "ok" in result.counts else "<b>No run was successful.</b> "
     details = trace and f"<details><summary>Traceback</summary><pre>{escape(trace)}</pre></details>"
-    cause = escape(error or first["status"])
-    return f"<p>{start}The first unsuccessful run is run {first['run']}: {cause}</p>{details}"
+    cause = escape(describe_first_error(result.runs))
+    return f"<p>{start}The first unsuccessful run is {cause}</p>{details}"
 
 
 def of_verdict(verdict: Verdict) -> str:

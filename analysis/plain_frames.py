@@ -47,6 +47,8 @@ def build_frame(result: Result, table: str, *, carry: bool) -> pd.DataFrame:
         rows = rows.rename(columns={"outcome": "outcome_text"})  # in markets, the outcome is a price
     rows = rows.rename(columns=choose_unused_column_names([*rows.columns], [*factors.columns], "_recorded"))
     frame = pd.concat([factors, rows], axis=1)
+
+    result._report_failures_once()
     return frame.dropna(axis=1, how="all") if len(frame) else frame
 
 

@@ -9,7 +9,6 @@ from textwrap import wrap
 from typing import TYPE_CHECKING, Any
 
 import typer
-from accord.commands.error_places import place_in
 from accord.core.shell import format_shell_command
 
 if TYPE_CHECKING:
@@ -115,6 +114,20 @@ def _show(label: str, text: str) -> None:
         )
 
 
+def _show_failures(result: "Result") -> None:
+    """Show which runs failed, and why, on standard error."""
+    if result._earlier_failures:
+        statuses = ",".join(sorted(set(result.failed["status"])))
+        retry = format_shell_command("accord", "resume", result.folder, "--retry", statuses)
+        typer.echo(
+            f"note     an earlier call computed {result._earlier_failures:,} of the unsuccessful runs, and {retry} "
+            "repeats them",
+            err=True,
+        )
+    for line in result._describe_failures(result.runs):
+        typer.echo(f"accord: {line}", err=True)
+
+
 def show_result(result: "Result") -> None:
     """Show the folder and the number of runs. The exit code is 1 if some runs were not successful."""
     typer.echo(f"results  {result.folder}")
@@ -135,8 +148,6 @@ def show_result(result: "Result") -> None:
             typer.echo(f"note     {old}")
         typer.echo(f"next     {format_shell_command('accord', 'plot', result.folder)}")
     if set(result.counts) - {"ok", "missing"}:
-        first = result.failed.iloc[0]
-        error = f"{first['error']}{place_in(first['traceback'])}"
-        typer.echo(f"accord: the first unsuccessful run is run {first['run']}: {error}", err=True)
+        _show_failures(result)
     if set(result.counts) - {"ok"}:
         raise typer.Exit(1)

@@ -8,9 +8,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
-from accord.commands.error_places import place_in
 from accord.commands.options import MoreSettings, SeedOption, Settings, completing, single_levels_of
 from accord.commands.runs import RunError
+from accord.core.error_places import place_in
 from accord.core.errors import InputError, UnknownNameError, quote_value
 from accord.core.shell import format_shell_command
 

@@ -150,6 +150,7 @@ MOVED = {
     "analysis.theory.double_auction": "analysis.theory.bilateral_trade",
     "analysis.traces": "analysis.subjects.negotiation",
     "commands.entries": "commands.listing",
+    "commands.error_places": "core.error_places",
     "models.signatures": "models.declarations",
     "experiments.executors.copies": "experiments.executors.forks",
     "experiments.executors.pickling": "core.pickling",

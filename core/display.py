@@ -201,6 +201,9 @@ class Summarised(Displayed):
         The factors come first, then the headline results, then the other columns that have values. Levels that are
         texts or have names are categories, in your words and your order. Results that are true or false are 1 or 0.
 
+        Failed runs have no results, so pandas leaves them out of its means. The logger "accord" reports such runs
+        once, unless the sweep that returned this result has done so.
+
         Parameters
         ----------
         table

@@ -27,6 +27,7 @@ __all__ = [
     "NoEffectWarning",
     "SettingWarning",
     "UnknownNameError",
+    "escape_control_characters",
     "optional",
     "quote_value",
     "shorten_text",
@@ -76,6 +77,14 @@ def _cut(written: Callable[[object], str], value: object) -> str:
     return text if len(text) <= _QUOTED else f"{text[: _QUOTED - _END - 3]}...{text[-_END:]}"
 
 
+def escape_control_characters(message: str) -> str:
+    """Return a message as one line that cannot control a terminal."""
+    text = re.sub(r"\s", " ", message)
+    if text.isprintable():
+        return text
+    return "".join(letter if letter.isprintable() else ascii(letter)[1:-1] for letter in text)
+
+
 class InputError(ValueError):
     r"""An error in the user's input, with a one-line message that suggests a fix.
 
@@ -86,10 +95,7 @@ class InputError(ValueError):
     """
 
     def __init__(self, message: str = "") -> None:
-        text = re.sub(r"\s", " ", message)
-        if not text.isprintable():
-            text = "".join(each if each.isprintable() else ascii(each)[1:-1] for each in text)
-        super().__init__(text)
+        super().__init__(escape_control_characters(message))
 
     @classmethod
     def from_validation(cls, error: ValidationError, owner: str, known: Iterable[str] = ()) -> "InputError":

@@ -6,6 +6,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping
 from copy import copy
 from dataclasses import replace
 from functools import cached_property
+from logging import getLogger
 from pathlib import Path
 from shutil import rmtree
 from tempfile import mkdtemp
@@ -35,8 +36,9 @@ from .folders.shards import (
 from .frames.answers import build_answers_frame
 from .frames.completing import complete_runs_frame, needs_legacy_witnesses_column
 from .frames.controls import subtract_control_runs
+from .frames.failures import describe_failed_settings, describe_first_error
 from .frames.mesa_tables import unpack_tables
-from .frames.outcomes import NO_OUTCOMES
+from .frames.outcomes import NO_OUTCOMES, is_ok
 from .frames.selecting import select_run_numbers
 from .frames.tidying import tidy_runs_frame
 from .frames.truth_values import convert_truth_columns
@@ -94,6 +96,8 @@ class Result(Summarised):
     """
 
     folder = KeptPath()
+    _are_failures_reported = False
+    _earlier_failures = 0  # number of failed runs that the sweep found in its folder, and did not repeat
 
     def __init__(self, folder: Path | str) -> None:
         self.folder = Path(folder)
@@ -129,11 +133,9 @@ class Result(Summarised):
         return result
 
     @classmethod
-    def _open_with_plan(cls, folder: Path, plan: Plan, *, temporary: bool = False) -> Self:
+    def _open_with_plan(cls, folder: Path, plan: Plan) -> Self:
         result = cls(folder)
         result._plan = plan
-        if temporary:
-            result._make_folder_temporary()
         return result
 
     def _make_folder_temporary(self) -> None:
@@ -290,6 +292,7 @@ class Result(Summarised):
         >>> frame["rule"].cat.categories.tolist(), frame["network_n"].tolist()
         (['w-msr', 'linear'], [5, 6, 5, 6])
         """
+        self._report_failures_once()
         return tidy_runs_frame(self.runs, self.factors)
 
     @cached_property
@@ -388,6 +391,22 @@ class Result(Summarised):
     def failed(self) -> "pd.DataFrame":
         """The rows of runs that failed, crashed, got no valid answer, or were killed at the time limit."""
         return self.runs[self.runs["status"] != "ok"]
+
+    def _describe_failures(self, runs: "pd.DataFrame") -> tuple[str, str]:
+        """Return two clauses about the frame of runs: where runs failed, and the first error."""
+        factors = self.factors
+        varied = [factor for factor, levels in factors.items() if len(levels) > 1]
+        words = {factor: self._find_words(factor, "typed") for factor in varied or factors}
+        return (
+            describe_failed_settings(runs, words, self.replicates),
+            f"the first unsuccessful run is {describe_first_error(runs)}",
+        )
+
+    def _report_failures_once(self) -> None:
+        """Log the failed runs, unless the sweep or an earlier call has done so."""
+        if not self._are_failures_reported and not is_ok(self.runs).all():
+            getLogger(__name__).warning("%s; %s; see result.failed", *self._describe_failures(self.runs))
+            self._are_failures_reported = True
 
     @cached_property
     def counts(self) -> dict[str, int]:

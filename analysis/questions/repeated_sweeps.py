@@ -54,13 +54,20 @@ def notes_once() -> Iterator[None]:
     """Let each note pass only once in this block, because every sweep reports the same files of the user.
 
     The sweeps do not warn of settings without effect, because each of them has only some points of the question. The
-    caller warns once, before the block.
+    caller warns once, before the block. Only the first sweep with failed runs reports them, because the answer counts
+    such runs.
     """
     seen: set[str] = set()
 
     def is_new(record: LogRecord) -> bool:
+        note = record.getMessage()
+        if hasattr(record, "failures"):
+            note = "failures"
+            record.msg = "in one sweep of this search, %s"
+            record.args = (record.failures,)
+
         before = len(seen)
-        seen.add(record.getMessage())
+        seen.add(note)
         return len(seen) > before
 
     log = getLogger(run_plan.__module__)

@@ -28,7 +28,7 @@ from ...models.networks.stored import is_network_file_intact, serialise_networks
 from ..designs.parts import Needed, Part
 from ..designs.plan import Plan
 from ..designs.plan_notes import list_scenario_notes, warn_of_settings
-from ..designs.run_warnings import issue_run_cautions, warn_of_shared_seeds
+from ..designs.run_warnings import SEED_COLUMNS, issue_run_cautions, warn_of_shared_seeds
 from ..folders.claiming import claim_folder
 from ..folders.code_changes import check_user_code_unchanged
 from ..folders.file_names import MANIFEST
@@ -83,6 +83,15 @@ class _Options:
         if self.time_limit:
             return self.time_limit
         return None if self.workers == 1 and self.cluster is None else np.inf
+
+
+@dataclass(frozen=True)
+class _Round:
+    """The result after a round, with the number of failed runs in the folder before and after it."""
+
+    result: Result
+    failures_before: int
+    failures: int
 
 
 def run_plan(
@@ -179,7 +188,8 @@ def _run_in_temporary_folder(plan: Plan, options: _Options) -> Result:
     folder = Path(mkdtemp(prefix="accord-"))
     try:
         result = _run_all_rounds(folder, plan, replace(options, retry=(), overwrite=False))
-        return Result._open_with_plan(folder, result._plan or plan, temporary=True)
+        result._make_folder_temporary()
+        return result
     except BaseException as error:
         rmtree(folder, ignore_errors=True)
         if isinstance(error, KeyboardInterrupt):
@@ -205,11 +215,15 @@ def check_options(workers: object, time_limit: object, overwrite: object) -> Non
 def _run_all_rounds(folder: Path, plan: Plan, options: _Options) -> Result:
     """Run all rounds. Their requests to language models share one meter, also in worker processes."""
     run_rounds = _run_one_round if plan.until is None else _run_until_precise
-    if not plan.points.speakers:
-        return run_rounds(folder, plan, None, options)
+    metering = open_request_meter(folder, plan, options.budget) if plan.points.speakers else nullcontext()
+    with metering as meter:
+        rounds = run_rounds(folder, plan, meter, options)
 
-    with open_request_meter(folder, plan, options.budget) as meter:
-        return run_rounds(folder, plan, meter, options)
+    result = rounds.result
+    if rounds.failures:
+        result._earlier_failures = rounds.failures_before
+        _report_failures(result)
+    return result
 
 
 def _describe_dry_run(plan: Plan, out: Path | str | None, overwrite: bool, limit: float | None = None) -> str:
@@ -240,7 +254,7 @@ def _check_folder_can_be_continued(
             claim_folder(folder, plan)
 
 
-def _run_until_precise(folder: Path, plan: Plan, meter: Meter | None, options: _Options) -> Result:
+def _run_until_precise(folder: Path, plan: Plan, meter: Meter | None, options: _Options) -> _Round:
     """Run rounds with more and more replicates, until the intervals of all points are narrow enough."""
     until = plan.until
     assert until is not None
@@ -248,12 +262,15 @@ def _run_until_precise(folder: Path, plan: Plan, meter: Meter | None, options: _
     recover_folder(folder)
     recorded = read_manifest_and_layout(folder)[1].replicates if (folder / MANIFEST).exists() else 0
 
+    first: _Round | None = None
     while True:
         if plan.design.control:  # each run needs its control run
             np.maximum.at(needed, plan.design.find_control_points(np.arange(len(needed))), needed)
         replicates = max(int(needed.max()), recorded)
         plan = replace(plan, replicates=replicates, part=Needed(tuple(needed.tolist())))
-        result = _run_one_round(folder, plan, meter, options)
+        last = _run_one_round(folder, plan, meter, options)
+        first = first or last
+        result = last.result
 
         points = (result.runs["run"] // replicates).to_numpy()
         done = np.bincount(points, minlength=len(needed))
@@ -264,10 +281,10 @@ def _run_until_precise(folder: Path, plan: Plan, meter: Meter | None, options: _
     _warn_if_replicates_share_seeds(folder, plan)
     for line in until.describe_uncertain_outcomes(result.runs, points, len(done)):
         _LOG.warning(line)
-    return result
+    return replace(last, failures_before=first.failures_before)
 
 
-def _run_one_round(folder: Path, plan: Plan, meter: Meter | None, options: _Options) -> Result:
+def _run_one_round(folder: Path, plan: Plan, meter: Meter | None, options: _Options) -> _Round:
     """Compute and store those runs of a plan that a folder lacks."""
     meanings = read_column_meanings(folder)
     job = plan.job
@@ -299,6 +316,7 @@ def _run_one_round(folder: Path, plan: Plan, meter: Meter | None, options: _Opti
 
             missing = int((plan.layout.wanted & ~store.done).sum())
             finished = int(store.done.sum())
+            failures_before = _count_failures(store)
             if finished and missing:
                 for change in describe_changed_meanings(meanings, plan):
                     _LOG.warning(
@@ -326,10 +344,7 @@ def _run_one_round(folder: Path, plan: Plan, meter: Meter | None, options: _Opti
         if plan.until is None:  # otherwise, more rounds can follow
             _warn_if_replicates_share_seeds(folder, plan)
 
-        result = Result._open_with_plan(folder, plan)
-        if store.counts and "ok" not in store.counts:
-            _warn_that_all_runs_failed(result, is_reused=not missing)
-        return result
+        return _Round(Result._open_with_plan(folder, plan), failures_before, _count_failures(store))
     except KeyboardInterrupt:
         raise KeyboardInterrupt(_describe_interruption(folder, plan)) from None
 
@@ -390,29 +405,34 @@ def _describe_interruption(folder: Path, plan: Plan) -> str:
 
 
 def _warn_if_replicates_share_seeds(folder: Path, plan: Plan) -> None:
-    """Warn if replicates of a Mesa model share their seed. The runs of earlier calls count, too."""
-    if not issubclass(plan.model, MesaModel) or plan.replicates == 1:
+    """Warn if the user's code gives replicates the same seed. The runs of earlier calls count, too."""
+    has_only_builtin_code = len(plan.points.scenarios) == len(plan.design)
+    if plan.replicates == 1 or (has_only_builtin_code and not issubclass(plan.model, MesaModel)):
         return
     layout = read_manifest_and_layout(folder)[1]
-    columns = read_table(folder, "runs", layout, None, ("run", "model_seed")).to_pydict()
-    rows = zip(columns.get("run", ()), columns.get("model_seed", ()), strict=False)
-    warn_of_shared_seeds({run: seed for run, seed in rows if isinstance(seed, int)}, layout.replicates)
+    columns = read_table(folder, "runs", layout, None, SEED_COLUMNS).to_pydict()
+    warn_of_shared_seeds(columns, layout.replicates, plan.design)
 
 
-def _warn_that_all_runs_failed(result: Result, *, is_reused: bool) -> None:
-    """Say that no run was successful. The commands have their own line for this."""
-    first = result.failed.iloc[0]
-    retry = f"accord.resume({str(result.folder)!r}, retry={first['status']!r})"
+def _count_failures(store: Store) -> int:
+    return sum(count for status, count in store.counts.items() if status != "ok")
+
+
+def _report_failures(result: Result) -> None:
+    """Say which runs failed, and why. The commands print the same text after their summary."""
+    runs = result._read_frame("runs")  # `result.runs` would keep the frame in memory
     advice = "see result.failed"
-    if is_reused:
-        advice = f"these runs come from an earlier call, and {retry} repeats them"
+    if result._earlier_failures:
+        statuses = sorted(set(runs["status"]) - {"ok"})
+        retry = statuses[0] if len(statuses) == 1 else statuses
+        advice = (
+            f"an earlier call computed {result._earlier_failures:,} of these runs, and "
+            f"accord.resume({str(result.folder)!r}, retry={retry!r}) repeats them"
+        )
 
-    _LOG.warning(
-        "no run of the sweep was successful; run %s has the status %s: %s; %s",
-        *(first["run"], first["status"], first["error"]),
-        advice,
-        extra={"python_only": True},
-    )
+    failures = "; ".join(result._describe_failures(runs))
+    _LOG.warning("%s; %s", failures, advice, extra={"python_only": True, "failures": failures})
+    result._are_failures_reported = True
 
 
 def _split_chosen_runs_into_blocks(store: Store, chosen: NDArray[np.bool_], workers: int) -> Iterator[Block]:

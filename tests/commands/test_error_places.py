@@ -6,7 +6,7 @@ from pathlib import Path
 import accord
 import pandas as pd
 import pytest
-from accord.commands.error_places import place_in
+from accord.core.error_places import place_in
 
 CODE = """import accord, statistics
 
@@ -39,3 +39,15 @@ def test_libraries_and_accord_are_no_code_of_the_user() -> None:
     lines = [f'  File "{file}", line 3, in step' for file in files]
     assert place_in("\n".join(lines)).endswith("mine.py, line 3, in step)")
     assert place_in("\n".join(lines[1:])) == place_in(None) == ""
+
+
+def test_commands_name_the_failed_settings_once(
+    called: Callable[..., int], capsys: pytest.CaptureFixture[str]
+) -> None:
+    Path("careless.py").write_text(CODE)
+    for line in ("sweep averaging rule=linear,careless.py:Clumsy --replicates 3 --out r", "resume r"):
+        assert called(*line.split()) == 1
+        told = "".join(capsys.readouterr())
+        assert told.count("3 of 6 runs failed: 3 of 3 with rule=careless.py:Clumsy") == 1
+        assert told.count("one data point") == 1
+        assert ("accord resume r --retry failed" in told) == (line == "resume r")

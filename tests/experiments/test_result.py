@@ -75,7 +75,7 @@ def test_python_and_notebooks_say_that_all_runs_failed(walk: Any, tmp_path: Path
     assert (
         "No run was successful.</b> The first unsuccessful run is run 0: RuntimeError: a &lt;wall&gt;" in html
     )
-    assert "no run of the sweep was successful; run 0 has the status failed: RuntimeError" in caplog.text
+    assert "1 of 1 run failed; the first unsuccessful run is run 0: RuntimeError" in caplog.text
     assert "retry" not in caplog.text
     sweep(Broken, {}, out=tmp_path)
     assert "retry='failed') repeats them" in caplog.text

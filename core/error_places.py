@@ -1,0 +1,59 @@
+"""Find the line of the user's code in which an error occurred."""
+
+import re
+import sys
+import sysconfig
+from contextlib import suppress
+from pathlib import Path
+
+__all__ = ["place_in"]
+
+_FRAME = re.compile(r'^[ |]*File "(.+)", line (\d+), in (.+)$', re.MULTILINE)
+_CELL = re.compile(r"<ipython-input-.+>|.*ipykernel_\d+[/\\]\d+\.py")
+_PROMPT = re.compile(r"<stdin(-\d+)?>|<python-input-\d+>")
+_RUNNER = re.compile(r'File "(.+)[/\\]experiments[/\\]executors[/\\]block\.py"')
+_PACKAGE = Path(__file__).parents[1]
+
+
+def place_in(traceback: object) -> str:
+    """Return the user's last line in a traceback's text, as " (mine.py, line 7, in step)"; empty if it has none."""
+    # a stored traceback can come from a copy of accord in another folder
+    runner = _RUNNER.search(str(traceback))
+    package = Path(runner[1]) if runner else _PACKAGE
+
+    for file, line, function in reversed(_FRAME.findall(str(traceback))):
+        if source := _name_user_source(file, package):
+            return f" ({source}, line {line}, in {function})"
+    return ""
+
+
+def _name_user_source(file: str, package: Path) -> str:
+    """Return the name by which the user knows a file or a cell; empty if the code is not the user's."""
+    if _CELL.fullmatch(file):
+        return _name_cell(file)
+    if _PROMPT.fullmatch(file):
+        return file
+
+    path = Path(file)
+    if path.suffix != ".py" or not _is_of_user(path, package):
+        return ""
+    return str(path.relative_to(Path.cwd()) if path.is_relative_to(Path.cwd()) else path)
+
+
+def _name_cell(file: str) -> str:
+    """Return a name such as "cell In[3]". Only the notebook that ran the cell knows its number."""
+    with suppress(KeyError, AttributeError, TypeError):  # no IPython, no running shell, or an unknown cell
+        _, name = sys.modules["IPython"].get_ipython().compile.format_code_name(file)
+        return f"cell {name}"
+    return "a notebook cell"
+
+
+def _is_of_user(path: Path, package: Path) -> bool:
+    is_installed = {"site-packages", "dist-packages"} & {*path.parts}
+    if is_installed or path.is_relative_to(sysconfig.get_path("stdlib")):
+        return False
+    if not path.is_relative_to(package):
+        return True
+    # users also keep their files in a clone of the repository
+    first = Path(path.relative_to(package).parts[0]).stem
+    return first not in ("__main__", "__init__", "tests") and f"accord.{first}" not in sys.modules
