@@ -131,6 +131,9 @@ def advise_on_settings(
             settings |= fix.settings
     for name in wrong:
         if name not in fixes and (text := _as_argument(name, given[name], name in several)):
+            lists_seeds = name in several and _word(name) in _ARGUMENTS["seed"].split()
+            if lists_seeds and "model_seed" in kind.__pydantic_fields__:  # only Mesa models take a list
+                text = f"list the seeds as in accord.sweep(..., seed=[3, 7]), or {text}"
             return f"{unknown}{quote_value(name)}; {text}"
         if name not in fixes and (elsewhere := _refer_to_other_models(kind, name, given[name])):
             return f"{unknown}{quote_value(name)}{elsewhere}"

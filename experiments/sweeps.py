@@ -9,8 +9,8 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, ParamSpec
 
-from ..core.errors import InputError, UnknownNameError
-from ..models.mesa_model import add_open_parameters
+from ..core.errors import InputError, UnknownNameError, quote_value
+from ..models.mesa_model import MesaModel, add_open_parameters
 from ..models.records import Detail
 from .designs.design import Design
 from .designs.levels import restore_level
@@ -43,7 +43,7 @@ _MESA_ARGUMENTS = {
 Given = ParamSpec("Given")
 
 
-def _translate_mesa_argument(name: str, value: object) -> str:
+def _translate_mesa_argument(name: str, value: object, model: object) -> str:
     """Return what to write in place of an argument of `mesa.batch_run`."""
     argument = _MESA_ARGUMENTS[name]
     if name in ("model_cls", "parameters"):
@@ -55,6 +55,8 @@ def _translate_mesa_argument(name: str, value: object) -> str:
     if name == "number_processes" and value is None:
         return f"workers={os.cpu_count() or 1}"
     if name == "rng" and isinstance(value, Sized):
+        if model is not None and issubclass(load_model(model), MesaModel):
+            return f"seed={quote_value(value)}"
         return f"replicates={len(value)}"
     return f"{argument}={value if isinstance(value, Integral) else 1}"
 
@@ -66,7 +68,9 @@ def _explain_mesa_arguments(function: "Callable[Given, Result]") -> "Callable[Gi
     def call(*given: Given.args, **named: Given.kwargs) -> Result:
         wrong = next((name for name in named if name in _MESA_ARGUMENTS), None)
         if wrong is not None:
-            replacement = _translate_mesa_argument(wrong, named[wrong])
+            replacement = _translate_mesa_argument(
+                wrong, named[wrong], given[0] if given else named.get("model")
+            )
             raise InputError(f"{wrong} is an argument of mesa.batch_run; in accord.sweep, use {replacement}")
         return function(*given, **named)
 
@@ -84,7 +88,7 @@ def sweep(
     where: str | None = None,
     control: Mapping[str, Any] | None = None,
     replicates: int = 1,
-    seed: int = 0,
+    seed: int | Iterable[int] = 0,
     workers: int = 1,
     cluster: Any = None,
     out: Path | str | None = None,
@@ -151,7 +155,8 @@ def sweep(
         Number of runs at each point. Replicate k uses the same random numbers at every point (common random numbers),
         except in a sample, where each point has its own.
     seed
-        A non-negative integer.
+        A non-negative integer. A Mesa model or a society also takes a list of different seeds, such as ``[3, 7]``.
+        Each of them makes one replicate and reaches Mesa unchanged. A list cannot be combined with `until` or a sample.
     workers
         Number of parallel processes. With 1 and no time limit, all runs are computed in the current process, so a run
         that crashes it ends the sweep.
@@ -323,7 +328,7 @@ def resume(
 
     until = Precision(**manifest["until"]) if "until" in manifest else None
     return run_plan(
-        replace(plan, part=layout.part, until=until),
+        replace(plan, part=layout.part, until=until, listed_seeds=layout.listed_seeds),
         workers=workers,
         cluster=cluster,
         out=folder,

@@ -142,6 +142,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
     """The attributes that users cannot change: the scenario and its parameters."""
     _numbers: GlobalNumbers = NO_NUMBERS
     """The global random numbers of the run, for code of the user."""
+    _reseeded_states: Mapping[str, str] = {}
+    """The checksums of the global generators that the user's constructors have seeded, by column."""
     _uncopied: frozenset[str] = frozenset()
     """The parameters whose mutable values the run shares with other runs."""
     _usage: Usage | None = None
@@ -203,7 +205,13 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
             self._start_counting_answers()
         with self._numbers:
             self.setup()
+            if has_code or hasattr(self, "mesa_class"):
+                self._note_reseeded_states()
         self.__dict__.update(_is_fixed=True, _is_building=False)
+
+    def _note_reseeded_states(self) -> None:
+        found = self._numbers.hash_reseeded_states(self._model_seed)
+        self._reseeded_states = {**found, **self._reseeded_states}
 
     @property
     def scenario(self) -> _Scenario_co:
@@ -352,6 +360,10 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
             if self.has_own_code or self._usage:
                 with self._numbers:
                     self.advance()
+                    if self.clock == 1 and not hasattr(
+                        self, "mesa_class"
+                    ):  # agents can be created as late as this
+                        self._note_reseeded_states()
             else:
                 self.advance()
         finally:
@@ -409,6 +421,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
 
         if self._usage is not None:
             record = replace(record, run={**record.run, **self._usage.counts})
+        if self._reseeded_states:
+            record = replace(record, run={**record.run, **self._reseeded_states})
         cautions = (*self.cautions_of_run(), *map(_SHARED_VALUE_WARNING.format, sorted(self._uncopied)))
         if cautions:
             record = replace(record, cautions=cautions)
@@ -549,3 +563,6 @@ class _AnswerCountingNumbers(GlobalNumbers):
     @property
     def used(self) -> bool:
         return self._numbers.used
+
+    def hash_reseeded_states(self, model_seed: int) -> dict[str, str]:
+        return self._numbers.hash_reseeded_states(model_seed)

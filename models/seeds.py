@@ -10,7 +10,7 @@ The code of users, such as a rule or a model for Mesa, can also use the global g
 """
 
 import random
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 from enum import IntEnum
@@ -23,6 +23,7 @@ from numpy.random.bit_generator import ISpawnableSeedSequence
 from numpy.typing import NDArray
 
 from ..core.errors import InputError, quote_value
+from ..core.generator_states import hash_reseeded_states
 from ..core.named_objects import remembering
 from ..core.parameters import has_own_code
 
@@ -30,10 +31,12 @@ __all__ = [
     "NO_NUMBERS",
     "UNUSED",
     "GlobalNumbers",
+    "ListedSeed",
     "Purpose",
     "Seed",
     "defer_restoring_generators",
     "derive_seeds",
+    "read_seed_of_row",
     "seed_global_numbers",
 ]
 
@@ -188,6 +191,17 @@ class Seed:
         return cls(int(rng), replicate)
 
 
+class ListedSeed(Seed):
+    """A seed from the list of a sweep. Mesa gets its number unchanged, and its place in the list has no effect."""
+
+
+def read_seed_of_row(row: Mapping[Any, Any]) -> Seed:
+    """Return the seed of a run from its row in the frame of runs."""
+    if row.get("origin_of_seed") == "list":
+        return ListedSeed(int(row["seed"]))
+    return Seed(int(row["seed"]), int(row["replicate"]))
+
+
 class GlobalNumbers:
     """The global random numbers of one run.
 
@@ -237,6 +251,13 @@ class GlobalNumbers:
         _, first_keys, *first_place = np.random.RandomState(self._seed).get_state()
         is_unused = place == first_place and np.array_equal(keys, first_keys)
         return plain != random.Random(self._seed).getstate(), not is_unused
+
+    def hash_reseeded_states(self, model_seed: int) -> dict[str, str]:
+        """Return a checksum, by column, for each generator that has neither its first seed nor that of the model."""
+        now = _states() if _active is self else self._states
+        if now is None or self._seed is None:
+            return {}
+        return hash_reseeded_states(now, (self._seed, model_seed))
 
     def _continue(self) -> None:
         """Let the global generators return these numbers."""

@@ -118,8 +118,13 @@ def reopened(result: Result, run: int, models: Mapping[str, type[AgreementModel]
     try:
         settings = files.replace_changed_files_by_copies(result.design.point(point))
         scenario = kind.Scenario(**get_original_defaults(result.manifest), **settings)
-        address = Address.of(name, scenario, result.manifest["plan"]["seed"], replicate)
         changed = _difference(result, point, kind, scenario, files)
+        seed = result.manifest["plan"]["seed"]
+        if listed_seeds := result.manifest["plan"].get("listed_seeds"):
+            seed = listed_seeds[replicate]
+            replicate = 0
+            scenario = scenario.but(model_seed=seed)
+        address = Address.of(name, scenario, seed, replicate)
         if not changed and str(Address.read(str(address)).scenario(kind)) != str(scenario):
             changed = "an address cannot express all of its settings"
         if not changed and has_person(scenario):

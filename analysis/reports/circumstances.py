@@ -16,7 +16,7 @@ from ...experiments.user_code.stored_files import without_folders
 from ...models.networks.built import build_undirected_network
 from ...models.networks.topologies import Topology
 from ...models.scenario import Traitors
-from ...models.seeds import Purpose, Seed
+from ...models.seeds import Purpose, read_seed_of_row
 from ...models.shares import SHARE
 from ..labels import plural
 from ..runs.frames import finished, group_numbers
@@ -149,9 +149,7 @@ def _sizes_again(runs: pd.DataFrame) -> Iterator[tuple[int, int]]:
             topology = getattr(scenario, "topology", None) or getattr(scenario, "network", None)
             if not isinstance(topology, Topology):
                 return
-            seeds = part[["seed", "replicate"]].drop_duplicates()
-            for seed, replicate in (seeds if topology.is_random else seeds[:1]).itertuples(index=False):
-                network = build_undirected_network(
-                    topology, Seed(int(seed), int(replicate)).stream(Purpose.NETWORK)
-                )
+            seeds = part.filter(["seed", "replicate", "origin_of_seed"]).drop_duplicates().to_dict("records")
+            for row in seeds if topology.is_random else seeds[:1]:
+                network = build_undirected_network(topology, read_seed_of_row(row).stream(Purpose.NETWORK))
                 yield network.n, network.m

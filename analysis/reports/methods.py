@@ -12,6 +12,7 @@ import pandas as pd
 
 from ...core.shell import format_shell_command
 from ...experiments.designs.levels import level_to_label
+from ...experiments.folders.identities import get_seed_argument
 from ...experiments.folders.manifest import get_stored_files
 from ...experiments.user_code.origins import DECISIVE, describe_differing_versions
 from ...experiments.user_code.provenance import is_launcher
@@ -45,9 +46,12 @@ def design(result: "Result") -> Iterator[str]:
         code(f"{factor}={level_to_label(result.factors[factor][-1])}") for factor in result.design.control
     ]
     points += f", each with a control run at {' and '.join(controls)}" if controls else ""
+    seeds = f"seed {plan['seed']}"
+    if "listed_seeds" in plan:
+        seeds = f"the seeds {', '.join(map(str, plan['listed_seeds']))}"
     yield (
         f"{plural(sum(counts.values()), 'run')} ({counts_by_status}) of the model {code(plan['model_name'])}: "
-        f"{points}, with {number_of_replicates(result)} each and seed {plan['seed']}."
+        f"{points}, with {number_of_replicates(result)} each and {seeds}."
     )
     until = result.manifest.get("until")
     if until:
@@ -212,7 +216,7 @@ def _repetition(result: "Result") -> Iterator[str]:
         "where": plan.get("where"),
         "control": {name: factors[name][-1] for name in plan.get("control", ())},
         "replicates": until["first"] if until else plan["replicates"],
-        "seed": plan["seed"],
+        "seed": get_seed_argument(plan),
         "until": until and until["widths"],
         "most": until and until["most"],
     }

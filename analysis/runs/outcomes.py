@@ -1,8 +1,6 @@
 """The outcomes of a sweep that have a share or a mean: the properties of the runs, and columns with numbers."""
 
-from math import isfinite
-
-from ...experiments.designs.run_warnings import describe_shared_seeds
+from ...experiments.designs.run_warnings import SEED_COLUMNS, describe_shared_seeds
 from ...experiments.frames.outcomes import NO_OUTCOMES, is_property
 from ...experiments.result import Result
 
@@ -35,6 +33,12 @@ def one_replicate(result: Result) -> str:
     """Return a remark if each setting has only one run, and otherwise an empty text."""
     if result.replicates > 1 or len(result.design) > result.design.block > 1:  # blocks repeat their settings
         return ""
+    if "model_seed" in result.factors or "listed_seeds" in result.manifest["plan"]:
+        instead = " in place of the factor `model_seed`" if "model_seed" in result.factors else ""
+        return (
+            "Each setting has only one run, so there are no intervals. To get means with intervals, list several "
+            f"seeds{instead}, as in `accord.sweep(..., seed=[3, 7])`."
+        )
     return (
         "Each setting has only one run, with one random draw, so there are no intervals. To get means with intervals, "
         "use `--replicates 20` (in Python, `replicates=20`)."
@@ -42,13 +46,9 @@ def one_replicate(result: Result) -> str:
 
 
 def describe_dependence(result: Result) -> str:
-    """Return a remark if replicates of a Mesa model share their seed, and otherwise an empty text."""
-    runs = result.runs
-    if "model_seed" not in runs.columns:
-        return ""
-    rows = zip(runs["run"].tolist(), runs["model_seed"].tolist(), strict=True)
-    seeds = {run: int(seed) for run, seed in rows if isinstance(seed, int | float) and isfinite(seed)}
-    finding = describe_shared_seeds(seeds, result.replicates)
+    """Return a remark if replicates share their seed, and otherwise an empty text."""
+    columns = {name: result.runs[name].tolist() for name in SEED_COLUMNS if name in result.runs.columns}
+    finding = describe_shared_seeds(columns, result.replicates)
     return f"{finding}." if finding else ""
 
 

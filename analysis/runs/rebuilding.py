@@ -16,7 +16,7 @@ from ...core.side_effects import guard_repeat
 from ...experiments.user_code.loading import find_known_model
 from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
-from ...models.seeds import Seed
+from ...models.seeds import Seed, read_seed_of_row
 from .setting_columns import Row, design_points, settings
 from .stored_scenarios import scenario_of
 
@@ -43,9 +43,7 @@ def rebuild(row: Row, record: Iterable[str] = ()) -> AgreementModel:
         scenario. Also if a file has changed, and the results folder has no copy.
     """
     kind = _repeatable(row)
-    return _start_model(
-        kind, scenario_of(kind, row), Seed(int(row["seed"]), int(row["replicate"])), record, row
-    )
+    return _start_model(kind, scenario_of(kind, row), read_seed_of_row(row), record, row)
 
 
 @contextmanager
@@ -72,8 +70,9 @@ def rebuilt(
     kind = _repeatable(runs.iloc[0].to_dict())
     points, rows = design_points(runs, settings(kind, runs.columns))
     scenarios = [scenario_of(kind, row) for row in rows]
-    for point, number, replicate in zip(points, runs["seed"], runs["replicate"], strict=True):
-        scenario, seed = scenarios[point], Seed(int(number), int(replicate))
+    seed_rows = runs.filter(["seed", "replicate", "origin_of_seed"]).to_dict("records")
+    for point, seed in zip(points, map(read_seed_of_row, seed_rows), strict=True):
+        scenario = scenarios[point]
         with guard_repeat(kind, scenario):
             found = None if instead is None else instead(kind, scenario, seed)
             if found is None:

@@ -19,7 +19,7 @@ __all__ = ["Row", "complete", "design_points", "origin", "recorded_model", "sett
 Row = Mapping[Any, Any]
 """A row of the frame of runs, as a mapping from columns to values."""
 
-_ORIGIN = ("model", "run", "seed", "replicate", "results_folder")
+_ORIGIN = ("model", "run", "seed", "origin_of_seed", "replicate", "results_folder")
 
 
 def recorded_model(frame: pd.DataFrame) -> type[AgreementModel] | None:

@@ -5,6 +5,7 @@ from typing import Any
 from ...experiments.result import Result
 from ...experiments.sweeps import sweep
 from ...models.agreement import AgreementModel
+from ...models.seeds import ListedSeed
 
 __all__ = ["result_of"]
 
@@ -29,7 +30,7 @@ def result_of(given: Any) -> Result | None:
         type(given),
         settings,
         replicates=seed.replicate + 1,
-        seed=seed.number,
+        seed=[seed.number] if isinstance(seed, ListedSeed) else seed.number,
         record=("steps", "parties"),
         progress=False,
     )

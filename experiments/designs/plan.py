@@ -14,9 +14,9 @@ from ...core.parameters import get_public_name, has_own_code
 from ...core.side_effects import guard_repeat
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import add_open_parameters
-from ...models.records import Detail
+from ...models.records import Column, Detail
 from ...models.scenario import Scenario
-from ...models.seeds import Seed, defer_restoring_generators
+from ...models.seeds import ListedSeed, Seed, defer_restoring_generators
 from ..executors.block import Job
 from ..folders.layout import Layout
 from ..frames.columns import schema
@@ -47,6 +47,10 @@ _MODELS_WITH_DETAIL: dict[str, str] = {
     Detail.ACCUSATIONS: "a model such as market",
     Detail.TABLES: "a Mesa model whose DataCollector has tables",
 }
+_LISTED_SEED_COLUMNS = {
+    "seed": Column("int64", "1", "seed of the replicate, which determines all random numbers of the run"),
+    "origin_of_seed": Column("str", "1", "'list', because the sweep has listed its seeds"),
+}
 
 
 @dataclass(frozen=True)
@@ -73,6 +77,8 @@ class Plan:
     points, remarks, history
         What the validation has found, what reports say about the arguments, and the plan's past in folders. They
         affect no result.
+    listed_seeds : tuple of int
+        The seed of each replicate, if the user has listed them. `seed` then has no effect.
     """
 
     model: type[AgreementModel]
@@ -86,6 +92,7 @@ class Plan:
     points: CheckedPoints = field(default_factory=CheckedPoints, repr=False, compare=False)
     remarks: Remarks = field(default_factory=Remarks, repr=False, compare=False)
     history: "FolderHistory[Plan]" = field(default_factory=FolderHistory, repr=False, compare=False)
+    listed_seeds: tuple[int, ...] = ()
 
     @classmethod
     def of(
@@ -174,6 +181,8 @@ class Plan:
             controlled=bool(self.design.control),
             speaking=bool(self.points.speakers),
         )
+        if self.listed_seeds:
+            columns = {**columns, "runs": {**columns["runs"], **_LISTED_SEED_COLUMNS}}
         return Layout(
             replace(self.design, levels=written),
             self.replicates,
@@ -182,6 +191,7 @@ class Plan:
             get_model_address(self.model),
             self.part,
             name_model_for_results(get_model_address(self.model)),
+            listed_seeds=self.listed_seeds,
         )
 
     def format_levels_for_manifest(self, factor: str) -> tuple[Any, ...]:
@@ -193,7 +203,13 @@ class Plan:
         point, replicate = divmod(run, self.replicates)
         scenario = self.model.Scenario(**self.constants, **self.design.point(point))
         seed = int(self.design.derive_point_seeds(point, self.seed))
-        return self.model(scenario, rng=Seed(seed, replicate), record=self.record)
+        return self.model(scenario, rng=self.build_seed(seed, replicate), record=self.record)
+
+    def build_seed(self, point_seed: int, replicate: int) -> Seed:
+        """Return the seed of a replicate at a point with the given seed."""
+        if self.listed_seeds:
+            return ListedSeed(self.listed_seeds[replicate])
+        return Seed(point_seed, replicate)
 
     def guard_repeat(self, run: int) -> AbstractContextManager[None]:
         """Return the guard against side effects for a run that the user has not asked for."""
@@ -264,7 +280,7 @@ class Plan:
 
     @property
     def _optional_entries(self) -> dict[str, Any]:
-        """The entries of the manifest that only some sweeps have: for the control, and for the seeds of a sample."""
+        """The entries of the manifest that only some sweeps have: for the control and for the seeds."""
         entries: dict[str, Any] = {}
         if self.design.control:
             entries["control"] = list(self.design.control)
@@ -272,6 +288,8 @@ class Plan:
             entries["block"] = self.design.block
         if self.design.own_seeds:
             entries["seeds"] = "own"
+        if self.listed_seeds:
+            entries["listed_seeds"] = list(self.listed_seeds)
         return entries
 
     def _check_columns(self) -> None:

@@ -30,6 +30,7 @@ from .design import Design, paired
 from .draws import check_random_network_can_fit
 from .factors import add_control_defaults, add_network_sizes, find_field_of_factor
 from .levels import are_equivalent_levels, expand_levels
+from .listed_seeds import add_listed_seeds, read_listed_seeds
 from .nesting import expand_nested_factors
 from .plan import Plan, check_integer, check_seed
 from .plan_context import Remarks
@@ -55,7 +56,7 @@ def build_plan(
     model: object,
     factors: Mapping[str, Any] | Design,
     replicates: int,
-    seed: int,
+    seed: Any,
     record: Iterable[str],
     *,
     where: str | None = None,
@@ -77,6 +78,13 @@ def build_plan(
             raise InputError(f"{name}={quote_value(given)} must be a dict, such as {_EXAMPLES[name]}")
     if control and isinstance(factors, Mapping) and has_traitor_share(load_model(model).Scenario):
         control = adapt_baseline_to_traitor_factor(control, factors)
+
+    seed_argument = seed
+    listed_seeds = read_listed_seeds(seed, replicates)
+    if listed_seeds:
+        seed_argument = listed_seeds
+        replicates = len(listed_seeds)
+        seed = 0
 
     sources: list[Mapping[str, Any]] = []
     if isinstance(factors, Mapping):
@@ -108,7 +116,7 @@ def build_plan(
         reach = _find_factors_to_nest(model, factors, nested, where, control, sizes_in_levels)
         if SIZE in factors and SIZE not in reach.factors:
             former = partial(
-                build_plan, model, factors, replicates, seed,
+                build_plan, model, factors, replicates, seed_argument,
                 where=where, control=control, nested=nested, sizes_in_levels=True,
             )  # fmt: skip
         factors = {name: values for name, values in factors.items() if name not in reach.factors}
@@ -159,7 +167,9 @@ def build_plan(
         check_integer("most", most, 1)
         if until is None:
             raise InputError(f"most={most} limits the replicates of a sweep with a precision; add until")
-    return plan if until is None else replace(plan, until=Precision.of(until, replicates, most))
+    if until is not None:
+        plan = replace(plan, until=Precision.of(until, replicates, most))
+    return add_listed_seeds(plan, listed_seeds) if listed_seeds else plan
 
 
 def _check_design_and_get_table(design: Any, points: int | None, nested: Mapping[str, object] | None) -> Any:

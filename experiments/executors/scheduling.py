@@ -8,7 +8,6 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...models.scenario import Scenario
-from ...models.seeds import Seed
 from ..designs.plan import Plan
 from .block import Block
 
@@ -56,7 +55,7 @@ def split_into_blocks(plan: Plan, done: NDArray[np.bool_], workers: int) -> Iter
             yield Block(
                 values,
                 tuple([first + replicate for replicate in chosen]),
-                tuple([Seed(seed, replicate) for replicate in chosen]),
+                tuple([plan.build_seed(seed, replicate) for replicate in chosen]),
             )
 
 

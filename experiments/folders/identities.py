@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ...core.catalogue import is_changed
+from ...core.errors import quote_value
 from ..designs.levels import level_to_label, make_repr_stable
 from ..user_code.origins import list_edited_user_code_names
 
@@ -13,6 +14,7 @@ __all__ = [
     "describe_identity_difference",
     "difference",
     "fixed",
+    "get_seed_argument",
     "level_text",
     "with_former_defaults",
 ]
@@ -27,6 +29,10 @@ def describe_identity_difference(there: Mapping[str, Any], here: Mapping[str, An
 
     If the model's code has changed too, the text says so, because this can be the cause of the difference.
     """
+    if there.get("listed_seeds") != here.get("listed_seeds"):
+        before, now = (quote_value(get_seed_argument(identity)) for identity in (there, here))
+        return f"seed was {before} and is now {now}" if before != now else "the list of seeds has changed"
+
     factors, others = there["factors"], here["factors"]
     apart = {"code": None, "versions": None}
     found = difference(
@@ -38,9 +44,14 @@ def describe_identity_difference(there: Mapping[str, Any], here: Mapping[str, An
     return found
 
 
+def get_seed_argument(recorded: Mapping[str, Any]) -> Any:
+    """Return the seed, or the list of seeds, from the identity or the plan in a manifest."""
+    return recorded.get("listed_seeds", recorded["seed"])
+
+
 def fixed(identity: Mapping[str, Any]) -> dict[str, Any]:
     """Return what must not change if a sweep gets more levels or replicates, in the form of an identity."""
-    changing = ("where", "side_by_side", "control", "replicates")
+    changing = ("where", "side_by_side", "control", "replicates", "listed_seeds")
     kept = {name: each for name, each in identity.items() if name not in changing}
     return {**kept, "factors": {}}
 

@@ -46,6 +46,8 @@ class Layout:
         The name of the model in the frames. The default is its address.
     names
         The texts of levels in the frames, if they differ from those of the design. They have no absolute paths.
+    listed_seeds
+        The seed of each replicate, if the user has listed them.
     """
 
     design: Design
@@ -56,6 +58,7 @@ class Layout:
     part: Part | Needed | None = None
     model_name: str = ""
     names: Mapping[Any, str] = field(default_factory=dict)
+    listed_seeds: tuple[int, ...] = ()
 
     def shown(self, level: Any) -> Any:
         """Return a level as the frames show it."""
@@ -96,5 +99,9 @@ class Layout:
             controls = self.design.find_control_points(runs // self.replicates)
             columns["control"] = pa.array(controls * self.replicates + runs % self.replicates)
         columns["replicate"] = pa.array(runs % self.replicates)
-        columns["seed"] = pa.array(self.design.derive_point_seeds(runs // self.replicates, self.seed))
+        if self.listed_seeds:
+            columns["seed"] = pa.array(np.array(self.listed_seeds, dtype=np.int64)[runs % self.replicates])
+            columns["origin_of_seed"] = pa.array(["list"] * len(runs), pa.string())
+        else:
+            columns["seed"] = pa.array(self.design.derive_point_seeds(runs // self.replicates, self.seed))
         return columns

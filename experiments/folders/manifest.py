@@ -209,8 +209,18 @@ def read_manifest_and_layout(folder: Path) -> tuple[dict[str, Any], Layout]:
             part: Part | Needed | None = Part.of(manifest["part"]) if manifest.get("part") else None
             if manifest.get("needed"):
                 part = Needed(tuple(map(index, manifest["needed"])))
+            listed_seeds = tuple(map(index, plan.get("listed_seeds", ())))
+            if len(listed_seeds) not in (0, replicates):
+                raise ValueError("the number of seeds differs from that of the replicates")
             return manifest, Layout(
-                design, replicates, seed, columns, plan["model"], part, plan["model_name"]
+                design,
+                replicates,
+                seed,
+                columns,
+                plan["model"],
+                part,
+                plan["model_name"],
+                listed_seeds=listed_seeds,
             )
     except FileNotFoundError:
         missing = without_manifest(folder)

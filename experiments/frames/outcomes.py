@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from warnings import warn
 
 from ...core.errors import InputError, SettingWarning, UnknownNameError
+from ...core.generator_states import STATE_COLUMNS
 from ...models.records import find_price_column
 from ...models.scenario import Scenario
 from ..user_code.loading import find_known_model
@@ -45,7 +46,7 @@ __all__ = [
     "with_failed_negotiations",
 ]
 
-NO_OUTCOMES = ("run", "control", "replicate", "seed", "model_seed")
+NO_OUTCOMES = ("run", "control", "replicate", "seed", "origin_of_seed", "model_seed", *STATE_COLUMNS.values())
 """Columns with numbers that are not outcomes of the model."""
 
 

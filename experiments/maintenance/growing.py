@@ -107,6 +107,8 @@ def locate_points_in_larger_plan(folder: Path, plan: Plan) -> NDArray[np.int64] 
         return None
     if describe_identity_difference(fixed(recorded), fixed(identity)) or layout.replicates > plan.replicates:
         return None
+    if plan.listed_seeds[: layout.replicates] != layout.listed_seeds:
+        return None
     levels = [recorded["factors"], identity["factors"]]
     if "trade-range" not in manifest.get("corrections", ()):  # such runs never derived a range or a k
         levels = with_former_defaults(levels)

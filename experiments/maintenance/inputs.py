@@ -15,7 +15,7 @@ from typing import Any
 from ...agents.language.speaker import find_language_model_parts
 from ...core.errors import InputError
 from ...core.side_effects import SideEffectError, guard_repeat
-from ...models.seeds import Seed
+from ...models.seeds import read_seed_of_row
 from ..designs.plan import Plan
 from ..folders.layout import Layout
 from ..folders.shards import read_frame
@@ -42,7 +42,7 @@ def are_read_differently(folder: Path, layout: Layout, plan: Plan) -> bool:
             scenario = plan.model.Scenario(**plan.constants, **values)
             if find_language_model_parts(scenario):  # their answers cost money, and differ anyway
                 continue
-            seed = Seed(int(row["seed"]), int(row["replicate"]))
+            seed = read_seed_of_row(row)
             try:
                 with guard_repeat(plan.model, scenario):
                     now = plan.model(scenario, rng=seed, record=()).run().outcome()

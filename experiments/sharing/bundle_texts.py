@@ -224,6 +224,8 @@ def study(manifest: Mapping[str, Any]) -> str:
     factors, parts = plan["factors"], manifest.get("parts", {})
     if plan["side_by_side"] or any(None in levels for levels in factors.values()):
         return ""  # TOML has no null, and studies cannot pair levels
+    if "listed_seeds" in plan:
+        return ""  # a study has one seed
     factors = renamed(factors, {name: each["address"] for name, each in parts.items()})
     own = ":" in plan["model"] or bool(parts)
     fields = {

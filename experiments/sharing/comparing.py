@@ -12,10 +12,11 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 
 from ...core.errors import InputError
+from ...core.generator_states import STATE_COLUMNS
 from ...core.shell import format_shell_command
 from ...models.records import choose_unused_column_names
 from ..designs.levels import level_to_label
-from ..folders.identities import common
+from ..folders.identities import common, get_seed_argument
 from ..folders.manifest import get_stored_files
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
 from ..maintenance.verifying import check_question
@@ -41,7 +42,18 @@ __all__ = ["SUBFOLDER", "compare"]
 SUBFOLDER = "subfolder"
 """The first column in the comparison of two questions. It names the sweep of each row."""
 
-_NOT_COMPARED = ("run", "model", "results_folder", "control", "replicate", "seed", "seconds", "traceback")
+_NOT_COMPARED = (
+    "run",
+    "model",
+    "results_folder",
+    "control",
+    "replicate",
+    "seed",
+    "origin_of_seed",
+    "seconds",
+    "traceback",
+    *STATE_COLUMNS.values(),
+)
 """Columns that identify a run, or that can differ between equal runs."""
 _COLUMNS = (
     *("column", "runs", "differing", "run_a", "run_b", "a", "b", "largest"),
@@ -125,7 +137,8 @@ def compare(first: Result | Path | str, second: Result | Path | str) -> "pd.Data
         for field, (one, other) in numbers.items()
         if len({*one}) == len({*other}) == 1 and one[0] != other[0]
     }
-    seeds = [each.manifest["plan"]["seed"] for each in results]
+    seeds = [get_seed_argument(result.manifest["plan"]) for result in results]
+    seeds = [str(seed) if isinstance(seed, list) else seed for seed in seeds]
     constants = {**apart, **({"seed": seeds} if seeds[0] != seeds[1] else {})}
 
     # equal settings have the same number in both frames

@@ -5,6 +5,7 @@ from collections.abc import Callable, Mapping
 from logging import getLogger
 from typing import Any
 
+from ...core.generator_states import STATE_COLUMNS
 from ...models.agreement import AgreementModel
 from ...models.mesa_model.values import is_same
 from ..executors.block import one_line, status_of
@@ -97,7 +98,8 @@ def _row(model: AgreementModel) -> dict[str, Any]:
     except Exception as error:  # a sweep cannot store this result either
         return _describe_failure(error)
     row = unpack(packet.payload).row(0)
-    return {name: each for name, each in row.items() if name not in ("run", "seconds", "traceback")}
+    ignored = ("run", "seconds", "traceback", *STATE_COLUMNS.values())
+    return {name: value for name, value in row.items() if name not in ignored}
 
 
 def _known_to_both(

@@ -58,7 +58,7 @@ class StoredRun:
         seed = int(self.layout.design.derive_point_seeds(point, self.layout.seed))
 
         if sweep_plan is None:
-            plan = self._rebuild_plan(model, design, seed)
+            plan = replace(self._rebuild_plan(model, design, seed), listed_seeds=self.layout.listed_seeds)
         else:
             points = replace(sweep_plan.points, scenarios={})
             plan = replace(sweep_plan, design=design, seed=seed, points=points)

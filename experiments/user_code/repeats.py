@@ -18,6 +18,7 @@ import pyarrow as pa
 from numpy.typing import NDArray
 
 from ...core.errors import InputError, shorten_text
+from ...core.generator_states import STATE_COLUMNS
 from ...core.side_effects import SideEffectError
 from ..designs.levels import make_repr_stable
 from ..designs.plan import Plan
@@ -178,7 +179,7 @@ def _compare(
         tables = tables_of([packet.payload for packet in packets], layout, [*stored])
         return {frame: table.sort_by("run") if len(table) else table for frame, table in tables.items()}
 
-    first, ignored = results(), {"seconds", "traceback", *layout.design.levels}
+    first, ignored = results(), {"seconds", "traceback", *STATE_COLUMNS.values(), *layout.design.levels}
     if "mesa-seeds" not in manifest.get("corrections", ()):  # the column had another meaning
         ignored.add("model_seed")
     added = () if has_means(manifest) else {*first["runs"].column_names} - layout.columns["runs"].keys()

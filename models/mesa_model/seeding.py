@@ -19,14 +19,14 @@ from typing import Any
 import mesa
 import numpy as np
 
+from ...core.generator_states import reaches_block
 from ..mesa_bridge.versions import MesaScenario
+from .unseeded import UnseededGenerators
 
 __all__ = ["Seeding"]
 
 _ACTIVE: ContextVar["Seeding | None"] = ContextVar("seeding", default=None)
 _OFFERED = "seed_of_accord"  # an attribute of the model, which may call its constructor again during the run
-_BLOCK_BITS = 624 * 32  # `Random` computes its numbers in blocks of this size
-_MAX_BLOCKS = 200
 
 
 class Seeding:
@@ -40,12 +40,15 @@ class Seeding:
         The seed of Mesa's generators. If it is not known as an integer below 2**63, this is a negative checksum.
     was_missing : bool
         Whether the constructor gave Mesa no seed.
+    unseeded : list of str
+        Those of the attributes `random` and `rng` that hold a generator without a seed.
     """
 
     def __init__(self, kind: type, offered: int) -> None:
         self.offered = offered
         self.received = offered
         self.was_missing = False
+        self.unseeded: list[str] = []
         self._kind = kind
         self._model: mesa.Model | None = None
         self._random: Any = None  # the generators that Mesa has created
@@ -56,13 +59,16 @@ class Seeding:
         """Seed the first model of the class that the block creates."""
         _wrap_mesa()
         token = _ACTIVE.set(self)
+        unseeded = UnseededGenerators()
         try:
-            yield
+            with unseeded.watch():
+                yield
         finally:
             _ACTIVE.reset(token)
             self._release_random()
         if self._model is not None:
             self._note_replacements(self._model)
+            self.unseeded = [name for name in ("random", "rng") if getattr(self._model, name) in unseeded]
 
     def claim_model(self, model: mesa.Model) -> bool:
         """Offer the seed to a model if it is the watched one, and return whether it is."""
@@ -156,10 +162,4 @@ def _compute_checksum(value: Any) -> int:
 
 def _began_with(generator: Random, seed: int) -> bool:
     """Return whether a generator is near the start of a seed's numbers. `Random` does not remember its seed."""
-    block = generator.getstate()[1][:-1]
-    fresh = Random(seed)  # noqa: S311
-    for _ in range(_MAX_BLOCKS):
-        if fresh.getstate()[1][:-1] == block:
-            return True
-        fresh.getrandbits(_BLOCK_BITS)
-    return False
+    return reaches_block([Random(seed)], generator.getstate()[1][:-1])  # noqa: S311
