@@ -1,6 +1,7 @@
 """Coverage of the 95 % intervals: how often they contain the true mean or share, for few and for many replicates.
 
 An interval is good if its coverage is at least 95 %. The bootstrap and Wilson's interval are other common methods.
+On real runs of the six core models, the target for shares is at most 8 % misses in each setting.
 """
 
 from collections.abc import Callable, Iterator
@@ -9,6 +10,8 @@ from typing import Any
 import numpy as np
 from accord.analysis.statistics.intervals import mean_interval, share_interval
 from scipy.stats import binom, binomtest, bootstrap
+
+from ._resampled_runs import measure_real_runs
 
 SIZES = (3, 5, 10, 30, 100)
 SAMPLES = 4000
@@ -46,6 +49,7 @@ def measure() -> Iterator[str]:
             f"share of {n} replicates, smallest coverage for any share from 0.01 to 0.99: {least:.1%}; "
             f"Wilson {other:.1%}"
         )
+    yield from measure_real_runs()
 
 
 def _covered(intervals: list[tuple[float, float]], mean: float) -> float:

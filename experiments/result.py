@@ -34,6 +34,7 @@ from .folders.shards import (
     read_run_numbers_and_statuses,
 )
 from .frames.answers import build_answers_frame
+from .frames.bounds import declare_shares
 from .frames.completing import complete_runs_frame, needs_legacy_witnesses_column
 from .frames.controls import subtract_control_runs
 from .frames.failures import describe_failed_settings, describe_first_error
@@ -303,6 +304,8 @@ class Result(Summarised):
             runs = complete_runs_frame(runs, self.manifest, self._layout)
             report_stray_shard_files(self.folder)
             report_lost_runs(self.folder, self.manifest, len(runs))
+        if ":" in self.model:  # a user's model, which this process may never import
+            declare_shares(runs, self._layout.columns["runs"])
         return runs
 
     @property

@@ -107,7 +107,7 @@ def sweep(
     If you give a folder as `out`, an interruption (Ctrl-C or a kill) loses only the runs in progress, and repeating the
     call computes just the missing ones. The results depend neither on interruptions nor on the number of workers. A run
     that fails, exceeds the time limit or crashes its process counts as finished, with the status "failed", "timeout" or
-    "crashed".
+    "crashed". At the end, the logger "accord" reports the number of such runs, their settings and the first error.
 
     Runs that use a language model wait for its answers in threads, and every answer is recorded in the folder. Before
     they start, accord checks the server with a test request, and reports an estimate of the requests and tokens to the

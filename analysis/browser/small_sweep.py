@@ -16,6 +16,7 @@ from ...core.shell import format_shell_command
 from ...core.text_form import written
 from ...experiments.designs.levels import read_levels
 from ...experiments.designs.plan import Plan
+from ...experiments.frames.bounds import declare_shares
 from ...experiments.frames.truth_values import convert_truth_columns
 from ...models.agreement import AgreementModel
 from ...models.mesa_model.model import MesaModel
@@ -119,6 +120,7 @@ class SmallSweep:
         self._runs: dict[tuple[int, ...], list[Watched]] = {}
         self._finished = 0
         self._rows: list[tuple[tuple[int, ...], dict[str, Any]]] = []  # the cell and the results of each run
+        self._columns = playback.kind.outcomes
         self._types = {
             name: _NUMBERS.get(column.dtype, "object") for name, column in playback.kind.outcomes.items()
         }
@@ -269,6 +271,7 @@ class SmallSweep:
         runs, places = self._frame()
         levels = pd.Series({row: cell[0] for cell, rows in places.items() for row in rows})
         runs = runs.assign(_level=levels, replicate=levels.groupby(levels).cumcount())
+        declare_shares(runs, self._columns)
         table = summarise(runs, ["_level"], outcomes={"_result": outcome_of(runs, shown)})
         ends = table[["_level", "_result_low", "_result_high"]].itertuples(index=False)
         return {int(level): (float(low), float(high)) for level, low, high in ends if np.isfinite(high - low)}

@@ -115,9 +115,10 @@ def gode_sunder(runs: DataFrame) -> DataFrame:
     table = summarise(
         runs,
         by,
-        means={"efficiency": 100 * runs["efficiency"], "dispersion": runs["profit_dispersion"]},
-        ranges={"efficiency": (-inf, 100), "dispersion": (0, inf)},
+        means={"efficiency": "efficiency", "dispersion": runs["profit_dispersion"]},
+        ranges={"efficiency": (-inf, 1), "dispersion": (0, inf)},
     )
+    table[["efficiency", "efficiency_low", "efficiency_high"]] *= 100  # the paper gives percentages
     table = table.sort_values(["trader", "market"], kind="stable", ignore_index=True)
     ended = finished(runs)
     points = [ended.merge(table.loc[[row], by]).head(_SIMULATED_AGAIN) for row in table.index]

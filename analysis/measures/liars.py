@@ -10,6 +10,7 @@ from ..runs.frames import finished
 from ..runs.scenarios import described
 from ..statistics.comparisons import significant
 from ..statistics.digests import by_parameters, digest_of, without_implied
+from ..statistics.endings import Outcome
 from ..statistics.excerpts import with_all_levels
 from ..statistics.summary import factors, summarise, without_intervals
 from . import measure
@@ -71,13 +72,13 @@ def liars(runs: DataFrame) -> DataFrame:
     by = factors(runs, "conduct", "traitors")
     changes = ("honest_change", "traitor_change")
     means = {name: name for name in (*_GAINS, *changes)}
-    means |= {"surplus": "surplus_share", "breached": "breached", "caught": "caught_share"}
-    table = summarise(
-        runs,
-        by,
-        means={name: column for name, column in means.items() if column in runs.columns},
-        ranges={"breached": (0, inf), "caught": (0, 1)},
-    )
+    means |= {"surplus": "surplus_share", "breached": "breached"}
+    known: dict[str, str | Outcome] = {
+        name: column for name, column in means.items() if column in runs.columns
+    }
+    if "caught_share" in runs.columns:
+        known["caught"] = Outcome(runs["caught_share"].astype(float), bounds=(0, 1)).declare_share()
+    table = summarise(runs, by, means=known, ranges={"breached": (0, inf)})
     rounding = 1e-6 * table[["honest_gain", "traitor_gain"]].abs().max().max()
     for change in changes:
         is_sure = significant(

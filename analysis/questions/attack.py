@@ -30,7 +30,6 @@ from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model
 from ...models.catalogue.market import Market
 from ..runs.level_names import name_columns
-from ..statistics.intervals import mean_interval
 from ..subjects.guarantees import guaranteed
 from .attack_answer import Attack
 from .repeated_sweeps import claim, notes_once, overwritable
@@ -314,7 +313,7 @@ def _tabulate_check(response: Response, final: Sequence[_Tried]) -> pd.DataFrame
         levels = {factor: level_to_label(level) for factor, level in each.strategy.items()}
         rows.append({"traitors": name, **levels, "mean": each.mean, "mean_low": low, "mean_high": high})
     changes = final[0].values - final[1].values
-    low, high = mean_interval(changes[~np.isnan(changes)])
+    low, high = response.compute_change_interval(final[0].values, final[1].values)
     mean = _Tried({}, changes, Counter()).mean
     rows.append({"traitors": "difference", "mean": mean, "mean_low": low, "mean_high": high})
     return pd.DataFrame(rows)

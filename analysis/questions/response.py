@@ -11,10 +11,11 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Self
 
 import numpy as np
 import pandas as pd
-from numpy.typing import ArrayLike
+from numpy.typing import ArrayLike, NDArray
 from pandas.api.types import is_bool_dtype, is_integer_dtype, is_numeric_dtype
 
 from ...core.errors import InputError, UnknownNameError, quote_value
+from ...experiments.frames.bounds import has_declared_share, is_declared_share
 from ...experiments.frames.columns import schema
 from ...experiments.frames.outcomes import (
     NO_OUTCOMES,
@@ -26,13 +27,14 @@ from ...experiments.frames.outcomes import (
     marks,
     outcome_values,
 )
+from ...experiments.frames.padding import plan_change_padding, plan_share_padding
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import MesaModel
 from ...models.records import Column
 from ...models.spreadsheets.conditions import evaluate_condition
 from ..runs.quantities import quantities
 from ..statistics.endings import Outcome, at_steps, held, outcome_of
-from ..statistics.intervals import mean_interval, share_interval
+from ..statistics.intervals import compute_padded_interval, mean_interval, share_interval
 
 if TYPE_CHECKING:
     from ...experiments.designs.plan import Plan
@@ -77,6 +79,8 @@ class Response(NamedTuple):
         Whether the column is a property.
     is_whole
         Whether the values are integers. If none is negative, they are counts.
+    is_padded
+        Whether the values are declared as shares, so that their intervals allow for a rare collapse.
     """
 
     name: str
@@ -84,6 +88,7 @@ class Response(NamedTuple):
     is_share: bool = False
     is_property: bool = False
     is_whole: bool = False
+    is_padded: bool = False
 
     @classmethod
     def of(
@@ -109,7 +114,13 @@ class Response(NamedTuple):
         known["steps"] = cls("steps", "steps", is_whole=True)
         for each, column in model.outcomes.items():
             if column.dtype in ("bool", "int64", "float64"):
-                known[each] = cls(each, column.unit, column.dtype == "bool", is_whole=column.dtype == "int64")
+                known[each] = cls(
+                    each,
+                    column.unit,
+                    column.dtype == "bool",
+                    is_whole=column.dtype == "int64",
+                    is_padded=is_declared_share(each, column),
+                )
         if name is None:
             raise InputError(f"the response is missing; choose one of {', '.join(sorted(known))}")
         if name not in known and trial is not None:
@@ -127,7 +138,13 @@ class Response(NamedTuple):
             values, column = runs[stored], columns.get(stored, _EMPTY_REPORTER)
             is_text = column.dtype == "str" or (values.notna().any() and not is_numeric_dtype(values))
             if not is_text and name not in (*NO_OUTCOMES, "seconds"):
-                found[name] = cls(name, column.unit, is_bool_dtype(values), is_whole=is_integer_dtype(values))
+                found[name] = cls(
+                    name,
+                    column.unit,
+                    is_bool_dtype(values),
+                    is_whole=is_integer_dtype(values),
+                    is_padded=has_declared_share(runs, stored),
+                )
         return found
 
     def outcome(self, runs: pd.DataFrame) -> Outcome:
@@ -144,16 +161,29 @@ class Response(NamedTuple):
     def interval(self, values: ArrayLike) -> tuple[float, float]:
         """Return the 95 % confidence interval of the mean of independent values.
 
-        For shares, it is the interval of Clopper and Pearson, and for other numbers that of Student. Both ends are NaN
-        if all numbers are equal.
+        For shares of runs, it is the interval of Clopper and Pearson, and otherwise that of Student, which is padded
+        for declared shares. Both ends are NaN if all numbers are equal and get no padding.
         """
         known = np.asarray(values, dtype=float)
         known = known[~np.isnan(known)]
         if self.is_share:
             low, high = share_interval(known.sum(), len(known))
             return float(low), float(high)
+        if self.is_padded:
+            shares = pd.Series(known)
+            return compute_padded_interval(shares, plan_share_padding(shares))
         least, most = mean_interval(known)
         return (0.0 if least < 0 and self.is_whole and known.min() >= 0 else least), most
+
+    def compute_change_interval(
+        self, values: NDArray[np.float64], baseline: NDArray[np.float64]
+    ) -> tuple[float, float]:
+        """Return the 95 % confidence interval of the mean of paired differences."""
+        changes = pd.Series(values - baseline)
+        if not (self.is_share or self.is_padded):
+            return mean_interval(changes.dropna())
+        has_marked_run = plan_share_padding(pd.Series(values), pd.Series(baseline)).is_needed
+        return compute_padded_interval(changes, plan_change_padding(has_marked_run, changes))
 
 
 def outcomes_of(model: type[AgreementModel]) -> list[str]:

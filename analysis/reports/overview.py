@@ -41,7 +41,7 @@ __all__ = ["headline_figure", "overview"]
 _MOST = 8  # largest number of results with a line, a table and figures
 _CLEAR = (
     "A change compares runs with the same random numbers. It is significant if it passes a test at 5 %, with Holm's "
-    "correction for the settings of its result. A change that is the same in every replicate needs at least six "
+    "correction for the settings of its result. A change that is the same in every replicate still needs several "
     "replicates. A change that is not significant can still be real. Square brackets count the runs of a mean that "
     "leaves some out."
 )

@@ -225,9 +225,10 @@ def _tables(measured: list[Section]) -> list[str]:
         "## Tables",
         "",
         "Brackets contain 95 % confidence intervals: Student's t intervals for means, and Clopper and Pearson's "
-        "intervals for shares. Each replicate is one observation. There is no interval if there is only one "
-        "replicate, if all replicates are equal, or if all values of a mean are equal. Columns without values are "
-        "left out.",
+        "intervals for shares of runs. If a replicate of another share is exactly 0 or 1, its t interval includes one "
+        "added 0 and one added 1, to allow for a rare collapse. Each replicate is one observation. There is no "
+        "interval if there is only one replicate, if all replicates are equal, or if all values of a plain mean are "
+        "equal. Columns without values are left out.",
         "",
         *(line for part in measured for line in part.lines),
     ]

@@ -60,7 +60,7 @@ def directions(result: Result, outcome: Outcome, pairs: Pairs | None) -> pd.Data
         change = pairs.difference(outcome)
         own = settings.iloc[pairs.treated]
         table = table.join(_summary(runs.iloc[pairs.treated], own, "change", change))
-        table = table.join(_test_changes(outcome, change, pairs, own))
+        table = table.join(_test_changes(outcome, change, pairs, own, table["change_low"].notna()))
         table["is_clear"] = table["is_clear"].eq(True)
         if describe_dependence(result):
             table["is_clear"] = False
@@ -75,7 +75,11 @@ def _summary(runs: pd.DataFrame, settings: "pd.Series[int]", name: str, outcome:
 
 
 def _test_changes(
-    outcome: Outcome, change: Outcome, pairs: Pairs, settings: "pd.Series[int]"
+    outcome: Outcome,
+    change: Outcome,
+    pairs: Pairs,
+    settings: "pd.Series[int]",
+    has_interval: "pd.Series[bool]",
 ) -> pd.DataFrame:
     """Return the bounds and the direction of the change at each setting, and whether it is clear."""
     sizes = outcome.values.abs().replace(np.inf, np.nan).fillna(0).to_numpy()
@@ -101,19 +105,23 @@ def _test_changes(
     table["way"] = pd.Series(np.select([*ways.values()], [*ways], ""), table.index).replace("", None)
     # the end of each range that is nearer to 0 must differ from it
     rises = least.where(settings.map(ways["higher"]), -most).replace([np.inf, -np.inf], np.nan)
-    chances = _chances(rises, settings, outcome.is_share).where(ways["higher"] | ways["lower"], 1)
+    if change.padding is not None:  # test the same sample from which the interval comes
+        padding = change.padding._replace(is_needed=change.padding.is_needed & settings.map(has_interval))
+        rises, padded_settings = padding.add_extremes(rises, settings)
+        settings = pd.Series(padded_settings)
+    chances = _compute_p_values(rises, settings).where(ways["higher"] | ways["lower"], 1)
     chances = chances[ways["open"] & ~ways["same"]].sort_values()
     table["is_clear"] = (chances * np.arange(len(chances), 0, -1)).cummax() < 0.05  # Holm's correction
     return table
 
 
-def _chances(rises: "pd.Series[float]", settings: "pd.Series[int]", is_share: bool) -> "pd.Series[float]":
-    """Return the two-sided p-value of each setting's rise: a sign test for shares and equal rises, else a t test."""
+def _compute_p_values(rises: "pd.Series[float]", settings: "pd.Series[int]") -> "pd.Series[float]":
+    """Return the two-sided p-value of each setting's rise: a sign test for equal rises, else a t test."""
     groups = rises.groupby(settings)
     count, mean, deviation = groups.count(), groups.mean(), groups.std()
     falls, moves = (marks.groupby(settings).sum() for marks in (rises < 0, rises.abs() > 0))
     is_equal = deviation <= _ROUNDING * mean.abs()
 
     by_sizes = 2 * stdtr(count - 1, -mean / deviation * np.sqrt(count))
-    chances = np.where(is_equal | is_share, compute_sign_test(moves, falls), by_sizes)
+    chances = np.where(is_equal, compute_sign_test(moves, falls), by_sizes)
     return pd.Series(chances, count.index).fillna(1)

@@ -25,7 +25,7 @@ from numpy.typing import ArrayLike
 
 from ...core.errors import InputError, UnknownNameError
 from ...core.parameters import is_of_accord
-from ...experiments.frames.bounds import find_bounds, find_declaration
+from ...experiments.frames.bounds import find_bounds, find_declaration, has_declared_share
 from ...experiments.frames.outcomes import (
     NO_OUTCOMES,
     decide_properties,
@@ -41,6 +41,7 @@ from ...experiments.frames.outcomes import (
     issues,
     with_failed_negotiations,
 )
+from ...experiments.frames.padding import Padding, plan_share_padding
 from ...experiments.frames.summary_names import GAPS
 from ..labels import heading, plural
 from ..runs.frames import as_floats, require
@@ -86,6 +87,8 @@ class Outcome(NamedTuple):
         The smallest and the greatest possible mean; None if there is none.
     possible
         The smallest and the greatest value that each inconclusive run could have. The default is `bounds`.
+    padding
+        For declared shares and their differences, the values that an interval adds to allow for a rare collapse.
     """
 
     values: "pd.Series[float]"
@@ -93,6 +96,11 @@ class Outcome(NamedTuple):
     gaps: Mapping[str, Marks] = {}
     bounds: tuple[float | None, float | None] = (None, None)
     possible: "tuple[pd.Series[float] | float, pd.Series[float] | float] | None" = None
+    padding: Padding | None = None
+
+    def declare_share(self) -> "Outcome":
+        """Return the outcome with the padding of a share, which its intervals then use."""
+        return self._replace(padding=plan_share_padding(*self.ends()))
 
     def ends(self) -> "tuple[pd.Series[float], pd.Series[float]]":
         """Return the values twice: with the inconclusive runs as failures, and with them as successes."""
@@ -154,9 +162,11 @@ def outcome_of(runs: pd.DataFrame, name: str, *, as_stored: bool = False) -> Out
     missing = values.isna() & is_ok(runs)
     if (unfinished := is_unfinished(runs, name)) is not None:
         return Outcome(values, False, {"unfinished": unfinished}, (0, None))
-    is_share = pd.api.types.is_bool_dtype(column) or _has_zeros_and_ones(values)
+    is_declared = has_declared_share(runs, name)
+    is_share = pd.api.types.is_bool_dtype(column) or (_has_zeros_and_ones(values) and not is_declared)
     bounds = (0, 1) if is_share else find_bounds(runs, name, find_declaration(runs, name))
-    return Outcome(values, is_share, {"missing": missing}, bounds)
+    outcome = Outcome(values, is_share, {"missing": missing}, bounds)
+    return outcome.declare_share() if is_declared else outcome
 
 
 def describe_violation_steps(runs: pd.DataFrame, name: str) -> str:
@@ -282,7 +292,7 @@ def _of_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome:
     gaps = {"missing": values.isna() & ok, **undecided}
     is_share = quantity.is_share or not ((values > 0) & (values < 1)).any()
     known = values.mask(np.any([*gaps.values()], axis=0))
-    return Outcome(known, is_share, gaps, (0, 1), None if is_share else (values, 1))
+    return Outcome(known, is_share, gaps, (0, 1), None if is_share else (values, 1)).declare_share()
 
 
 def _has_zeros_and_ones(values: "pd.Series[float]") -> bool:

@@ -16,13 +16,15 @@ References
 from typing import Any
 
 import numpy as np
+import pandas as pd
 from numpy.typing import ArrayLike, NDArray
 from scipy.special import stdtrit
 
 from ...core.errors import InputError, quote_value
 from ...experiments.designs.precision import share_limits
+from ...experiments.frames.padding import Padding
 
-__all__ = ["mean_interval", "mean_intervals", "share_interval", "stratified"]
+__all__ = ["compute_padded_interval", "mean_interval", "mean_intervals", "share_interval", "stratified"]
 
 Floats = NDArray[np.float64]
 
@@ -48,6 +50,15 @@ def mean_interval(totals: ArrayLike, counts: ArrayLike = 1, confidence: float = 
     total, count = np.broadcast_arrays(np.asarray(totals, dtype=float), np.asarray(counts, dtype=float))
     _, low, high = mean_intervals(np.zeros(len(total), dtype=np.intp), total, count, 1, confidence)
     return float(low[0]), float(high[0])
+
+
+def compute_padded_interval(values: "pd.Series[float]", padding: Padding) -> tuple[float, float]:
+    """Return the 95 % interval of one sample of shares, or of their differences. Missing values are ignored."""
+    padded, _ = padding.add_extremes(values, np.zeros(len(values)))
+    low, high = mean_interval(padded.dropna())
+    if values.dropna().between(*padding.extremes).all():
+        low, high = np.clip([low, high], *padding.extremes).tolist()
+    return low, high
 
 
 def mean_intervals(

@@ -8,7 +8,9 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...core.errors import InputError, quote_value
+from ...experiments.frames.bounds import has_declared_share
 from ...experiments.frames.outcomes import has_lists, is_count, is_unfinished
+from ...experiments.frames.padding import Padding
 from ...experiments.frames.summary_names import summary_names
 from ..labels import level_labels, number, panel_title, plural
 from ..runs.frames import as_floats, finished, group_numbers, require
@@ -63,7 +65,8 @@ def summarise(
         inconclusive. The intervals are those of Clopper and Pearson.
     means
         Names of the means, each with its quantity, which is an expression or a series. To use only columns, give a list
-        of their names. Missing values are ignored. The intervals are t intervals.
+        of their names. Missing values are ignored. The intervals are t intervals. For a column that the model declares
+        as a share, they allow for a rare collapse, as `accord.experiments.frames.padding` explains.
     outcomes
         Names of properties, columns or quantities, or names with their `Outcome`. Each gets a share or a mean. An
         `Outcome` can also be a value of `shares` or `means`, which determines the order of the columns.
@@ -137,31 +140,36 @@ def summarise(
     count(names.cut, is_cut(runs))
     groups, place = _observations(ended, places)
     is_random = np.ones(len(total), dtype=bool)
-    if not chance and any(each.is_share for each in results.values()):
+    if not chance and any(outcome.is_share or outcome.padding for outcome in results.values()):
         is_random = ~_without_chance(ended, groups, place, len(total))
 
-    def estimate(given: "pd.Series[float]", is_share: bool) -> tuple[NDArray[Any], ...]:
+    def estimate(given: "pd.Series[float]", outcome: Outcome) -> tuple[NDArray[Any], ...]:
         values = _of(ended, given)
         known = ~np.isnan(values)
         counts = np.bincount(place, weights=known, minlength=len(groups))
         sums = np.bincount(place, weights=np.where(known, values, 0.0), minlength=len(groups))
         observed: tuple[Places, Any, Any] = groups[counts > 0], sums[counts > 0], counts[counts > 0]
-        if is_share:
+        if outcome.is_share:
             return _share_intervals(*observed, is_random, confidence)
-        return mean_intervals(*observed, len(total), confidence)
+        if outcome.padding is None:
+            return mean_intervals(*observed, len(total), confidence)
+        marked = np.bincount(place, weights=_of(ended, outcome.padding.is_needed), minlength=len(groups))
+        padding = outcome.padding._replace(is_needed=pd.Series(marked[counts > 0] > 0))
+        return _compute_padded_intervals(*observed, padding, is_random, confidence)
 
     for result, outcome in results.items():
         name, (lower, upper) = names.results[result], outcome.ends()
-        table[name], low, high = estimate(lower, outcome.is_share)
+        table[name], low, high = estimate(lower, outcome)
         if not lower.equals(upper):
-            table[f"{name}_upper"], _, high = estimate(upper, outcome.is_share)
+            table[f"{name}_upper"], _, high = estimate(upper, outcome)
             # if the values of only one end are all equal, that end is its own limit
             has_interval = ~(np.isnan(low) & np.isnan(high))
             low = np.where(has_interval & np.isnan(low), table[name], low)
             high = np.where(has_interval & np.isnan(high), table[f"{name}_upper"], high)
-        table[f"{name}_low"], table[f"{name}_high"] = np.clip(
-            [low, high], *(ranges or {}).get(result, outcome.bounds)
-        )
+        limits = np.clip([low, high], *(ranges or {}).get(result, outcome.bounds))
+        if outcome.padding is not None:
+            limits = np.clip(limits, *outcome.bounds)
+        table[f"{name}_low"], table[f"{name}_high"] = limits
         for gap in GAPS:
             if gap in outcome.gaps:
                 count(f"{name}_{gap}", outcome.gaps[gap])
@@ -176,9 +184,12 @@ def _share(runs: pd.DataFrame, ended: pd.DataFrame, name: str, given: Values | O
 
 
 def _mean(runs: pd.DataFrame, ended: pd.DataFrame, name: str, given: Values | Outcome) -> Outcome:
-    """Return the values of a mean. Only a column can be known as a duration or a count."""
+    """Return the values of a mean. Only a column can be known as a share, a duration or a count."""
     if isinstance(given, Outcome):
         return given
+    if isinstance(given, str) and given in runs.columns and has_declared_share(runs, given):
+        return outcome_of(runs, given)._replace(gaps={})
+
     values = as_floats(_evaluate_outcome(runs, ended, name, given))
     is_duration = isinstance(given, str) and given in runs.columns and is_unfinished(runs, given) is not None
     gaps = outcome_of(runs, str(given)).gaps if is_duration else {}
@@ -205,6 +216,30 @@ def _share_intervals(
     ends = share_interval(np.nan_to_num(share) * trials, trials, confidence)
     several = is_random & (np.bincount(groups, minlength=size) > 1)
     return share, *(np.where(several, end, np.nan) for end in ends)
+
+
+def _compute_padded_intervals(
+    groups: Places,
+    totals: NDArray[Any],
+    counts: NDArray[Any],
+    padding: Padding,
+    is_random: NDArray[np.bool_],
+    confidence: float,
+) -> tuple[NDArray[Any], ...]:
+    """Return the mean of each group and its padded interval. The first four arguments describe observations."""
+    size = len(is_random)
+    means, plain_low, _ = mean_intervals(groups, totals, counts, size, confidence)
+    values, padded_groups = padding.add_extremes(pd.Series(totals / counts), groups)
+
+    # an added replicate has as many runs as an average one
+    usual_counts = np.bincount(groups, counts, size) / np.bincount(groups, minlength=size).clip(min=1)
+    weights = np.concatenate([counts, usual_counts[padded_groups[len(groups) :]]])
+    _, low, high = mean_intervals(padded_groups, values.to_numpy() * weights, weights, size, confidence)
+
+    # the padding shifts the interval, which at a low confidence level could leave out the mean
+    ends = np.minimum(low, means), np.maximum(high, means)
+    is_certain = np.isnan(plain_low) & ~is_random
+    return means, *np.where(is_certain, np.nan, ends)
 
 
 def ratio_terms(

@@ -7,7 +7,7 @@ import numpy as np
 import pandas as pd
 
 from ...core.errors import InputError
-from ...experiments.frames.bounds import find_bounds, find_declaration
+from ...experiments.frames.bounds import find_bounds, find_declaration, is_declared_share
 from ...experiments.frames.outcomes import find_quantity, has_lists, is_stopped, judges_termination
 from ...experiments.result import Result
 from ..labels import heading
@@ -59,8 +59,6 @@ class Estimates(NamedTuple):
         Whether the means are shares of runs.
     span
         Values that the vertical axis must include, so that small differences do not look large.
-    bounds
-        The smallest and the greatest possible mean, at which intervals end; None if there is none.
     """
 
     levels: pd.DataFrame
@@ -70,7 +68,6 @@ class Estimates(NamedTuple):
     note: str
     is_share: bool = False
     span: tuple[float, ...] = ()
-    bounds: tuple[float | None, float | None] = (None, None)
 
 
 def by_setting(
@@ -108,9 +105,7 @@ def by_setting(
         )
     elif outcome.bounds == (0, 1) and (outcome.is_share or not _is_reporter(runs, name)):
         span = (0,) if (outcome.values > 0).any() and not outcome.is_share else (0, 1)
-    return Estimates(
-        levels, numbers, outcome.ends()[0].to_frame(), label, note, outcome.is_share, span, outcome.bounds
-    )
+    return Estimates(levels, numbers, outcome.ends()[0].to_frame(), label, note, outcome.is_share, span)
 
 
 def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | None = None) -> Estimates:
@@ -129,17 +124,21 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     every = np.sort(steps[STEP].unique())
     wanted = every[_choose_places(len(every), int(np.clip(_VALUES // len(runs), 20, _STEPS)))]
     values = at_steps(steps, runs, name, wanted)
+    column = result.columns.get("steps", {}).get(name)
+    is_share = _reports_truth_values(result, steps, name)
+    bounds = (0, 1) if is_share else find_bounds(steps, name, column)
+    outcomes = {}
+    for place in range(len(wanted)):
+        outcome = Outcome(values.iloc[:, place], is_share, bounds=bounds)
+        if is_declared_share(name, column):
+            outcome = outcome.declare_share()
+        outcomes[str(place)] = outcome if pairs is None else pairs.difference(outcome)
+
     if pairs is not None:
         runs = runs.iloc[pairs.treated]
         values = values.iloc[pairs.treated] - values.to_numpy()[pairs.partners]
+        is_share = False
     groups = group_numbers(runs, factors)
-    is_share = pairs is None and _reports_truth_values(result, steps, name)
-    bounds = (0, 1) if is_share else find_bounds(steps, name, result.columns.get("steps", {}).get(name))
-    if pairs is not None:
-        bounds = (-1, 1) if bounds == (0, 1) else (None, None)
-    outcomes = {
-        str(place): Outcome(values.iloc[:, place], is_share, bounds=bounds) for place in range(len(wanted))
-    }
     table = summarise(runs.assign(**{_GROUP: groups}), [_GROUP], outcomes=outcomes)
 
     # After the limit of a setting, only its fastest runs have values. Their mean would say nothing about the setting.
@@ -165,8 +164,8 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     note = " ".join(filter(None, sentences))
     if is_share:
         label = _label_share(heading(name))
-        return Estimates(levels, numbers, values, label, note, is_share=True, span=(0, 1), bounds=bounds)
-    return Estimates(levels, numbers, values, heading(name), note, bounds=bounds)
+        return Estimates(levels, numbers, values, label, note, is_share=True, span=(0, 1))
+    return Estimates(levels, numbers, values, heading(name), note)
 
 
 def _is_reporter(runs: pd.DataFrame, name: str) -> bool:

@@ -8,7 +8,7 @@ import pandas as pd
 import seaborn as sns
 from matplotlib.axes import Axes
 
-from ..statistics.intervals import mean_interval, share_interval
+from ..runs.frames import group_numbers
 from .estimates import STEP, Estimates
 from .panels import Factor
 
@@ -29,6 +29,16 @@ def observations(runs: pd.DataFrame, y: str, estimates: Estimates) -> pd.DataFra
     return means.set_axis([y], axis=1).reset_index()
 
 
+def _find_intervals(frame: pd.DataFrame, estimates: Estimates) -> pd.DataFrame:
+    """Return for each observation the ends of the interval at its point, so that seaborn draws those of a summary."""
+    factors = list(estimates.levels.columns)
+    points = group_numbers(
+        pd.concat([estimates.levels, frame[factors]], ignore_index=True), factors
+    ).to_numpy()
+    ends = estimates.numbers[["low", "high"]].set_axis(points[: len(estimates.levels)])
+    return ends.reindex(points[len(estimates.levels) :]).set_axis(frame.index)
+
+
 def seaborn_marks(
     ax: Axes,
     frame: pd.DataFrame,
@@ -40,12 +50,10 @@ def seaborn_marks(
     options: Mapping[str, Any],
 ) -> dict[str, Any]:
     """Draw observations with a function of seaborn, and return the mark of each group by its label."""
+    intervals = _find_intervals(frame, estimates)
 
     def interval(values: Any) -> tuple[float, float]:
-        low, high = (
-            share_interval(np.sum(values), len(values)) if estimates.is_share else mean_interval(values)
-        )
-        low, high = np.clip([low, high], *estimates.bounds)
+        low, high = intervals.loc[values.index[0]]
         return (float(low), float(high)) if np.isfinite(low) else (float(np.mean(values)),) * 2
 
     given = dict(options)

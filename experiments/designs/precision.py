@@ -5,10 +5,11 @@ too narrow too early: the more often one looks, the more often it misses the tru
 divided equally among all rounds (Bonferroni). With a probability of at least 95 %, the intervals of all rounds contain
 the mean, and so does the last one, whenever the replicates end.
 
-Shares have exact intervals [1]_. The intervals of other outcomes assume that the mean of the replicates is normally
+Shares of runs have exact intervals [1]_, and the shares that a model declares have the padded intervals of
+`accord.experiments.frames.padding`. The intervals of other outcomes assume that the mean of the replicates is normally
 distributed, which is a good approximation after the first round if it has at least 10 replicates and the outcome has no
-rare extreme values. Equal numbers have no interval, because further runs could differ. They end the replicates only if
-there are at least 59 of them.
+rare extreme values. Equal numbers without padding have no interval, because further runs could differ. They end the
+replicates only if there are at least 59 of them.
 
 References
 ----------
@@ -26,8 +27,10 @@ from scipy.special import betaincinv, stdtrit
 
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...models.records import Column
+from ..frames.bounds import find_bounds, find_declaration, has_declared_share
 from ..frames.derived import list_derived_quantities
 from ..frames.outcomes import gaps_of, is_cut, outcome_ends
+from ..frames.padding import plan_share_padding
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -116,6 +119,19 @@ class Precision:
         following: NDArray[np.int64] = rounds[np.minimum(place, len(rounds) - 1)]
         return np.maximum(following, done)
 
+    def compute_intervals(
+        self, runs: "pd.DataFrame", outcome: str, points: NDArray[np.int64], size: int
+    ) -> list[tuple[NDArray[np.float64], NDArray[np.float64]]]:
+        """Return the limits of an outcome's mean at each point, for the lower and for the upper end of its range."""
+        ends = outcome_ends(runs, outcome)
+        if ends[0].dtype.kind == "b" or not has_declared_share(runs, outcome):
+            return [intervals(end, points, size, len(self.rounds)) for end in ends]
+
+        padding = plan_share_padding(*ends)
+        bounds = find_bounds(runs, outcome, find_declaration(runs, outcome))
+        limits = [intervals(*padding.add_extremes(end, points), size, len(self.rounds)) for end in ends]
+        return [(np.clip(low, *bounds), np.clip(high, *bounds)) for low, high in limits]
+
     def wide(
         self, runs: "pd.DataFrame", points: NDArray[np.int64], size: int
     ) -> dict[str, NDArray[np.bool_]]:
@@ -123,7 +139,7 @@ class Precision:
         found = {}
         for outcome, width in self.widths.items():
             ends = outcome_ends(runs, outcome)
-            limits = [intervals(end, points, size, len(self.rounds)) for end in ends]
+            limits = self.compute_intervals(runs, outcome, points, size)
             # durations that a limit cuts in every run are equal for a known reason
             is_ended = ~gaps_of(runs, outcome).get("unfinished", np.zeros(len(runs), dtype=bool))
             is_enough = np.bincount(points[ends[0].notna().to_numpy()], minlength=size) >= _EQUAL
@@ -139,7 +155,7 @@ class Precision:
         """Return a line for each outcome that is still uncertain, or that some runs did not decide or finish."""
         lines = []
         for outcome, wide in self.wide(runs, points, size).items():
-            is_equal = wide & np.isnan(intervals(outcome_ends(runs, outcome)[0], points, size)[0])
+            is_equal = wide & np.isnan(self.compute_intervals(runs, outcome, points, size)[0][0])
             problems = {
                 f"the interval of {outcome} is still too wide": wide & ~is_equal,
                 f"{outcome} has no interval, because no runs differ": is_equal,

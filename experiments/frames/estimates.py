@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 
 from ...core.errors import InputError
-from ..designs.precision import Precision, intervals
+from ..designs.precision import Precision
 from .bounds import find_bounds, find_declaration
 from .outcomes import gaps_of, is_cut, is_ok, outcome_ends
 from .summary_names import summary_names
@@ -30,8 +30,8 @@ def estimates(result: "Result") -> "pd.DataFrame":
     -------
     DataFrame
         One row for each point, with its factors, the number of `replicates`, and for each outcome its mean and the
-        limits of the interval, as in `steps`, `steps_low` and `steps_high`. Equal numbers have no interval. The mean
-        of a property is the share of runs in which it held.
+        limits of the interval, as in `steps`, `steps_low` and `steps_high`. Equal numbers have no interval, except
+        for shares of 0 or 1. The mean of a property is the share of runs in which it held.
         If runs are inconclusive, it is a range up to a column such as `agreement_upper`, and the
         interval covers both ends. Further counts of runs have a column only if they are not all 0:
         `failed`, `cut`, and for each outcome, as in `agreement_untested`, `agreement_inconclusive` and
@@ -58,14 +58,12 @@ def estimates(result: "Result") -> "pd.DataFrame":
     columns["replicates"] = np.bincount(points, minlength=len(design))
     counted = {"failed": ~is_ok(runs), names.cut: is_cut(runs)}
     for outcome, column in names.results.items():
-        lower, upper = ends = outcome_ends(runs, outcome)
+        lower, upper = outcome_ends(runs, outcome)
         for name, values in [(column, lower), (f"{column}_upper", upper)][: 1 if lower.equals(upper) else 2]:
             columns[name] = (
                 values.astype("float64").groupby(points).mean().reindex(range(len(design))).to_numpy()
             )
-        (low, _), (_, high) = (
-            intervals(values, points, len(design), len(precision.rounds)) for values in ends
-        )
+        (low, _), (_, high) = precision.compute_intervals(runs, outcome, points, len(design))
         if outcome in runs:
             low, high = np.clip([low, high], *find_bounds(runs, outcome, find_declaration(runs, outcome)))
         columns[f"{column}_low"] = low

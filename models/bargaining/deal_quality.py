@@ -41,7 +41,7 @@ GAINED = {
     "efficiency": Column(
         "float64",
         "1",
-        "sum of the parties' undiscounted utilities, divided by the greatest possible sum; mean over deals; "
+        "sum of the parties' undiscounted utilities, as a share of the greatest possible sum; mean over deals; "
         "missing without deals, or if no outcome has a positive sum",
     ),
     "nash_product": Column(

@@ -3,8 +3,10 @@
 import accord
 import mesa
 import pytest
+from accord.analysis.statistics.endings import outcome_of
 from accord.analysis.sweep_plots.estimates import by_setting, over_time
 from accord.experiments import estimates
+from accord.experiments.frames.bounds import find_bounds
 
 
 class Village(mesa.Model):
@@ -35,6 +37,6 @@ def test_a_fractional_reporter_has_the_same_bounds_everywhere():
 def test_a_declared_result_has_bounds_only_if_it_is_a_share(model, name, bounds):
     result = accord.sweep(model, max_steps=2, replicates=2, seed=1)
     assert result.steps[name].dropna().between(0, 1).all()
-    assert over_time(result, name, ["max_steps"]).bounds == bounds
+    assert find_bounds(result.steps, name, result.columns["steps"][name]) == bounds
     final = name if name in result.runs else f"final_{name}"
-    assert by_setting(result.runs, final, ["max_steps"]).bounds == bounds
+    assert outcome_of(result.runs, final).bounds == bounds

@@ -1,0 +1,143 @@
+"""The interval of a declared share allows for a rare collapse, and is the same in every output."""
+
+import accord
+import numpy as np
+import pandas as pd
+import pytest
+from accord.analysis.questions.response import Response
+from accord.analysis.statistics.directions import baseline_of, directions
+from accord.analysis.statistics.endings import outcome_of
+from accord.analysis.statistics.of_result import Pairs
+from accord.analysis.statistics.summary import summarise
+from accord.analysis.sweep_plots.estimates import by_setting, over_time
+from accord.experiments import estimates
+from accord.experiments.sharing.differences import mean_differences
+from accord.models import PriceLedger
+from matplotlib.figure import Figure
+from scipy import stats
+
+ENDS = ["true_share_low", "true_share_high"]
+FACTORS = {"traitors": [0, 1, 9], "mechanism": ["signed-quorum", "quorum"], "pairs": 1}
+
+
+class OwnLedger(PriceLedger):
+    """A user's model, which a reader of its results need not have."""
+
+
+def compute_t_interval(values, bounds=(0, 1), confidence=0.95):
+    ends = stats.t.interval(confidence, len(values) - 1, np.mean(values), stats.sem(values))
+    return pytest.approx(np.clip(ends, *bounds).tolist())
+
+
+def make_runs(shares):
+    numbers = range(len(shares))
+    return pd.DataFrame(
+        {"model": "price-ledger", "replicate": numbers, "price": numbers, "true_share": shares}
+    )
+
+
+@pytest.fixture(scope="module")
+def result():
+    return accord.sweep("price-ledger", FACTORS, replicates=10, seed=2)
+
+
+@pytest.mark.parametrize(
+    ("shares", "added"),
+    [
+        ([0.9, 0.7, 1.0, 0.8, 0.6], [0, 1]),
+        ([0.0, 0.1, 0.3, 0.1], [0, 1]),
+        ([1.0] * 10, [0, 1]),
+        ([1.0] * 9 + [0.0], [0, 1]),
+        ([0.9, 0.7, 0.99, 0.8, 0.6], []),
+    ],
+)
+def test_only_a_sample_that_touches_a_bound_is_padded(shares, added):
+    expected = compute_t_interval(shares + added)
+    for option in ("means", "outcomes"):
+        row = summarise(make_runs(shares), ["model"], **{option: ["true_share"]}).iloc[0]
+        assert row["true_share"] == pytest.approx(np.mean(shares))
+        assert row[ENDS].tolist() == expected
+    assert list(Response.of(PriceLedger, "true_share").interval(shares)) == expected
+
+
+def test_a_single_run_and_a_deterministic_model_have_no_interval():
+    for runs in (make_runs([1.0]), make_runs([1.0] * 5).assign(price=3)):
+        assert summarise(runs, ["model"], outcomes=["true_share"])[ENDS].isna().all(axis=None)
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "added"),
+    [
+        ([0.9, 0.8, 0.7, 0.9], [0.6, 0.7, 0.5, 0.4], []),
+        ([1.0, 0.8, 0.7, 0.9], [0.6, 0.7, 0.5, 0.4], [-1, 1]),
+        ([0.9, 0.8, 0.7, 0.9], [0.6, 0.0, 0.5, 0.4], [-1, 1]),
+        ([0.9, 0.8, 0.7, 0.9], [0.6, 0.8, 0.5, 0.4], [-1, 1]),
+        ([True, True, True, False], [True, False, True, False], [-1, 1]),
+    ],
+)
+def test_differences_are_padded_if_a_run_touches_a_bound_or_does_not_change(before, after, added):
+    expected = compute_t_interval([*np.subtract(after, before, dtype=float), *added], (-1, 1))
+    runs = make_runs(before + after)
+    pairs = Pairs([], [], np.arange(8) < 4, np.arange(4, 8), np.arange(4))
+    change = pairs.difference(outcome_of(runs, "true_share"))
+    assert summarise(runs[4:], ["model"], outcomes={"true_share": change}).loc[0, ENDS].tolist() == expected
+
+    points = [np.zeros(8, dtype=int)] * 2
+    compared = mean_differences(
+        [runs, runs], "true_share", points, [pairs.partners, pairs.treated], paired=True
+    )
+    assert compared.loc[0, ["low", "high"]].tolist() == expected
+    response = Response.of(PriceLedger, "true_share")
+    assert list(response.compute_change_interval(np.array(after, float), np.array(before, float))) == expected
+
+
+def test_differences_of_differences_are_padded(result):
+    shares = result.runs.pivot(index="replicate", columns=["traitors", "mechanism"], values="true_share")
+    changes = shares[9] - shares[0]
+    table = result.summary("true_share", against={"traitors": 0}, versus={"mechanism": "signed-quorum"})
+    expected = compute_t_interval([*(changes["quorum"] - changes["signed-quorum"]), -1, 1], (-2, 2))
+    assert table[ENDS].iloc[-1].tolist() == expected
+
+
+def test_plots_have_the_intervals_of_the_summary(result):
+    factors = ["traitors", "mechanism"]
+    expected = result.summary("true_share")[ENDS].to_numpy()
+    assert by_setting(result.runs, "true_share", factors).numbers[
+        ["low", "high"]
+    ].to_numpy() == pytest.approx(expected)
+
+    for against in (None, {"traitors": 0}):
+        curves = over_time(result, "true_share", factors, against and baseline_of(result, against))
+        last = curves.numbers[curves.levels["step"] == curves.levels["step"].max()]
+        expected = result.summary("true_share", against=against)[ENDS].to_numpy()
+        assert last[["low", "high"]].to_numpy() == pytest.approx(expected)
+
+        ax = Figure().subplots()
+        result.plot("true_share", x="traitors", hue="mechanism", against=against, kind="bar", ax=ax)
+        bars = sorted(tuple(line.get_ydata()) for line in ax.lines if np.ptp(line.get_ydata()) > 0)
+        assert np.array(bars) == pytest.approx(np.array(sorted(map(tuple, expected))))
+
+
+@pytest.mark.parametrize(("traitors", "is_clear"), [(6, False), (12, True)])
+def test_a_change_is_significant_if_its_interval_leaves_out_zero(traitors, is_clear):
+    factors = {"traitors": [0, traitors], "mechanism": "quorum", "pairs": 1}
+    result = accord.sweep("price-ledger", factors, replicates=10, seed=1)
+    shares = result.runs.pivot(index="replicate", columns="traitors", values="true_share")
+    assert stats.ttest_rel(shares[0], shares[traitors]).pvalue < 0.05
+    row = directions(result, outcome_of(result.runs, "true_share"), baseline_of(result)).iloc[-1]
+    assert row["is_clear"] == (row["change_high"] < 0) == is_clear
+
+
+def test_until_narrows_the_padded_interval():
+    factors = {"mechanism": "merkle", "pairs": 1}
+    result = accord.sweep("price-ledger", factors, replicates=10, most=40, until={"true_share": 0.2}, seed=1)
+    row = estimates(result).iloc[0]
+    assert row["replicates"] == 20
+    assert row[ENDS].tolist() == compute_t_interval([1] * 21 + [0], confidence=1 - 0.05 / 3)
+
+
+def test_a_folder_knows_its_shares_without_the_model(tmp_path, monkeypatch):
+    accord.sweep(OwnLedger, {"mechanism": "merkle", "pairs": 1}, replicates=5, seed=1, out=tmp_path)
+    monkeypatch.setattr("accord.experiments.frames.bounds.find_known_model", lambda _: None)
+    table = accord.Result.open(tmp_path).summary("true_share")
+    assert table.loc[0, ENDS].tolist() == compute_t_interval([1] * 6 + [0])
