@@ -72,6 +72,7 @@ POOLS = (
     ),
     Pool("generals", [0, 1], "channel", LOSSES, {}, ("solved",)),
     Pool("servers", [0, 1], "channel", LOSSES, {}, ("all_answered", "unanswered")),
+    Pool("negotiation", [0, 1], "conduct", ["bluff", "breach"], {}, DEALS),
 )
 
 

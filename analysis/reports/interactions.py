@@ -21,7 +21,7 @@ __all__ = ["write_interaction"]
 _FILE = "tables/differences-of-differences.csv"
 _BRACKETS = (
     "Brackets contain paired 95 % intervals, without a correction for the number of rows. "
-    "If all replicates gave the same number, it has no interval, although further replicates may differ."
+    "A number without an interval was the same in all replicates, although further replicates may differ."
 )
 
 

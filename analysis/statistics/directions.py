@@ -11,6 +11,7 @@ import numpy as np
 import pandas as pd
 from scipy.special import stdtr
 
+from ...experiments.frames.padding import Padding
 from ...experiments.result import Result
 from ..runs.frames import group_numbers
 from ..runs.outcomes import describe_dependence
@@ -105,23 +106,30 @@ def _test_changes(
     table["way"] = pd.Series(np.select([*ways.values()], [*ways], ""), table.index).replace("", None)
     # the end of each range that is nearer to 0 must differ from it
     rises = least.where(settings.map(ways["higher"]), -most).replace([np.inf, -np.inf], np.nan)
-    if change.padding is not None:  # test the same sample from which the interval comes
-        padding = change.padding._replace(is_needed=change.padding.is_needed & settings.map(has_interval))
-        rises, padded_settings = padding.add_extremes(rises, settings)
-        settings = pd.Series(padded_settings)
-    chances = _compute_p_values(rises, settings).where(ways["higher"] | ways["lower"], 1)
+    padding = change.padding
+    if padding is not None:  # a deterministic change has neither an interval nor padding
+        padding = padding._replace(is_needed=padding.is_needed & settings.map(has_interval))
+    chances = _compute_p_values(rises, settings, padding, is_yes_or_no=outcome.is_share)
+    chances = chances.where(ways["higher"] | ways["lower"], 1)
     chances = chances[ways["open"] & ~ways["same"]].sort_values()
     table["is_clear"] = (chances * np.arange(len(chances), 0, -1)).cummax() < 0.05  # Holm's correction
     return table
 
 
-def _compute_p_values(rises: "pd.Series[float]", settings: "pd.Series[int]") -> "pd.Series[float]":
-    """Return the two-sided p-value of each setting's rise: a sign test for equal rises, else a t test."""
-    groups = rises.groupby(settings)
-    count, mean, deviation = groups.count(), groups.mean(), groups.std()
-    falls, moves = (marks.groupby(settings).sum() for marks in (rises < 0, rises.abs() > 0))
-    is_equal = deviation <= _ROUNDING * mean.abs()
+def _compute_p_values(
+    rises: "pd.Series[float]", settings: "pd.Series[int]", padding: Padding | None, *, is_yes_or_no: bool
+) -> "pd.Series[float]":
+    """Return the two-sided p-value of each setting's rise.
 
-    by_sizes = 2 * stdtr(count - 1, -mean / deviation * np.sqrt(count))
-    chances = np.where(is_equal, compute_sign_test(moves, falls), by_sizes)
-    return pd.Series(chances, count.index).fillna(1)
+    The t test uses the same sample as the interval. Yes/no results and equal rises must also pass the exact sign test.
+    """
+    groups = rises.groupby(settings)
+    is_equal = groups.std() <= _ROUNDING * groups.mean().abs()
+    falls, moves = (marks.groupby(settings).sum() for marks in (rises < 0, rises.abs() > 0))
+    by_signs = np.where(is_equal | is_yes_or_no, compute_sign_test(moves, falls), 0)
+
+    if padding is not None:
+        padded, padded_settings = padding.add_extremes(rises, settings)
+        groups = padded.groupby(pd.Series(padded_settings))
+    by_sizes = 2 * stdtr(groups.count() - 1, -groups.mean() / groups.sem())
+    return pd.Series(np.maximum(by_signs, by_sizes), moves.index).fillna(1)

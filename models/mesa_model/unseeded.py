@@ -7,12 +7,15 @@ while a user's constructor runs. Their numbers stay the same.
 from collections.abc import Iterator
 from contextlib import contextmanager
 from random import Random, SystemRandom
+from threading import RLock
 from typing import Any
 
 import numpy as np
 from numpy.random import bit_generator
 
 __all__ = ["UnseededGenerators"]
+
+_WATCHING = RLock()  # two threads would restore the replaced functions in the wrong order
 
 
 class UnseededGenerators:
@@ -35,7 +38,18 @@ class UnseededGenerators:
 
     @contextmanager
     def watch(self) -> Iterator[None]:
-        """Note the unseeded generators that the block creates."""
+        """Note the unseeded generators that the block creates, unless another thread is already watching."""
+        if not _WATCHING.acquire(blocking=False):
+            yield
+            return
+        try:
+            with self._intercept_seeds():
+                yield
+        finally:
+            _WATCHING.release()
+
+    @contextmanager
+    def _intercept_seeds(self) -> Iterator[None]:
         set_seed = Random.seed
         set_state = Random.setstate
         draw_entropy = vars(bit_generator)["randbits"]

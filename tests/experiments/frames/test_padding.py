@@ -141,3 +141,16 @@ def test_a_folder_knows_its_shares_without_the_model(tmp_path, monkeypatch):
     monkeypatch.setattr("accord.experiments.frames.bounds.find_known_model", lambda _: None)
     table = accord.Result.open(tmp_path).summary("true_share")
     assert table.loc[0, ENDS].tolist() == compute_t_interval([1] * 6 + [0])
+
+
+@pytest.mark.parametrize(("replicates", "is_clear"), [(5, False), (6, True)])
+def test_a_change_that_is_always_the_same_needs_six_replicates(replicates, is_clear):
+    factors = {
+        "traitors": [0, 30],
+        "mechanism": "signed-quorum",
+        "placement": "first",
+        "witnesses": [[0, 1, 2]],
+    }
+    result = accord.sweep("price-ledger", factors, replicates=replicates, seed=1)
+    row = directions(result, outcome_of(result.runs, "true_share"), baseline_of(result)).iloc[-1]
+    assert (row["change"], row["is_clear"]) == (-1, is_clear)
