@@ -1,6 +1,6 @@
 """The outcomes of a sweep that have a share or a mean: the properties of the runs, and columns with numbers."""
 
-from ...experiments.designs.run_warnings import SEED_COLUMNS, describe_shared_seeds
+from ...experiments.designs.shared_seeds import SEED_COLUMNS, describe_shared_seeds
 from ...experiments.frames.outcomes import NO_OUTCOMES, is_property
 from ...experiments.result import Result
 

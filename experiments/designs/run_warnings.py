@@ -1,23 +1,14 @@
 """The warnings of a sweep about what happened in its runs."""
 
 from collections import Counter, defaultdict
-from collections.abc import Mapping, Sequence
-from math import isfinite
-from typing import Any
+from collections.abc import Mapping
 from warnings import warn
 
 from ...agents.party.lies import NO_LIE
 from ...core.errors import NoEffectWarning, SettingWarning, shorten_text
-from ...core.generator_states import STATE_COLUMNS
 from .design import Design
 
-__all__ = ["SEED_COLUMNS", "describe_shared_seeds", "issue_run_cautions", "warn_of_shared_seeds"]
-
-SEED_COLUMNS = ("run", "model_seed", *STATE_COLUMNS.values())
-"""The columns that show whether replicates share a seed."""
-
-_Columns = Mapping[Any, Sequence[Any]]
-_CONSEQUENCE = "so they are not independent and intervals are too narrow"
+__all__ = ["issue_run_cautions"]
 
 
 def issue_run_cautions(cautions: Mapping[int, tuple[str, ...]], design: Design, replicates: int) -> None:
@@ -63,61 +54,3 @@ def _describe_runs(runs: set[int], design: Design, replicates: int) -> str:
     if len(runs) == 1:
         return f" (seen in run {min(runs)}{setting})"
     return f" (seen in {len(runs):,} runs{setting}, first in run {min(runs)})"
-
-
-def warn_of_shared_seeds(columns: _Columns, replicates: int, design: Design) -> None:
-    """Warn if the replicates of a setting gave the same seed to Mesa, or to a global generator."""
-    if finding := _describe_shared_mesa_seed(columns, replicates):
-        fix = "give your constructor the parameter rng=None, call super().__init__(rng=rng) and set no other seed"
-        if "model_seed" in design.levels:
-            fix = "remove the factor model_seed"
-        listing = (
-            "to choose the seeds, list them in place of replicates, as in accord.sweep(..., seed=[3, 7])"
-        )
-        warn(f"{finding}; {fix}; {listing}", SettingWarning, stacklevel=2)
-    elif finding := _describe_shared_global_seed(columns, replicates):
-        fix = "remove the fixed seed from the constructor of your model or agent, because accord seeds each run itself"
-        warn(f"{finding}; {fix}", SettingWarning, stacklevel=2)
-
-
-def describe_shared_seeds(columns: _Columns, replicates: int) -> str:
-    """Return how many replicates of a setting share a seed, according to the `SEED_COLUMNS`; empty if none do."""
-    return _describe_shared_mesa_seed(columns, replicates) or _describe_shared_global_seed(
-        columns, replicates
-    )
-
-
-def _describe_shared_mesa_seed(columns: _Columns, replicates: int) -> str:
-    for counts in _count_values_by_point(columns, "model_seed", replicates):
-        seed, count = counts.most_common(1)[0]
-        if isinstance(seed, str):  # a level of the user's own parameter with this name
-            continue
-        if count > 1 and 2 * count >= counts.total():  # a few drawn seeds can be equal by chance
-            shared = f"the seed {int(seed)}" if seed >= 0 else "one seed"
-            return (
-                f"{count} of {counts.total()} replicates of a setting share {shared} in Mesa's generators, "
-                f"{_CONSEQUENCE}"
-            )
-    return ""
-
-
-def _describe_shared_global_seed(columns: _Columns, replicates: int) -> str:
-    for module, column in STATE_COLUMNS.items():
-        for counts in _count_values_by_point(columns, column, replicates):
-            # one seed leads to several states if the number of draws varies
-            sharing = sum(count for count in counts.values() if count > 1)
-            if 2 * sharing >= counts.total():
-                return (
-                    f"{sharing} of {counts.total()} replicates of a setting share a seed in the module {module}, "
-                    f"{_CONSEQUENCE}"
-                )
-    return ""
-
-
-def _count_values_by_point(columns: _Columns, name: str, replicates: int) -> list[Counter[Any]]:
-    """Return how often each value of a column occurs at each point, without the missing values."""
-    by_point: defaultdict[int, Counter[Any]] = defaultdict(Counter)
-    for run, value in zip(columns.get("run", ()), columns.get(name, ()), strict=False):
-        if isinstance(value, str | int) or (isinstance(value, float) and isfinite(value)):
-            by_point[run // replicates][value] += 1
-    return [*by_point.values()]

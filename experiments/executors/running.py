@@ -28,7 +28,8 @@ from ...models.networks.stored import is_network_file_intact, serialise_networks
 from ..designs.parts import Needed, Part
 from ..designs.plan import Plan
 from ..designs.plan_notes import list_scenario_notes, warn_of_settings
-from ..designs.run_warnings import SEED_COLUMNS, issue_run_cautions, warn_of_shared_seeds
+from ..designs.run_warnings import issue_run_cautions
+from ..designs.shared_seeds import SEED_COLUMNS, warn_of_shared_seeds
 from ..folders.claiming import claim_folder
 from ..folders.code_changes import check_user_code_unchanged
 from ..folders.file_names import MANIFEST
