@@ -1,8 +1,9 @@
 """Place the traitors on the nodes with the most neighbours.
 
 **Rule.** The traitors get the nodes with the highest degrees. In a directed network, these are the nodes that most
-others hear. Of nodes with equal degrees, those with lower ids come first. The placement is therefore the same in all
-replicates with the same network.
+others hear. With ``ties=random``, each replicate puts nodes with equal degrees in a random order, and a further traitor
+does not move the others. By default, lower ids come first, so the results depend on the numbering: on a torus, the
+traitors fill one row after another. accord warns if the numbering decides most of the places.
 **Names.** Targeted attack, hubs first.
 
 References
@@ -11,10 +12,11 @@ References
        (2000) 378-382, doi:10.1038/35019019.
 """
 
-from typing import ClassVar
+from typing import Literal
 
 import numpy as np
 from numpy.typing import NDArray
+from pydantic import Field
 
 from ..networks.network import Network
 from . import Placement
@@ -25,8 +27,18 @@ __all__ = ["HighestDegree"]
 class HighestDegree(Placement):
     """The nodes with the most neighbours."""
 
-    is_fixed: ClassVar[bool] = True
+    ties: Literal["first", "random"] = Field(
+        "first",
+        description="choice among nodes with equal degrees: those with the lowest ids, or random ones",
+    )
+
+    @property
+    def is_fixed(self) -> bool:  # type: ignore[override]
+        """Whether the network alone determines the nodes."""
+        return self.ties == "first"
 
     def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
         """Return the nodes with the highest degrees."""
-        return np.argsort(-network.out_degrees, kind="stable")[None, :traitors].astype(np.intp)
+        nodes = rng.permutation(network.n) if self.ties == "random" else np.arange(network.n)
+        ranked = nodes[np.argsort(-network.out_degrees[nodes], kind="stable")]
+        return ranked[None, :traitors].astype(np.intp)
