@@ -1,6 +1,7 @@
 """Post: the delivery of messages along the links of a network, in whole rounds.
 
-The channel affects the messages of all servers that follow the mechanism. Lies bypass it, which is the worst case.
+The channel affects the messages of all servers that follow the mechanism. Lies bypass it, unless the task has
+`lies_use_channel`.
 """
 
 from collections import Counter, defaultdict
@@ -14,7 +15,7 @@ from ...agents.messages.mail import Mail
 from ...agents.party.acting import Said
 from ...core.parameters import has_own_code
 from ..messages.channels import Row
-from .task import Task, is_perfect, round_up_to_rounds
+from .task import NEVER, Task, is_perfect, round_up_to_rounds
 
 __all__ = ["Post"]
 
@@ -36,6 +37,10 @@ class Post:
         The round by which all honest messages so far have arrived or been lost.
     news_until : int
         The same, but without the messages that a mechanism of the user merely repeats.
+    changed_lies_until : int
+        The round by which the channel has delivered all lies that differ from the previous one on their link.
+    last_lost_lie : int
+        The latest round in which the channel lost a lie of which no copy has got through.
     """
 
     def __init__(self, task: Task) -> None:
@@ -55,6 +60,12 @@ class Post:
         # by sender, listener and deal: the round of the latest message that was sent, and of the latest that arrived
         self._sent: dict[tuple[int, int, int], int] = {}
         self._heard: dict[tuple[int, int, int], int] = {}
+
+        # by sender, listener, deal and place among the messages: the first arrival of a lie, and its latest price
+        self._first_lie_arrivals: dict[tuple[int, int, int, int], int] = {}
+        self._latest_lies: dict[tuple[int, int, int, int], object] = {}
+        self.changed_lies_until = 0
+        self.last_lost_lie = 0
 
         self._may_repeat = has_own_code(task.mechanism)
         self._first_rounds: dict[str, int] = {}  # of each statement
@@ -100,8 +111,33 @@ class Post:
         statement = repr((listeners, deal, messages))  # the data of a message need not be hashable
         return self.clock - self._first_rounds.setdefault(statement, self.clock)
 
+    def send_lies(self, listener: int, deal: int, messages: Sequence[Mail]) -> None:
+        """Send all that a liar tells a listener about a deal in this round. Lies are neither counted nor resent."""
+        if self.channel is None or not self._task.lies_use_channel:
+            self.send_directly(listener, deal, messages)
+            return
+
+        for place, mail in enumerate(messages):
+            arrivals = self._draw_arrivals(self.clock, listener, deal, mail)
+            for arrival in arrivals:
+                self._routed[arrival].append((self.clock, listener, deal, mail))
+
+            key = mail.sender, listener, deal, place
+            is_new = self._latest_lies.get(key) != mail.value
+            if arrivals:
+                self._first_lie_arrivals[key] = min(self._first_lie_arrivals.get(key, NEVER), *arrivals)
+                if is_new and key in self._latest_lies:
+                    self.changed_lies_until = max(self.changed_lies_until, min(arrivals))
+                self._latest_lies[key] = mail.value
+            elif is_new:
+                self.last_lost_lie = self.clock
+
+    def are_first_lies_under_way(self) -> bool:
+        """Return whether the channel has yet to deliver the first lie on some link."""
+        return any(arrival > self.clock for arrival in self._first_lie_arrivals.values())
+
     def send_directly(self, listener: int, deal: int, messages: Sequence[Mail]) -> None:
-        """Let messages arrive in the next round without counting them: lies, or a server's messages to itself."""
+        """Let messages arrive in the next round without counting them, such as those of a server to itself."""
         self._next[listener][deal] += messages
 
     def deliver(self) -> None:
@@ -146,7 +182,7 @@ class Post:
         # Each sender has its own random numbers, so that a traitor does not change the losses of other servers.
         if (mail.sender, deal) not in self._rngs:
             self._rngs[mail.sender, deal] = np.random.default_rng([self._seed, mail.sender, deal])
-        now = float(sent - self._task.first_honest_round)
+        now = float(max(sent - self._task.first_honest_round, 0))  # a head start also has the time 0
         message = Said(mail.value, mail.topic, mail.data)
         times = self.channel.route(self._rngs[mail.sender, deal], now, mail.sender, listener, message, (now,))
         return [sent + max(round_up_to_rounds(time - now), 1) for time in times if time < inf]

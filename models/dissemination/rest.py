@@ -42,6 +42,7 @@ class Rest:
             map(has_no_plan_for_later_rounds, singles)
         )
         self._may_revise_later = can_revise and has_late_events
+        self._records_once = not (can_revise or task.mechanism.converges)
 
         # the latest noticeable change of the ledgers, and the round by which the messages up to then have arrived
         self._changed_at = self._delivered_at = 0
@@ -74,7 +75,21 @@ class Rest:
 
         if history.clock <= max(task.first_honest_round, self._last_crash + 1):
             return None
-        return self._find_ending_of_opinions() if task.mechanism.converges else self._find_ending_of_records()
+        ending = (
+            self._find_ending_of_opinions() if task.mechanism.converges else self._find_ending_of_records()
+        )
+        return None if ending is None else self._postpone_ending_for_lies(ending)
+
+    def _postpone_ending_for_lies(self, ending: Ending) -> Ending | None:
+        """Return the ending, unless a lie that the channel has delayed or lost can still change an entry."""
+        history, post = self._history, self._post
+        if self._records_once and not history.audit.is_missing.any():
+            return ending
+        if post.are_first_lies_under_way():
+            return None
+        if post.last_lost_lie == history.clock:  # the liar will try again
+            return self._find_ending_by_patience(self._changed_at)
+        return ending
 
     def _find_ending_of_records(self) -> Ending | None:
         """Apply the rule for servers that record a price once."""
@@ -116,7 +131,8 @@ class Rest:
         return self._find_ending_by_patience(max(self._changed_at, self._delivered_at))
 
     def _have_lies_changed(self) -> bool:
-        return any(lies.have_changed for lies in self._lies)
+        is_change_under_way = self._post.changed_lies_until > self._history.clock
+        return is_change_under_way or any(lies.have_changed for lies in self._lies)
 
     def _find_ending_by_patience(self, last_event: int) -> Ending | None:
         waited = self._history.clock - max(last_event, self._channel_recovers_at)

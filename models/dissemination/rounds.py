@@ -101,7 +101,7 @@ class Rounds:
         """Let a traitor tell each neighbour a price for each deal, with the best evidence that it can produce."""
         self.post.collect(node)  # it knows more than its messages could tell it
         for listener, deal, messages in self.lies[node].compose_messages(self._insight):
-            self.post.send_directly(listener, deal, messages)
+            self.post.send_lies(listener, deal, messages)
 
     def _collect_mail(self, node: int) -> list[list[Mail]]:
         """Return a server's messages by deal, and note if they put a learner to the test."""

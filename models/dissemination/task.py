@@ -56,6 +56,8 @@ class Task:
         Whether the traitors speak one round before the honest servers.
     channel, resends
         What happens to the messages of servers that follow the mechanism, and how often these are sent again.
+    lies_use_channel
+        Whether the channel also affects lies. Otherwise, they arrive in the next round.
     patience
         The number of uneventful rounds that end a run if it is not certain to be over.
     secret
@@ -85,6 +87,7 @@ class Task:
     secret: bytes
     conduct_rng: np.random.Generator
     channel_rng: np.random.Generator
+    lies_use_channel: bool = False
     audits_followers: bool = False
     statements: Mapping[int, Values] | None = None
 

@@ -15,6 +15,7 @@ from ...agents.party.own_traitors import ask_traitor_for_quote, exclude_conduct_
 from ...agents.party.parts import Agents
 from ...agents.traitor import Traitor
 from ...core.errors import InputError, quote_value
+from ..dissemination.cautions import SKIPPED_CHANNEL, can_delay_or_lose, can_send_lies
 from ..dissemination.lies import check_lie_parameters, freeze_first_round_lies
 from ..dissemination.playing import simulate_dissemination
 from ..dissemination.task import Task
@@ -43,13 +44,16 @@ def spread_price(
     witnesses: Iterable[Member],
     mechanism: Any,
     prices: tuple[float, float],
+    *,
+    head_start: bool,
+    lies_use_channel: bool | None,
 ) -> dict[_Member, float | None]:
     """Let witnesses announce a price, and return the entry of each agent with a node; None if it records nothing.
 
     Raises
     ------
     InputError
-        If the range, the price, the witnesses, the mechanism or a conduct is invalid.
+        If the range, the price, the witnesses, the mechanism, a switch or a conduct is invalid.
     """
     low, high = _validate_price_range(prices)
     price = _validate_price_in_range(price, low, high)
@@ -64,7 +68,9 @@ def spread_price(
         hull=(np.array([low]), np.array([high])),
         tolerance=_TOLERANCE,
         scales=np.array([high - low]),
-        head_start=True,
+        head_start=_validate_switch("head_start", head_start),
+        lies_use_channel=lies_use_channel is not None
+        and _validate_switch("lies_use_channel", lies_use_channel),
         channel=society._channel_of_accord.with_network(society.given_network),
         resends=0,
         patience=_PATIENCE,
@@ -75,6 +81,8 @@ def spread_price(
     )
     task = freeze_first_round_lies(task, partial(_ask_traitor, society.at))
     _record_use_of_conducts(society, task)
+    if lies_use_channel is None and can_delay_or_lose(task.channel) and can_send_lies(task.conducts.values()):
+        get_caution_counts(society).tell("lies_use_channel", f"in spread, {SKIPPED_CHANNEL}")
 
     history = simulate_dissemination(task, _MAX_ROUNDS)
     if history.ending is None:
@@ -88,6 +96,12 @@ def spread_price(
     for node in task.liars:
         entries[node] = price
     return {agent: None if isnan(entry) else entry for agent, entry in zip(society.at, entries, strict=True)}
+
+
+def _validate_switch(name: str, value: object) -> bool:
+    if not isinstance(value, Real | np.bool_) or value not in (True, False):
+        raise InputError(f"{name}={quote_value(value)} is not a truth value; give True or False")
+    return bool(value)
 
 
 def _validate_price_range(prices: Any) -> tuple[float, float]:

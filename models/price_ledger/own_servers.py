@@ -105,8 +105,12 @@ class OwnServerRounds(Rounds):
 
         self.lies[node].have_changed = lies != self._latest_lies.get(node)
         self._latest_lies[node] = lies
+
+        lies_by_listener = defaultdict(list)
         for listener, mail in lies:
-            self.post.send_directly(listener, 0, [mail])
+            lies_by_listener[listener].append(mail)
+        for listener, messages in lies_by_listener.items():
+            self.post.send_lies(listener, 0, messages)
 
     def _rewrite_messages_with_quotes(
         self, node: int, sent: list[tuple[list[int], Mail]]

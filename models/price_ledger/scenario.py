@@ -15,6 +15,7 @@ from ...agents.party.parts import Agents
 from ...core.errors import InputError, UnknownNameError
 from ...core.parameters import has_own_code, list_changed_parameters
 from ..dissemination.arrays.choice import can_play_on_arrays
+from ..dissemination.cautions import SKIPPED_CHANNEL, can_delay_or_lose, can_send_lies
 from ..dissemination.lies import USUAL_LIE, can_server_follow_conduct, list_price_changing_conducts
 from ..dissemination.task import is_perfect
 from ..limits import LEDGER_MESSAGES, Sizes
@@ -98,7 +99,11 @@ class PriceLedgerScenario(PartyScenario):
     max_steps: int = Field(2000, ge=1, le=10_000_000, description="maximal number of rounds")
     channel: Annotated[Channel, *channels.choice] = channels.option(
         "constant",
-        "losses, delays and partitions of the honest messages; lies always arrive in the next round",
+        "losses, delays and partitions of the honest messages, and with lies_use_channel also of the lies",
+    )
+    lies_use_channel: bool = Field(
+        False,
+        description="whether the channel also delays and loses lies; otherwise, they arrive in the next round",
     )
     resends: int = Field(
         0,
@@ -140,6 +145,13 @@ class PriceLedgerScenario(PartyScenario):
         return [self.mechanism, *self.conduct.singles] if self.traitors else [self.mechanism]
 
     @property
+    def _traitor_conducts(self) -> Sequence[Conduct]:
+        """The different conducts of the traitors."""
+        if not self.traitors:
+            return []
+        return self.conduct.kinds if isinstance(self.conduct, Several) else [self.conduct]
+
+    @property
     def has_own_agents(self) -> bool:
         """Whether the user has given a class of servers, traitors or negotiators."""
         return any(Agents in type(part).__mro__ for part in (self.tactic, *self._server_parts))
@@ -153,10 +165,7 @@ class PriceLedgerScenario(PartyScenario):
     @property
     def has_fast_path(self) -> bool:
         """Whether the runs can be computed on arrays, without the servers' steps."""
-        conducts = self.conduct.kinds if isinstance(self.conduct, Several) else [self.conduct]
-        fits = can_play_on_arrays(
-            self.mechanism, conducts if self.traitors else (), self.channel, self.resends
-        )
+        fits = can_play_on_arrays(self.mechanism, self._traitor_conducts, self.channel, self.resends)
         return fits and not has_own_code(self.tactic)
 
     @property
@@ -255,7 +264,7 @@ class PriceLedgerScenario(PartyScenario):
         return describe_channel_use_of_weights(self.channel)
 
     def cautions(self) -> list[str]:
-        """Add sentences on the delays of links."""
+        """Add sentences on the delays of links, and on lies that skip the channel."""
         sentences = super().cautions()
         if has_link_delays(self.channel):
             network = self._get_party_network()
@@ -263,7 +272,16 @@ class PriceLedgerScenario(PartyScenario):
                 *describe_doubtful_weights(network),
                 *describe_delay_rounding(self.channel, network),
             ]
+        if self._do_lies_skip_faults() and "lies_use_channel" not in self.model_fields_set:
+            sentences.append(SKIPPED_CHANNEL)
         return sentences
+
+    def _do_lies_skip_faults(self) -> bool:
+        if self.lies_use_channel or not can_send_lies(self._traitor_conducts):
+            return False
+        if has_link_delays(self.channel):
+            return can_delay_or_lose(self.channel.with_network(self._get_party_network()))
+        return can_delay_or_lose(self.channel)
 
     def switched_rules(self) -> dict[str, bool]:
         if "pairs" in self.model_fields_set:
@@ -291,7 +309,7 @@ class PriceLedgerScenario(PartyScenario):
             )
 
         may_wait = any(map(has_own_code, self._server_parts)) or (
-            self.mechanism.converges and not is_perfect(self.channel)
+            (self.mechanism.converges or self.lies_use_channel) and not is_perfect(self.channel)
         )
         if "patience" in list_changed_parameters(self) and not may_wait:
             sentences.append(

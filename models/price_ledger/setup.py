@@ -59,6 +59,7 @@ def build_dissemination_task(model: LedgerModel, prices: Sequence[float]) -> Tas
         scales=np.maximum(truth, 1.0),  # the user's negotiators can agree on 0, and the next price is 1
         head_start=scenario.head_start,
         channel=scenario.channel.with_network(model.network),
+        lies_use_channel=scenario.lies_use_channel,
         resends=scenario.resends,
         patience=scenario.patience,
         secret=seed.stream(Purpose.COIN).bytes(16),

@@ -65,6 +65,10 @@ SPECIAL: dict[tuple[str, str], tuple[dict[str, Any], Any]] = {
     ("optimisation", "data"): ({}, "random(features=3)"),
     ("price-ledger", "guess_error"): ({"mechanism": "averaging"}, 0.2),
     ("price-ledger", "head_start"): ({"traitors": 9}, False),
+    ("price-ledger", "lies_use_channel"): (
+        {"traitors": 9, "channel": "loss(p=0.7)", "lies_use_channel": False},
+        True,
+    ),
     ("price-ledger", "patience"): ({"mechanism": "averaging", "channel": "loss(p=1)", "max_steps": 50}, 3),
     ("price-ledger", "relative_tolerance"): ({"traitors": 9}, 0.6),
     ("registers", "allow_below_bound"): ({"allow_below_bound": False, "traitors": 2, "f": 1}, True),
