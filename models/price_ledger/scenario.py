@@ -212,7 +212,8 @@ class PriceLedgerScenario(PartyScenario):
         """Raise InputError unless the channel and the traitors fit a network, and an honest server remains."""
         check_enough_honest_parties(self.traitors, network.name, network.n, honest=1)
         if self.traitors:
-            self.placement.with_witnesses(()).check_fit(network, self.traitors)
+            witnesses = self.get_or_draw_witnesses(network, np.random.default_rng(0))
+            self.placement.with_witnesses(witnesses).check_fit(network, self.traitors)
         self.channel.among(network.n, network.n).check(network.n)
 
     def _count_witnesses(self, servers: int) -> int:
