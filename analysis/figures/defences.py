@@ -77,6 +77,15 @@ def _key(page: Page, drawn: Sequence[Axes]) -> None:
         page.legend(marks.values(), marks.keys(), loc="outside lower center", ncols=_LINES, handlelength=3)
 
 
+def _summarise_ratio(runs: DataFrame, by: list[str]) -> DataFrame:
+    """Return the ratio of `part` and `whole` with its interval, or the efficiency if the runs lack these columns."""
+    if "part" not in runs.columns:
+        return summarise(runs, by, means={"ratio": "efficiency"})
+
+    terms = ratio_terms(runs["part"].astype(float), runs["whole"].astype(float), [runs[name] for name in by])
+    return summarise(runs, by, means={"ratio": terms})
+
+
 @figure(
     needs=(*DEFENCES, "traitors", "nodes", "efficiency"),
     cases=_cases,
@@ -105,16 +114,11 @@ def defences(runs: DataFrame, *, ax: Axes) -> None:
         ratio of the columns `part` and `whole` if the frame has them.
     """
     ax.set_ylabel("Gains that honest\ntraders keep" if "part" in runs.columns else "Efficiency")
-    if "part" not in runs.columns:
-        runs = runs.assign(part=runs["efficiency"], whole=1.0)
     by = ["traitors", *(each for each in ("conduct", "placement") if each in runs.columns)]
     names = named_defences(runs)
     for name in (each for each in BY_NAME if each in set(names)):
         part, used = runs[names == name], BY_NAME[name]
-        terms = ratio_terms(
-            part["part"].astype(float), part["whole"].astype(float), [part[each] for each in by]
-        )
-        marks = summarise(part, by, means={"ratio": terms}).dropna(subset="ratio")
+        marks = _summarise_ratio(part, by).dropna(subset="ratio")
         marks = marks.sort_values(["traitors", "ratio"], kind="stable").drop_duplicates("traitors")
         colour, marker, width = _AVERAGING[used.averaging]
         colour = _MISSING.get((used.quorum, used.proofs), colour)

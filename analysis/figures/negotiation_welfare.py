@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from matplotlib.axes import Axes
 from matplotlib.ticker import PercentFormatter
-from pandas import DataFrame
+from pandas import DataFrame, Series
 
 from ...experiments.result import Result
 from ...models.bargaining.domains.random import Random
@@ -17,6 +17,8 @@ from ..subjects.tournaments import require_two_sides
 from . import Overview, figure
 
 __all__ = ["negotiation_welfare"]
+
+_MAX_REACH = 0.3  # how far below its mean an interval can extend the axis
 
 
 def _cases(result: Result) -> DataFrame:
@@ -36,6 +38,16 @@ def _places(runs: DataFrame) -> DataFrame:
     return DataFrame(points, columns=["issues", "opposition"], index=runs.index)
 
 
+def _draw_intervals(ax: Axes, x: "Series[float]", points: DataFrame, colour: str) -> None:
+    """Draw the intervals. One that rests on a few deals can reach 0, so it may run off the axis."""
+    low, high = points["efficiency_low"], points["efficiency_high"]
+    shown_low = low.clip(lower=points["efficiency"] - _MAX_REACH)
+    bars = ax.vlines(x, shown_low, high, color=colour, linewidth=0.9)
+
+    # lengthening the bars afterwards leaves the limits of the axis as they are
+    bars.set_segments([[(at, start), (at, end)] for at, start, end in zip(x, low, high, strict=True)])
+
+
 @figure(
     features=("deals",),
     needs=("tactic", "domain", "opposition", "efficiency"),
@@ -49,7 +61,7 @@ def negotiation_welfare(runs: DataFrame, *, ax: Axes) -> None:
     """Mean undiscounted welfare of the deals as a share of the greatest welfare, by opposition and number of issues.
 
     Both parties use the same tactic. Opposition measures the conflict between their preferences. Vertical lines show
-    95 % intervals. A mark is missing if no run ended with a deal.
+    95 % intervals, and very long ones may run off the axis. A mark is missing if no run ended with a deal.
 
     Parameters
     ----------
@@ -64,7 +76,7 @@ def negotiation_welfare(runs: DataFrame, *, ax: Axes) -> None:
         points = summarise(part, ["domain"], means=["opposition", "efficiency"]).dropna(subset="efficiency")
         points = points.sort_values("opposition", kind="stable")
         x = points["opposition"] + 0.004 * (place - (len(counts) - 1) / 2)
-        ax.vlines(x, points["efficiency_low"], points["efficiency_high"], color=colour, linewidth=0.9)
+        _draw_intervals(ax, x, points, colour)
         label = plural(issues, "issue") if issues else "Other domains"
         ax.plot(
             x,

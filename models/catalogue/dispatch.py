@@ -113,13 +113,13 @@ class Dispatch(DealingModel[DispatchScenario]):
         "excess_cost": Column(
             "float64",
             "1",
-            "cost above the least cost, as a share of the least cost; can be negative if demand is not met; missing "
+            "cost above the least cost, divided by the least cost; can be negative if demand is not met; missing "
             "if the least cost is 0",
         ),
         "misallocation": Column(
             "float64",
             "1",
-            "cost above the least cost of the same delivered power, as a share of this least cost; it does not contain "
+            "cost above the least cost of the same delivered power, divided by this least cost; it does not contain "
             "the cost of power that exceeds the demand; missing if the units cannot deliver this power within their "
             "limits, or if its least cost is 0",
         ),

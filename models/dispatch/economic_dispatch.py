@@ -99,7 +99,7 @@ def optimal_prices(units: Units) -> tuple[float, float]:
 
 
 def misallocation(units: Units, powers: Values) -> float:
-    """Return the cost of some powers above the least cost of the same total power, as a share of this least cost.
+    """Return the cost of some powers above the least cost of the same total power, divided by this least cost.
 
     The result is NaN if the units cannot produce the total power within their limits, or if its least cost is 0.
 

@@ -72,3 +72,11 @@ def test_the_page_of_an_earlier_version_shows_the_gains() -> None:
         result = sweep("settlement", FACTORS, control={"conduct": "honest"}, seed=1, record=())
     result.runs = result.runs.drop(columns=["price_range", "imbalance", "imbalance_bound", "balance"])
     assert defences.page(result).axes[0].lines[0].get_ydata()[0] == 1
+
+
+def test_the_interval_of_the_efficiency_allows_for_a_collapse() -> None:
+    runs = RUNS.iloc[[0] * 10].reset_index(drop=True)
+    ax = defences(runs, ax=Figure().add_subplot())
+
+    (bar,) = ax.collections[0].get_segments()
+    assert bar[:, 1].tolist() == pytest.approx([(11 - 2.201) / 12, 1], abs=1e-4)

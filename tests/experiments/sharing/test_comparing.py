@@ -12,7 +12,7 @@ from accord.core.errors import InputError
 from accord.experiments import compare
 from accord.experiments.designs.design import paired
 from accord.experiments.sharing import run_pairs
-from scipy.stats import ttest_ind, ttest_rel
+from scipy.stats import ttest_1samp, ttest_ind, ttest_rel
 
 
 @pytest.fixture(scope="module")
@@ -61,6 +61,12 @@ def test_only_means_are_compared_if_seeds_differ(walk: Any, walked: Result) -> N
     assert [row["low"], row["high"]] == pytest.approx([*welch])
 
 
+def test_a_share_cannot_change_by_more_than_1(walk: Any) -> None:
+    fine, failed = (sweep(walk, {"trouble": trouble}, replicates=2) for trouble in ("none", "raise"))
+    table = compare(fine, failed).set_index("column")
+    assert table.loc["status", ["low", "high"]].tolist() == [-1, 1]
+
+
 def test_failures_are_shares(walk: Any) -> None:
     fine, failed = (sweep(walk, {"trouble": each}, replicates=4) for each in ("none", "raise"))
     table = compare(fine, failed).set_index("column")
@@ -71,7 +77,8 @@ def test_failures_are_shares(walk: Any) -> None:
         1,
         0.75,
     ]
-    assert table.loc["status", "low"] == -1  # a share cannot change by more
+    padded = ttest_1samp([0, -1, 0, 0, -1, 1], 0).confidence_interval()
+    assert table.loc["status", ["low", "high"]].tolist() == pytest.approx(list(padded))
     assert table.loc["end", ["differing", "a"]].tolist() == [1, fine.runs["end"][1]]
     assert pd.isna(table.loc["end", "b"])
 
