@@ -385,7 +385,7 @@ class Scenario(Parameters):
         if parameter == "network" and not cls.has_dynamic_links:
             unusable |= _DYNAMIC_NETWORKS
         if parameter.endswith("placement") and not cls.has_witnesses:
-            unusable.add("witnesses")
+            unusable |= {"witnesses", "spare-witnesses"}
 
         usable = [name for name in list_entry_names(cls.model_fields[parameter]) if name not in unusable]
         return tuple(name for name in usable if cls.accepts(parameter, name))

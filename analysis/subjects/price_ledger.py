@@ -45,7 +45,10 @@ def topology_names(runs: DataFrame) -> "Series[str]":
         level: f", {panel_title('placement', label[:1].lower() + label[1:])}"
         for level, label in level_labels(placements).items()
     }
-    return networks + placements.map(endings | {"random": "", "highest-degree": ", hubs lie"})
+    hubs = [level for level in endings if level.partition("(")[0] == "highest-degree"]
+    if len(hubs) == 1:  # two rules for ties need different names
+        endings[hubs[0]] = ", hubs lie"
+    return networks + placements.map(endings | {"random": ""})
 
 
 def _name_network(level: str) -> str | None:

@@ -18,13 +18,14 @@ from ...core.nodes import WithNodes, find_parts_with_nodes, resolve_node_names
 from ...core.parameters import Parameters, has_own_code
 from ..limits import PLACED, Sizes
 from ..networks.attributes import entries_of
-from ..networks.built import build, count_nodes_and_edges
+from ..networks.built import Same, build, count_nodes_and_edges
 from ..networks.names import places
 from ..networks.network import Network
 from ..networks.schemes.trust import Trust
 from ..networks.topologies import Topology, find_innermost_topology, topologies
 from ..openings.attribute import Attribute as AttributeOpening
 from ..placements import Placement
+from ..placements._ties import breaks_ties_by_id, describe_ties, draw_degrees
 from ..placements.attribute import Attribute
 from ..placements.given import Given
 from ..scenario import Scenario
@@ -321,8 +322,18 @@ class PartyScenario(Scenario):
         return [*dict.fromkeys(sentence for part in parts for sentence in part.describe_ambiguity(labels))]
 
     def cautions(self) -> list[str]:
-        """Also warn if the id of a node is the name of another node."""
-        return [*super().cautions(), *self._describe_ambiguous_nodes()]
+        """Also warn if the id of a node is the name of another node, or if the ids decide the traitors' places."""
+        return [*super().cautions(), *self._describe_ambiguous_nodes(), *self._describe_placement_ties()]
+
+    def _describe_placement_ties(self, parameter: str = "placement") -> list[str]:
+        places = self.__dict__.get("traitors") or self.__dict__.get("biased")
+        if not places or not breaks_ties_by_id(self.__dict__.get("placement")):
+            return []
+
+        network = self.__dict__.get("network")
+        if network is not None and network.is_random:
+            return describe_ties(parameter, places, draw_degrees(Same(self.topology)))
+        return describe_ties(parameter, places, [self._cast()[0].out_degrees])
 
     # Notes ----------------------------------------------------------------------------------------
 

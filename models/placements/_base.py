@@ -2,7 +2,7 @@
 
 from abc import ABC, abstractmethod
 from collections.abc import Collection
-from typing import ClassVar, Self
+from typing import ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
@@ -36,7 +36,7 @@ class Placement(Parameters, ABC):
         Most placements return one candidate. If there are several, the model uses the most harmful one.
         """
 
-    def with_witnesses(self, nodes: Collection[int]) -> Self:
+    def with_witnesses(self, nodes: Collection[int]) -> "Placement":
         """Return this placement for a run that has these witnesses. Most placements ignore them."""
         return self
 

@@ -1,6 +1,9 @@
-"""Hubs first, equals by id."""
+"""Hubs first, equals by id or at random."""
 
 import numpy as np
+import pytest
+from accord.core.errors import SettingWarning
+from accord.models import PriceLedger, Settlement
 from accord.models.networks.network import Network
 from accord.models.placements.highest_degree import HighestDegree
 
@@ -8,3 +11,43 @@ from accord.models.placements.highest_degree import HighestDegree
 def test_hubs_first_equals_by_id() -> None:
     tail = Network.from_edges(5, [2, 2, 2, 3], [0, 1, 3, 4])  # degrees 1, 1, 3, 2, 1
     assert HighestDegree().candidates(tail, 4, np.random.default_rng(1)).tolist() == [[2, 3, 0, 1]]
+
+
+def test_random_ties_are_uniform_and_a_further_traitor_moves_no_other() -> None:
+    tail = Network.from_edges(5, [2, 2, 2, 3], [0, 1, 3, 4])
+    placement = HighestDegree(ties="random")
+    three, four = (
+        np.concatenate(
+            [placement.candidates(tail, count, np.random.default_rng(seed)) for seed in range(300)]
+        )
+        for count in (3, 4)
+    )
+    assert (three == four[:, :3]).all()
+    assert (three[:, :2] == [2, 3]).all()
+    # correct code fails with a probability below 0.001
+    assert np.bincount(three[:, 2], minlength=5)[[0, 1, 4]] == pytest.approx([100] * 3, abs=30)
+    assert placement.fixed(tail, 3) is None
+    assert HighestDegree().fixed(tail, 3) == [2, 3, 0]
+
+
+@pytest.mark.parametrize(
+    ("network", "traitors", "placement", "warns"),
+    [
+        ("ring(n=9)", 2, "highest-degree", True),
+        ("ring(n=9)", 2, "worst(of=highest-degree)", True),
+        ("ring(n=9)", 2, "highest-degree(ties=random)", False),
+        ("ring(n=9)", 0, "highest-degree", False),
+        ("star(n=9)", 2, "highest-degree", False),
+        ("star(n=9)", 3, "highest-degree", True),
+        ("watts-strogatz(n=36, k=4, p=0.01)", 6, "highest-degree", True),
+        ("barabasi-albert(n=36, m=2)", 6, "highest-degree", False),
+    ],
+)
+def test_it_warns_if_the_numbering_decides_most_places(network, traitors, placement, warns) -> None:
+    scenario = PriceLedger.Scenario(network=network, traitors=traitors, placement=placement)
+    assert ("ties=random" in " ".join(scenario.cautions())) == warns
+
+
+def test_the_warning_covers_faulty_servers() -> None:
+    with pytest.warns(SettingWarning, match="server_placement: the numbering"):
+        Settlement(faulty_servers=1, server_placement="highest-degree")

@@ -1,6 +1,6 @@
 """Place the traitors on the nodes with the fewest neighbours.
 
-**Rule.** Nodes are sorted by degree, and then by node id. The first ones become traitors.
+**Rule.** Nodes are sorted by degree, with ties in a random order. The first ones become traitors.
 **Names.** Periphery first.
 """
 
@@ -16,4 +16,5 @@ class LowestDegree(Placement):
 
     def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
         """Return the nodes with the lowest degrees."""
-        return np.argsort(network.degrees, kind="stable")[None, :traitors]
+        nodes = rng.permutation(network.n)  # otherwise, the numbering would decide ties
+        return nodes[np.argsort(network.degrees[nodes], kind="stable")][None, :traitors]
