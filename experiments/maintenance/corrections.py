@@ -30,6 +30,7 @@ from ...models.chains.votes import Votes
 from ...models.market.institutions.uniform_price import UniformPrice
 from ...models.market.price_range import spreads
 from ...models.market.valuations.shocks import Shocks
+from ...models.messages.channels.link_delay import LinkDelay
 from ...models.networks.built import build, build_undirected_network, count_nodes_and_edges
 from ...models.networks.changing import ChangingTopology
 from ...models.networks.formats.arrowheads import AS_DRAWN
@@ -258,6 +259,11 @@ def _has_liars(
     return bool(scenario.traitors and scenario.conduct.lies)
 
 
+def _may_have_lying_pairs(scenario: "AveragingScenario") -> bool:
+    """Return whether a party can hear one traitor through another."""
+    return scenario.rule.contact is Contact.CHAIN and scenario.traitors > 1
+
+
 def _may_have_lying_sender(scenario: "GeneralsScenario | TreatyScenario") -> bool:
     is_broadcast = scenario.protocol.problem is Problem.BROADCAST
     return is_broadcast and _has_liars(scenario) and scenario.conduct.faults is Faults.BYZANTINE
@@ -292,6 +298,17 @@ def _has_file_note(scenario: Scenario, beginning: str) -> bool:
             elif isinstance(part, FromFile):
                 notes.extend(part.notes)
     return any(note.startswith(beginning) for note in notes)
+
+
+def _has_merged_delays(scenario: Scenario) -> bool:
+    """Return whether `link-delay` reads a link that was listed several times."""
+    if not any(isinstance(part, LinkDelay) for _, part in walk_named_parts(scenario)):
+        return False
+    topology = getattr(scenario, "topology", None)
+    if topology is None:
+        return False
+    network = build(topology, np.random.default_rng(0), changing=True)
+    return network.mean_weights is not None
 
 
 # These names tell the type checker which scenario a lambda receives.
@@ -628,6 +645,11 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         lambda scenario: get_public_name(type(scenario.matching)) != "leaving",
         symptom=lambda runs: _has_late_violation(runs, "validity", "balance"),
     ),
+    "lying-pairs": Correction(
+        "averaging",
+        "under the Sznajd rule, two linked traitors can convince a neighbour",
+        _may_have_lying_pairs,
+    ),
     "truth-values": Correction(
         OWN_CODE,
         "in a Society, a lie about a truth value is a truth value",
@@ -647,6 +669,12 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         FILES,
         "rows with the types and flags of columns are not data",
         lambda scenario: _has_file_note(scenario, TYPES_LEFT_OUT),
+    ),
+    "mean-delays": Correction(
+        FILES, "a link that is listed several times has the mean of its delays", _has_merged_delays
+    ),
+    "society-delays": Correction(
+        OWN_CODE, "a link that is listed several times has the mean of its delays", _has_merged_delays
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

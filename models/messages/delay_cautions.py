@@ -40,24 +40,24 @@ def describe_channel_use_of_weights(channel: Channel) -> str:
 
 def describe_doubtful_weights(network: Network) -> Iterator[str]:
     """Yield a sentence if the weights of a network are probably not the delays that the user means."""
-    if network.edge_weights is None:
+    if network.lengths is None:
         yield (
             "link-delay gives all links the same delay, because the network has no weights; name the column or "
             "attribute with the delays, as in network.weight=latency"
         )
-    elif any("parallel edge" in note for note in network.notes):
+    elif network.has_zero_entries or any(" without a link in " in note for note in network.notes):
         yield (
-            "link-delay uses the sum of the delays of links that were merged; list each link once, or keep both "
-            "directions apart with network.directed=true"
+            "link-delay reads zeros off the diagonal of a matrix, or in a list of all pairs, as missing links; give "
+            "sites that are close a small delay, such as 0.01, or list only the links that exist"
         )
 
 
 def describe_delay_rounding(channel: Channel, network: Network) -> Iterator[str]:
     """Yield a sentence if whole rounds hide all differences between the links."""
-    if network.edge_weights is not None and Row.of(channel.with_network(network)).worst() <= 1:
+    if network.lengths is not None and Row.of(channel.with_network(network)).worst() <= 1:
         yield (
             "link-delay gives all links the same delay, because delays are rounded up to whole rounds; use a "
-            f"smaller per_round, such as {network.edge_weights.min():g}"
+            f"smaller per_round, such as {network.lengths.min():g}"
         )
 
 

@@ -82,6 +82,10 @@ class Network:
         The network before the first step, if its links change.
     clock : int
         Number of steps by which the network has `advanced`.
+    mean_weights : float64 or None
+        Mean of the weights with which each link was listed, in the order of `indices`; None if no weights were added.
+    has_zero_entries : bool
+        Whether the network comes from a matrix with zeros off its diagonal, which were read as missing links.
 
     See Also
     --------
@@ -102,6 +106,8 @@ class Network:
     graph_data: GraphData | None = field(default=None, repr=False)
     initial: "Network | None" = field(default=None, repr=False)
     clock: int = field(default=0, repr=False)
+    mean_weights: NDArray[np.float64] | None = field(default=None, repr=False)
+    has_zero_entries: bool = field(default=False, repr=False)
 
     @classmethod
     def from_edges(
@@ -159,8 +165,12 @@ class Network:
             first, second = in_threads(lambda ends: np.delete(ends, loops), (first, second))
             values = None if values is None else np.delete(values, loops)
         indptr, indices, values = merged_links(n, first, second, values, directed=directed)
+        means = None
         if merged := len(first) - len(indices) // (1 if directed else 2):
             notes = (*notes, f"{count(merged, 'parallel edge')} merged")
+            if values is not None:
+                _, _, listings = merged_links(n, first, second, np.ones(len(first)), directed=directed)
+                means = values / np.asarray(listings)
         return cls(
             indptr=indptr,
             indices=indices,
@@ -171,6 +181,7 @@ class Network:
             positions=positions,
             directed=directed,
             attributes=attributes,
+            mean_weights=means,
         )
 
     @classmethod
@@ -249,7 +260,8 @@ class Network:
             ``directed=True``, the matrix must also be symmetric. Differences between (i, j) and (j, i) of up to 1e-12
             times the largest entry are allowed.
         """
-        return cls.from_edges(**conversions.from_adjacency(matrix, name, directed))
+        network = cls.from_edges(**conversions.from_adjacency(matrix, name, directed))
+        return replace(network, has_zero_entries=len(network.indices) < network.n * (network.n - 1))
 
     def to_networkx(self, *, ids: bool = False) -> "nx.Graph[Any]":
         """Return a networkx graph. It is a DiGraph if the network is directed.
@@ -300,6 +312,15 @@ class Network:
     def m(self) -> int:
         """Number of edges; number of arcs if the network is directed."""
         return len(self.indices) if self.directed else len(self.indices) // 2
+
+    @property
+    def lengths(self) -> NDArray[np.float64] | None:
+        """The weights as delays: merged links have their mean, and not their sum; None if all are 1."""
+        return self.edge_weights if self.mean_weights is None else self.mean_weights
+
+    def with_lengths_as_weights(self) -> "Network":
+        """Return the network in which merged links have the mean of their weights."""
+        return replace(self, edge_weights=self.lengths, mean_weights=None)
 
     @property
     def degrees(self) -> NDArray[np.int32]:
@@ -420,11 +441,13 @@ class Network:
         if not self.directed:
             return self
         turned = self.heard.T.tocsr()
+        means = None if self.mean_weights is None else self.with_lengths_as_weights().reversed.lengths
         return replace(
             self,
             indptr=turned.indptr.astype(np.int32, copy=False),
             indices=turned.indices.astype(np.int32, copy=False),
             edge_weights=None if self.edge_weights is None else turned.data,
+            mean_weights=means,
             graph_data=self.graph_data and self.graph_data.reversed,
             initial=self.initial and self.initial.reversed,
         )
@@ -473,7 +496,9 @@ class Network:
             positions=self.positions,
             attributes=self.attributes,
         )
-        return replace(network, graph_data=self.graph_data)
+        if self.mean_weights is not None:
+            network = replace(network, mean_weights=self.with_lengths_as_weights().undirected(rule).lengths)
+        return replace(network, graph_data=self.graph_data, has_zero_entries=self.has_zero_entries)
 
     @cached_property
     def link_numbers(self) -> NDArray[np.int64]:
@@ -496,6 +521,7 @@ class Network:
             indptr=np.concatenate([[0], np.cumsum(degrees)]).astype(np.int32),
             indices=self.indices[here],
             edge_weights=None if self.edge_weights is None else self.edge_weights[here],
+            mean_weights=None if self.mean_weights is None else self.mean_weights[here],
             delays=None if self.delays is None else self.delays[here],
         )
 
@@ -580,6 +606,7 @@ class Network:
             indptr=np.concatenate([[0], np.cumsum(degrees)]).astype(np.int32),
             indices=new_id[self.indices[kept]],
             edge_weights=None if self.edge_weights is None else self.edge_weights[kept],
+            mean_weights=None if self.mean_weights is None else self.mean_weights[kept],
             delays=None if self.delays is None else self.delays[kept],
             labels=None if self.labels is None else tuple(compress(self.labels, inside)),
             notes=(*self.notes, f"used only the giant {kind}component: {kept_of_all}"),

@@ -81,6 +81,8 @@ def _content(network: Network) -> bytes:
         "directed": network.directed,
         "attributes": network.attributes,
         "positions": None if network.positions is None else network.positions.tolist(),
+        "mean_weights": None if network.mean_weights is None else network.mean_weights.tolist(),
+        "has_zero_entries": network.has_zero_entries,
     }
     stream = BytesIO()
     save_npz(stream, network.adjacency)
@@ -107,6 +109,10 @@ def _read(file: Path, name: str) -> Network | None:
         labels = details["labels"] and tuple(details["labels"])
         network = Network.from_adjacency(adjacency, name=name, directed=details["directed"])
         positions = details["positions"] and np.array(details["positions"], dtype=np.float64)
+        means = details.get("mean_weights")
+        if means is not None:
+            means = np.array(means, dtype=np.float64).reshape(network.indices.shape)
+        network = replace(network, mean_weights=means, has_zero_entries=bool(details.get("has_zero_entries")))
     except (
         OSError,
         ValueError,

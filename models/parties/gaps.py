@@ -99,6 +99,7 @@ def _among(network: Network, is_kept: NDArray[np.bool_], attributes: dict[str, A
         indptr=np.concatenate([[0], np.cumsum(degrees)]).astype(np.int32),
         indices=(np.cumsum(is_kept) - 1).astype(np.int32)[network.indices[links]],
         edge_weights=None if network.edge_weights is None else network.edge_weights[links],
+        mean_weights=None if network.mean_weights is None else network.mean_weights[links],
         delays=None if network.delays is None else network.delays[links],
         positions=None if network.positions is None else network.positions[is_kept],
         labels=labels,

@@ -5,6 +5,9 @@
 with the delays, as in ``file(path=sites.csv, weight=latency)``. Two opposite arcs can have different delays. Routes
 ignore the weights, and each hop adds its delay. Client k stands at server k mod n: it reaches this server at once, and
 has the same delays to the others. Further channels add to the delay, as in ``link-delay + exponential(mean=0.1)``.
+**Data.** Weights are one-way delays, so halve round-trip times. A link that is listed several times, such as once in
+each direction, has the mean of its weights. With ``network.directed=true``, each direction keeps its own delay.
+A zero in a matrix is a missing link, so give sites that are very close a small positive delay.
 **Promise.** The network is synchronous, and the bound is the delay of the slowest link. Messages on a link keep their
 order.
 **Names.** Latency matrix, wide-area network, geo-replication.
@@ -102,7 +105,7 @@ class LinkDelay(Channel):
         """Return the previous greatest delay plus that of the slowest link; inf while the network is unknown."""
         if self._network is None:
             return inf
-        weights = self._network.edge_weights
+        weights = self._network.lengths
         greatest = 1.0 if weights is None else float(weights.max(initial=0))
         return before + greatest / self.per_round
 
@@ -115,5 +118,5 @@ def _find_weight(network: Network, source: int, target: int) -> float | None:
     place = heard.searchsorted(source)
     if place == len(heard) or heard[place] != source:
         return None
-    weights = network.edge_weights
+    weights = network.lengths
     return 1.0 if weights is None else float(weights[network.indptr[target] + place])

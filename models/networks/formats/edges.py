@@ -125,7 +125,9 @@ class Edges:
         elif not directed and arcs.any():
             notes.append(arcs_as_edges(int(arcs.sum())))
         if is_default and not directed and values is not None and _lists_both_ways(sources, targets, values):
-            notes.append("weights doubled, because each link is listed both ways (directed=true keeps them)")
+            notes.append(
+                "weights doubled, because each link is listed both ways (directed=true and link-delay keep them)"
+            )
         if self.are_nominations and (directed or is_default):
             notes.append(_ONE_WAY if directed else _BOTH_WAYS)
         notes.extend(notes_on_spelling(() if self.labels is None else self.labels))

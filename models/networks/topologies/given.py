@@ -68,7 +68,7 @@ def _read(given: Any, directed: bool | None, reading: _Reading) -> Network:
         raise InputError(
             "given: only a data frame or a networkx graph has weights with names; leave out weight"
         )
-    return replace(_network(given, directed), edge_weights=None)
+    return replace(_network(given, directed), edge_weights=None, mean_weights=None)
 
 
 def _network(given: Any, directed: bool | None = None) -> Network:
@@ -77,7 +77,11 @@ def _network(given: Any, directed: bool | None = None) -> Network:
         first: Network = given.initial or given  # links that change start again
         if directed in (None, first.directed):
             return first
-        return Network.from_networkx(first.to_networkx(), name=first.name, directed=directed)
+        converted = Network.from_networkx(first.to_networkx(), name=first.name, directed=directed)
+        if first.mean_weights is not None:
+            means = _network(first.with_lengths_as_weights(), directed).lengths
+            converted = replace(converted, mean_weights=means)
+        return replace(converted, has_zero_entries=first.has_zero_entries)
     if hasattr(given, "columns") and hasattr(given, "index"):  # without importing pandas
         return without_errors(of_frame(given, directed=directed))
     if issparse(given) or isinstance(given, np.ndarray):

@@ -3,8 +3,10 @@
 import networkx as nx
 import numpy as np
 import pytest
+from accord import sweep
 from accord.agents.messages.machine import Message
 from accord.core.errors import InputError, SettingWarning
+from accord.experiments import Result
 from accord.models import Generals, PriceLedger, Servers
 from accord.models.messages.channels import channels
 from accord.models.networks.network import Network
@@ -68,11 +70,31 @@ def test_a_synchronous_protocol_must_wait_for_the_slowest_link():
         assert "may take 2 rounds" in Generals(**settings).uncovered
 
 
-def test_missing_and_merged_delays():
+@pytest.mark.parametrize("directed", [False, True])
+def test_merged_links_have_the_mean_delay_and_the_sum_of_strengths(directed):
+    ends = [0, 2, 3, 3, 3, 4], [1, 3, 2, 4, 4, 5]
+    listed = Network.from_edges(6, *ends, [99, 30, 34, 5, 9, 11], directed=directed)
+    network = listed.reversed.giant_component().undirected()
+    channel = channels.choose("link-delay").with_network(network)
+    assert [channel.find_delay(node, node + 1) for node in range(3)] == [32, 7, 11]
+    assert channel.worst(0) == 32
+    assert network.edge_list[2].tolist() == [64, 14, 11]
+
+
+def test_a_replay_keeps_the_mean_delays(tmp_path):
+    factors = {"network": Network.from_edges(2, [0, 1], [1, 0], [0.25, 0.75]), "channel": "link-delay"}
+    sweep("servers", factors, out=tmp_path / "runs")
+    assert Result.open(tmp_path / "runs").replay(0).network.lengths.tolist() == [0.5, 0.5]
+
+
+def test_zeros_in_a_matrix_are_reported():
+    with pytest.warns(SettingWarning, match="zeros off the diagonal"):
+        Servers(network=PATH.adjacency.toarray(), channel="link-delay(per_round=5)")
+
+
+def test_missing_delays():
     with pytest.warns(SettingWarning, match="no weights"):
         Servers(channel="link-delay")
-    with pytest.warns(SettingWarning, match="sum of the delays"):
-        Servers(network=Network.from_edges(2, [0, 1], [1, 0], [0.2, 0.3]), channel="link-delay")
     with pytest.raises(InputError, match="no link between the nodes 0 and 2"):
         channels.choose("link-delay").with_network(PATH).find_delay(0, 2)
 

@@ -1,0 +1,27 @@
+"""Folders with `link-delay` that version 0.5.0 wrote from a file that lists each link in both directions."""
+
+import tarfile
+from pathlib import Path
+
+import pytest
+from accord import InputError, sweep
+from accord.experiments import Result
+from accord.experiments.maintenance.corrections import CORRECTIONS
+
+pytestmark = pytest.mark.filterwarnings("ignore::accord.experiments.VersionWarning")
+
+
+def test_only_a_folder_with_added_delays_is_corrected(tmp_path, monkeypatch, caplog):
+    monkeypatch.chdir(tmp_path)
+    with tarfile.open(Path(__file__).with_name("released_050_delays.tar.xz")) as archive:
+        for member in filter(tarfile.TarInfo.isfile, archive):
+            Path(member.name).parent.mkdir(exist_ok=True, parents=True)
+            Path(member.name).write_bytes(archive.extractfile(member).read())
+    factors = {"network": "pings.csv", "channel": "link-delay(per_round=20)"}
+    options = {"replicates": 2, "seed": 1, "record": []}
+
+    assert len(sweep("servers", {**factors, "network.directed": True}, **options, out="apart").runs) == 2
+    Result.open("merged")
+    assert CORRECTIONS["mean-delays"].meaning in caplog.text
+    with pytest.raises(InputError, match="before a correction"):
+        sweep("servers", factors, **options, out="merged")
