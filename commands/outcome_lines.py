@@ -95,7 +95,7 @@ def show_summary(result: "Result") -> None:
             "\n".join([texts.to_string(index=False), *wrap(remarks, _WIDTH, break_on_hyphens=False)]),
         )
         if lines := circumstances(result):
-            _show("setting", "\n".join(lines).replace("`", ""))
+            _show("setting", "\n".join(_wrap_paragraphs(lines)))
 
 
 def _wrap_paragraphs(paragraphs: Sequence[str]) -> list[str]:

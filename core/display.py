@@ -173,8 +173,8 @@ class Summarised(Displayed):
             Further columns count runs that did not end normally, if there are any: `cut` by a limit,
             `name_inconclusive`, and `name_untested` and `name_missing`, which the mean leaves out. `name_unfinished`
             counts durations that had not ended. Their mean is a lower bound. The frame has the levels of `runs`, and
-            prints them with the labels of figures. It also prints the sizes of compared networks, and the conduct of
-            any traitors.
+            prints them with the labels of figures. It also prints the sizes of compared networks, the conduct of
+            any traitors, the main assumptions of a core model, and the parameters that follow a factor.
 
         Raises
         ------
@@ -188,7 +188,8 @@ class Summarised(Displayed):
         >>> result.summary("efficiency", against={"traitors": 0}).round(2)
            traitors  runs  failed  efficiency  efficiency_low  efficiency_high
         0         8    20       0       -0.55           -0.63            -0.48
-        Conduct of the traitors: breach.
+        Conduct of the traitors: breach. Assumptions: institution=continuous-double-auction, trader=zero-intelligence,
+        shouts=200, escrow=True.
         """
         table: pd.DataFrame = _analysis("reports.short_summary").printable_summary(
             self, columns, against, versus

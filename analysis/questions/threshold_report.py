@@ -8,7 +8,7 @@ import pandas as pd
 
 from ...experiments.result import Result
 from ..labels import number, plural
-from ..reports.circumstances import conduct_lines, network_lines
+from ..reports.circumstances import describe_choices, network_lines
 from ..reports.document import Report, write_document
 from ..reports.first_screen import MOST_ROWS, FirstScreen
 from ..reports.plain_text import code
@@ -69,7 +69,7 @@ def first_screen(found: Threshold) -> FirstScreen:
 
 
 def _circumstances(found: Threshold) -> list[str]:
-    """Return the lines about networks and traitors, from the runs of all rounds of a search."""
+    """Return the lines about networks and modelling choices, from the runs of all rounds of a search."""
     if found.folder is None:
         return []
     rounds = [
@@ -77,7 +77,7 @@ def _circumstances(found: Threshold) -> list[str]:
     ]
     # only the first round has all settings, but it has only some levels of the searched factor
     networks = [] if found.factor.startswith("network") else network_lines(rounds[0])
-    return [*networks, *conduct_lines(pd.concat([result.runs for result in rounds], ignore_index=True))]
+    return [*networks, *describe_choices(pd.concat([result.runs for result in rounds], ignore_index=True))]
 
 
 def write_report(found: Threshold, folder: Path, by: str | None = None) -> Report:

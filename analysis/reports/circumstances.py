@@ -1,7 +1,7 @@
 """Circumstances: what readers of a table must know about its runs, although no column shows it.
 
 Networks of different sizes are easily mistaken for different topologies, and the default conduct of traitors is a lie
-in some models and silence in others. Summaries and reports therefore state both.
+in some models and silence in others. Summaries and reports therefore state both, and the main assumptions.
 """
 
 from collections.abc import Iterator, Sequence
@@ -25,24 +25,31 @@ from ..runs.stored_scenarios import UNKNOWN, scenario_of, some_scenarios, values
 from ..statistics.by_factor import MOST, drawn_factors
 from ..statistics.of_result import list_varied_factors
 from ..sweep_plots.factor_labels import run_labels, setting_name
+from .assumptions import describe_assumptions
 from .plain_text import code
 
-__all__ = ["circumstances", "conduct_lines", "network_lines"]
+__all__ = ["circumstances", "conduct_lines", "describe_choices", "network_lines"]
 
 _CONDUCTS = 4  # more conducts than these are named without their parameters
 _DRAWS = 20  # largest number of networks that are built again for one entry of the line
 
 
 def circumstances(result: Result) -> list[str]:
-    """Return a line with the sizes of the networks if a sweep compares some, and one with the conduct of any traitors.
+    """Return a line with the sizes of the networks if a sweep compares some, and one with the modelling choices.
 
     >>> from accord import sweep
     >>> for line in circumstances(sweep("averaging", {"network": ["ring(n=6)", "petersen"], "traitors": 1})):
     ...     print(line)
     Networks: `ring(n=6)` has 6 nodes and 6 links; `petersen` has 10 nodes and 15 links.
-    Conduct of the traitors: `stubborn` (the default).
+    Conduct of the traitors: `stubborn` (the default). Assumptions: `rule=linear`, `placement=random`.
     """
-    return [*network_lines(result), *conduct_lines(result.runs)]
+    return [*network_lines(result), *describe_choices(result.runs)]
+
+
+def describe_choices(runs: pd.DataFrame) -> list[str]:
+    """Return the line with the conduct of any traitors and the assumptions; empty if there is nothing to state."""
+    sentences = [*conduct_lines(runs), *describe_assumptions(runs)]
+    return [" ".join(sentences)] if sentences else []
 
 
 def conduct_lines(runs: pd.DataFrame) -> list[str]:

@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 from html import escape
 from itertools import chain, count
+from textwrap import fill
 from typing import Any
 
 import pandas as pd
@@ -25,6 +26,7 @@ from .tables import cells, latex
 
 __all__ = ["for_readers", "latex_of", "latex_table", "printable_summary", "short_summary"]
 
+_WIDTH = 110
 _RESULTS = 4
 _EXPLAINED_LABELS = 3
 _WHOLE = ("display.max_columns", None, "display.max_rows", None, "display.max_colwidth", None)
@@ -41,7 +43,12 @@ class _Summary(pd.DataFrame):
     def __repr__(self) -> str:
         rows, lines = self._printed()
         with pd.option_context(*_WHOLE):
-            return "\n".join([repr(rows), *lines])
+            return "\n".join([repr(rows), *map(self._wrap_circumstance, lines)])
+
+    def _wrap_circumstance(self, line: str) -> str:
+        if line not in self.attrs.get("circumstances", ()):
+            return line
+        return fill(line, _WIDTH, break_long_words=False, break_on_hyphens=False)
 
     def _repr_html_(self) -> Any:
         rows, lines = self._printed()

@@ -36,7 +36,7 @@ def swept(model: str, factors: dict, **options) -> accord.Result:
     ],
 )
 def test_the_conduct_is_named(model: str, factors: dict, words: str) -> None:
-    assert circumstances(swept(model, factors)) == [f"Conduct of {words}."]
+    assert conduct_lines(swept(model, factors).runs) == [f"Conduct of {words}."]
 
 
 @pytest.mark.parametrize(
@@ -48,8 +48,10 @@ def test_every_model_names_its_traitors(model: str) -> None:
     assert scenario(traitors=1).traitors_by_kind()[0].noun == "traitor"
 
 
-def test_a_sweep_without_traitors_and_with_one_network_has_no_lines() -> None:
-    assert circumstances(swept("averaging", {"network": "ring", "traitors": 0})) == []
+def test_a_sweep_without_traitors_and_with_one_network_has_only_assumptions() -> None:
+    assert circumstances(swept("averaging", {"network": "ring", "traitors": 0})) == [
+        "Assumptions: `rule=linear`, `network=ring`."
+    ]
     assert conduct_lines(swept("ledgers", {"liars": 0.05}).runs) == []  # less than one of 16 nodes
 
 

@@ -1,0 +1,65 @@
+"""Summaries state the unvaried choices of the core models, and the parameters that follow a factor."""
+
+from textwrap import wrap
+
+import accord
+import pytest
+from accord.agents.conducts.stubborn import Stubborn
+from accord.analysis.reports.circumstances import circumstances
+from accord.analysis.reports.explaining import CORE_MODELS
+
+pytestmark = pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")
+
+
+def describe_sweep(model, factors):
+    result = accord.sweep(model, {"max_steps": 1, **factors}, record=(), workers=1)
+    return " ".join(circumstances(result)).replace("`", "")
+
+
+@pytest.mark.parametrize("model", CORE_MODELS)
+def test_core_models_state_their_assumptions_in_three_lines(model):
+    text = describe_sweep(model, {"traitors": [0, 1]})
+    assert "Assumptions: " in text
+    assert len(wrap(text, 100)) <= 3
+
+
+def test_a_class_of_the_user_does_not_hide_the_assumptions():
+    class Fixed(Stubborn):
+        pass
+
+    text = describe_sweep("averaging", {"rule": "w-msr", "traitors": [1, 3], "conduct": Fixed()})
+    assert text.endswith("placement=random. In these runs, rule.f follows traitors.")
+
+
+def test_only_unvaried_choices_that_matter_are_named():
+    plain = describe_sweep("price-ledger", {"traitors": 2, "placement": "highest-degree"})
+    assert "placement=highest-degree(ties=first), liars speak first (head_start=True)." in plain
+    lossy = describe_sweep("price-ledger", {"traitors": 2, "head_start": [True, False], "channel": "loss"})
+    assert "placement=random, lies_use_channel=False." in lossy
+    assert "head_start" not in describe_sweep("price-ledger", {})
+
+
+@pytest.mark.parametrize(
+    ("model", "factors", "clause"),
+    [
+        ("averaging", {"rule": ["linear", "trimmed-mean"], "traitors": [1, 3]}, "rule.f follows traitors."),
+        ("averaging", {"rule": "trimmed-mean(f=2)", "traitors": [1, 3]}, ""),
+        ("averaging", {"rule": "w-msr", "traitor_share": [0.1, 0.3]}, "rule.f follows traitor_share."),
+        (
+            "averaging",
+            {"network": "ring", "network.n": [10, 30], "traitor_share": 0.1},
+            "traitors follows network.n.",
+        ),
+        ("generals", {"protocol": "flood-set", "traitors": [0, 1]}, "f and protocol.rounds follow traitors."),
+        ("generals", {"f": 1, "traitors": [0, 1]}, ""),
+        ("servers", {"traitors": [0, 1]}, ""),
+        ("servers", {"network.n": [3, 7]}, "f and protocol.quorum follow network.n."),
+        ("price-ledger", {"network": ["ring(n=9)", "ring(n=20)"]}, "witnesses follows network."),
+        ("price-ledger", {"network": ["ring(n=9)", "complete(n=9)"]}, ""),
+        ("market", {"trader": ["truthful", "zero-intelligence"]}, "sellers follows trader."),
+        ("settlement", {"traitors": [0, 11]}, "faulty_servers follows traitors."),
+        ("optimisation", {"network": ["ring(n=6)", "complete(n=6)"]}, "algorithm.step follows network."),
+    ],
+)
+def test_parameters_that_follow_a_factor_are_named(model, factors, clause):
+    assert describe_sweep(model, factors).partition("In these runs, ")[2] == clause
