@@ -101,7 +101,11 @@ class Mechanism(Parameters, ABC):
         return None
 
     def announce(self, entry: Entry, price: float) -> None:
-        """Let a witness announce the price of a deal, once. By default, it offers no evidence."""
+        """Let a witness announce the price of a deal, once. By default, it offers no evidence.
+
+        Traitors call this method with their false `price`. If its messages ignore this argument, accord warns that no
+        lie was sent.
+        """
         entry.say(price)
 
     @abstractmethod

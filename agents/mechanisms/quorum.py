@@ -5,7 +5,10 @@ has at least `size` votes, and more than any other price, the server records it 
 **Guarantee.** No honest server records a false price if every server has fewer than `size` traitors as neighbours. The
 true price can still stall, because it spreads by bootstrap percolation: a server needs `size` neighbours that have it.
 **Cost.** At most one message in each direction for each link and deal.
-**Names.** Certified propagation, quorum voting among neighbours, threshold contagion.
+**Names.** Quorum voting among neighbours, threshold contagion. The rule differs from certified propagation [1]_, in
+which the dealer's neighbours believe it directly: here, a single witness convinces nobody if `size` is 2 or more. For
+certified propagation with an honest dealer and at most t traitors in each neighbourhood, make the dealer and its
+neighbours the witnesses, and set `size` to t + 1.
 
 References
 ----------

@@ -33,6 +33,7 @@ from ..declarations import Feature
 from ..dissemination.arrays.choice import are_arrays_worthwhile
 from ..dissemination.arrays.playing import play_on_arrays
 from ..dissemination.audit import Audit
+from ..dissemination.cautions import DROPPED_LIES
 from ..dissemination.history import Ending, History
 from ..dissemination.rounds import Rounds
 from ..dissemination.task import Task, tells_lies
@@ -225,7 +226,11 @@ class PriceLedger(LedgerModel):
 
         has_deadline = self.stage is not None and self.stage.has_fixed_steps and bool(self.prices)
         self.running = has_deadline or self._history.ending is None
-        if self.stage is not None and (not self.running or self.clock >= self.scenario.max_steps):
+        is_last_round = not self.running or self.clock >= self.scenario.max_steps
+        if is_last_round and self.issues_warnings:
+            for sentence in self._describe_dropped_lies():
+                warn(sentence, SettingWarning, stacklevel=2)
+        if is_last_round and self.stage is not None:
             self.stage.check_names()
             if has_deadline:
                 self._history.ending = Ending.AT_REST
@@ -323,7 +328,13 @@ class PriceLedger(LedgerModel):
     def cautions_of_run(self) -> tuple[str, ...]:
         if self.clock and not self.prices:
             return (NO_DEAL.format(self.scenario.tactic),)
-        return () if self.stage is None else self.stage.cautions
+        of_agents = () if self.stage is None else self.stage.cautions
+        return (*of_agents, *self._describe_dropped_lies())
+
+    def _describe_dropped_lies(self) -> list[str]:
+        if not self._history.are_lies_dropped:
+            return []
+        return [DROPPED_LIES.format(type(self.scenario.mechanism).__name__)]
 
     def outcome(self) -> dict[str, Any]:
         history = self._history

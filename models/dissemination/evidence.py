@@ -13,6 +13,7 @@ from ...agents.conducts.forging import Forging
 from ...agents.conducts.replaying import Replaying
 from ...agents.messages.keys import Keys
 from ...agents.messages.mail import Mail
+from ..seeds import GlobalNumbers
 from .task import Coalition, Task
 
 __all__ = ["EVIDENCE", "Evidence"]
@@ -57,6 +58,19 @@ class Evidence:
             imitated = Keys(tuple(self._task.witnesses), b"not the secret")
             messages += self._compose_price_announcement(node, deal, book[deal], imitated, book)
         return messages
+
+    def does_announce_ignore_lie(self, node: int, deal: int, book: tuple[float, ...]) -> bool:
+        """Return whether the mechanism gives a traitor the same messages for its own prices as for the true ones."""
+        task = self._task
+        with GlobalNumbers(0):  # both calls get the same random numbers, and use up none of the run's
+            lying = self.compose_claims(node, deal, book)
+        with GlobalNumbers(0):
+            truthful = self.compose_claims(node, deal, task.prices)
+            if not truthful and node not in task.witnesses:  # the lack of a witness's key is a real defence
+                witness = task.create_entry(min(task.witnesses), deal)
+                task.mechanism.announce(witness, task.prices[deal])
+                truthful = witness.outbox
+        return repr(lying) == repr(truthful)  # the data can be arrays
 
     def _copy_other_deals_messages(self, node: int, deal: int, price: float) -> list[Mail]:
         """Return what the witnesses announce about another deal. Their evidence fits only its true price."""

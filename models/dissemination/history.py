@@ -36,6 +36,8 @@ class History:
         The number of messages that servers have sent by the mechanism, counted once for each link.
     is_tested
         Whether a learner has recorded a price, or has heard a false one.
+    are_lies_dropped
+        Whether the traitors have had false prices, all of which the mechanism's `announce` has ignored.
     ending
         None while the rounds go on.
     """
@@ -45,6 +47,7 @@ class History:
     tallies: list[Tally] = field(default_factory=list)
     messages: int = 0
     is_tested: bool = False
+    are_lies_dropped: bool = False
     ending: Ending | None = None
 
     @property

@@ -16,10 +16,11 @@ from ...agents.conducts import Claims, Conduct, View
 from ...agents.conducts.crash import Crash
 from ...agents.conducts.forging import Forging
 from ...agents.conducts.misreport import Misreport
+from ...agents.messages.machine import is_value
 from ...agents.messages.mail import Mail
 from ...agents.party.parts import Agents
 from ...core.errors import InputError
-from ...core.parameters import get_public_name, list_changed_parameters
+from ...core.parameters import get_public_name, is_of_accord, list_changed_parameters
 from .audit import Audit
 from .evidence import EVIDENCE, Evidence
 from .task import Coalition, Task, tells_lies
@@ -185,6 +186,8 @@ class Lies:
     ----------
     have_changed : bool
         Whether the latest round had other prices than the one before it.
+    are_dropped : bool or None
+        Whether the user's `announce` has ignored all false prices so far; None until it has received one.
     """
 
     def __init__(self, task: Task, node: int, coalition: Coalition, ask_agent: AskAgent | None) -> None:
@@ -195,6 +198,9 @@ class Lies:
         distortions = list_price_changing_conducts(coalition.conduct)
         self._is_constant = all(type(single) is Misreport or single.is_constant for single in distortions)
         self.have_changed = False
+        self.are_dropped: bool | None = None
+        self._prices = task.prices
+        self._may_drop = not (is_of_accord(task.mechanism.announce) or self._evidence.replays)
         self._told: Values | None = None
         self._messages: list[tuple[int, int, list[Mail]]] = []
 
@@ -226,4 +232,16 @@ class Lies:
     def _compose_claims_of_prices(self, book: tuple[float, ...]) -> dict[int, list[Mail]]:
         """Return the messages that claim these prices, by deal."""
         deals = [deal for deal, price in enumerate(book) if isfinite(price)]
-        return {deal: self._evidence.compose_claims(self._node, deal, book) for deal in deals}
+        claims = {deal: self._evidence.compose_claims(self._node, deal, book) for deal in deals}
+        if self._may_drop:
+            self._note_dropped_lies(book, claims)
+        return claims
+
+    def _note_dropped_lies(self, book: tuple[float, ...], claims: dict[int, list[Mail]]) -> None:
+        for deal, messages in claims.items():
+            if self.are_dropped is False or book[deal] == self._prices[deal]:
+                continue
+            is_stated = any(is_value(mail.value) and mail.value == book[deal] for mail in messages)
+            self.are_dropped = not is_stated and self._evidence.does_announce_ignore_lie(
+                self._node, deal, book
+            )

@@ -65,6 +65,9 @@ class Rounds:
             else:
                 self.post.collect(node)
 
+        findings = {lies.are_dropped for lies in self.lies.values()}
+        history.are_lies_dropped = True in findings and False not in findings
+
         before = history.audit
         history.ledgers = self._read_ledgers()
         history.audit = task.audit_ledgers(history.ledgers)

@@ -13,7 +13,8 @@ from ...agents.conducts.replaying import Replaying
 from ...agents.party.parts import Agents
 from ...agents.traitor import Traitor
 from ...core.parameters import get_public_name
-from ..dissemination.lies import can_server_follow_conduct
+from ..dissemination.lies import can_server_follow_conduct, list_price_changing_conducts
+from .cautions import get_caution_counts
 
 __all__ = ["Acts", "can_act", "can_affect_price_spreading", "count_acts"]
 
@@ -31,6 +32,34 @@ class Acts:
     def __init__(self) -> None:
         self.occasions: set[str] = set()
         self._calls: Counter[type] = Counter()  # by the class of the conduct or of the traitor
+        self._last_heard: Conduct | None = None
+        self._truthful_in_hear: set[str] = (
+            set()
+        )  # the names of heard conducts that change only the prices in `spread`
+
+    def note_heard_conduct(self, society: mesa.Model, conduct: Conduct) -> None:
+        """Take note of a speaker's conduct in `hear`, and warn if it lies only in `spread`."""
+        if conduct is self._last_heard:
+            return
+        self._last_heard = conduct
+
+        distortions = [*filter(can_affect_price_spreading, list_price_changing_conducts(conduct))]
+        if distortions and not any(part.quotes for part in distortions):
+            for part in filter(can_affect_price_spreading, conduct.singles):
+                if not part.quotes:
+                    self._truthful_in_hear.add(get_public_name(type(part)))
+            self.warn_of_truth_in_hear(society)
+
+    def warn_of_truth_in_hear(self, society: mesa.Model) -> None:
+        """Warn if a society has called both `spread` and `hear`, and a conduct lies only in the former."""
+        if "spread" not in self.occasions:
+            return
+        for name in sorted(self._truthful_in_hear):
+            get_caution_counts(society).tell(
+                f"{name} in hear",
+                f"conduct={name} lies in spread, but tells the truth in hear; to lie in both, use a conduct that "
+                "quotes opinions, such as stubborn, or a Traitor with a method quote",
+            )
 
     def count(self, agent: mesa.Agent, method: str) -> None:
         """Count a call of a method of an agent's conduct, if it has one."""

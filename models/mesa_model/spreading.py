@@ -15,7 +15,7 @@ from ...agents.party.own_traitors import ask_traitor_for_quote, exclude_conduct_
 from ...agents.party.parts import Agents
 from ...agents.traitor import Traitor
 from ...core.errors import InputError, quote_value
-from ..dissemination.cautions import SKIPPED_CHANNEL, can_delay_or_lose, can_send_lies
+from ..dissemination.cautions import DROPPED_LIES, SKIPPED_CHANNEL, can_delay_or_lose, can_send_lies
 from ..dissemination.lies import check_lie_parameters, freeze_first_round_lies
 from ..dissemination.playing import simulate_dissemination
 from ..dissemination.task import Task
@@ -81,10 +81,14 @@ def spread_price(
     )
     task = freeze_first_round_lies(task, partial(_ask_traitor, society.at))
     _record_use_of_conducts(society, task)
+    society._acts_of_accord.warn_of_truth_in_hear(society)
     if lies_use_channel is None and can_delay_or_lose(task.channel) and can_send_lies(task.conducts.values()):
         get_caution_counts(society).tell("lies_use_channel", f"in spread, {SKIPPED_CHANNEL}")
 
     history = simulate_dissemination(task, _MAX_ROUNDS)
+    if history.are_lies_dropped:
+        sentence = DROPPED_LIES.format(type(task.mechanism).__name__)
+        get_caution_counts(society).tell(sentence, sentence)
     if history.ending is None:
         get_caution_counts(society).tell(
             "spread",

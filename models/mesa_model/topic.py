@@ -54,6 +54,7 @@ class Topic(ABC):
             if any(isinstance(speaker, own) and own.defines("quote") for own in classes):
                 return self._ask_traitor(listener, speaker, truth)
             conduct = exclude_conduct_played_by_agent(conduct, speaker)
+        self._society._acts_of_accord.note_heard_conduct(self._society, conduct)
         if not (conduct.lies and conduct.quotes):
             return truth
         return self._lie(conduct, listener, speaker, truth)

@@ -2,10 +2,13 @@
 
 A lie must have the form that these servers expect. Each liar therefore runs a hidden server of the same class as if it
 were a witness, and copies the data of its messages. For a topic that witnesses do not use, it copies overheard data.
+If nobody has spoken yet, a trial run shows whether the first messages have data. If they have none, the liars begin at
+once. Otherwise they must wait, because a message in another form could make the user's code fail.
 """
 
 from collections import defaultdict
 from collections.abc import Callable
+from functools import cached_property
 from math import nan
 from numbers import Real
 from typing import Any
@@ -19,8 +22,10 @@ from ...agents.messages.mail import Mail
 from ...agents.party.base import Party
 from ...agents.server import Server
 from ...core.errors import InputError, quote_value
+from ..dissemination.cautions import can_send_lies
 from ..dissemination.rounds import Rounds
 from ..dissemination.task import Task
+from ..placements.given import Given
 from .stage import LedgerStage
 
 __all__ = ["OwnServerRounds"]
@@ -33,6 +38,10 @@ _SEVERAL_DECISIONS = (
     "{} decided different prices in one step, and only the last one is judged; call decide only while self.decision is "
     "None"
 )
+_LIARS_WAITED = (
+    "the liars waited until a server of mechanism={} had used a topic, because its messages may need data of an "
+    "unknown form; to lie from round 1, use a Traitor whose step sends the messages"
+)
 _FALSE_WITNESS = (
     "a witness of the class {} ended with a false price, but the results assume that honest witnesses keep the true "
     "one; let only servers without is_witness change their price"
@@ -40,7 +49,13 @@ _FALSE_WITNESS = (
 
 
 class OwnServerRounds(Rounds):
-    """Rounds in which the `step` of the user's agents takes the place of a mechanism."""
+    """Rounds in which the `step` of the user's agents takes the place of a mechanism.
+
+    Attributes
+    ----------
+    have_liars_spoken_first : bool
+        Whether a liar has spoken before any server of the class, including its own hidden one.
+    """
 
     def __init__(self, task: Task, stage: LedgerStage) -> None:
         super().__init__(task, stage.ask_traitor)
@@ -51,6 +66,9 @@ class OwnServerRounds(Rounds):
         self._own_data: defaultdict[int, dict[str, Any]] = defaultdict(dict)  # by liar and topic
         self._overheard_data: dict[str, Any] = {}
         self._latest_lies: dict[int, list[tuple[int, Mail]]] = {}
+        self._postponed_topics: set[str] = set()
+        self._is_trial = False
+        self.have_liars_spoken_first = False
         self._create_servers()
 
     def _create_servers(self) -> None:
@@ -127,13 +145,52 @@ class OwnServerRounds(Rounds):
     def _forge_false_price_messages(self, node: int) -> list[tuple[int, Mail]]:
         """Return a liar's false price for each listener, once for each topic whose form it knows."""
         data_by_topic = self._overheard_data | self._own_data[node]
-        if data_by_topic and all(data is None for data in data_by_topic.values()):
+        has_lies = can_send_lies([self.task.conducts[node]])
+        if data_by_topic:
+            is_plain = all(data is None for data in data_by_topic.values())
+        else:
+            is_plain = has_lies and self._are_first_messages_plain
+            self.have_liars_spoken_first |= is_plain
+
+        if is_plain:
             data_by_topic = dict.fromkeys(self._topics)
+        elif has_lies:
+            self._postponed_topics |= set(self._topics) - data_by_topic.keys()
         return [
             (listener, claims[0]._replace(topic=topic, data=data))
             for listener, _, claims in self.lies[node].compose_messages(self._insight)
             for topic, data in data_by_topic.items()
         ]
+
+    @cached_property
+    def _are_first_messages_plain(self) -> bool:
+        """Whether a trial run with waiting liars shows that the servers' first messages have no data."""
+        if self._is_trial:
+            return False
+        try:
+            first_data = self._collect_first_data_in_trial()
+        except (
+            Exception
+        ):  # a subclass may need other arguments, and this run will report the errors of servers itself
+            return False
+        return bool(first_data) and all(data is None for data in first_data)
+
+    def _collect_first_data_in_trial(self) -> list[Any]:
+        """Repeat the run until a server speaks, and return the data of the messages in that round."""
+        model = self._stage.model
+        scenario = model.scenario
+        if scenario.placement.tried > 1:
+            scenario = scenario.but(placement=Given.at(model.traitors.tolist(), model.network))
+        trial = type(model)(scenario, rng=model.seed)
+        rounds: OwnServerRounds = vars(trial)["rounds"]
+        rounds._is_trial = True
+
+        first_data: list[Any] = []
+        while trial.running and not first_data:
+            trial.step()
+            for data_by_topic in (rounds._overheard_data, *rounds._own_data.values()):
+                first_data += data_by_topic.values()
+        return first_data
 
     def _step_agent_and_take_outbox(self, node: int) -> list[tuple[list[int], Mail]]:
         """Call the `step` of an agent, and return its messages to others, each with its listeners."""
@@ -149,6 +206,8 @@ class OwnServerRounds(Rounds):
 
         sent = []
         for effect in self._unsent.pop(node, []):
+            if effect.message.topic in self._postponed_topics:
+                stage.names.tell(_LIARS_WAITED.format(self.task.mechanism))
             mail = Mail(node, effect.message.value, effect.message.topic, effect.message.data)
             if node in effect.to:
                 self.post.send_directly(node, 0, [mail])

@@ -66,8 +66,10 @@ def build_society(network, conducts=None, **settings):
     return society
 
 
-def list_entries(society, mechanism, witnesses=(0,), price=30, prices=(0, 100)):
-    ledger = society.spread(price, (society.at[node] for node in witnesses), mechanism, prices=prices)
+def list_entries(society, mechanism, witnesses=(0,), price=30, prices=(0, 100), **switches):
+    ledger = society.spread(
+        price, (society.at[node] for node in witnesses), mechanism, prices=prices, **switches
+    )
     assert list(ledger) == society.at
     return list(ledger.values())
 
@@ -258,7 +260,7 @@ def test_losses_are_new_in_each_call_and_spare_lies():
     assert first == list_entries(twin, "merkle") != list_entries(society, "merkle")
 
     society.at[0].conduct = "random"
-    assert None not in list_entries(society, "signed-quorum")
+    assert None not in list_entries(society, "signed-quorum", lies_use_channel=False)
     assert (society.random.random(), society.rng.random()) == (twin.random.random(), twin.rng.random())
 
 

@@ -150,7 +150,7 @@ class OwnQuorum(Quorum):
         {"conduct": "random"},
         {"conduct": "misreport + crash(at=1)"},
         {"conduct": "stubborn(value=1e200)"},
-        {"channel": "loss"},
+        {"channel": "loss", "lies_use_channel": False},
         {"resends": 1},
         {"max_steps": 2},
     ],

@@ -84,19 +84,23 @@ def test_a_run_waits_for_the_messages_under_way(faults, last_round):
     ],
 )
 def test_averaging_reaches_the_same_limit_through_a_faulty_channel(faults):
-    model = run(**PATH | {"mechanism": "averaging"}, traitors=1, placement="last", **faults)
+    model = run(
+        **PATH | {"mechanism": "averaging"}, traitors=1, placement="last", lies_use_channel=False, **faults
+    )
     assert model.audit.recorded.ravel() / model.prices[0] == pytest.approx([1.125, 1.25, 1.375], abs=2e-4)
     assert model.verdict.violated == ("agreement", "validity")
 
 
 @pytest.mark.parametrize("channel", CHANNELS)
 @pytest.mark.parametrize("mechanism", ["quorum", "signed-quorum", "merkle"])
-def test_no_channel_breaks_a_safety_guarantee(mechanism, channel):
+@pytest.mark.parametrize("lies_use_channel", [False, True])
+def test_no_channel_breaks_a_safety_guarantee(mechanism, channel, lies_use_channel):
     """No server has both traitors as neighbours, and five of the seven witnesses are honest."""
     settings = {
         "network": nx.circulant_graph(12, [1, 2]),
         "witnesses": [0, 1, 2, 4, 6, 7, 8],
         "channel": channel,
+        "lies_use_channel": lies_use_channel,
     }
     settings |= {"mechanism": mechanism, "traitors": 2, "placement": "given(nodes=[1, 7])"}
     for seed, conduct in enumerate(["misreport", "equivocating + forging", "replaying", "random"]):

@@ -81,7 +81,9 @@ def read_shares(model):
 @pytest.mark.parametrize(
     "conduct", ["misreport", "equivocating", "random", "forging", "crash(at=2)", "honest"]
 )
-@pytest.mark.parametrize("faults", [{}, {"head_start": False}, {"channel": "loss(p=0.3)", "resends": 1}])
+@pytest.mark.parametrize(
+    "faults", [{}, {"head_start": False}, {"channel": "loss(p=0.3)", "resends": 1, "lies_use_channel": False}]
+)
 @pytest.mark.parametrize(("own", "built_in"), [(QuickSceptic, "quorum"), (Checker, "merkle")])
 def test_a_class_of_servers_has_the_outcome_of_its_mechanism(own, built_in, faults, conduct):
     settings = {"traitors": 7, "conduct": conduct, **faults}
@@ -131,7 +133,8 @@ class HopCounter(accord.Server):
 
 
 def test_lies_have_the_form_of_the_servers_messages_and_repetitions_end_a_run():
-    model = run(**PATH, **LIAR, mechanism=HopCounter, patience=5)
+    with pytest.warns(UserWarning, match="the liars waited"):  # for the first echo
+        model = run(**PATH, **LIAR, mechanism=HopCounter, patience=5)
     assert read_shares(model) == [1 / 3] * 3
     assert model.clock == 4 + 5
 
@@ -216,6 +219,7 @@ def test_a_sweep_varies_arguments_and_records_reporters_with_two_workers(tmp_pat
     classes = {"mechanism": "Sceptic", "conduct": "Inflater", "tactic": "Haggler"}
     factors = {factor: f"{__file__}:{name}" for factor, name in classes.items()}
     factors |= {"mechanism.quorum": [1, 3], "traitors": 3, "channel": "loss(p=0.2)", "patience": 3}
+    factors["lies_use_channel"] = False
     result = accord.sweep("price-ledger", factors, workers=2, record="trajectories", out=tmp_path)
     assert result.runs[["quorum", "sales", "deals"]].to_numpy().tolist() == [[1, 1, 1], [3, 1, 1]]
     assert set(result.parties.query("run == 1 and role == 'server'")["quorum"]) == {3}

@@ -1,0 +1,151 @@
+"""When lies arrive in `price-ledger` and `spread`, and the warnings if they do not."""
+
+import random
+
+import accord
+import networkx as nx
+import pytest
+from accord.agents.mechanisms import Mechanism, mechanisms
+from accord.core.errors import SettingWarning
+from accord.models import PriceLedger
+
+LIAR = {"network": "path(n=7)", "traitors": 1, "placement": "last"}
+PATH = LIAR | {"witnesses": [0], "pairs": 1, "mechanism": "quorum(size=1)"}
+
+
+class Late(accord.Server):
+    settles = False
+
+    def step(self):
+        if self.decision is None and (self.model.steps > 10 if self.is_witness else self.inbox):
+            self.decide(self.opinion if self.is_witness else self.inbox[0].value)
+            self.vote()
+
+    def vote(self):
+        self.say(self.decision)
+
+
+class LateWithHops(Late):
+    def vote(self):
+        self.say(self.decision, data=0 if self.is_witness else self.inbox[0].data + 1)
+
+
+class Guessing(Mechanism):
+    settles = True
+
+    def announce(self, entry, price):
+        entry.say(entry.guess + random.random())
+
+    def learn(self, entry, inbox):
+        if entry.price is None and inbox:
+            entry.price = inbox[0].value
+
+
+class Encoding(Guessing):
+    def announce(self, entry, price):
+        entry.say(0, data=price)
+
+
+def run(**settings):
+    return PriceLedger(**PATH | settings, rng=1).run().outcome()
+
+
+def spread(society, mechanism="quorum(size=1)", **switches):
+    return [*society.spread(30, society.at[:1], mechanism, prices=(0, 100), **switches).values()][1:-1]
+
+
+@pytest.mark.parametrize(
+    ("head_start", "uses_channel", "middle"), [(False, False, 45), (True, True, 45), (False, True, None)]
+)
+def test_the_middle_of_a_path_has_a_tie_only_if_the_liar_has_no_advantage(head_start, uses_channel, middle):
+    switches = {"head_start": head_start, "lies_use_channel": uses_channel}
+    society = accord.Society(**LIAR, conduct="stubborn(value=45)", channel="constant(delay=4)", rng=1)
+    assert spread(society, **switches) == [30, 30, middle, 45, 45]
+    assert run(channel="constant(delay=4)", **switches)["false_share"] == (0.6 if middle else 0.4)
+
+
+@pytest.mark.parametrize(
+    ("channel", "false"),
+    [
+        ("constant(delay=150)", 1),
+        ("partition(groups=[[6]], at=0, until=130)", 1),
+        ("partition(groups=[[6]], at=0, until=130, holds=true)", 1),
+        ("loss(p=1)", 0),
+    ],
+)
+def test_a_run_waits_for_the_lie_of_the_only_witness(channel, false):
+    assert run(witnesses=[6], channel=channel, lies_use_channel=True)["false_share"] == false
+
+
+@pytest.mark.parametrize("mechanism", mechanisms)
+def test_the_switch_changes_nothing_if_the_channel_spares_the_lies(mechanism):
+    settings = {"mechanism": mechanism, "channel": "partition(groups=[[0]], at=0, until=3, holds=true)"}
+    with_switch = run(**settings, lies_use_channel=True)
+    assert with_switch == pytest.approx(run(**settings, lies_use_channel=False), nan_ok=True)
+
+
+def test_lies_that_skip_a_faulty_channel_cause_a_warning_unless_the_user_has_chosen():
+    factors = LIAR | {"channel": "loss(p=0.2)"}
+    with pytest.warns(SettingWarning, match="lies skip the channel"):
+        accord.sweep("price-ledger", factors, seed=1)
+    with pytest.warns(SettingWarning, match="lies skip the channel"):
+        spread(accord.Society(**factors, rng=1))
+    accord.sweep("price-ledger", factors | {"lies_use_channel": [False, True]}, seed=1).replay(0)
+    accord.sweep("price-ledger", factors | {"conduct": ["silent", "crash"]}, seed=1)
+
+
+def test_spread_refuses_a_text_as_a_switch():
+    with pytest.raises(accord.InputError, match="head_start='False' is not a truth value"):
+        spread(accord.Society(rng=1), head_start="False")
+
+
+def test_plain_lies_do_not_wait_for_the_witnesses():
+    outcome = run(mechanism=Late)
+    assert (outcome["false_share"], outcome["rounds"]) == (1, 6)
+
+
+def test_lies_that_need_data_wait_with_a_warning():
+    with pytest.warns(SettingWarning, match="the liars waited"):
+        assert run(mechanism=LateWithHops)["false_share"] == 0.4
+    run(mechanism=LateWithHops, conduct="silent")
+
+
+def test_an_announcement_that_ignores_its_price_causes_a_warning():
+    with pytest.warns(SettingWarning, match="no lie was sent, because Guessing"):
+        run(mechanism=Guessing)
+    with pytest.warns(SettingWarning, match="no lie was sent"):
+        accord.sweep("price-ledger", LIAR | {"mechanism": Guessing}, seed=1)
+    with pytest.warns(SettingWarning, match="no lie was sent"):
+        spread(accord.Society(**LIAR, rng=1), Guessing)
+    run(mechanism=Guessing, conduct="silent")
+    run(mechanism=Encoding)
+
+
+@pytest.mark.parametrize("conduct", ["misreport", "misreport + crash(at=9)"])
+@pytest.mark.parametrize("hears_first", [True, False])
+def test_a_conduct_that_lies_in_spread_but_not_in_hear_causes_a_warning(conduct, hears_first):
+    society = accord.Society(**LIAR, conduct=conduct, rng=1)
+    society.agents.set("rate", 40)
+
+    def hear(society):
+        assert society.hear(society.at[5], society.at[6], "rate") == 40
+
+    first, second = (hear, spread) if hears_first else (spread, hear)
+    first(society)
+    with pytest.warns(SettingWarning, match="tells the truth in hear"):
+        second(society)
+
+
+@pytest.mark.parametrize("seed", range(5))
+def test_a_dealer_and_its_neighbours_as_witnesses_give_certified_propagation(seed):
+    """The protocol of Pelc and Peleg for t = 1, with the dealer 0 and the traitor 19."""
+    graph = nx.connected_watts_strogatz_graph(20, 4, 0.4, seed=seed)
+    witnesses = [0, *graph[0]]
+    certified = set(witnesses) - {19}
+    for _ in graph:
+        certified |= {node for node in range(19) if len(certified.intersection(graph[node])) >= 2}
+
+    settings = {"network": graph, "witnesses": witnesses, "mechanism": "quorum(size=2)"}
+    model = PriceLedger(**PATH | settings, rng=1).run()
+    for node in range(19):
+        assert model.ledger(node) == (model.prices[0] if node in certified else None,)
