@@ -548,6 +548,11 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "a run with your mechanism or conduct ends only after a stated number of uneventful rounds",
         lambda scenario: has_own_code((scenario.mechanism, scenario.conduct)),
     ),
+    "waiting-liars": Correction(
+        "price-ledger",
+        "among your own servers, lies without data start in round 1",
+        lambda scenario: False,  # only a repeated run shows whether the liars waited
+    ),
     "worst-witnesses": _PriceLedgerCorrection(
         "price-ledger",
         "the placement worst also tries the witnesses",

@@ -1,4 +1,4 @@
-"""Old runs of the user's code: whether they shared a level, drew the same numbers twice, or had impossible lies.
+"""Old runs of the user's code: whether they shared a level, drew the same numbers twice, or had faulty lies.
 
 Nothing in a folder shows this. A few runs are therefore repeated, and examined.
 """
@@ -15,8 +15,10 @@ from numpy.typing import NDArray
 from ...core.copies import is_immutable
 from ...core.errors import InputError
 from ...models.agreement import AgreementModel
+from ...models.catalogue.price_ledger import PriceLedger
 from ...models.mesa_model.society import Society
 from ...models.mesa_model.society_run import SocietyRun
+from ...models.price_ledger.own_servers import OwnServerRounds
 from ...models.scenario import Scenario
 from ..designs.plan import Plan
 from ..folders.code_changes import list_edited_files
@@ -30,6 +32,7 @@ __all__ = ["find_own_places", "shared_state"]
 
 LEVELS, STREAMS = "own-levels", "own-streams"
 _TRUTH_VALUES = "truth-values"
+_WAITING_LIARS = "waiting-liars"
 _OTHER_NUMBERS = "other numbers"
 """The finding for runs that were right, but whose global random numbers have changed."""
 
@@ -40,6 +43,8 @@ _LOG = getLogger(__name__)
 def shared_state(folder: Path, layout: Layout, plan: Plan, names: Collection[str]) -> set[str]:
     """Return those of the named corrections that concern a folder. Warn if its runs differ, but were right."""
     possible = [LEVELS, STREAMS, _TRUTH_VALUES] if issubclass(plan.model, SocietyRun) else [LEVELS, STREAMS]
+    if issubclass(plan.model, PriceLedger):
+        possible.append(_WAITING_LIARS)
     names = [name for name in possible if name in names]
     if not names or len(plan.points.scenarios) == len(plan.design) or str(folder) in plan.history.opened:
         return set()
@@ -58,6 +63,8 @@ def shared_state(folder: Path, layout: Layout, plan: Plan, names: Collection[str
                         found |= _streams(model)
                     if _TRUTH_VALUES in names and isinstance(model, SocietyRun) and _has_corrected_lie(model):
                         found.add(_TRUTH_VALUES)
+                    if _WAITING_LIARS in names and _have_liars_spoken_first(model):
+                        found.add(_WAITING_LIARS)
                     if LEVELS in names and _carries_over(model, plan.scenario(run // plan.replicates)):
                         found.add(LEVELS)
     except InputError as error:
@@ -87,6 +94,11 @@ def find_own_places(folder: Path, layout: Layout, plan: Plan) -> NDArray[np.int6
 def _has_corrected_lie(model: SocietyRun) -> bool:
     assert isinstance(model.mesa_model, Society)
     return any(topic.has_corrected_lie for topic in model.mesa_model._topics.values())
+
+
+def _have_liars_spoken_first(model: AgreementModel) -> bool:
+    assert isinstance(model, PriceLedger)
+    return isinstance(model.rounds, OwnServerRounds) and model.rounds.have_liars_spoken_first
 
 
 def _streams(model: AgreementModel) -> set[str]:

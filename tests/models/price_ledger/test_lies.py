@@ -34,7 +34,7 @@ class Guessing(Mechanism):
     settles = True
 
     def announce(self, entry, price):
-        entry.say(entry.guess + random.random())
+        entry.say(entry.guess + random.random())  # noqa: S311
 
     def learn(self, entry, inbox):
         if entry.price is None and inbox:
