@@ -29,7 +29,7 @@ mechanisms = Study(
             "watts-strogatz(n=36, k=4, p=0.2)",
             _SCALE_FREE,
         ],
-        "placement": ["random", "highest-degree"],
+        "placement": ["random", "highest-degree(ties=random)"],
         "traitors": [0, 1, 3, 6, 9, 12, 15, 18],
         "mechanism": ["averaging", "trimmed-averaging", "quorum", "signed-quorum", "merkle"],
         "witnesses": 13,

@@ -10,6 +10,7 @@ import accord
 import pytest
 from accord.analysis.reports.report import write_report
 from accord.commands.outcome_lines import show_report
+from accord.docs.examples import rankings
 from accord.experiments.designs.planning import build_plan
 from accord.experiments.studies import studies
 
@@ -27,10 +28,18 @@ def test_it_has_five_panels_with_about_four_links_per_server():
 
 def test_signatures_and_proofs_keep_their_guarantees(small):
     runs = small("mechanisms").runs
-    assert set(runs["placement"]) == {"random", "highest-degree"}
+    assert set(runs["placement"]) == {"random", "highest-degree(ties=random)"}
     assert (runs["traitor_witnesses"] <= 6).all()
     false = runs.groupby("mechanism")["false_share"].max()
     assert set(false.index[false == 0]) == {"signed-quorum", "merkle"}
+
+
+@pytest.mark.slow
+def test_the_page_has_the_rankings_of_the_scale_free_network():
+    docs = Path(accord.__file__).resolve().parent / "docs"
+    assert {panel["network"] for panel in rankings.TOPOLOGIES.values()} == set(STUDY.factors["network"])
+    rows = "\n".join(rankings.generate_rows("Scale-free"))
+    assert rows in (docs / "studies" / "mechanisms.md").read_text(encoding="utf-8")
 
 
 @pytest.mark.usefixtures("blank_figures")
