@@ -22,12 +22,10 @@ def sweep_voters(wait, **options):
     return sweep("price-ledger", factors, seed=1, **options)
 
 
-def test_a_folder_whose_liars_waited_opens_but_does_not_grow():
+def test_a_folder_grows_only_if_its_liars_did_not_wait():
     assert Result.open("wait-10").runs["false_share"].item() < 0.5
     assert sweep_voters(10, replicates=1).runs["false_share"].item() > 0.9
     with pytest.raises(InputError, match="lies without data start in round 1"):
         sweep_voters(10, replicates=2, out="wait-10")
 
-
-def test_a_folder_with_prompt_witnesses_grows():
     assert sweep_voters(0, replicates=2, out="wait-0").counts == {"ok": 2}
