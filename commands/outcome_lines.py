@@ -71,7 +71,7 @@ def show_report(report: "Report") -> None:
     parts = {
         "question": _wrap_paragraphs([first.question] if "?" in first.question else []),
         "answer": _wrap_paragraphs([*first.answer, *(line for text in words for line in text.split("\n"))]),
-        "setting": [line.replace("`", "") for line in first.circumstances],
+        "setting": _wrap_paragraphs(first.circumstances),
         "table": [*_wrap_paragraphs([first.heading]), *plain(first.rows).split("\n")] if has_table else [],
         "caveats": _wrap_paragraphs([" ".join([*first.caveats, *(first.signs if has_table else ())])]),
     }

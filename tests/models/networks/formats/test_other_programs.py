@@ -119,5 +119,5 @@ def test_a_table_of_parties_has_an_encoding():
 
 def test_a_note_says_how_to_keep_weights_that_are_listed_both_ways():
     path = write_file("A,+TX1 B,+CA2 3\nB,+CA2 A,+TX1 3\nA,+TX1 C7 5\nC7 A,+TX1 5\n")
-    assert "directed=true keeps them" in " ".join(network(path).notes)
+    assert "directed=true and link-delay keep them" in " ".join(network(path).notes)
     assert sorted(network(path, directed=True).edge_weights) == [3, 3, 5, 5]
