@@ -202,4 +202,5 @@ def test_a_sweep_prints_its_summary_and_a_study_its_answer(
     assert called("run", "rubinstein", "--small", "--out", str(tmp_path / "b")) == 0
     printed = capsys.readouterr().out.partition("answer")[2].partition("\nreport ")[0]
     written = (tmp_path / "b" / "report.md").read_text().partition("## Answer")[2].partition("\n![")[0]
-    assert printed.split() == written.replace("`", "").replace("\\", "").split() != []
+    answer, setting = printed.split("\nsetting ")
+    assert (answer + setting).split() == written.replace("`", "").replace("\\", "").split() != []
