@@ -39,20 +39,19 @@ opinion_rules = Study(
     record=(),
     measures=("tolerance",),
     answer=Answer(
-        "On one dense network, W-MSR, the trimmed mean and the Sznajd rule tolerated up to {most} traitors in every "
-        "run, whichever lie was tested. Plain averaging and the voter rule never tolerated stubborn traitors, and the "
-        "rule `min` succeeded only because no lie was below the honest opinions.",
+        "On one dense network, W-MSR and the trimmed mean tolerated up to {most} traitors in every run, whichever lie "
+        "was tested. Plain averaging and the voter rule never tolerated stubborn traitors, and the Sznajd rule did not "
+        "reliably tolerate two. The rule `min` succeeded only because no lie was below the honest opinions.",
         most=cell("traitors", of_rows="greatest"),
-        resilient=cell(
-            "tolerated", where="rule in ['w-msr', 'trimmed-mean', 'sznajd', 'min']", of_rows="least"
-        ),
+        resilient=cell("tolerated", where="rule in ['w-msr', 'trimmed-mean', 'min']", of_rows="least"),
         plain=cell(
             "tolerated",
             conduct="stubborn(value=2.0)",
             where="rule in ['linear', 'voter']",
             of_rows="greatest",
         ),
-        holds="resilient == 1 and plain == 0",
+        pair=cell("tolerated", conduct="stubborn(value=2.0)", rule="sznajd", traitors=2),
+        holds="resilient == 1 and plain == 0 and pair < 1",
     ),
     small=Small(factors={"traitors": [0, 2], "conduct": ["stubborn(value=2)", "silent"]}, replicates=2),
 )

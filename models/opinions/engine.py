@@ -98,7 +98,12 @@ class Opinions:
         for run, each in enumerate(settings):
             self.honest[each.traitors, run] = False
         self._statistics = Statistics(layout, self.honest)
-        self._replaced = replaced = Replacements(layout, [each.traitors for each in settings], self.honest)
+        self._replaced = replaced = Replacements(
+            layout,
+            [setting.traitors for setting in settings],
+            self.honest,
+            has_chains=rule.contact is Contact.CHAIN,
+        )
         self.runs, self.speakers, self.listeners = replaced.runs, replaced.speakers, replaced.listeners
         lies = np.bincount(self.runs, minlength=layout.runs)
         self._luck = [(each.luck, int(number)) for each, number in zip(settings, lies, strict=True)]

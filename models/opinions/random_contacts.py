@@ -78,7 +78,7 @@ class RandomContacts:
         if is_compiled and self._has_loop:
             return self._looped(before, chances)
         meetings = Meetings.draw(self._rule, self._layout, chances, self._odds)
-        lies = self._lies(meetings.speakers, meetings.told)
+        lies = self._lies(meetings.speakers, self._find_addressees(meetings))
         self.sent = self._count(meetings, lies, quotes)
         contact = self._rule.contact
         if contact is Contact.PUSH:
@@ -179,6 +179,17 @@ class RandomContacts:
         """Return the opinions that listeners hear, in the shape of `speakers`."""
         heard = state[speakers]
         return heard if lies is None else np.where(lies >= 0, quotes[lies], heard)
+
+    def _find_addressees(self, meetings: Meetings) -> Indices:
+        """Return the party for which each opinion is meant, in the shape of the speakers.
+
+        Traitors tell each other the truth. But if two of them form a chain, both address its honest listener.
+        """
+        if self._rule.contact is not Contact.CHAIN or not len(self._keys):
+            return meetings.told
+        listeners = meetings.listeners[:, :, None]
+        is_between_traitors = ~self._honest[meetings.speakers] & ~self._honest[meetings.told]
+        return np.where(is_between_traitors & self._honest[listeners], listeners, meetings.told)
 
     def _lies(self, speakers: Indices, told: Indices) -> Indices | None:
         """Return for each opinion that is heard the index of a traitor's quote, or -1; None without traitors."""

@@ -20,7 +20,8 @@ class Replacements:
     """The links on which listeners do not hear the speaker's current opinion.
 
     The q links from traitors to honest neighbours come first, ordered by run. The links with a delay follow. Quotes of
-    traitors have no delay. `traitors` has the node ids in each run, and `honest` has the shape (n, R).
+    traitors have no delay. `traitors` has the node ids in each run, and `honest` has the shape (n, R). With
+    `has_chains`, a traitor also has a quote for each honest party that hears it through another traitor.
 
     Attributes
     ----------
@@ -32,9 +33,18 @@ class Replacements:
         The numbers of the speaker and the listener on each link, as parties of the layout.
     """
 
-    def __init__(self, layout: Layout, traitors: Sequence[Indices], honest: NDArray[np.bool_]) -> None:
+    def __init__(
+        self,
+        layout: Layout,
+        traitors: Sequence[Indices],
+        honest: NDArray[np.bool_],
+        *,
+        has_chains: bool = False,
+    ) -> None:
         self._layout = layout
-        run, speaker, listener, self.turn = _list_traitor_links(layout, traitors, honest)
+        run, speaker, listener, self.turn = _list_traitor_links(
+            layout, traitors, honest, has_chains=has_chains
+        )
         self.runs, self.speakers, self.listeners = run, speaker % layout.n, listener % layout.n
         self._late = _late(layout, honest)
         run, speaker, listener = (
@@ -66,25 +76,55 @@ class Replacements:
 
 
 def _list_traitor_links(
-    layout: Layout, traitors: Sequence[Indices], honest: NDArray[np.bool_]
+    layout: Layout, traitors: Sequence[Indices], honest: NDArray[np.bool_], *, has_chains: bool
 ) -> tuple[Indices, Indices, Indices, Values]:
     """Return run, speaker, listener and `turn` of each link from a traitor to an honest neighbour."""
     if not any(len(each) for each in traitors):  # listing the links is slow for large networks
         nobody = np.zeros(0, dtype=np.intp)
         return nobody, nobody, nobody, np.zeros(0)
-    first, hearers = layout.hearers
+
     run = np.repeat(np.arange(layout.runs), [len(each) for each in traitors])
     speaker = layout.row(np.concatenate(traitors).astype(np.intp), run)
-    degree = first[speaker + 1] - first[speaker]
-    order = np.arange(degree.sum()) - np.repeat(np.cumsum(degree) - degree, degree)
-    listener = hearers[np.repeat(first[speaker], degree) + order]
-    traitor = np.repeat(np.arange(len(speaker)), degree)
+    traitor, listener = _list_hearers(layout, speaker)
+    if has_chains:
+        traitor, listener = _add_chains(layout, traitor, listener, ~honest[listener % layout.n, run[traitor]])
+
     is_honest = honest[listener % layout.n, run[traitor]]
     traitor, listener = traitor[is_honest], listener[is_honest]
     listeners = np.bincount(traitor, minlength=len(speaker))
     start = np.cumsum(listeners) - listeners
     turn = (np.arange(len(traitor)) - start[traitor]) / np.maximum(listeners[traitor] - 1, 1)
     return run[traitor], speaker[traitor], listener, turn
+
+
+def _list_hearers(layout: Layout, speakers: Indices) -> tuple[Indices, Indices]:
+    """Return the index in `speakers` and the listener's row for each link on which one of these rows is heard."""
+    first, hearers = layout.hearers
+    degree = first[speakers + 1] - first[speakers]
+    order = np.arange(degree.sum()) - np.repeat(np.cumsum(degree) - degree, degree)
+    listener = hearers[np.repeat(first[speakers], degree) + order]
+    return np.repeat(np.arange(len(speakers)), degree), listener
+
+
+def _add_chains(
+    layout: Layout, traitor: Indices, listener: Indices, is_relay: NDArray[np.bool_]
+) -> tuple[Indices, Indices]:
+    """Return the pairs of a traitor and a listener, including all who hear the listeners that are relays."""
+    is_relay = is_relay & (
+        np.bincount(traitor)[traitor] < layout.n - 1
+    )  # otherwise, all hear the traitor already
+    if not is_relay.any():
+        return traitor, listener
+
+    from scipy.sparse import csr_array
+
+    first, hearers = layout.hearers
+    links = csr_array((np.ones(len(hearers)), hearers, first), shape=(layout.rows, layout.rows))
+    shape = (traitor[-1] + 1, layout.rows)
+    direct = csr_array((np.ones(len(traitor)), (traitor, listener)), shape=shape)
+    relays = csr_array((np.ones(is_relay.sum()), (traitor[is_relay], listener[is_relay])), shape=shape)
+    reached = (direct + relays @ links).sorted_indices().tocoo()
+    return reached.row.astype(np.intp), reached.col.astype(np.intp)
 
 
 def _late(layout: Layout, honest: NDArray[np.bool_]) -> tuple[Indices, Indices, Indices, Indices]:

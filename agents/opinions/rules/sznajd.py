@@ -2,10 +2,11 @@
 
 **Rule.** A random party hears a random neighbour, and another random neighbour of this neighbour. If both have the same
 opinion, the party adopts it. Otherwise, it keeps its own. With `divided`, it then adopts the opinion of the second one.
-Opinions can be categories.
-**Guarantee.** The opinions stay among the initial ones. On a long ring, the opinion with the initial share p wins with
-the probability p^2 / (p^2 + (1 - p)^2). On complete networks, the opinion with the greater initial share almost always
-wins. Runs in which no two neighbours agree do not end: for example, a ring with alternating opinions.
+Opinions can be categories. If both are traitors, both lie to the party, and they convince it if their lies are equal.
+**Guarantee.** Without traitors, the opinions stay among the initial ones. On a long ring, the opinion with the initial
+share p wins with the probability p^2 / (p^2 + (1 - p)^2). On complete networks, the opinion with the greater initial
+share almost always wins. Runs in which no two neighbours agree do not end: for example, a ring with alternating
+opinions.
 **Cost.** Two opinions for each meeting.
 **Names.** Sznajd model, united we stand divided we fall, outflow dynamics. The paper of 2000 [1]_ also has a rule for
 pairs that disagree, which `divided` adds. The default is the later and more common form without it [2]_. In the papers,

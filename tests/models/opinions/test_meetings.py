@@ -54,7 +54,8 @@ def test_a_step_is_a_loop_over_its_meetings(rule: Rule, traitors: int) -> None:
         ):
             after = []
             for i, heard, to, number in zip(listeners, speakers, told, luck, strict=True):
-                opinions = np.array([said.get((j, k), x[j]) for j, k in zip(heard, to, strict=True)])
+                addressees = np.where(to < traitors, i, to)  # two traitors both lie to the listener
+                opinions = np.array([said.get((j, k), x[j]) for j, k in zip(heard, addressees, strict=True)])
                 more = {"luck": number} if "luck" in rule.needs() else {}
                 after.append(rule(x[i], opinions, np.full(len(opinions), 0.5), **more))
             x[listeners] = after

@@ -32,3 +32,27 @@ def test_a_divided_pair_convinces_in_the_paper_of_2000() -> None:
     pairs = {"own": [0, 1, 0, 1], "heard": [[1, 1, 0, np.nan], [0, 0, 1, 1]]}
     assert Sznajd(divided=True)(pairs["own"], pairs["heard"], [1 / 3, 1 / 3]).tolist() == [0, 0, 1, 1]
     assert Sznajd()(pairs["own"], pairs["heard"], [1 / 3, 1 / 3]).tolist() == pairs["own"]
+
+
+@pytest.mark.parametrize(
+    ("conduct", "expected"),
+    [
+        ({"0": "stubborn(value=2)", "1": "stubborn(value=2)"}, 2),
+        ({"0": "stubborn(value=3)", "1": "stubborn(value=2)"}, 0),
+        ({"0": "silent", "1": "stubborn(value=1)"}, 0),
+    ],
+)
+def test_two_linked_traitors_convince_only_with_equal_lies(conduct: dict[str, str], expected: float) -> None:
+    settings = {"network": "path(n=4)", "initial": "given(values=[1, 1, 0, 0])", "max_steps": 60}
+    model = Averaging(rule="sznajd", conduct=conduct, rng=1, **settings).run()
+    assert model.opinions[2:].tolist() == [expected, expected]
+
+
+@pytest.mark.parametrize("network", ["ring(n=9)", "random-regular(n=10, d=3)"])
+def test_pairs_of_traitors_lie_alike_in_a_batch(network: str) -> None:
+    scenario = Averaging.Scenario(
+        network=network, rule="sznajd", initial="bits", traitors=5, conduct="equivocating", max_steps=8
+    )
+    seeds = [Seed(1, replicate) for replicate in range(4)]
+    singles = [record for seed in seeds for record in Averaging.run_many(scenario, [seed], ["parties"])]
+    assert list(Averaging.run_many(scenario, seeds, ["parties"])) == singles
