@@ -11,6 +11,7 @@ order. A server that lacks some writes waits for `patience` rounds, and then ask
 requests without any progress, it stops until the owner sends another message that shows missing writes. A server that
 has answered 100 requests of another one without seeing any progress pauses for `patience` / 2 rounds after each further
 answer to it. Otherwise, a liar that replies to forwarded writes with new requests would cause ever more messages.
+The ids determine which server a client asks first, so renumbering the servers can change the results.
 **Guarantee.** Safety holds with any number of lying servers, whatever the network does: the owner accepts no false
 claim, unless hashes collide. A claim from an earlier version of the disk also counts as false. Liveness needs a network
 that delivers every message, and n >= f + 1 servers, so that at least one of them is honest. A write ends when n - f

@@ -18,6 +18,7 @@ therefore draw from n different timeouts once term x `patience` x the length of 
 With `pre_vote`, a server first asks the others whether they would vote for it. They agree if its log is up to date, and
 if they have not heard from a leader for `patience` rounds. Only with a majority does it begin a new term. A server that
 was disconnected can therefore not depose the leader when it returns [2]_.
+The ids determine which server a client asks first, so renumbering the servers can change the results.
 **Guarantee.** The protocol needs n > 2f servers. Up to f of them may crash, and may recover with the data that they
 persisted. Messages may be lost, late or duplicated. All servers then commit the same entries, and committed entries are
 never lost. Once messages arrive within a bound well below `patience`, the servers elect a leader and answer the

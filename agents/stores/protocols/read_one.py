@@ -4,6 +4,7 @@
 its answer, it asks the next server. To write, a client asks one server for its stamp, and sends its value with a
 greater stamp to all servers. It waits for the answers of all servers, but at most two rounds. A server that has not
 answered after two rounds has crashed.
+The ids determine which server a client asks first, so renumbering the servers can change the results.
 **Guarantee.** The protocol needs synchronous rounds and n > f servers, of which up to f may crash. Any number of
 clients may crash. Registers are then regular, and every command is answered. During a write, some servers have the new
 value and others do not. One read may then return the new value, and a later read the old one. With `repair`, a read

@@ -51,8 +51,8 @@ class LegislatureScenario(PartyScenario):
     )
     recognition: Literal["random", "rotating", "fixed", "proportional"] = Field(
         "random",
-        description="choice of the proposer: at random (random), in turn (rotating), always the first node "
-        "(fixed), or at random in proportion to the weights (proportional)",
+        description="choice of the proposer: at random (random), in the order of the nodes (rotating), "
+        "always the first node (fixed), or at random in proportion to the weights (proportional)",
     )
     probabilities: Annotated[PerMember, *per_member] = _for_members(
         "probability that each member is the random proposer, as a list or by name; the numbers are divided by their "

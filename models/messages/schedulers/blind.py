@@ -3,6 +3,7 @@
 **Order.** The parties whose messages are delayed are the victims. A message from or to a victim arrives only when no
 other message can arrive. Otherwise the order is random. While a timer is set and the channel promises a bound, the
 victims' messages still arrive within this bound, after the other messages.
+By default, party 0 is the only victim.
 **Effect.** The other parties have to work without the victims, as if the victims had crashed. Later they receive the
 victims' old messages all at once. This reveals protocols that treat a slow party as faulty. It also reveals protocols
 that wait for more than n - f of the n parties, although f parties may be faulty.

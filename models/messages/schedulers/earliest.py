@@ -1,7 +1,9 @@
 """Events happen in the order of their times.
 
 **Order.** The event with the earliest time is next. At equal times, messages come before timers, and messages that were
-sent earlier come first.
+sent earlier come first. Parties start in the order of their ids. If delays are equal, parties with lower ids are
+therefore heard first, which can decide a protocol that waits for only some messages. The scheduler `random` and
+channels with random delays favour nobody.
 **Names.** Discrete-event simulation, fair scheduler, first come first served.
 
 References
