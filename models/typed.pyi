@@ -663,7 +663,7 @@ class Legislature(_Legislature):
             network: network of members; a proposer can only give shares to its neighbours; directions are ignored
             weights: number of votes of each member, such as [2, 1, 1] or {ann: 2, bob: 1, carl: 1}; other members have one vote; without a network, the weights define the members
             quota: number of votes that pass a proposal, including the proposer's own vote; as a number, as the least share of all votes (0.65 or 65%), or as majority (more than half of all votes), two-thirds or unanimity
-            recognition: choice of the proposer: at random (random), in turn (rotating), always the first node (fixed), or at random in proportion to the weights (proportional)
+            recognition: choice of the proposer: at random (random), in the order of the nodes (rotating), always the first node (fixed), or at random in proportion to the weights (proportional)
             probabilities: probability that each member is the random proposer, as a list or by name; the numbers are divided by their sum; by default, they are equal
             discount: discount factor of all members for each round
             discounts: discount factors of single members, as a list or by name; they replace `discount` for these members
@@ -992,6 +992,7 @@ class PriceLedger(_PriceLedger):
         relative_tolerance: float = 0.01,
         parties: Table | None | str | Any = None,
         channel: Channel | str | Mapping[Any, Any] | type[Channel] = 'constant',
+        lies_use_channel: bool = False,
         resends: int = 0,
         patience: int = 100,
         rng: Any = None,
@@ -1018,7 +1019,8 @@ class PriceLedger(_PriceLedger):
             guess_error: greatest error of a server's private guess, as a share of the true price
             relative_tolerance: greatest error of an entry that counts as true, as a share of the true price
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
-            channel: losses, delays and partitions of the honest messages; lies always arrive in the next round
+            channel: losses, delays and partitions of the honest messages, and with lies_use_channel also of the lies
+            lies_use_channel: whether the channel also delays and loses lies; otherwise, they arrive in the next round
             resends: number of further rounds in which a server sends each vote, proof or announcement again
             patience: number of uneventful rounds that end a run which may not be over, such as one with your code
         """
