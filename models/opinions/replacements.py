@@ -110,16 +110,16 @@ def _add_chains(
     layout: Layout, traitor: Indices, listener: Indices, is_relay: NDArray[np.bool_]
 ) -> tuple[Indices, Indices]:
     """Return the pairs of a traitor and a listener, including all who hear the listeners that are relays."""
-    is_relay = is_relay & (
-        np.bincount(traitor)[traitor] < layout.n - 1
-    )  # otherwise, all hear the traitor already
+    is_heard_by_all = np.bincount(traitor)[traitor] >= layout.n - 1
+    is_relay = is_relay & ~is_heard_by_all
     if not is_relay.any():
         return traitor, listener
 
     from scipy.sparse import csr_array
 
     first, hearers = layout.hearers
-    links = csr_array((np.ones(len(hearers)), hearers, first), shape=(layout.rows, layout.rows))
+    listed = hearers[np.arange(len(hearers))]
+    links = csr_array((np.ones(len(listed)), listed, first), shape=(layout.rows, layout.rows))
     shape = (traitor[-1] + 1, layout.rows)
     direct = csr_array((np.ones(len(traitor)), (traitor, listener)), shape=shape)
     relays = csr_array((np.ones(is_relay.sum()), (traitor[is_relay], listener[is_relay])), shape=shape)
