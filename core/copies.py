@@ -20,7 +20,8 @@ from weakref import ref
 import numpy as np
 from pydantic import Field
 
-from .named_objects import is_library, named_in
+from .code_owners import is_user_code
+from .named_objects import named_in
 from .parameters import Parameters, is_of_accord
 
 __all__ = [
@@ -70,7 +71,7 @@ def _is_sentinel(value: Any) -> bool:
     kind: Any = type(value)
     if kind.__eq__ is not object.__eq__ or hasattr(kind, "__next__") or callable(value):
         return False
-    is_closed = is_library(str(kind.__module__)) or not hasattr(value, "__dict__")
+    is_closed = not is_user_code(str(kind.__module__)) or not hasattr(value, "__dict__")
     return is_closed and all(name.startswith("__") for name in dir(value))
 
 

@@ -2,9 +2,10 @@
 
 import re
 import sys
-import sysconfig
 from contextlib import suppress
 from pathlib import Path
+
+from .code_owners import find_installed_package, is_local_file, is_user_code
 
 __all__ = ["place_in"]
 
@@ -49,8 +50,10 @@ def _name_cell(file: str) -> str:
 
 
 def _is_of_user(path: Path, package: Path) -> bool:
-    is_installed = {"site-packages", "dist-packages"} & {*path.parts}
-    if is_installed or path.is_relative_to(sysconfig.get_path("stdlib")):
+    if installed := find_installed_package(str(path)):
+        # a stored traceback can name a package that this process has not imported
+        return installed in sys.modules and is_user_code(installed)
+    if not is_local_file("", str(path)):
         return False
     if not path.is_relative_to(package):
         return True

@@ -17,7 +17,9 @@ from typing import Any
 
 import numpy as np
 
-__all__ = ["is_library", "named_in", "remembering"]
+from .code_owners import is_user_code
+
+__all__ = ["named_in", "remembering"]
 
 _ATOMS = {bool, int, float, complex, str, bytes, type(None), CodeType, FrameType, BuiltinFunctionType}
 _CONTAINERS = list, tuple, dict, set, frozenset, deque
@@ -50,14 +52,6 @@ def remembering() -> Iterator[None]:
         _memories.pop()
 
 
-@lru_cache(maxsize=1024)
-def is_library(module: str) -> bool:
-    """Return whether a module belongs to accord, Python or an installed package."""
-    file = str(getattr(sys.modules.get(module), "__file__", ""))
-    is_installed = module != "__main__" and ("site-packages" in file or "dist-packages" in file)
-    return is_installed or module.partition(".")[0] in {"accord", *sys.stdlib_module_names}
-
-
 def _search_with_cache(search: Callable[[list[Any]], Any], roots: list[Any]) -> Any:
     memory = next(iter(_memories), {})
     key = search, *map(id, roots)
@@ -86,7 +80,7 @@ def _contents(values: list[Any], seen: dict[int, Any] | None = None) -> tuple[di
                 values += value.ravel().tolist() if value.dtype.hasobject else []
             else:
                 values += [kind, *gc.get_referents(value)]
-                has_identity = kind.__eq__ is object.__eq__ or not is_library(str(kind.__module__))
+                has_identity = kind.__eq__ is object.__eq__ or is_user_code(str(kind.__module__))
                 if has_identity and not issubclass(kind, (Enum, *_CONTAINERS)):
                     objects[id(value)] = value
     return objects, code
@@ -95,10 +89,6 @@ def _contents(values: list[Any], seen: dict[int, Any] | None = None) -> tuple[di
 def _find_reachable_objects(roots: list[Any]) -> dict[int, Any]:
     """Return the objects that some code can refer to. It begins with the class of the model."""
     constructors = [vars(kind).get("__init__") for kind in roots[0].__mro__]
-    home = {str(roots[0].__module__).partition(".")[0]} - {"accord", "mesa"}  # the model can be installed
-
-    def is_followed(module: Any) -> bool:
-        return str(module).partition(".")[0] in home or not is_library(str(module))
 
     reached, seen, names, modules, values = dict[int, Any](), dict[int, Any](), set[str](), [], roots
     while True:
@@ -109,10 +99,13 @@ def _find_reachable_objects(roots: list[Any]) -> dict[int, Any]:
         values = []
         for thing in code:
             if isinstance(thing, ModuleType):
-                modules += [thing] if is_followed(thing.__name__) else []
+                modules += [thing] if is_user_code(thing.__name__) else []
             elif isinstance(thing, type):
-                values += [*thing.__bases__, *(_attributes(thing) if is_followed(thing.__module__) else ())]
-            elif is_followed(thing.__globals__.get("__name__")):
+                values += [
+                    *thing.__bases__,
+                    *(_attributes(thing) if is_user_code(str(thing.__module__)) else ()),
+                ]
+            elif is_user_code(str(thing.__globals__.get("__name__"))):
                 uses = _uses(thing.__code__)
                 names |= {name for _, name in uses}
                 values += _variables(thing, uses)

@@ -10,10 +10,10 @@ from functools import cached_property
 from types import CodeType, FunctionType, GetSetDescriptorType, MemberDescriptorType, ModuleType
 from typing import Any
 
+from ...core.code_owners import is_user_code
 from ...core.pickling import is_importable
 from ..user_code.level_contents import read_closure_variables
 from ..user_code.loaded_code import function_checksum
-from ..user_code.user_modules import is_users, is_users_file
 from ..user_code.value_checksums import compute_value_checksum
 
 __all__ = [
@@ -88,7 +88,7 @@ def is_shared(name: str) -> bool:
     if getattr(getattr(module, "__spec__", None), "_initializing", False):  # its import starts the sweep
         return False
     # a package without `__init__.py` has no file
-    return is_users(module) or any(is_users_file(name, folder) for folder in vars(module).get("__path__", ()))
+    return is_user_code(name) and bool(vars(module).get("__file__") or vars(module).get("__path__"))
 
 
 def members_of(owner: Any, key: Key) -> Iterator[tuple[Key, Any]]:
@@ -120,7 +120,7 @@ def _is_imported(module: str, name: str, value: Any) -> bool:
         return isinstance(value, ModuleType) and value.__name__ == f"{module}.{name}"
     # `vars` would load lazy modules
     plain = [other for other in sys.modules.copy().values() if type(other) is ModuleType]
-    return any(vars(other).get(name) is value and not is_users(other) for other in plain)
+    return any(vars(other).get(name) is value and not is_user_code(other.__name__) for other in plain)
 
 
 def owner_of(key: Key) -> Any:
@@ -163,7 +163,7 @@ def _identity(thing: type | FunctionType | ModuleType) -> Any:
         key = (str(thing.__module__), *thing.__qualname__.split("."))
         return [key, owner_of((*key, "")) is thing]
     home = sys.modules.get(thing.__globals__.get("__name__", ""))
-    if home is not None and not is_users(home):
+    if home is not None and not is_user_code(home.__name__):
         return [thing.__module__, vars(thing).get("__wrapped__")]
     return [
         thing.__name__,

@@ -22,7 +22,7 @@ from typing import Any
 
 import numpy as np
 
-from ...core.named_objects import is_library
+from ...core.code_owners import is_user_code
 from ...core.pickling import CACHED, Pickler, is_importable
 from ..user_code.loaded_code import nested_code
 from ..user_code.own_modules import FINDER
@@ -156,7 +156,7 @@ class _NotingPickler(Pickler):
         self._search = search
 
     def reducer_override(self, value: Any) -> Any:
-        if type(value) is CACHED and value.cache_info().currsize and not is_library(str(value.__module__)):
+        if type(value) is CACHED and value.cache_info().currsize and is_user_code(str(value.__module__)):
             self._search.caches[getattr(value, "__qualname__", "a function")] = _reads_script(value)
         reduced = super().reducer_override(value)
         if reduced is NotImplemented:  # otherwise, the pickle has the code, and the worker needs no module

@@ -4,8 +4,8 @@ The search begins with the model and the levels. It follows the globals, closure
 attributes of classes, and the code inside these values. Of a module or an object with settings, only the attributes
 count that the code names. The search does not ask what the code does with a value. A repeated run shows this.
 
-The search does not enter libraries. An installed package that defines a model, an agent or a part of a scenario is not
-a library in this sense, and counts as code of the user.
+The search enters only the user's code, as `accord.core.code_owners` defines it. It enters an installed package when it
+meets one of the package's models, agents or parts, or else at the end. Stored checksums depend on this order.
 """
 
 import os
@@ -32,6 +32,7 @@ from ...agents.bargaining.tactics.negmas import Negmas
 from ...agents.party.dealing import HOOKS
 from ...core.by_party import walk_named_parts
 from ...core.catalogue import GUESTS, OWN
+from ...core.code_owners import extends_framework, is_local_file, is_local_module, is_user_code
 from ...core.parameters import Parameters, has_own_code, is_of_accord
 from ...core.permissions import is_existing_permitted_file
 from ...core.signatures import read_annotations
@@ -40,7 +41,7 @@ from ...models.files import line_end_digests
 from .level_contents import read_closure_variables
 from .loaded_code import function_checksum, instructions, is_edited, nested_code
 from .origins import BYTECODE, INCOMPLETE, INPUT, LOADED, VALUE
-from .user_modules import OWN_PACKAGE, is_users, is_users_file
+from .user_modules import OWN_PACKAGE
 from .value_checksums import compute_value_checksum
 
 __all__ = ["ReadValues"]
@@ -48,7 +49,6 @@ __all__ = ["ReadValues"]
 _INTERNAL = re.compile(r"__[a-z_]+__|_abc_impl|model_config|told_apart_by")
 _GENERATED = re.compile("__create_fn__|.*__annotate__")  # by Python
 _GENERATORS = Random, np.random.Generator, np.random.RandomState  # they may have no seed
-_FRAMEWORKS = {"accord", "mesa", "negmas"}
 _MOST_PATHS = 100  # of a value; a table can have millions of texts
 
 
@@ -75,18 +75,17 @@ class ReadValues:
             [model.mesa_class] if hasattr(model, "mesa_class") else [model, model.Scenario]
         )
         self._home = ""
-        self._packages: set[str] = set()  # installed packages that count as code of the user
+        self._packages: set[str] = set()  # the user's installed packages that the search has entered
         self._skipped: dict[str, list[Any]] = defaultdict(list)  # the code of other packages
         self._level([*levels], is_own=not is_of_accord(model))
         self._level([*parameters], is_own=True)
+
         seen: dict[int, Any] = {}
-        while self._waiting or (named := self._names & self._unnamed.keys()):
-            if not self._waiting:
-                for name, owner, attribute in self._unnamed.pop(min(named)):
-                    self._attribute(name, owner, attribute)
-            elif id(thing := self._waiting.pop()) not in seen:
-                seen[id(thing)] = thing
-                self._code(thing)
+        self._follow_waiting_code(seen)
+        while packages := [*filter(is_user_code, self._skipped)]:
+            self._enter_package(min(packages))
+            self._follow_waiting_code(seen)
+
         for name in filter(str.isupper, self._names if self._names & {"environ", "getenv"} else ()):
             self._found[f"{INPUT}the variable {name}"].add(compute_value_checksum(os.getenv(name)))
         self.checksums = {key: " ".join(sorted(found)) for key, found in sorted(self._found.items())}
@@ -125,6 +124,20 @@ class ReadValues:
                     assign()
 
         return restore
+
+    def _follow_waiting_code(self, seen: dict[int, Any]) -> None:
+        while self._waiting or (named := self._names & self._unnamed.keys()):
+            if not self._waiting:
+                for name, owner, attribute in self._unnamed.pop(min(named)):
+                    self._attribute(name, owner, attribute)
+            elif id(thing := self._waiting.pop()) not in seen:
+                seen[id(thing)] = thing
+                self._code(thing)
+
+    def _enter_package(self, package: str) -> None:
+        self._packages.add(package)
+        for skipped in self._skipped.pop(package):
+            self._code(skipped)
 
     def _level(self, level: Any, *, is_own: bool) -> None:
         """Add the code in a level, and the files that parameters of the user's code name."""
@@ -171,7 +184,7 @@ class ReadValues:
 
     def _is_tracked(self, thing: type | FunctionType | ModuleType) -> bool:
         """Return whether the search enters a class, a function or a module."""
-        return _is_own(thing) or _find_package(thing) in self._packages
+        return _is_local(thing) or _find_package(thing) in self._packages
 
     def _code(self, thing: Any) -> None:
         if isinstance(thing, FunctionType):  # a decorator of a library can hold the user's code
@@ -181,10 +194,8 @@ class ReadValues:
         if not self._is_tracked(thing):
             package = _find_package(thing)
             self._skipped[package].append(thing)
-            if package not in _FRAMEWORKS and _extends_framework(thing):
-                self._packages.add(package)
-                for skipped in self._skipped.pop(package):
-                    self._code(skipped)
+            if extends_framework(thing) and is_user_code(package):
+                self._enter_package(package)
         elif isinstance(thing, FunctionType):
             self._function(thing)
         elif isinstance(thing, type):
@@ -213,7 +224,7 @@ class ReadValues:
             members = {name: value for name, value in members.items() if name[0] != "_"}
             defaults = {name: member.value for name, member in kind.__members__.items()}
         # a library can call any method of its subclasses, but Mesa calls only its own and those that the user names
-        is_closed = all(_is_own(base) or base.__module__.startswith("mesa.") for base in kind.__mro__[:-1])
+        is_closed = all(_is_local(base) or base.__module__.startswith("mesa.") for base in kind.__mro__[:-1])
         counted = {*defaults}
         for name in sorted(members.keys() - defaults.keys()):
             is_new = not (name[:2] == "__" or any(hasattr(base, name) for base in kind.__bases__))
@@ -273,15 +284,17 @@ class ReadValues:
                 with suppress(Exception):  # the runs report a module that cannot be imported
                     spec: Any = find_spec(name.partition(".")[0])
                     is_known = name.startswith(OWN_PACKAGE) or spec.name in self._packages
-                    if is_known or is_users_file(spec.name, spec.origin):
+                    if is_known or is_local_file(spec.name, spec.origin):
                         self._waiting.append(import_module(name))
+                    elif name in sys.modules:
+                        self._skipped[spec.name].append(sys.modules[name])
 
     def _read(self, name: str, value: Any, names: Collection[str]) -> None:
         """Add a variable of a function that has some names."""
         if _is_plain_object(value) and any(attribute in names for attribute in dir(value)):
             self._waiting.append(type(value))
             self._where_named(name, value, vars(value))
-        elif isinstance(value, ModuleType) and is_users(value):
+        elif isinstance(value, ModuleType) and is_local_module(value):
             self._waiting.append(value)
         elif isinstance(value, FunctionType) and self._is_tracked(value):
             self._waiting.append(value)
@@ -302,10 +315,10 @@ def _methods_in(member: Any) -> list[FunctionType]:
     return [part for part in parts if isinstance(part, FunctionType)]
 
 
-def _is_own(thing: type | FunctionType | ModuleType) -> bool:
-    """Return whether a class, a function or a module comes from a script, a notebook or a file of the user."""
+def _is_local(thing: type | FunctionType | ModuleType) -> bool:
+    """Return whether a class, a function or a module comes from a script, a notebook or a local file."""
     module = sys.modules.get(_find_module_name(thing))
-    return module is None or is_users(module)  # a worker can have a class without its module
+    return module is None or is_local_module(module)  # a worker can have a class without its module
 
 
 def _find_module_name(thing: type | FunctionType | ModuleType) -> str:
@@ -322,11 +335,6 @@ def _find_package(thing: type | FunctionType | ModuleType) -> str:
     return _find_module_name(thing).partition(".")[0]
 
 
-def _extends_framework(thing: object) -> bool:
-    """Return whether something is a class that derives from one of accord, Mesa or NegMAS."""
-    return isinstance(thing, type) and any(_find_package(base) in _FRAMEWORKS for base in thing.__mro__)
-
-
 def _find_guests(level: Parameters) -> list[type]:
     """Return the imported NegMAS agents that a level or its parts name as "module:Class"."""
     if not GUESTS:
@@ -339,5 +347,5 @@ def _find_guests(level: Parameters) -> list[type]:
 def _is_plain_object(value: Any) -> bool:
     """Return whether no library uses the attributes of an object."""
     kind = type(value)
-    is_open = kind in (Namespace, SimpleNamespace) or all(map(_is_own, kind.__mro__[:-1]))
+    is_open = kind in (Namespace, SimpleNamespace) or all(map(_is_local, kind.__mro__[:-1]))
     return is_open and hasattr(value, "__dict__")

@@ -15,11 +15,11 @@ from typing import Any
 
 import numpy as np
 
+from ...core.code_owners import is_local_module
 from ...core.copies import GLOBAL_GENERATORS
 from ...core.parameters import Parameters, is_of_accord
 from .level_contents import compute_object_checksum, read_closure_variables
 from .origins import INCOMPLETE
-from .user_modules import is_users
 
 __all__ = ["compute_value_checksum"]
 
@@ -86,7 +86,11 @@ def _parts(value: Any) -> Any:
         return [kind, value.collect_given_parameters()]
     if kind is MethodType:
         return [value.__func__, value.__self__]
-    if callable(value) and hasattr(value, "__wrapped__") and not is_users(sys.modules[kind.__module__]):
+    if (
+        callable(value)
+        and hasattr(value, "__wrapped__")
+        and not is_local_module(sys.modules[kind.__module__])
+    ):
         return [value.__wrapped__]  # of a cached or compiled function
     if hasattr(kind, "itertuples"):  # each column of a data frame has its own type
         return [value.attrs, value.axes, *(column.to_numpy() for _, column in value.items())]
