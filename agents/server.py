@@ -17,13 +17,15 @@ __all__ = ["Client", "Country", "General", "Server"]
 class Server(Host):
     """An honest server, which stores its clients' data.
 
-    A subclass with a `step` can be the `protocol` of `Generals`, or the `mechanism` of `PriceLedger`. There, its first
-    `opinion` is the price if it is a witness, and otherwise its guess.
+    A subclass with a `step` can be the `protocol` of `Generals`, or the `mechanism` of `PriceLedger` and
+    `Society.spread`. As a mechanism, its first `opinion` is the price if it is a witness, and otherwise its guess.
 
     Attributes
     ----------
     is_witness : bool
         In `PriceLedger`: whether the server knows the price at the start.
+    witnesses : frozenset of int
+        If the class is a mechanism: the nodes of all witnesses, some of which can be traitors.
     root, proof
         In `PriceLedger`: the trusted Merkle root, and a witness's proof of the price; other servers have the proof
         None. ``Ledger.check(self.root, 0, price, proof)`` verifies a claim.
@@ -34,6 +36,7 @@ class Server(Host):
 
     model: ServerModel
     is_witness: bool
+    witnesses: frozenset[int]
     root: tuple[bytes, int]
     proof: tuple[bytes, ...] | None
 

@@ -28,13 +28,14 @@ from numpy.typing import NDArray
 from ...agents.messages.machine import Value
 from ...agents.party.acting import Said
 from ...agents.party.base import Party
-from ...core.errors import InputError, SettingWarning, quote_value
+from ...core.errors import InputError, SettingWarning
 from ..declarations import Feature
 from ..dissemination.arrays.choice import are_arrays_worthwhile
 from ..dissemination.arrays.playing import play_on_arrays
 from ..dissemination.audit import Audit
 from ..dissemination.cautions import DROPPED_LIES
 from ..dissemination.history import Ending, History
+from ..dissemination.own_servers.interface import build_server_messages, list_audience, list_server_topics
 from ..dissemination.rounds import Rounds
 from ..dissemination.task import Task, tells_lies
 from ..mesa_model.calls import Sale
@@ -266,15 +267,15 @@ class PriceLedger(LedgerModel):
 
     def audience(self, node: int) -> list[int]:
         """Return the nodes to which a server can send, including its own."""
-        return sorted([node, *self.network.out_neighbours(node).tolist()])
+        return list_audience(self.network, node)
 
     def build_messages(self, node: int, value: Value, topic: str, data: Any) -> Sequence[Said]:
         """Return the message for what a server of the user says."""
-        if topic not in self.scenario.list_topics():
-            raise InputError(
-                f"add {quote_value(topic)} to the class attribute topics, so that traitors can forge it"
-            )
-        return (Said(value, topic, data),)
+        return build_server_messages(value, topic, data, self._topics)
+
+    @cached_property
+    def _topics(self) -> list[str]:
+        return list_server_topics(self.scenario.mechanism)
 
     @property
     def audit(self) -> Audit:

@@ -30,6 +30,7 @@ class Rest:
         self._history = history
         self._post = post
         self._lies = lies
+        self._converges = task.mechanism.converges
         free_coalitions = task.coalitions if task.statements is None else []  # fixed lies cannot surprise
         singles = [single for coalition in free_coalitions for single in coalition.conduct.singles]
         parts: list[Mechanism | Conduct] = [task.mechanism, *singles]
@@ -60,6 +61,16 @@ class Rest:
         self._channel_recovers_at = task.first_honest_round + round_up_to_rounds(
             _find_channel_recovery_time(task)
         )
+
+    def can_silence_leave_entries_missing(self) -> bool:
+        """Return whether entries are missing, and a silence in the coming round could end the run without a wait."""
+        if not self._is_predictable or self._post.clock <= self._task.first_honest_round:
+            return False
+        return self.can_round_be_last() and bool(self._history.audit.is_missing.any())
+
+    def can_round_be_last(self) -> bool:
+        """Return False if a new message already rules out that the present round ends the run with missing entries."""
+        return self._converges or self._post.news_until <= self._post.clock
 
     def note_round_and_find_ending(self) -> Ending | None:
         """Take note of the latest round, and return why the run ends with it; None if it goes on."""

@@ -47,6 +47,7 @@ class SocietyState(mesa.Model, Generic[_Member_co]):
         _assignments_of_accord: Assignments
         _channel_of_accord: Channel
         _channel_luck: np.random.Generator
+        _server_luck: np.random.Generator  # for the seeds of the user's servers in `spread`
         _has_used_channel: bool
 
         @property

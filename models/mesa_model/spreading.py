@@ -16,12 +16,15 @@ from ...agents.party.parts import Agents
 from ...agents.traitor import Traitor
 from ...core.errors import InputError, quote_value
 from ..dissemination.cautions import DROPPED_LIES, SKIPPED_CHANNEL, can_delay_or_lose, can_send_lies
+from ..dissemination.history import History
 from ..dissemination.lies import check_lie_parameters, freeze_first_round_lies
 from ..dissemination.playing import simulate_dissemination
 from ..dissemination.task import Task
 from ..networks.network import Network
+from ..seeds import Seed
 from .acts import can_affect_price_spreading
 from .cautions import get_caution_counts
+from .server_room import ServerRoom
 from .society_state import Member, SocietyState
 from .values import is_finite
 
@@ -85,7 +88,7 @@ def spread_price(
     if lies_use_channel is None and can_delay_or_lose(task.channel) and can_send_lies(task.conducts.values()):
         get_caution_counts(society).tell("lies_use_channel", f"in spread, {SKIPPED_CHANNEL}")
 
-    history = simulate_dissemination(task, _MAX_ROUNDS)
+    history = _play_task(society, task)
     if history.are_lies_dropped:
         sentence = DROPPED_LIES.format(type(task.mechanism).__name__)
         get_caution_counts(society).tell(sentence, sentence)
@@ -100,6 +103,19 @@ def spread_price(
     for node in task.liars:
         entries[node] = price
     return {agent: None if isnan(entry) else entry for agent, entry in zip(society.at, entries, strict=True)}
+
+
+def _play_task(society: SocietyState, task: Task) -> History:
+    """Play the rounds, and pass on the warnings about the user's servers."""
+    if Agents not in type(task.mechanism).__mro__:  # `isinstance` is slow for abstract classes
+        return simulate_dissemination(task, _MAX_ROUNDS)
+
+    seed = Seed(int(society._server_luck.integers(2**63)))
+    room = ServerRoom(society, task, seed, _MAX_ROUNDS)
+    history = room.play_rounds()
+    for sentence in room.list_cautions():
+        get_caution_counts(society).tell(sentence, sentence, stacklevel=5)
+    return history
 
 
 def _validate_switch(name: str, value: object) -> bool:
@@ -130,10 +146,10 @@ def _validate_price_in_range(price: Any, low: float, high: float) -> float:
 
 def _resolve_spreading_mechanism(choice: Any) -> Mechanism:
     mechanism = mechanisms.choose(choice)
-    if isinstance(mechanism, Agents) or not isinstance(mechanism, Mechanism):
+    if not isinstance(mechanism, Mechanism):
         raise InputError(
-            f"mechanism={mechanism} does not work in spread, where the society's own agents are the servers; use one "
-            f"of {', '.join(mechanisms)}, or derive a class from accord.agents.Mechanism"
+            f"mechanism={mechanism} does not work in spread; use one of {', '.join(mechanisms)}, or derive a class "
+            "from accord.Server"
         )
     return mechanism
 

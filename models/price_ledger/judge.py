@@ -125,5 +125,5 @@ def _judge_termination(history: History) -> Judgement:
     if history.ending is Ending.AT_REST:
         return Judgement(Status.VIOLATED, history.last_change, (audit.learners[lacking[0]],), reason)
     if history.ending is Ending.OUT_OF_PATIENCE:
-        reason += ", but they might still learn it; raise patience, or set settles = True in your class"
+        reason += ", but they might still learn it; raise patience to wait longer"
     return Judgement(Status.INCONCLUSIVE, reason=reason)

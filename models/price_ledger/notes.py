@@ -16,6 +16,7 @@ from ..networks.topologies import Topology
 __all__ = ["generate_scenario_notes"]
 
 _MAX_LINKS_WITHOUT_NOTE = 10_000
+_MAX_IDLE_STEPS_WITHOUT_NOTE = 50_000  # of all servers in one run, which take about half a second
 
 
 class _Settings(Protocol):
@@ -32,6 +33,8 @@ class _Settings(Protocol):
     @property
     def patience(self) -> int: ...
     @property
+    def max_steps(self) -> int: ...
+    @property
     def has_fast_path(self) -> bool: ...
     @property
     def model_fields_set(self) -> set[str]: ...
@@ -47,13 +50,14 @@ def generate_scenario_notes(scenario: _Settings, mechanisms_of_sweep: Sequence[M
             "favour any mechanism that repeats itself; for a fair comparison, also try resends=10"
         )
 
-    _, links = count_nodes_and_edges(scenario.network)
+    nodes, links = count_nodes_and_edges(scenario.network)
     if links > _MAX_LINKS_WITHOUT_NOTE and not scenario.has_fast_path:
         yield (
             "speed: with changing lies, liars that crash, a faulty channel, resends or a class of yours, the servers "
             "act one by one, which can take hundreds of times as long; try a smaller network first"
         )
 
+    is_waiting_slow = nodes * min(scenario.patience, scenario.max_steps) > _MAX_IDLE_STEPS_WITHOUT_NOTE
     parts: list[Mechanism | Conduct] = [scenario.mechanism, *scenario.conduct.singles]
     for part in parts:  # a sweep may begin without traitors
         if type(part) is Misreport and "factor" not in part.model_fields_set:
@@ -63,9 +67,9 @@ def generate_scenario_notes(scenario: _Settings, mechanisms_of_sweep: Sequence[M
             )
         classes = part.classes if isinstance(part, Agents) else [type(part)]
         for kind in classes:
-            if kind.settles is None and not has_no_plan_for_later_rounds(part):
+            if is_waiting_slow and kind.settles is None and not has_no_plan_for_later_rounds(part):
                 yield (
-                    f"{kind.__name__}: a run ends after patience={scenario.patience} uneventful rounds, and missing "
-                    "entries are then inconclusive; if the class never acts after a wait or by chance, give it "
+                    f"{kind.__name__}: a stalled run waits for patience={scenario.patience} uneventful rounds, "
+                    "which is slow at this size; if the class never acts after a wait or by chance, give it "
                     "the attribute settles = True, and otherwise settles = False"
                 )

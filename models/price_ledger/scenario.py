@@ -156,12 +156,6 @@ class PriceLedgerScenario(PartyScenario):
         """Whether the user has given a class of servers, traitors or negotiators."""
         return any(Agents in type(part).__mro__ for part in (self.tactic, *self._server_parts))
 
-    def list_topics(self) -> list[str]:
-        """Return the topics that the user's classes of servers declare."""
-        if not isinstance(self.mechanism, Agents):
-            return []
-        return [topic for kind in self.mechanism.classes for topic in kind.topics]
-
     @property
     def has_fast_path(self) -> bool:
         """Whether the runs can be computed on arrays, without the servers' steps."""

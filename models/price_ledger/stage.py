@@ -6,9 +6,9 @@ from numpy.typing import NDArray
 from ...agents.messages.machine import is_value
 from ...agents.party.base import Party
 from ...agents.party.parts import Agents
-from ...agents.party.reserved_names import ReservedNames
 from ...agents.party.stage import Stage
 from ...core.errors import InputError, quote_value
+from ..dissemination.own_servers.interface import reserve_server_names
 from .base import LedgerModel
 
 __all__ = ["LedgerStage"]
@@ -29,8 +29,7 @@ class LedgerStage(Stage):
 
     def __init__(self, model: LedgerModel) -> None:
         scenario = model.scenario
-        given = ("inbox", "decision", "is_witness", "root", "proof")
-        names = ReservedNames(given, ("topics", "settles", "converges"), warns=model.issues_warnings)
+        names = reserve_server_names(warns=model.issues_warnings)
         super().__init__(model, scenario.mechanism, scenario.traitors, names)
         self.opinions: NDArray[np.float64] | None = None
         for agent in (*self.followers.values(), *self.liars.values()):

@@ -54,7 +54,7 @@ class Defaulter(accord.Traitor):
         return False
 
 
-class Keeper(accord.Server):
+class Keeper(accord.Negotiator):
     def step(self):
         pass
 
@@ -278,7 +278,7 @@ def test_liars_have_a_head_start_against_a_mechanism_of_the_user():
         ),
         ({"witnesses": []}, "is empty"),
         ({"witnesses": [1, 0, 1]}, "agent 1 twice"),
-        ({"mechanism": Keeper}, "accord.agents.Mechanism"),
+        ({"mechanism": Keeper}, "accord.Server"),
         ({"mechanism": None}, "mechanism"),
     ],
 )

@@ -1,0 +1,80 @@
+"""Signs that servers were still active in a silent round, although their class declares that it `settles`."""
+
+import random
+from collections.abc import Callable, Mapping
+from numbers import Number
+
+import numpy as np
+
+from ....agents.party.base import Party
+from ....agents.party.model_types import NetworkModel
+
+__all__ = ["ActivityWatch"]
+
+
+class ActivityWatch:
+    """A comparison of the servers' numbers and random generators before and after one round.
+
+    Parameters
+    ----------
+    model
+        The model whose generators the servers share.
+    servers
+        The servers to watch, by node.
+    give_turn
+        Lets the server at a node act.
+    can_round_be_last
+        Whether the run can still end with this round. The first new message rules this out, so most rounds need the
+        states of only a few servers.
+    """
+
+    def __init__(
+        self,
+        model: NetworkModel,
+        servers: Mapping[int, Party],
+        give_turn: Callable[[int], None],
+        can_round_be_last: Callable[[], bool],
+    ) -> None:
+        self._model = model
+        self._servers = servers
+        self._give_turn = give_turn
+        self._can_round_be_last = can_round_be_last
+        self._shared_states = _read_shared_generators(model)
+        self._states: dict[int, dict[str, object]] = {}
+
+    def give_turn(self, node: int) -> None:
+        """Note the state of a server, and let it act."""
+        if self._can_round_be_last() and node in self._servers:
+            self._states[node] = _read_server_state(self._servers[node])
+        self._give_turn(node)
+
+    def has_seen_activity(self) -> bool:
+        """Return whether a server has drawn a random number or changed a numeric attribute."""
+        if _read_shared_generators(self._model) != self._shared_states:
+            return True
+        return any(_read_server_state(self._servers[node]) != state for node, state in self._states.items())
+
+
+def _read_shared_generators(model: NetworkModel) -> tuple[object, ...]:
+    """Return the states of the model's generators and of the global ones."""
+    _, keys, *position = np.random.get_state()
+    global_states = random.getstate(), np.asarray(keys).tobytes(), position
+    return model.random.getstate(), model.rng.bit_generator.state, global_states
+
+
+def _read_server_state(server: Party) -> dict[str, object]:
+    """Return the numbers and the states of the generators among a server's attributes, in a comparable form."""
+    state: dict[str, object] = {}
+    for name, value in vars(server).items():
+        if isinstance(value, (Number, np.bool_)):
+            state[name] = value if value == value else "NaN"
+        elif isinstance(value, np.ndarray):
+            state[name] = value.tobytes()
+        elif type(value) is random.Random:
+            state[name] = value.getstate()
+        elif isinstance(value, np.random.Generator):
+            state[name] = repr(value.bit_generator.state)
+
+    if getattr(server, "converges", False):  # an opinion that has converged still moves a little
+        state.pop("_opinion_of_accord", None)
+    return state

@@ -1,0 +1,141 @@
+"""Likely mistakes in a user's server, and the same server in `price-ledger` and in `spread`."""
+
+import random
+
+import accord
+import numpy as np
+import pytest
+from accord.core.errors import InputError, SettingWarning
+from accord.models import PriceLedger
+
+from .test_own_agents import PATH, Averager, Checker, QuickSceptic, Sceptic
+
+ACTIVITIES = {
+    "own random": lambda server: server.random.random(),
+    "own rng": lambda server: server.rng.random(),
+    "model's random": lambda server: server.model.random.random(),
+    "model's rng": lambda server: server.model.rng.random(),
+    "global random": lambda server: random.random(),
+    "global numpy": lambda server: np.random.random(),
+    "counter": lambda server: setattr(server, "waited", server.model.steps),
+}
+
+
+class Busy(QuickSceptic):
+    activity = "counter"
+
+    def step(self):
+        super().step()
+        if self.node == 3:
+            ACTIVITIES[self.activity](self)
+
+
+class Firsthand(accord.Server):
+    settles = True
+
+    def step(self):
+        if self.is_witness:
+            self.say(self.opinion)
+        for mail in self.inbox:
+            assert (mail.sender in self.neighbours) == (mail.sender != self.node)
+            if mail.sender in self.witnesses:
+                self.decide(mail.value)
+
+
+class Late(Sceptic):
+    def step(self):
+        if not self.is_witness or self.model.steps > 5:
+            super().step()
+
+
+def build_town(network="path(n=5)", **settings):
+    return accord.Society(network=network, rng=2, **settings)
+
+
+def spread(town, mechanism, witnesses=1):
+    return list(town.spread(30, town.at[:witnesses], mechanism, prices=(0, 100)).values())
+
+
+@pytest.mark.parametrize("activity", ACTIVITIES)
+def test_settles_warns_once_if_it_stops_an_active_server(activity, monkeypatch):
+    monkeypatch.setattr(Busy, "activity", activity)
+    with pytest.warns(SettingWarning, match="settles = True in Busy") as caught:
+        PriceLedger(mechanism=Busy, rng=1, **PATH).run()
+    assert len(caught) == 1
+
+    town = build_town()
+    with pytest.warns(SettingWarning, match="settles = True in Busy") as caught:
+        assert spread(town, Busy) == spread(town, Busy)
+    assert len(caught) == 1
+
+
+def test_an_active_server_may_settle_with_complete_ledgers():
+    model = PriceLedger(mechanism={"*": Busy, "quorum": 1}, rng=1, **PATH).run()
+    assert model.outcome()["true_share"] == 1
+
+
+def test_chance_in_the_constructor_is_no_activity():
+    class Varied(QuickSceptic):
+        def __init__(self, model):
+            super().__init__(model, quorum=self.random.randint(2, 3))
+            self.unknown = float("nan")
+
+    assert PriceLedger(mechanism=Varied, rng=1, **PATH).run().outcome()["missing_share"] == 1
+
+
+def test_settles_is_advised_only_if_waiting_is_slow():
+    assert not PriceLedger.Scenario(mechanism=Sceptic).list_notes_on_inputs()
+    (note,) = PriceLedger.Scenario(mechanism=Sceptic, network="ring(n=1000)").list_notes_on_inputs()
+    assert "settles = True" in note
+
+
+def test_neighbours_and_witnesses_contain_both_agents_and_nodes():
+    model = PriceLedger(mechanism=Firsthand, rng=1, **PATH).run()
+    server = model.servers[1]
+
+    assert model.outcome()["true_share"] == 0.25
+    assert [node for node in np.arange(5) if node in server.neighbours] == [0, 2]
+    assert [other.node for other in model.servers if other in server.neighbours] == [0, 2]
+    assert [other.node for other in model.servers if other in server.witnesses] == [0]
+    assert spread(build_town(), Firsthand) == [30, 30, None, None, None]
+
+
+@pytest.mark.parametrize("conduct", ["misreport(factor=1.2)", "random", "crash(at=1)"])
+@pytest.mark.parametrize(("own", "built_in"), [(Sceptic, "quorum"), (Checker, "merkle")])
+def test_own_servers_spread_a_price_like_the_built_in_mechanisms(own, built_in, conduct):
+    one, other = (build_town("torus(rows=4, columns=5)", traitors=4, conduct=conduct) for _ in range(2))
+    for witnesses in (3, 8):
+        assert spread(one, own, witnesses) == spread(other, built_in, witnesses)
+    assert len(one.agents) == 20
+    assert one.random.random() == other.random.random()
+
+
+def test_own_averaging_spreads_a_straight_line():
+    town = build_town(traitors=1, placement="last", conduct="stubborn(value=70)")
+    assert spread(town, Averager) == pytest.approx([30, 40, 50, 60, 30], abs=0.01)
+
+
+def test_liars_in_spread_do_not_wait_for_late_witnesses():
+    town = build_town(traitors=1, placement="last", conduct="stubborn(value=70)")
+    assert spread(town, {"*": Late, "quorum": 1}) == [30, 70, 70, 70, 30]
+
+
+def test_each_call_of_spread_has_new_seeded_numbers():
+    class Guesser(accord.Server):
+        def step(self):
+            if self.decision is None and not self.is_witness:
+                self.decide(self.random.random())
+
+    town = build_town()
+    first = spread(town, Guesser)
+    assert first == spread(build_town(), Guesser)
+    assert first != spread(town, Guesser)
+
+
+def test_a_server_in_spread_cannot_bypass_the_lies():
+    class Spy(accord.Server):
+        def step(self):
+            self.decide(self.neighbours[0].opinion)
+
+    with pytest.raises(InputError, match="bypass the lies"):
+        spread(build_town(), Spy)
