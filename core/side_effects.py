@@ -1,7 +1,8 @@
 """Side effects: stop the user's code before it changes a file or starts a program.
 
 accord sometimes makes a run that the user has not asked for, for example to check a results folder or to draw a
-picture. Such a run must not overwrite what the real runs have written.
+picture. Such a run must not overwrite what the real runs have written, so its log records are dropped too. It
+must not start a daemon thread either: this could be a writer that the real runs need, and the guard would end it.
 
 Python announces most of these operations as audit events before it performs them, and an exception in the audit hook
 cancels the operation. The guard remembers the attempt, because the user's code may catch the exception. It protects
@@ -9,12 +10,13 @@ against accidents, and is not a sandbox: it cannot see files that were opened ea
 earlier, or compiled writers other than those of SQLite and pyarrow.
 """
 
+import logging
 import os
 import sys
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from dataclasses import dataclass, field
-from functools import cache
+from functools import cache, wraps
 from pathlib import Path
 from threading import Thread, current_thread
 from time import monotonic
@@ -23,6 +25,7 @@ from types import FrameType
 from typing import Any
 
 from .arrow_events import ARROW_OPEN, announce_arrow_files
+from .code_owners import find_installed_package, is_user_code
 from .errors import InputError, shorten_text
 from .parameters import has_own_code, is_of_accord
 
@@ -58,7 +61,8 @@ _PROGRAM_EVENTS = {
     "_posixsubprocess.fork_exec",
     "_winapi.CreateProcess",
 }
-_EVENTS = {*_FILE_EVENTS, *_PROGRAM_EVENTS}
+_DAEMON_EVENT = "accord.start_daemon"
+_EVENTS = {*_FILE_EVENTS, *_PROGRAM_EVENTS, _DAEMON_EVENT}
 
 _WRITE_FLAGS = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
 _DEVICES = {os.devnull, "/dev/stdout", "/dev/stderr"}
@@ -102,7 +106,8 @@ _guards: list[_Guard] = []
 def forbid_side_effects() -> Iterator[None]:
     """End the block with a SideEffectError before it changes a file or starts a program.
 
-    This covers the current thread and the threads that it starts. Other threads are not affected.
+    The block also ends before it starts a daemon thread, and its log records are dropped. This covers the current
+    thread and the threads that it starts. Other threads are not affected.
 
     >>> try:
     ...     with forbid_side_effects():
@@ -163,6 +168,7 @@ def _install_hooks() -> None:
     announce_arrow_files()
     _announce_spawns()
     _follow_threads()
+    _drop_log_records()
     sys.addaudithook(_check_event)
 
 
@@ -181,14 +187,47 @@ def _announce_spawns() -> None:
 
 def _follow_threads() -> None:
     """Let a new thread inherit the guards of the thread that starts it. Python 3.11 has no audit event for this."""
+    initialise = Thread.__init__
     start = Thread.start
 
+    @wraps(initialise)
+    def initialise_thread(thread: Thread, *arguments: Any, **options: Any) -> None:
+        initialise(thread, *arguments, **options)
+        # stop early, because code that has stored its writer would never start another one
+        if options.get("daemon") and not _is_progress_monitor(thread):
+            _check_event(_DAEMON_EVENT, ())
+
     def start_thread(thread: Thread) -> None:
-        for guard in _find_guards():
+        guards = [] if _is_progress_monitor(thread) else _find_guards()
+        if guards and thread.daemon and not _is_pool_thread(thread):
+            _check_event(_DAEMON_EVENT, ())
+        for guard in guards:
             guard.threads.append(thread)
         start(thread)
 
+    Thread.__init__ = initialise_thread  # type: ignore[method-assign, assignment]
     Thread.start = start_thread  # type: ignore[method-assign, assignment]
+
+
+def _is_progress_monitor(thread: Thread) -> bool:
+    return type(thread).__module__.partition(".")[0] == "tqdm"
+
+
+def _is_pool_thread(thread: Thread) -> bool:
+    """Return whether a thread serves a `ThreadPoolExecutor`. It may inherit the daemon flag, but survives a stop."""
+    target = getattr(thread, "_target", None)
+    return getattr(target, "__module__", None) == "concurrent.futures.thread"
+
+
+def _drop_log_records() -> None:
+    """Keep the records of guarded threads out of all logs, whose files may be open already. accord's own pass."""
+    handle = logging.Logger.handle
+
+    def handle_record(logger: logging.Logger, record: logging.LogRecord) -> None:
+        if not _find_guards() or logger.name.partition(".")[0] == "accord":
+            handle(logger, record)
+
+    logging.Logger.handle = handle_record  # type: ignore[method-assign, assignment]
 
 
 def _find_guards() -> list[_Guard]:
@@ -222,6 +261,8 @@ def _describe_action(event: str, arguments: tuple[Any, ...]) -> str:
     """Return the side effect of an audit event; empty if it has none."""
     if event in _PROGRAM_EVENTS:
         return "start a program"
+    if event == _DAEMON_EVENT:
+        return "start a background thread"
     if not isinstance(arguments[0], str | bytes | os.PathLike):  # the descriptor of an open file
         return ""
 
@@ -268,7 +309,8 @@ def _is_housekeeping(guard: _Guard) -> bool:
     top_level = _find_top_level()
     if top_level is None or top_level is guard.top_level:
         return False
-    return not {"site-packages", "dist-packages"}.isdisjoint(Path(top_level.f_code.co_filename).parts)
+    is_installed = bool(find_installed_package(top_level.f_code.co_filename))
+    return is_installed and not is_user_code(str(top_level.f_globals.get("__name__")))
 
 
 def _find_top_level() -> FrameType | None:

@@ -74,6 +74,11 @@ def probe_settings_passed_to_society(
     kind: type, arguments: Mapping[str, object]
 ) -> Mapping[str, object] | None:
     """Return the settings that reach `Society`; None if the constructor fails or attempts a side effect before."""
+    owner = next(base for base in kind.__mro__ if "__init__" in vars(base))
+    # the constructor of `Society` itself needs no probe, and thus no audit hook
+    if "_run_class" in vars(owner):
+        return {name: value for name, value in arguments.items() if value is not None}
+
     try:
         with bind_next_society_to_run(None), suppress(Exception), forbid_side_effects():
             inspect_constructor(kind).call(arguments, seed=0)

@@ -1,12 +1,14 @@
 """The guard stops an operation before it changes anything, and lets harmless ones pass."""
 
 import gc
+import logging
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from threading import Thread
 
 import pytest
-from accord import sweep
+from accord import Society, sweep
 from accord.core.side_effects import SideEffectError, forbid_side_effects
 
 IMPORTS = """
@@ -41,6 +43,8 @@ def list_files():
         "Path('old').unlink()",
         "os.truncate('old', 0)",
         "os.makedirs('new')",
+        "threading.Thread(daemon=True)",
+        "writer = threading.Thread(); writer.daemon = True; writer.start()",
         "shutil.copy('old', 'new')",
         "np.ones(2).tofile('old')",
         "sqlite3.connect(Path('new'))",
@@ -72,6 +76,7 @@ def test_an_operation_is_stopped_before_it_changes_anything(names, code):
     "code",
     [
         "Path('old').read_bytes()",
+        "import tqdm; tqdm.TMonitor(tqdm.tqdm, 10).exit()",
         "Path(os.devnull).write_text('1')",
         "os.makedirs('.', exist_ok=True)",
         "sqlite3.connect(':memory:').close()",
@@ -125,3 +130,39 @@ def test_compiled_code_is_cached(tmp_path, monkeypatch):
         assert __import__("doubling").double(4) == 8
     del sys.modules["doubling"]
     assert {".pyc", ".nbi"} <= {path.suffix for path in tmp_path.rglob("*")}
+
+
+def test_only_the_log_records_of_the_guarded_code_are_dropped(caplog):
+    log = logging.getLogger("town")
+    with ThreadPoolExecutor(1) as earlier:
+        earlier.submit(int).result()
+        with forbid_side_effects():
+            log.warning("repeated")
+            earlier.submit(log.warning, "elsewhere").result()
+            logging.getLogger("accord.core").warning("advice")
+    log.warning("later")
+    assert caplog.messages == ["elsewhere", "advice", "later"]
+
+
+def test_a_daemon_thread_may_use_a_pool():
+    results = []
+
+    def compute():
+        with forbid_side_effects(), ThreadPoolExecutor(1) as pool:
+            results.append(pool.submit(abs, -3).result())
+
+    thread = Thread(target=compute, daemon=True)
+    thread.start()
+    thread.join()
+    assert results == [3]
+
+
+def test_a_society_without_a_constructor_needs_no_hook(monkeypatch):
+    class Town(Society):
+        def step(self):
+            pass
+
+    calls = []
+    monkeypatch.setattr("accord.core.side_effects._install_hooks", lambda: calls.append("hooks"))
+    assert sweep(Town, max_steps=1, replicates=4).counts == {"ok": 4}
+    assert not calls
