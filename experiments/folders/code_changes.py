@@ -62,6 +62,7 @@ class _Comparison:
     edits: list[str]
     values: list[str]
     repeat: Repeat
+    plan: Plan
 
 
 def check_user_code_unchanged(
@@ -151,6 +152,7 @@ def _compare_checksums_and_repeat_runs(
         edits=edits,
         values=values,
         repeat=repeat,
+        plan=plan,
     )
 
 
@@ -270,6 +272,12 @@ def _list_reasons_repeat_may_differ(comparison: _Comparison) -> list[str]:
             f"{comparison.names} is not reproducible, so accord cannot see whether it has changed; "
             "draw all random numbers from self.random or self.rng, and do not use the time or a state that "
             "outlasts a run"
+        )
+
+    if "installed-code" not in manifest.get("corrections", ()) and comparison.plan.read_values().packages:
+        explanations.append(
+            "the stored runs may be wrong, because they are from before the correction installed-code "
+            "(see docs/upgrading.md)"
         )
 
     identity = comparison.identity

@@ -681,5 +681,10 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
     "society-delays": Correction(
         OWN_CODE, "a link that is listed several times has the mean of its delays", _has_merged_delays
     ),
+    "installed-code": Correction(
+        OWN_CODE,
+        "workers get the values of your installed packages, and runs share the levels that these packages name",
+        lambda scenario: False,  # only a repeated run shows whether it concerns the code
+    ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

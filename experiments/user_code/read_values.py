@@ -57,7 +57,7 @@ class ReadValues:
 
     `parameters` are further values for parameters of the user's parts. `checksums` has the checksum of each name. If
     several things have one name, blanks separate their checksums. `edited` has the files that differ from the code
-    that was loaded from them.
+    that was loaded from them, and `packages` has the user's installed packages that the search has entered.
     """
 
     def __init__(
@@ -75,7 +75,7 @@ class ReadValues:
             [model.mesa_class] if hasattr(model, "mesa_class") else [model, model.Scenario]
         )
         self._home = ""
-        self._packages: set[str] = set()  # the user's installed packages that the search has entered
+        self.packages: set[str] = set()
         self._skipped: dict[str, list[Any]] = defaultdict(list)  # the code of other packages
         self._level([*levels], is_own=not is_of_accord(model))
         self._level([*parameters], is_own=True)
@@ -135,7 +135,7 @@ class ReadValues:
                 self._code(thing)
 
     def _enter_package(self, package: str) -> None:
-        self._packages.add(package)
+        self.packages.add(package)
         for skipped in self._skipped.pop(package):
             self._code(skipped)
 
@@ -184,7 +184,7 @@ class ReadValues:
 
     def _is_tracked(self, thing: type | FunctionType | ModuleType) -> bool:
         """Return whether the search enters a class, a function or a module."""
-        return _is_local(thing) or _find_package(thing) in self._packages
+        return _is_local(thing) or _find_package(thing) in self.packages
 
     def _code(self, thing: Any) -> None:
         if isinstance(thing, FunctionType):  # a decorator of a library can hold the user's code
@@ -283,7 +283,7 @@ class ReadValues:
             elif kind == "IMPORT_NAME":
                 with suppress(Exception):  # the runs report a module that cannot be imported
                     spec: Any = find_spec(name.partition(".")[0])
-                    is_known = name.startswith(OWN_PACKAGE) or spec.name in self._packages
+                    is_known = name.startswith(OWN_PACKAGE) or spec.name in self.packages
                     if is_known or is_local_file(spec.name, spec.origin):
                         self._waiting.append(import_module(name))
                     elif name in sys.modules:

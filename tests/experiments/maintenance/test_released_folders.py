@@ -303,6 +303,10 @@ def test_the_page_of_upgrades_names_each_release_for_the_corrections_that_it_lac
     newer.add("truth-values")  # so is `Society`; see test_old_societies.py
     newer |= {"yed-arrowheads", "commas-in-names", "column-types"}  # see test_old_files.py
     assert {versions[name] for name in newer} == {"0.4.0"}
+    # these corrections are tested with folders of 0.5.0
+    latest = {"waiting-liars", "lying-pairs", "mean-delays", "society-delays", "installed-code"}
+    assert all("0.5.0" in versions[name] for name in latest)
+    newer |= latest
     older = [name for name in CORRECTIONS if name not in newer]
     assert [name for name in older if not re.search(r"0\.[12]\.0(?!-[AB])", versions[name])] == included
     included = Result.open(released("pairs", tmp_path)).manifest["corrections"]
