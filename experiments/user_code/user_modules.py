@@ -1,19 +1,19 @@
 """The user's modules: which modules they are, what they import, and the text from which they were loaded."""
 
 import ast
-import sys
-import sysconfig
 from contextlib import suppress
 from importlib.util import resolve_name
 from pathlib import Path
 from types import ModuleType
+
+from ...core.code_owners import is_local_file as is_users_file
+from ...core.code_owners import is_local_module as is_users
 
 __all__ = ["OWN_PACKAGE", "imported_names", "is_outdated", "is_users", "is_users_file", "loaded_source"]
 
 
 OWN_PACKAGE = "accord_model_"
 """The beginning of the names of packages for the user's files; see `accord.experiments.user_code.own_modules`."""
-_STDLIB = sysconfig.get_path("stdlib")
 
 
 def loaded_source(module: ModuleType, source: str | None = None) -> str:
@@ -53,16 +53,3 @@ def imported_names(tree: ast.Module, package: str) -> set[str]:
                 base = resolve_name("." * node.level + (node.module or ""), package or None)
                 names |= {base, *(f"{base}.{each.name}" for each in node.names)}
     return names
-
-
-def is_users(module: ModuleType) -> bool:
-    """Return whether a module is a script, a notebook or a file of the user."""
-    return module.__name__ == "__main__" or is_users_file(module.__name__, getattr(module, "__file__", None))
-
-
-def is_users_file(module: str, file: str | None) -> bool:
-    """Return whether a module is code of the user, not of accord, Python or an installed package."""
-    if file is None or module.partition(".")[0] in {"accord", *sys.stdlib_module_names}:
-        return False
-    path = Path(file)
-    return not ({"site-packages", "dist-packages"} & set(path.parts)) and not path.is_relative_to(_STDLIB)
