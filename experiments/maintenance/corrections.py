@@ -63,12 +63,13 @@ if TYPE_CHECKING:
     from ...models.settlement.scenario import SettlementScenario
     from ...models.stores.ledgers.scenario import ServersScenario
 
-__all__ = ["ANY", "CORRECTIONS", "FILES", "MESA", "NESTED", "OWN_CODE", "has_lost_control_seats"]
+__all__ = ["ANY", "CORRECTIONS", "FILES", "MESA", "NESTED", "OWN_CODE", "SOCIETY", "has_lost_control_seats"]
 
 MESA = "any Mesa model"
 ANY = "any model of accord"
 FILES = "any model of accord that reads a file"
 NESTED = "any model that was observed twice"
+SOCIETY = "any Society"
 OWN_CODE = "any model with code of the user"
 _CONTROLLED = "any sweep with control runs"
 _DRAWS = 5  # of a random domain, to find ties
@@ -679,7 +680,7 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         FILES, "a link that is listed several times has the mean of its delays", _has_merged_delays
     ),
     "society-delays": Correction(
-        OWN_CODE, "a link that is listed several times has the mean of its delays", _has_merged_delays
+        SOCIETY, "a link that is listed several times has the mean of its delays", _has_merged_delays
     ),
     "installed-code": Correction(
         OWN_CODE,

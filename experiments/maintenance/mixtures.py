@@ -17,13 +17,24 @@ import pyarrow.compute as pc
 from ...core.errors import InputError
 from ...core.parameters import Parameters, get_public_name
 from ...models.mesa_model import MesaModel
+from ...models.mesa_model.society_run import SocietyRun
 from ..designs.plan import Plan
 from ..folders.file_names import shard_numbers
 from ..folders.layout import Layout
 from ..folders.manifest import read_manifest_and_layout
 from ..folders.refusal import CannotContinueError
 from ..folders.shards import read_run_numbers_and_statuses, read_shards
-from .corrections import ANY, CORRECTIONS, FILES, MESA, NESTED, OWN_CODE, Correction, has_lost_control_seats
+from .corrections import (
+    ANY,
+    CORRECTIONS,
+    FILES,
+    MESA,
+    NESTED,
+    OWN_CODE,
+    SOCIETY,
+    Correction,
+    has_lost_control_seats,
+)
 from .inputs import are_read_differently
 from .old_seeds import warn_of_old_seeds
 from .shared_state import shared_state
@@ -113,6 +124,8 @@ def _missing(manifest: Mapping[str, Any], plan: Plan) -> list[Correction[Any]]:
         if issubclass(plan.model, MesaModel)
         else [OWN_CODE, get_public_name(plan.model), ANY, FILES]
     )
+    if issubclass(plan.model, SocietyRun):
+        models.append(SOCIETY)
     kind = getattr(plan.model, "mesa_class", plan.model)
     if sum("stop_from_outside" in vars(base) for base in kind.__mro__) > 1:
         models.append(NESTED)
