@@ -5,11 +5,12 @@ from typing import Any
 
 import pandas as pd
 
+from ...agents.mechanisms.quorum import Quorum
 from ...core.parameters import get_public_name
 from ...experiments.user_code.stored_files import without_folders
 from ...models.agreement import AgreementModel
+from ...models.dissemination.cautions import can_delay_or_lose
 from ...models.messages.base import MessageScenario
-from ...models.messages.channels import Row
 from ...models.placements.highest_degree import HighestDegree
 from ...models.price_ledger.scenario import PriceLedgerScenario
 from ...models.scenario import Scenario
@@ -96,8 +97,7 @@ def _can_affect_runs(name: str, scenario: Scenario) -> bool:
     if isinstance(scenario, PriceLedgerScenario) and name == "head_start":
         return scenario.conduct.lies
     if isinstance(scenario, PriceLedgerScenario) and name == "lies_use_channel":
-        channel = Row.of(scenario.channel)
-        return scenario.conduct.lies and (channel.worst() > 1 or not channel.reliable())
+        return scenario.conduct.lies and can_delay_or_lose(scenario.channel)
     return True
 
 
@@ -108,6 +108,8 @@ def _describe_choice(name: str, scenario: Scenario) -> str:
         return "just over a third of the servers are `witnesses`"
     if name == "f" and value is None and isinstance(scenario, MessageScenario):
         value = scenario.tolerated(scenario.count_parties())
+    if type(value) is Quorum:
+        value = f"quorum(size={value.size})"
     if isinstance(value, HighestDegree):
         value = f"highest-degree(ties={value.ties})"
 

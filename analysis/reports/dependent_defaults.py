@@ -20,8 +20,10 @@ from .plain_text import code
 __all__ = ["describe_dependent_defaults"]
 
 _SPECTRUM = ("network", "weights")
+_SEPARATE_QUORUMS = ("read_quorum", "write_quorum")
 _SOURCES: dict[str, tuple[str, ...]] = {
     "witnesses": ("n",),
+    "countries": ("size",),
     "sellers": ("trader",),
     "faulty_servers": ("traitors", "servers", "n"),
     "feedback": (*_SPECTRUM, "case"),
@@ -36,6 +38,8 @@ _SOURCES: dict[str, tuple[str, ...]] = {
     **{f"protocol.{name}": ("f",) for name in ("m", "rounds", "phases")},
     **{f"protocol.{name}": ("n", "f") for name in ("echo", "propose", "decide", "support", "keep")},
     **{f"protocol.{name}": ("n", "f") for name in ("prepare", "commit", "change", "quorum")},
+    "protocol.read_quorum": ("n", "f", "protocol.write_quorum"),
+    "protocol.write_quorum": ("n", "f", "protocol.read_quorum"),
     "protocol.phase1": ("n",),
     "protocol.phase2": ("n",),
     "approximate.rounds": ("n", "f", "protocol"),
@@ -46,7 +50,7 @@ _SOURCES: dict[str, tuple[str, ...]] = {
 }
 """What determines a parameter that is None. An entry for one protocol replaces the entry for all protocols."""
 
-_ALTERNATIVES = {"susceptibility": ("stubbornness",), "quorum": ("quorums", "read_quorum", "write_quorum")}
+_ALTERNATIVES = {"susceptibility": ("stubbornness",), "quorum": ("quorums", *_SEPARATE_QUORUMS)}
 """Parameters of the same part that replace a default if they are given."""
 
 
@@ -105,6 +109,8 @@ def _find_sources(scenario: Scenario, part: Parameters, name: str) -> tuple[str,
         is_of_accord(base) and field in getattr(base, "model_fields", ()) for base in type(part).__mro__
     ):
         return ()
+    if field in _SEPARATE_QUORUMS and all(given.get(size) is None for size in _SEPARATE_QUORUMS):
+        return ()  # `quorum` serves both reads and writes
     if name == "rule.f" and isinstance(scenario, SettlementScenario):
         return ("n",)
     return _SOURCES.get(f"{get_public_name(type(part))}.{field}", _SOURCES.get(name, ()))
@@ -117,7 +123,10 @@ def _read_source(scenario: Scenario, source: str) -> object:
         return scenario.tolerated(scenario.count_parties())
     if source == "has_network":
         return getattr(scenario, "network", None) is not None
-    return str(getattr(scenario, source, None))
+
+    part, _, field = source.rpartition(".")
+    owner = getattr(scenario, part) if part else scenario
+    return str(getattr(owner, field, None))
 
 
 def _find_deciding_factors(states: "pd.Series[str]", levels: pd.DataFrame) -> list[str]:

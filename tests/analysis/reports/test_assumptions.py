@@ -34,6 +34,9 @@ def test_a_class_of_the_user_does_not_hide_the_assumptions():
 def test_only_unvaried_choices_that_matter_are_named():
     plain = describe_sweep("price-ledger", {"traitors": 2, "placement": "highest-degree"})
     assert "placement=highest-degree(ties=first), liars speak first (head_start=True)." in plain
+    assert "mechanism=quorum(size=2)" in plain
+    held = describe_sweep("price-ledger", {"traitors": 2, "channel": "partition(holds=true)"})
+    assert "lies_use_channel=False" in held
     lossy = describe_sweep("price-ledger", {"traitors": 2, "head_start": [True, False], "channel": "loss"})
     assert "placement=random, lies_use_channel=False." in lossy
     assert "head_start" not in describe_sweep("price-ledger", {})
@@ -56,6 +59,19 @@ def test_only_unvaried_choices_that_matter_are_named():
         ("servers", {"network.n": [3, 7]}, "f and protocol.quorum follow network.n."),
         ("price-ledger", {"network": ["ring(n=9)", "ring(n=20)"]}, "witnesses follows network."),
         ("price-ledger", {"network": ["ring(n=9)", "complete(n=9)"]}, ""),
+        ("registers", {"protocol": "abd", "network.n": [3, 7]}, "f and protocol.quorum follow network.n."),
+        (
+            "registers",
+            {"protocol": "abd", "network.n": 5, "f": 1, "protocol.read_quorum": [2, 4]},
+            "protocol.write_quorum follows protocol.read_quorum.",
+        ),
+        (
+            "registers",
+            {"protocol": "abd(write_quorum=4)", "network.n": [5, 6], "f": 1},
+            "protocol.read_quorum follows network.n.",
+        ),
+        ("coalition", {"benefits": [[1, 2, 3], [1, 2, 3, 4]]}, "countries follows benefits."),
+        ("coalition", {"benefits": [[1, 2, 3], [1, 2, 4]]}, ""),
         ("market", {"trader": ["truthful", "zero-intelligence"]}, "sellers follows trader."),
         ("settlement", {"traitors": [0, 11]}, "faulty_servers follows traitors."),
         ("optimisation", {"network": ["ring(n=6)", "complete(n=6)"]}, "algorithm.step follows network."),
