@@ -16,9 +16,9 @@ from ...core.copies import is_immutable
 from ...core.errors import InputError
 from ...models.agreement import AgreementModel
 from ...models.catalogue.price_ledger import PriceLedger
+from ...models.dissemination.own_servers.rounds import ServerRounds
 from ...models.mesa_model.society import Society
 from ...models.mesa_model.society_run import SocietyRun
-from ...models.price_ledger.own_servers import OwnServerRounds
 from ...models.scenario import Scenario
 from ..designs.plan import Plan
 from ..folders.code_changes import list_edited_files
@@ -98,7 +98,7 @@ def _has_corrected_lie(model: SocietyRun) -> bool:
 
 def _have_liars_spoken_first(model: AgreementModel) -> bool:
     assert isinstance(model, PriceLedger)
-    return isinstance(model.rounds, OwnServerRounds) and model.rounds.have_liars_spoken_first
+    return isinstance(model.rounds, ServerRounds) and model.rounds.have_liars_spoken_first
 
 
 def _streams(model: AgreementModel) -> set[str]:

@@ -36,6 +36,7 @@ from ..dissemination.audit import Audit
 from ..dissemination.cautions import DROPPED_LIES
 from ..dissemination.history import Ending, History
 from ..dissemination.own_servers.interface import build_server_messages, list_audience, list_server_topics
+from ..dissemination.own_servers.rounds import ServerRounds
 from ..dissemination.rounds import Rounds
 from ..dissemination.task import Task, tells_lies
 from ..mesa_model.calls import Sale
@@ -52,7 +53,6 @@ from ..price_ledger.negotiation import (
     negotiate_without_model_agents,
     register_own_negotiators,
 )
-from ..price_ledger.own_servers import OwnServerRounds
 from ..price_ledger.scenario import PriceLedgerScenario
 from ..price_ledger.setup import assign_conducts, build_dissemination_task, place_traitors
 from ..price_ledger.stage import LedgerStage
@@ -181,7 +181,7 @@ class PriceLedger(LedgerModel):
         if self.stage is None:
             return self._repeat_skipped_rounds(Rounds(task))
         if self.stage.followers:
-            return OwnServerRounds(task, self.stage)
+            return ServerRounds(task, self.stage, self.scenario.max_steps, self.stage.ask_traitor)
         return Rounds(task, self.stage.ask_traitor)
 
     def _repeat_skipped_rounds(self, rounds: Rounds) -> Rounds:

@@ -1,7 +1,6 @@
 """The model of a user's servers during one call of `spread`. The society's own agents stay as they are."""
 
-from collections.abc import Iterable, Iterator, Sequence
-from copy import deepcopy
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from functools import cached_property
 from random import Random
@@ -72,7 +71,7 @@ class ServerRoom:
         for server, member in zip(self.agents, society.at, strict=True):
             if not server.defines("data"):
                 server.data = member.data
-        self.rounds = _RoomRounds(task, self)
+        self.rounds = ServerRounds(task, self.stage, max_rounds)
 
     def play_rounds(self) -> History:
         """Play all rounds, and return their history."""
@@ -154,19 +153,3 @@ class ServerRoom:
         """The entries of all servers, which no server may read."""
         self.stage.refuse_honest_read_of_true_state()
         return list(self.rounds.history.ledgers[:, 0])
-
-
-class _RoomRounds(ServerRounds):
-    """The rounds of a `ServerRoom`."""
-
-    def __init__(self, task: Task, room: ServerRoom) -> None:
-        self._room = room
-        super().__init__(task, room.stage, room._max_rounds)
-
-    def _play_trial(self) -> Iterator[ServerRounds]:
-        task = replace(self.task, channel_rng=deepcopy(self.task.channel_rng))
-        trial = ServerRoom(self._room.society, task, self._room.seed, self._max_rounds)
-        trial.rounds._is_trial = True
-        while trial.running:
-            trial._play_round()
-            yield trial.rounds

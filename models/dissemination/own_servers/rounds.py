@@ -2,13 +2,12 @@
 
 A lie must have the form that these servers expect. Each liar therefore runs a hidden server of the same class as if it
 were a witness, and copies the data of its messages. For a topic that witnesses do not use, it copies overheard data.
-If nobody has spoken yet, a trial run shows whether the first messages have data. If they have none, the liars begin at
-once. Otherwise they must wait, because a message in another form could make the user's code fail.
+If nobody has spoken yet, the liars begin at once with plain lies, unless the servers' code may use data. In that case
+they must wait, because a message in another form could make the user's code fail.
 """
 
-from abc import ABC, abstractmethod
 from collections import defaultdict
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from functools import cached_property
 from math import nan
 from numbers import Real
@@ -32,6 +31,7 @@ from ..rounds import Rounds
 from ..task import Task
 from .activity import ActivityWatch
 from .interface import list_server_topics
+from .message_data import may_use_message_data
 
 __all__ = ["ServerRounds"]
 
@@ -57,7 +57,7 @@ _ENDED_TOO_EARLY = (
 )
 
 
-class ServerRounds(Rounds, ABC):
+class ServerRounds(Rounds):
     """Rounds in which the `step` of the user's agents takes the place of a mechanism.
 
     Attributes
@@ -79,7 +79,6 @@ class ServerRounds(Rounds, ABC):
         self._overheard_data: dict[str, Any] = {}
         self._latest_lies: dict[int, list[tuple[int, Mail]]] = {}
         self._postponed_topics: set[str] = set()
-        self._is_trial = False
         self.have_liars_spoken_first = False
         self._create_servers()
 
@@ -190,7 +189,7 @@ class ServerRounds(Rounds, ABC):
         if data_by_topic:
             is_plain = all(data is None for data in data_by_topic.values())
         else:
-            is_plain = has_lies and self._are_first_messages_plain
+            is_plain = has_lies and not self._may_need_data
             self.have_liars_spoken_first |= is_plain
 
         if is_plain:
@@ -204,31 +203,10 @@ class ServerRounds(Rounds, ABC):
         ]
 
     @cached_property
-    def _are_first_messages_plain(self) -> bool:
-        """Whether a trial run with waiting liars shows that the servers' first messages have no data."""
-        if self._is_trial:
-            return False
-        try:
-            first_data = self._collect_first_data_in_trial()
-        except (
-            Exception
-        ):  # a subclass may need other arguments, and this run will report the errors of servers itself
-            return False
-        return bool(first_data) and all(data is None for data in first_data)
-
-    def _collect_first_data_in_trial(self) -> list[Any]:
-        """Repeat the run until a server speaks, and return the data of the messages in that round."""
-        first_data: list[Any] = []
-        for rounds in self._play_trial():
-            for data_by_topic in (rounds._overheard_data, *rounds._own_data.values()):
-                first_data += data_by_topic.values()
-            if first_data:
-                break
-        return first_data
-
-    @abstractmethod
-    def _play_trial(self) -> Iterator["ServerRounds"]:
-        """Repeat the run with new servers and with `_is_trial` set, and yield its rounds after each step."""
+    def _may_need_data(self) -> bool:
+        stage = self._stage
+        servers = [agent for node, agent in stage.followers.items() if agent is not stage.liars.get(node)]
+        return may_use_message_data(set(map(type, servers)))
 
     def _step_agent_and_take_outbox(self, node: int) -> list[tuple[list[int], Mail]]:
         """Call the `step` of an agent, and return its messages to others, each with its listeners."""

@@ -30,6 +30,15 @@ class LateWithHops(Late):
         self.say(self.decision, data=0 if self.is_witness else self.inbox[0].data + 1)
 
 
+def count_hops(inbox):
+    return max((hops + 1 for _, _, _, hops in inbox), default=0)
+
+
+class LateWithPositions(Late):
+    def vote(self):
+        self.say(self.decision, "", count_hops(self.inbox))
+
+
 class Guessing(Mechanism):
     settles = True
 
@@ -104,10 +113,23 @@ def test_plain_lies_do_not_wait_for_the_witnesses():
     assert (outcome["false_share"], outcome["rounds"]) == (1, 6)
 
 
-def test_lies_that_need_data_wait_with_a_warning():
+def test_no_step_of_a_waiting_server_is_repeated():
+    steps = []
+
+    class Logging(Late):
+        def step(self):
+            steps.append((self.node, self.model.steps, len(self.data)))
+            super().step()
+
+    assert run(mechanism=Logging)["false_share"] == 1
+    assert len(steps) == len(set(steps)) > 0
+
+
+@pytest.mark.parametrize("server", [LateWithHops, LateWithPositions])
+def test_lies_that_need_data_wait_with_a_warning(server):
     with pytest.warns(SettingWarning, match="the liars waited"):
-        assert run(mechanism=LateWithHops)["false_share"] == 0.4
-    run(mechanism=LateWithHops, conduct="silent")
+        assert run(mechanism=server)["false_share"] == 0.4
+    run(mechanism=server, conduct="silent")
 
 
 def test_an_announcement_that_ignores_its_price_causes_a_warning():
