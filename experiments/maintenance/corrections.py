@@ -682,6 +682,11 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
     "society-delays": Correction(
         SOCIETY, "a link that is listed several times has the mean of its delays", _has_merged_delays
     ),
+    "neighbour-nodes": Correction(
+        OWN_CODE,
+        "the test `node in self.neighbours` is true for the node of a neighbour",
+        lambda scenario: False,  # only a repeated run shows whether it concerns the code
+    ),
     "installed-code": Correction(
         OWN_CODE,
         "workers get the values of your installed packages, and runs share the levels that these packages name",

@@ -57,7 +57,7 @@ class ActivityWatch:
 
 def _read_shared_generators(model: NetworkModel) -> tuple[object, ...]:
     """Return the states of the model's generators and of the global ones."""
-    _, keys, *position = np.random.get_state()
+    _, keys, *position = np.random.get_state()  # noqa: NPY002
     global_states = random.getstate(), np.asarray(keys).tobytes(), position
     return model.random.getstate(), model.rng.bit_generator.state, global_states
 

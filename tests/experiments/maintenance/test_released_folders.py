@@ -305,6 +305,7 @@ def test_the_page_of_upgrades_names_each_release_for_the_corrections_that_it_lac
     assert {versions[name] for name in newer} == {"0.4.0"}
     # these corrections are tested with folders of 0.5.0
     latest = {"waiting-liars", "lying-pairs", "mean-delays", "society-delays", "installed-code"}
+    latest.add("neighbour-nodes")
     assert all("0.5.0" in versions[name] for name in latest)
     newer |= latest
     older = [name for name in CORRECTIONS if name not in newer]

@@ -15,8 +15,8 @@ ACTIVITIES = {
     "own rng": lambda server: server.rng.random(),
     "model's random": lambda server: server.model.random.random(),
     "model's rng": lambda server: server.model.rng.random(),
-    "global random": lambda server: random.random(),
-    "global numpy": lambda server: np.random.random(),
+    "global random": lambda server: random.random(),  # noqa: S311
+    "global numpy": lambda server: np.random.random(),  # noqa: NPY002
     "counter": lambda server: setattr(server, "waited", server.model.steps),
 }
 
